@@ -162,29 +162,20 @@ pub struct Reading {
 impl Reading {
     pub fn of(text: &str) -> Self {
         let mut reading = Self::default();
-        for line in text.lines() {
-            let name = line.split(['{', ' ']).next().unwrap_or_default();
-            let metric = name.strip_suffix("_bucket").unwrap_or(name);
-            let of_server = OF_SERVER.iter().find(|(definition, _)| definition.name == metric);
-            let of_strategy = OF_STRATEGY.iter().find(|(definition, _)| definition.name == metric);
-            // There are thousands of series, and they are read every second. Most end here.
-            if of_server.is_none() && of_strategy.is_none() {
+        // There are thousands of series, and they are read every second. Most belong to metrics
+        // that no page shows, and are passed over together.
+        for metric in text.split("# TYPE ").skip(1) {
+            let name = metric.split(' ').next().unwrap_or_default();
+            if let Some((_, read)) = OF_SERVER.iter().find(|(it, _)| it.name == name) {
+                series(name, metric).for_each(|(labels, value)| read(&mut reading, &labels, value));
+            }
+            let Some((_, read)) = OF_STRATEGY.iter().find(|(it, _)| it.name == name) else {
                 continue;
-            }
-            let Some((series, value)) = line.rsplit_once(' ') else { continue };
-            // Most counters are 0, and need not be read. Only buckets and `up` say something with a
-            // 0.
-            let tells = value != "0" || name != metric || name == wires::BACKEND_UP.name;
-            let Some(value) = value.parse::<f64>().ok().filter(|_| tells) else { continue };
-            let (_, labels) = series.split_once('{').unwrap_or_default();
-            let labels = Labels(labels.trim_end_matches('}'));
-            if let Some((_, read)) = of_server {
-                read(&mut reading, &labels, value);
-            }
-            if let Some((_, read)) = of_strategy
-                && let Ok(id) = labels.get("lock").parse::<StrategyId>()
-            {
-                read(&mut reading.strategies[id], &labels, value);
+            };
+            for (labels, value) in series(name, metric) {
+                if let Ok(id) = labels.get("lock").parse::<StrategyId>() {
+                    read(&mut reading.strategies[id], &labels, value);
+                }
             }
         }
         reading
@@ -196,6 +187,20 @@ impl Reading {
         since.iter_mut().for_each(|(id, counts)| counts.add(&before.strategies[id], -1.0));
         since.into_iter().filter(|(_, counts)| !counts.is_empty()).collect()
     }
+}
+
+/// The labels and the value of each series of a metric; of a histogram, those of its buckets.
+fn series<'a>(name: &'a str, text: &'a str) -> impl Iterator<Item = (Labels<'a>, f64)> {
+    text.lines().skip(1).filter_map(move |line| {
+        let (series, value) = line.strip_prefix(name)?.rsplit_once(' ')?;
+        let (suffix, labels) = series.split_once('{').unwrap_or((series, ""));
+        // Most counters are 0, and need not be read. Only buckets and `up` say something with a 0.
+        let tells = match suffix {
+            "" => value != "0" || name == wires::BACKEND_UP.name,
+            suffix => suffix == "_bucket",
+        };
+        Some((Labels(labels.trim_end_matches('}')), tells.then_some(value)?.parse().ok()?))
+    })
 }
 
 /// The labels of a series as text, such as `lock="safe",outcome="sold"`.
