@@ -20,6 +20,7 @@ pub mod sentinel;
 pub mod zookeeper;
 
 use std::{
+    collections::BTreeSet,
     fs::Permissions,
     io,
     net::{Ipv4Addr, SocketAddr, TcpListener},
@@ -31,6 +32,7 @@ use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
 };
+use parking_lot::Mutex;
 use tempfile::TempDir;
 use tokio::time::{self, Duration, Instant};
 
@@ -264,14 +266,20 @@ fn folder(program: &'static str) -> Result<TempDir, EmbeddedError> {
     folder.prefix("locklab-").permissions(Permissions::from_mode(0o700)).tempdir().map_err(failed)
 }
 
+/// Whether a program runs. One that has run is not asked again: that takes as long as to start a
+/// Redis, and some commands start twenty.
 fn is_installed(program: &str) -> bool {
-    private::command(program)
-        .arg("--version")
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .status()
-        .is_ok_and(|status| status.success())
+    static FOUND: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    if FOUND.lock().contains(program) {
+        return true;
+    }
+    let mut ask = private::command(program);
+    ask.arg("--version").stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+    let runs = ask.status().is_ok_and(|status| status.success());
+    if runs {
+        FOUND.lock().insert(program.to_owned());
+    }
+    runs
 }
 
 /// The command that starts a server: its name, or its path in `/usr/sbin`. Debian keeps some
