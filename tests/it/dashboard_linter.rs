@@ -215,7 +215,9 @@ fn the_linter_has_nothing_to_say() {
 #[test]
 fn each_rule_can_be_broken() {
     let dashboards = Dashboard::all();
-    let sound = dashboards.iter().find(|it| it.file == "overview.json").unwrap();
+    let mut sound = dashboards.into_iter().find(|it| it.file == "overview.json").unwrap();
+    // Only the first panel is broken, and to read the queries of all takes long.
+    sound.json["panels"].as_array_mut().unwrap().truncate(1);
     let expr = "/panels/0/targets/0/expr";
     let series = "locklab_resets_total{job=~\"$job\", instance=~\"$instance\"}";
     let broken = [
@@ -242,10 +244,15 @@ fn each_rule_can_be_broken() {
         ("uneditable-dashboard", "/editable", json!(true)),
     ];
     assert_eq!(broken.len(), 17, "as many rules as the linter has");
+    // What `.lint` excepts is said of it already.
+    let before = Linter::lint(&sound);
     for (rule, pointer, value) in broken {
         let mut dashboard = sound.clone();
         *dashboard.json.pointer_mut(pointer).unwrap() = value;
+        let is_new = |it: &Complaint| {
+            before.iter().all(|old| (&old.rule, &old.what) != (&it.rule, &it.what))
+        };
         let complaints = Linter::lint(&dashboard);
-        assert!(complaints.iter().any(|it| it.rule == rule), "{rule} says nothing");
+        assert!(complaints.iter().any(|it| it.rule == rule && is_new(it)), "{rule} says nothing");
     }
 }

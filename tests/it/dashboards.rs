@@ -1,7 +1,8 @@
 //! The dashboards, as Grafana reads them: their panels, variables, annotations and queries.
 
-use std::time::Duration;
+use std::{collections::BTreeMap, time::Duration};
 
+use parking_lot::Mutex;
 use promql_parser::parser::{self, Expr, MatrixSelector, VectorSelector};
 use serde_json::Value;
 
@@ -120,7 +121,10 @@ impl Query {
 
 /// Parses a query in which [`RATE_INTERVAL`] and [`RANGE`] stand for Grafana's.
 pub fn parse(expr: &str) -> Result<Expr, String> {
-    parser::parse(&with_durations(expr, RATE_INTERVAL, RANGE))
+    // Several tests read every query, and the parser makes its patterns anew each time.
+    static PARSED: Mutex<BTreeMap<String, Result<Expr, String>>> = Mutex::new(BTreeMap::new());
+    let parse = || parser::parse(&with_durations(expr, RATE_INTERVAL, RANGE));
+    PARSED.lock().entry(expr.to_owned()).or_insert_with(parse).clone()
 }
 
 /// A query with these in the place of Grafana's `$__rate_interval` and `$__range`.
