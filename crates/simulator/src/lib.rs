@@ -9,12 +9,14 @@ pub mod cases;
 mod lock;
 pub mod network;
 pub mod plan;
-mod process;
+pub mod process;
 pub mod server;
 pub mod simulation;
 pub mod story;
 
-use std::{collections::BTreeSet, error::Error, ops::Range};
+use std::{collections::BTreeSet, error::Error, thread};
+
+use parking_lot::Mutex;
 
 pub use self::lock::Blunder;
 use self::{
@@ -27,6 +29,13 @@ use self::{
 pub struct Search {
     /// The first seed with a finding.
     pub found: Option<u64>,
+    /// How often what is hard for a lock has happened.
+    pub met: Met,
+}
+
+/// How often what is hard for a lock has happened.
+#[derive(Debug, Default, Clone, Copy)]
+pub struct Met {
     /// Purchases whose lease ran out before they were done.
     pub expired: u64,
     /// Replies that were lost of commands that were carried out.
@@ -35,27 +44,52 @@ pub struct Search {
     pub split: u64,
 }
 
-/// Plays one seed after the other, until one has a finding.
+impl Met {
+    /// Counts what has happened elsewhere, too.
+    pub fn add(&mut self, other: Self) {
+        self.expired += other.expired;
+        self.lost += other.lost;
+        self.split += other.split;
+    }
+
+    /// What has never happened. Seeds that have found nothing without it show nothing.
+    #[must_use]
+    pub fn lacks(self) -> Option<&'static str> {
+        let all = [
+            (self.expired, "no lease ran out during a purchase"),
+            (self.lost, "no reply was lost"),
+            (self.split, "no vote was split"),
+        ];
+        all.into_iter().find(|(count, _)| *count == 0).map(|(_, what)| what)
+    }
+}
+
+/// Plays the seeds from 0 on, on all processors, until one has a finding or `seeds` are played.
 ///
 /// # Errors
 /// The simulation could not be set up.
-pub fn search(
-    case: &Case,
-    seeds: Range<u64>,
-    mistake: Option<Mistake>,
-) -> Result<Search, Box<dyn Error>> {
-    let mut search = Search::default();
-    for seed in seeds {
-        let seen = play(case, &case.plan(seed), seed, mistake, false)?;
-        search.expired += seen.expired;
-        search.lost += seen.lost;
-        search.split += seen.split;
-        if !seen.findings.is_empty() {
-            search.found = Some(seed);
-            break;
+pub fn search(case: &Case, seeds: u64, mistake: Option<Mistake>) -> Result<Search, Box<dyn Error>> {
+    let (seeds, search) = (Mutex::new(0..seeds), Mutex::new(Search::default()));
+    // Whoever has drawn a seed plays it: so the first finding is the same on any number of threads.
+    let next = || search.lock().found.is_none().then(|| seeds.lock().next()).flatten();
+    let work = || {
+        while let Some(seed) = next() {
+            let seen = play(case, &case.plan(seed), seed, mistake, false);
+            let seen = seen.map_err(|error| format!("{case}, seed {seed}: {error}"))?;
+            let mut search = search.lock();
+            search.met.add(seen.met);
+            if !seen.findings.is_empty() {
+                search.found = Some(search.found.map_or(seed, |other| other.min(seed)));
+            }
         }
-    }
-    Ok(search)
+        Ok::<_, String>(())
+    };
+    let threads = thread::available_parallelism()?.get();
+    thread::scope(|scope| {
+        let all: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
+        all.into_iter().try_for_each(|it| it.join().map_err(|_| "a simulation has panicked")?)
+    })?;
+    Ok(search.into_inner())
 }
 
 /// The story of a seed, without what is not needed for its findings.

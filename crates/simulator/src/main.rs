@@ -1,11 +1,11 @@
 //! Searches seeds for one under which a strategy fails, or tells what happens under a seed.
 
-use std::{borrow::Cow, error::Error, io::Write, process::ExitCode, thread};
+use std::{borrow::Cow, error::Error, io::Write, process::ExitCode};
 
 use clap::Parser;
 use locklab_shop::strategy::StrategyId;
 use locklab_simulator::{
-    cases, explain,
+    Met, cases, explain,
     plan::{Case, Trouble},
     search, story,
 };
@@ -13,17 +13,17 @@ use locklab_simulator::{
 /// Runs the locks and the shop in a simulated network, in which a seed decides what goes wrong.
 #[derive(Parser)]
 struct Arguments {
-    /// The strategy, as in lock=; all that are exact if none is named
+    /// The strategy, as in lock=; if none is named, all: with what they bear, and what they do not
     strategy: Option<StrategyId>,
     /// What may go wrong: network, leavers, unheard, deafness, deaths, pauses, clocks, restarts,
     /// amnesia, resets
-    #[arg(long, value_delimiter = ',')]
+    #[arg(long, value_delimiter = ',', requires = "strategy")]
     with: Vec<Trouble>,
     /// How many processes sell
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..=9))]
     processes: u8,
     /// Lets nodes of Redlock vote at once that have lost their memory
-    #[arg(long)]
+    #[arg(long, requires = "strategy")]
     hasty: bool,
     /// Tells what happens under this seed
     #[arg(long, conflicts_with = "seeds", requires = "strategy")]
@@ -32,23 +32,16 @@ struct Arguments {
     #[arg(long, value_delimiter = ',', requires = "seed")]
     without: Vec<usize>,
     /// How many seeds to search
-    #[arg(long, default_value_t = 100_000)]
+    #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
 }
 
 fn main() -> Result<ExitCode, Box<dyn Error>> {
     let Arguments { strategy, with, processes, hasty, seed, without, seeds } = Arguments::parse();
     let mut out = std::io::stdout();
-    let cases = match strategy {
-        Some(strategy) => vec![Case {
-            strategy,
-            troubles: Cow::Owned(with),
-            processes: processes.into(),
-            is_hasty: hasty,
-        }],
-        None => cases::EXACT.to_vec(),
-    };
-    if let (Some(seed), [case]) = (seed, &cases[..]) {
+    let (troubles, processes) = (Cow::Owned(with), processes.into());
+    let named = strategy.map(|strategy| Case { strategy, troubles, processes, is_hasty: hasty });
+    if let (Some(seed), Some(case)) = (seed, &named) {
         let told = match &without[..] {
             [] => explain(case, seed, None)?,
             _ => story::tell(case, seed, &without.into_iter().collect(), None)?,
@@ -56,28 +49,31 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
         write!(out, "{told}")?;
         return Ok(ExitCode::SUCCESS);
     }
-    let mut code = ExitCode::SUCCESS;
-    for case in &cases {
-        let threads = thread::available_parallelism()?.get() as u64;
-        let part = |thread| seeds * thread / threads..seeds * (thread + 1) / threads;
-        let found = thread::scope(|scope| {
-            let search =
-                |thread| move || search(case, part(thread), None).map_err(|it| it.to_string());
-            let searches: Vec<_> = (0..threads).map(|thread| scope.spawn(search(thread))).collect();
-            searches.into_iter().map(|it| it.join()).collect::<Vec<_>>()
-        });
-        let mut first = None;
-        for search in found {
-            let search = search.map_err(|_| "a simulation has panicked")??;
-            first = first.into_iter().chain(search.found).min();
-        }
-        match first {
-            None => writeln!(out, "{case}: {seeds} seeds, and nothing was found")?,
-            Some(seed) => {
-                writeln!(out, "{}", explain(case, seed, None)?)?;
-                code = ExitCode::FAILURE;
-            }
+    let (exact, broken) =
+        if named.is_some() { (named.as_slice(), &[][..]) } else { (cases::EXACT, cases::BROKEN) };
+    let (mut met, mut is_shown, mut has_failed) = (Met::default(), true, false);
+    for case in broken {
+        let found = search(case, seeds, None)?.found;
+        is_shown &= found.is_some();
+        match found {
+            Some(seed) => writeln!(out, "{case}: fails, first under seed {seed}")?,
+            None => writeln!(out, "{case}: can fail, but does not within {seeds} seeds")?,
         }
     }
-    Ok(code)
+    for case in exact {
+        let search = search(case, seeds, None)?;
+        met.add(search.met);
+        has_failed |= search.found.is_some();
+        match search.found {
+            Some(seed) => writeln!(out, "{}", explain(case, seed, None)?)?,
+            None => writeln!(out, "{case}: {seeds} seeds, and nothing was found")?,
+        }
+    }
+    let Met { expired, lost, split } = met;
+    writeln!(out, "leases that ran out: {expired}, lost replies: {lost}, split votes: {split}")?;
+    if !has_failed && named.is_none() && (!is_shown || met.lacks().is_some()) {
+        writeln!(out, "Too little went wrong to show anything: ask for more --seeds.")?;
+        return Ok(ExitCode::from(2));
+    }
+    Ok(ExitCode::from(u8::from(has_failed)))
 }

@@ -94,6 +94,7 @@ enum Parcel {
     End,
 }
 
+#[derive(Default)]
 struct Link {
     host: usize,
     server: usize,

@@ -5,7 +5,7 @@ use std::{error::Error, sync::Arc};
 use locklab_locks::{
     fault::FaultMetrics,
     lease::{keeper::Keeper, metrics::LeaseMetrics, release},
-    measure,
+    measure::Registry,
     wires::{
         metrics::{BackendMetrics, Wire},
         redis::{RedisClient, RedisOptions},
@@ -33,6 +33,8 @@ const URL: &str = "redis://in-memory/";
 const ABSENT: &str = "its server is not simulated";
 /// How many records are kept of the product.
 const RECORDS_MAX: u32 = 1_000;
+/// How many buyers may wait in a queue.
+pub const QUEUE_MAX: u32 = 100;
 /// How long a server may take to answer.
 const ANSWERS_MAX: Duration = Duration::from_millis(100);
 /// How long a node of Redlock may take to answer.
@@ -61,6 +63,8 @@ pub struct Setting {
     pub blunder: Option<Blunder>,
     /// Whether the shop records what its buyers do.
     pub records: bool,
+    /// Where the process counts what it does.
+    pub registry: Arc<Registry>,
 }
 
 impl Process {
@@ -74,7 +78,7 @@ impl Process {
         setting: &Setting,
         (recorder, recording): (Recorder, Vec<RecorderTask>),
     ) -> Result<Self, Box<dyn Error>> {
-        let nowhere = measure::nowhere();
+        let registry = &setting.registry;
         let redlock = if setting.strategy.row().backend == Backend::Redlock {
             let ways: Vec<_> = (1..setting.servers).map(|it| network.way(number, it)).collect();
             let urls = (1..setting.servers).map(|_| URL);
@@ -84,7 +88,7 @@ impl Process {
                 are_new: true,
                 ..RedlockOptions::new(urls)
             };
-            Ok(Arc::new(Nodes::connect_through(&ways, &options, &nowhere).await?))
+            Ok(Arc::new(Nodes::connect_through(&ways, &options, registry).await?))
         } else {
             Err(ABSENT.to_owned())
         };
@@ -100,15 +104,15 @@ impl Process {
                 tokio::spawn(task.run(Arc::clone(&stocks), Arc::clone(&backends)));
             }
         }
-        let faults = Arc::new(FaultMetrics::new(&*nowhere));
+        let faults = Arc::new(FaultMetrics::new(&**registry));
         let mut shop = Shop::new(&Parts {
             backends: &backends,
             releases: &releases,
             recorder: &recorder,
             faults: &faults,
-            registry: &*nowhere,
+            registry: &**registry,
             history: RECORDS_MAX,
-            queue_max: 100,
+            queue_max: QUEUE_MAX,
             keep: Duration::MAX,
         });
         let condition = Arc::<Condition>::default();
@@ -116,7 +120,7 @@ impl Process {
             let lock = Arc::clone(keeper.lock());
             let (blunder, network) = (setting.blunder, network.clone());
             let lock = Troubled { lock, blunder, condition: Arc::clone(&condition), network };
-            let metrics = Arc::new(LeaseMetrics::silent());
+            let metrics = Arc::new(LeaseMetrics::new(&**registry, setting.strategy.row().name));
             let keeper = Keeper::new(Arc::new(lock), releases, metrics);
             shop = shop.under(setting.strategy, Arc::new(keeper));
             tokio::spawn(stand_still(Arc::clone(&faults), Arc::clone(&condition)));

@@ -8,6 +8,7 @@ use std::{
 use futures_util::future::join_all;
 use locklab_locks::{
     fault::Faults,
+    measure,
     random::Source,
     token::Token,
     wait::{Patience, Policy},
@@ -28,6 +29,7 @@ use tokio::{
 };
 
 use crate::{
+    Met,
     lock::Blunder,
     network::{Break, Cut, Network},
     plan::{Buyer, Case, Event, Plan, TTL},
@@ -61,12 +63,8 @@ pub enum Mistake {
 pub struct Seen {
     /// What must never happen, in words. Empty if all was well.
     pub findings: Vec<String>,
-    /// Purchases whose lease ran out before they were done.
-    pub expired: u64,
-    /// Replies that were lost of commands that were carried out.
-    pub lost: u64,
-    /// Purchases for which no majority of nodes voted, because others had the rest of the votes.
-    pub split: u64,
+    /// How often what is hard for a lock has happened.
+    pub met: Met,
     /// A number that stands for everything that happened at the servers, and when.
     pub events: u64,
     /// What the server has recorded, if that was asked for, with the ids of the orders.
@@ -138,6 +136,7 @@ impl<'a> Simulation<'a> {
                 _ => None,
             },
             records,
+            registry: measure::nowhere(),
         };
         let mut processes = Vec::with_capacity(case.processes);
         // Each goes by the clock of the machine when it is made. All are made at once, so that the
@@ -169,17 +168,17 @@ impl<'a> Simulation<'a> {
             }
             time::sleep(TTL).await;
         }
-        let mut seen =
-            Seen { lost: self.network.lost(), events: self.network.events(), ..Seen::default() };
+        let mut seen = Seen { events: self.network.events(), ..Seen::default() };
+        seen.met.lost = self.network.lost();
         for (receipt, _) in &ended {
             let Some(receipt) = receipt else { continue };
-            seen.expired +=
+            seen.met.expired +=
                 u64::from(receipt.violation.is_some() || receipt.outcome == Outcome::Lost);
             let is_split = receipt.votes.is_some_and(|votes| {
                 let quorum = (votes.granted + votes.refused + votes.failed) / 2 + 1;
                 votes.granted < quorum && votes.refused < quorum
             });
-            seen.split += u64::from(is_split);
+            seen.met.split += u64::from(is_split);
         }
         seen.told = ended.iter().map(|(receipt, _)| receipt.as_ref().map(told)).collect();
         self.judge(&ended, began, &mut seen);
@@ -250,16 +249,13 @@ impl<'a> Simulation<'a> {
                 network.with(server, |server| server.step(by_ms));
             }
             Event::Deafen(server) => network.hang_up(server, false),
-            Event::Restart(server) => {
+            Event::Restart(server) | Event::Forget(server, _) => {
                 network.hang_up(server, true);
+                let has_keys = matches!(event, Event::Restart(_));
                 network.with(server, |server| {
-                    let kept = server.data().clone();
+                    let kept = if has_keys { server.data().clone() } else { kept };
                     server.restart(kept);
                 });
-            }
-            Event::Forget(server, _) => {
-                network.hang_up(server, true);
-                network.with(server, |server| server.restart(kept));
             }
             Event::Reset => {
                 // The ledger begins afresh, so what was sold until now is judged now.

@@ -2,7 +2,7 @@
 //! that is without findings otherwise: see `seeds.rs`.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::print_stdout, reason = "these are tests")]
 
-use std::{borrow::Cow, thread};
+use std::borrow::Cow;
 
 use locklab_shop::strategy::StrategyId::{
     self, Atomic, Fenced, Optimistic, Queue, Redlock, Safe, Watchdog,
@@ -83,18 +83,12 @@ fn noticed(&(what, strategy, troubles, mistake): &Row) -> (&'static str, Option<
         exact.strategy == strategy && case.troubles.iter().all(|it| exact.troubles.contains(it))
     };
     assert!(cases::EXACT.iter().any(bears), "{case} need not be exact without the mistake");
-    (what, search(&case, 0..SEEDS, Some(mistake)).unwrap().found)
+    (what, search(&case, SEEDS, Some(mistake)).unwrap().found)
 }
 
 #[test]
 fn every_mistake_is_noticed() {
-    let threads = thread::available_parallelism().unwrap().get();
-    let all: Vec<(&str, Option<u64>)> = thread::scope(|scope| {
-        let parts = (0..threads).map(|part| MISTAKES.iter().skip(part).step_by(threads));
-        let parts = parts.map(|part| scope.spawn(|| part.map(noticed).collect::<Vec<_>>()));
-        let parts: Vec<_> = parts.collect();
-        parts.into_iter().flat_map(|part| part.join().unwrap()).collect()
-    });
+    let all: Vec<(&str, Option<u64>)> = MISTAKES.iter().map(noticed).collect();
     all.iter().for_each(|(what, seed)| println!("{what}: seed {seed:?}"));
     let missed: Vec<_> = all.iter().filter(|(_, seed)| seed.is_none()).collect();
     assert!(missed.is_empty(), "{missed:#?}");

@@ -37,18 +37,7 @@ impl Connect for Way {
         let mut state = network.state.lock();
         state.count += 1;
         let connection = state.count;
-        let link = Link {
-            host: *host,
-            server: *server,
-            unread: Vec::new(),
-            inbox: Vec::new(),
-            reader: None,
-            is_broken: false,
-            is_shut: false,
-            is_left: false,
-            last_ms: [0; 2],
-        };
-        state.links.insert(connection, link);
+        state.links.insert(connection, Link { host: *host, server: *server, ..Link::default() });
         Ok(Box::new(End { network: network.clone(), connection }))
     }
 }
