@@ -2,13 +2,19 @@
 //! has to do with it.
 
 use futures_util::future::join_all;
-use locklab::strategy::{Expected, Strategy, table::STRATEGIES};
+use locklab::{
+    order::Order,
+    outcome::Outcome,
+    strategy::{Expected, Strategy, StrategyId, table::STRATEGIES},
+};
+use locklab_locks::wait::Policy;
 use nix::sys::signal::Signal;
 use serde_json::{Value, json};
 
 use crate::{
     redis_server::Redis,
-    server::{Reply, Server, assert_sold, until},
+    server::{Reply, Server, until},
+    simulated::{REDIS, Simulated, after, ms, patience},
 };
 
 fn sellers_of_carts() -> impl Iterator<Item = &'static Strategy> {
@@ -114,107 +120,64 @@ async fn carts_that_overlap_are_exact() {
 
 /// Two carts that take the same locks in opposite orders wait for each other until a lease ends; in
 /// sorted order, never. A lease that ended while the other lock was waited for guards nothing, so
-/// it is not used: both start again, and both are exact.
-#[tokio::test]
+/// it is not used: both start again, and both are exact. Nor is a place in one line kept for longer
+/// than the lease of another lasts.
+#[tokio::test(start_paused = true)]
 async fn opposite_orders_deadlock_until_the_ttl() {
-    let server = Server::start(&[]);
-    let given_up = "locklab_lock_ttl_violations_total{lock=\"safe\",stage=\"acquire\"}";
-    // Whether both waited until a lease ended, and whether one was given up.
-    let meet = async |order: &str, ttl: u32| {
-        server.reset_each(&["a", "b"], 2).await;
-        let before = server.metric(given_up).await;
-        // The pause before each lock gives both buyers the time to take their first one.
-        let query = |ttl: u32| {
-            format!(
-                "lock=safe&order={order}&ttl={ttl}s&fault=pause:400ms@acquire&wait=60s&\
-                 max_retries=1000&retry=jitter&base=50ms&cap=400ms"
-            )
-        };
-        let (shorter, longer) = (query(ttl), query(2 * ttl));
-        let (one, other) = (["a", "b"], ["b", "a"]);
-        let (one, other) = (buy(&server, &one, &shorter), buy(&server, &other, &longer));
-        let (one, other) = tokio::join!(one, other);
-        let waits = [&one, &other].map(|reply| reply.json["wait_ms"].as_f64().unwrap());
-        for reply in [one, other] {
-            assert_eq!(reply.outcome(), "sold", "{order}: {}", reply.text);
-            let locks = reply.json["items"].as_array().unwrap().len();
-            assert_eq!(locks, 2, "{order}");
+    for policy in [Policy::Jitter, Policy::Fifo] {
+        for (second, is_deadlock) in [(["a", "b"], false), (["b", "a"], true)] {
+            let shops = Simulated::selling(StrategyId::Safe, 1).await;
+            shops.reset(&["a", "b"], 2).await;
+            let buy = async |products: [&str; 2], ttl_ms| {
+                // The pause before each lock gives both buyers the time to take their first one.
+                let (faults, patience) = (shops.fault("pause:400ms@acquire"), patience(policy));
+                let cart = Order { faults, patience, ..shops.cart(&products, ttl_ms, 1) };
+                shops.buy(cart, Outcome::Sold).await
+            };
+            let (one, other) = tokio::join!(buy(["a", "b"], 5_000), buy(second, 10_000));
+            let given_up = "locklab_lock_ttl_violations_total{lock=\"safe\",stage=\"acquire\"}";
+            assert_eq!(shops.metric(given_up) > 0.0, is_deadlock, "{policy:?}");
+            for receipt in [one, other] {
+                assert_eq!(receipt.wait >= ms(5_000), is_deadlock, "{policy:?}: {receipt:?}");
+                assert!(receipt.wait < ms(20_000), "{policy:?}: {receipt:?}");
+            }
+            shops.has_sold("a", 2).await;
+            shops.has_sold("b", 2).await;
         }
-        for product in ["a", "b"] {
-            assert_sold(&server.audit(product).await, 2);
-        }
-        let deadlocked = waits.iter().all(|wait| *wait >= f64::from(ttl) * 1e3);
-        [deadlocked, server.metric(given_up).await > before]
-    };
-    assert_eq!(meet("sorted", 20).await, [false; 2]);
-    // On a busy machine, one of them may have both locks before the other comes.
-    let mut tries = 1;
-    while meet("given", 2).await != [true; 2] {
-        assert!(tries < 5, "there is no deadlock");
-        tries += 1;
-    }
-}
-
-/// The same in line: a place in one line is not kept for longer than the lease of another lasts.
-#[tokio::test]
-async fn carts_in_line_deadlock_until_the_ttl() {
-    let server = Server::start(&[]);
-    server.reset_each(&["a", "b"], 9).await;
-    let query = "lock=safe&order=given&retry=fifo&fault=pause:300ms@acquire&max_retries=1000";
-    let (one, other) = (["a", "b"], ["b", "a"]);
-    let (first, second) = (format!("{query}&ttl=2s&wait=30s"), format!("{query}&ttl=3s&wait=60s"));
-    let (one, other) = tokio::join!(buy(&server, &one, &first), buy(&server, &other, &second));
-    for reply in [one, other] {
-        assert_eq!(reply.outcome(), "sold", "{}", reply.text);
-        assert!(reply.json["wait_ms"].as_f64().unwrap() < 30_000.0, "{}", reply.text);
-    }
-    for product in ["a", "b"] {
-        assert_eq!(server.audit(product).await["ok"], true);
     }
 }
 
 /// What was locked first has to last for the work as well, however long the other locks were waited
 /// for: if it does not, the cart begins again.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_first_lease_of_a_cart_lasts_for_the_work() {
-    let (redis, servers) = Redis::with_two_servers().await;
-    servers[0].reset_each(&["a", "b"], 9).await;
-    let () = redis.send(&["SET", "lock:b", "a stranger"]).await;
-    let wait = "lock=safe&ttl=10s&retry=fixed&base=50ms&wait=60s&max_retries=1000";
-    let others = async {
-        until("a is locked", async || redis.is_locked("a").await).await;
-        let free = async {
-            let left = async || redis.send::<i64>(&["PTTL", "lock:a"]).await;
-            until("the lease of a is shorter than the work", async || left().await < 6_000).await;
-            redis.send::<()>(&["DEL", "lock:b"]).await;
-        };
-        let rival = format!("/purchase?product=a&{wait}&delay=1s");
-        tokio::join!(servers[1].post(&rival), free).0
+    let shops = Simulated::selling(StrategyId::Safe, 1).await;
+    shops.reset(&["a", "b"], 9).await;
+    // When it is free, the lease of `a` is shorter than the work.
+    shops.occupy(&[REDIS], "b", 5_000);
+    let order = |products, work_ms| Order {
+        patience: patience(Policy::Fixed),
+        ..shops.cart(products, 10_000, work_ms)
     };
-    let query = format!("{wait}&delay=6s");
-    let (cart, rival) = tokio::join!(buy(&servers[0], &["a", "b"], &query), others);
-    for reply in [cart, rival] {
-        assert_eq!((reply.outcome(), &reply.json["ttl_violated"]), ("sold", &false.into()));
-    }
-    for product in ["a", "b"] {
-        assert_eq!(servers[1].audit(product).await["ok"], true, "{product}");
-    }
+    let rival = after(100, async || shops.buy_from(1, order(&["a"], 1_000), Outcome::Sold).await);
+    let (cart, rival) = tokio::join!(shops.buy(order(&["a", "b"], 6_000), Outcome::Sold), rival);
+    assert_eq!((cart.violation, rival.violation), (None, None));
+    shops.has_sold("a", 2).await;
+    shops.has_sold("b", 1).await;
 }
 
 /// A cart is sold only while all its locks are held: that one of them was lost is enough.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_cart_that_has_lost_a_lock_is_not_sold() {
-    let (redis, server) = Redis::with_server(&[]).await;
-    server.reset_each(&["a", "b"], 1).await;
-    let steal = async {
-        server.stands_still(1).await;
-        let () = redis.send(&["SET", "lock:b", "a stranger"]).await;
-    };
-    // The pause lasts for several renewals after the theft, however late that comes.
-    let query = "lock=watchdog&ttl=3s&fault=pause:10s@before-write";
-    let (reply, ()) = tokio::join!(buy(&server, &["a", "b"], query), steal);
-    assert_eq!(reply.outcome(), "lost", "{}", reply.text);
-    assert_eq!((left(&server, "a").await, left(&server, "b").await), (1, 1));
+    let shops = Simulated::selling(StrategyId::Watchdog, 1).await;
+    shops.reset(&["a", "b"], 1).await;
+    let steal = after(100, async || shops.occupy(&[REDIS], "b", 60_000));
+    let faults = shops.fault("pause:10s@before-write");
+    let cart = Order { faults, ..shops.cart(&["a", "b"], 20_000, 1) };
+    let (lost, ()) = tokio::join!(shops.buy(cart, Outcome::Lost), steal);
+    assert_eq!(lost.violation, None, "no lease has run out");
+    shops.has_sold("a", 0).await;
+    shops.has_sold("b", 0).await;
 }
 
 /// From when a cart reads the stock, the store refuses older holders of each of its products.

@@ -25,6 +25,7 @@ use tokio_util::sync::CancellationToken;
 use crate::{
     redis_server::{Farm, Redis},
     server::{Reply, assert_sold, until},
+    simulated::{Simulated, after},
 };
 
 /// Every strategy takes a fault at each of its steps, and the server outlives them all.
@@ -150,13 +151,12 @@ async fn nothing_is_read_before_the_bar_is_raised() {
 }
 
 /// A ghost that nobody has followed is late, and harms nobody: its write is not refused.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_fenced_ghost_without_a_follower_may_write() {
-    let (_redis, server) = Redis::with_server(&[]).await;
-    server.reset("p", 1).await;
-    let reply = server.post("/purchase?product=p&lock=fenced&ttl=3s&delay=3500ms").await;
-    assert_eq!((reply.outcome(), &reply.json["ttl_violated"]), ("sold", &true.into()));
-    assert_eq!(server.audit("p").await["ok"], true);
+    let shops = Simulated::selling(StrategyId::Fenced, 1).await;
+    let late = shops.buy(shops.order(3_000, 3_500), Outcome::Sold).await;
+    assert!(late.violation.is_some(), "{late:?}");
+    shops.has_sold("p", 1).await;
 }
 
 /// A write whose reply is dropped has sold the unit: the buyer is told that it is unknown, the
@@ -196,18 +196,15 @@ async fn a_dropped_reply_to_a_release() {
 }
 
 /// A crash of somebody who does not hold the mutex frees nobody's.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_bystander_that_crashes_frees_nothing() {
-    let (_redis, server) = Redis::with_server(&[]).await;
-    server.reset("p", 9).await;
-    let holder = server.post("/purchase?product=p&lock=mutex&delay=4s");
-    let others = async {
-        server.reads_stock(1.0).await;
-        server.post("/purchase?product=p&lock=mutex&fault=crash@acquire").await;
-        server.post("/purchase?product=p&lock=mutex").await
-    };
-    let (holder, other) = tokio::join!(holder, others);
-    assert_eq!((holder.outcome(), other.outcome()), ("sold", "busy"));
+    let shops = Simulated::selling(StrategyId::Mutex, 9).await;
+    let others = after(100, async || {
+        let crash = Order { faults: shops.fault("crash@acquire"), ..shops.order(5_000, 1) };
+        shops.buy(crash, Outcome::Error).await;
+        shops.buy(shops.order(5_000, 1), Outcome::Busy).await;
+    });
+    tokio::join!(shops.buy(shops.order(5_000, 4_000), Outcome::Sold), others);
 }
 
 /// Once a product is sold under fencing tokens, a blind write without one is refused: it could be

@@ -45,7 +45,7 @@
 //! | a dead waiter blocks a fair lock's queue | `waiting::whoever_leaves_the_line_blocks_nobody` |
 //! | polling starves those who wait longest | `waiting::first_come_first_served`, `waiting::other_servers_get_their_turn` |
 //! | several locks have one deadline each, and none over all | `carts::one_deadline_over_all_locks` |
-//! | … are taken in opposite orders | `carts::opposite_orders_deadlock_until_the_ttl`, `carts::carts_in_line_deadlock_until_the_ttl` |
+//! | … are taken in opposite orders | `carts::opposite_orders_deadlock_until_the_ttl` |
 //! | … and "both held" after the first has expired is a success | `carts::the_first_lease_of_a_cart_lasts_for_the_work` |
 //! | acknowledgements are counted instead of units | `queue::a_ticket_is_sold_once_however_often_it_is_delivered` |
 //! | losers come back in step, without jitter | `waiting::losers_come_back` |
@@ -94,8 +94,12 @@ use crate::{
     proxy::Proxy,
     redis_server::{Farm, Redis, at_redis},
     server::{BRIEF, Reply, Server, assert_sold, until},
+    simulated::{REDIS, Simulated, after},
 };
-use locklab::strategy::{Expected, Family};
+use locklab::{
+    outcome::Outcome::{Busy, Sold},
+    strategy::{Expected, Family, StrategyId::Watchdog},
+};
 
 /// The locks that are a key in Redis.
 fn redis_locks() -> impl Iterator<Item = (&'static str, Expected)> {
@@ -132,27 +136,18 @@ fn every_defect_has_its_test() {
 
 /// A renewal whose reply is lost does not end the renewing, nor the lease; nor does the loss of
 /// every connection.
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn renewing_outlives_a_lost_reply_and_a_reconnect() {
-    let (redis, proxy, server) = Redis::behind_proxy(&[]).await;
-    server.reset("p", 1).await;
-    let renewals = async |outcome: &str| server.lock_total("watchdog", "renewals", outcome).await;
+    let shops = Simulated::selling(Watchdog, 1).await;
     let meanwhile = async {
-        until("the buyer has the lock", async || redis.is_locked("p").await).await;
-        let holder: String = redis.send(&["GET", "lock:p"]).await;
-        proxy.hold_at("EVALSHA");
-        until("a reply is lost", async || renewals("unknown").await >= 1.0).await;
-        proxy.pass();
-        for what in ["it is renewed again", "it is renewed over a new connection"] {
-            let before = renewals("renewed").await;
-            until(what, async || renewals("renewed").await > before).await;
-            let () = redis.send(&["CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"]).await;
-        }
-        assert_eq!(redis.send::<String>(&["GET", "lock:p"]).await, holder);
+        // The first renewal is due after four seconds.
+        after(3_990, async || shops.cut(&[REDIS], 500)).await;
+        after(3_000, async || assert_eq!(shops.total("renewals", "unknown"), 1.0)).await;
+        shops.network.hang_up(REDIS, true);
+        after(11_000, async || shops.buy_from(1, shops.order(1_000, 1), Busy).await).await;
     };
-    let reply =
-        server.post_and("/purchase?product=p&lock=watchdog&ttl=12s&delay=20s", meanwhile).await;
-    assert_eq!((reply.outcome(), &reply.json["ttl_violated"]), ("sold", &false.into()));
+    let (long, ()) = tokio::join!(shops.buy(shops.order(12_000, 20_000), Sold), meanwhile);
+    assert_eq!((long.renewals, long.violation), (4, None));
 }
 
 /// An acquire whose reply is lost has made this claim the holder. Sent again, it would find its own
@@ -175,19 +170,13 @@ async fn an_acquire_without_an_answer_is_not_sent_again() {
     }
 }
 
-/// Once its holder has been answered, Redis hears nothing more of a lock: not in the time in which
-/// another one is renewed again and again.
-#[tokio::test]
+/// Once its holder has been answered, Redis hears nothing more of a lock.
+#[tokio::test(start_paused = true)]
 async fn nothing_is_renewed_after_the_release() {
-    let (redis, server) = Redis::with_server(&[]).await;
-    let mut monitor = Monitor::start(&redis).await;
-    server.reset_each(&["p", "q"], 1).await;
-    let buy = "/purchase?lock=watchdog&ttl=6s&delay=5s&product";
-    assert_eq!(server.post(&format!("{buy}=p")).await.outcome(), "sold");
-    let held = monitor.named(&redis, "p").await;
-    assert!(held.iter().any(|line| line.contains("PEXPIRE")), "it was renewed: {held:?}");
-    assert_eq!(server.post(&format!("{buy}=q")).await.outcome(), "sold");
-    assert_eq!(monitor.named(&redis, "p").await, Vec::<String>::new());
+    let shops = Simulated::selling(Watchdog, 1).await;
+    assert_eq!(shops.buy(shops.order(6_000, 5_000), Sold).await.renewals, 2);
+    let heard = shops.monitor(REDIS);
+    after(600_000, async || assert!(heard.lock().is_empty(), "{heard:?}")).await;
 }
 
 /// Redis stops answering while somebody waits for a lock: that is no busy lock, and is not waited

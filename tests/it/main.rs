@@ -101,6 +101,7 @@ mod series;
 mod server;
 mod sessions;
 mod signals;
+mod simulated;
 mod sql_answers;
 mod sql_cancel;
 mod sql_database;

@@ -3,46 +3,54 @@
 use std::cell::Cell;
 
 use futures_util::future::join_all;
+use locklab::{
+    order::{Order, receipt::Failure},
+    outcome::Outcome,
+    strategy::StrategyId::Queue,
+};
+use locklab_locks::wait::Patience;
+use locklab_simulator::process::QUEUE_MAX;
 use nix::sys::signal::Signal;
 use reqwest::{Method, StatusCode};
+use tokio::time::Instant;
 
 use crate::{
     hang_up::Client,
     redis_server::Redis,
     server::{Server, assert_sold, count, until},
+    simulated::{REDIS, Simulated, after, ms},
 };
 
 const ELECTIONS: &str = "locklab_queue_elections_total";
 const WAITING: &str = "locklab_queue_waiting";
 
+/// An order whose buyer waits for so many ms.
+fn waiting(shops: &Simulated, wait_ms: u64, ttl_ms: u64, work_ms: u64) -> Order {
+    let patience = Patience { wait: ms(wait_ms), ..Patience::default() };
+    Order { patience, ..shops.order(ttl_ms, work_ms) }
+}
+
 /// A lease is not renewed for ever, so the consumer takes one that lasts for the work.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn long_work_is_done_whatever_the_ttl() {
-    let server = Server::start(&[]);
-    server.reset("p", 5).await;
-    let path = "/purchase?product=p&lock=queue&ttl=100ms&delay=2500ms&wait=60s";
-    server.post(path).await.ended("sold");
+    let shops = Simulated::selling(Queue, 5).await;
+    shops.buy(waiting(&shops, 60_000, 100, 25_000), Outcome::Sold).await;
 }
 
 /// Three buyers want more than can be served in time. The consumer does not work for those who will
 /// have left: it would never again be in time for anybody.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn work_in_vain_delays_nobody() {
-    const WANTED: usize = 6;
-    let server = Server::start(&[]);
-    server.reset("p", 100).await;
-    let sold = Cell::new(0);
+    let shops = Simulated::selling(Queue, 100).await;
+    let (sold, end) = (Cell::new(0), Instant::now() + ms(60_000));
     let buyers = (0..3).map(async |_| {
-        for _ in 0..20 {
-            if sold.get() >= WANTED {
-                break;
-            }
-            let reply = server.post("/purchase?product=p&lock=queue&delay=800ms&wait=2s").await;
-            sold.update(|sold| sold + usize::from(reply.json["outcome"] == "sold"));
+        while Instant::now() < end {
+            let receipt = shops.purchase(0, waiting(&shops, 2_000, 5_000, 800)).await;
+            sold.update(|sold| sold + usize::from(receipt.outcome == Outcome::Sold));
         }
     });
     join_all(buyers).await;
-    assert!(sold.get() >= WANTED, "{} were sold", sold.get());
+    assert!(sold.get() >= 50, "{} were sold, and there was time for 75", sold.get());
 }
 
 /// More than may wait are turned away at once, with 429 and when to come back; those who were let
@@ -272,29 +280,21 @@ async fn a_ticket_that_may_be_in_the_queue_is_not_turned_away() {
 
 /// A queue of tickets that nobody waits for any more, for their server was killed: it is full until
 /// their time is over, and then it is not.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_tickets_of_a_dead_server_end() {
-    let redis = Redis::start().await;
-    let start = || redis.server(&["--queue-max", "2"]);
-    let [dying, other] = [start(), start()];
-    other.reset("p", 5).await;
-    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
-    // Long enough for the queue to be found full, and for somebody to be turned away.
-    let path = "/purchase?product=p&lock=queue&wait=8s";
-    let buyers = join_all((0..2).map(|_| dying.request(Method::POST, path).send()));
-    let kill = async {
-        let full = async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 2;
-        until("the queue is full", full).await;
-        dying.signal(Signal::SIGKILL);
-        other.post("/purchase?product=p&lock=queue").await.with_status(429);
-        let () = redis.send(&["DEL", "lock:p"]).await;
-        until("it is not full any more", async || {
-            other.post("/purchase?product=p&lock=queue").await.status == StatusCode::OK
-        })
-        .await;
-    };
-    tokio::join!(buyers, kill);
-    assert_eq!(other.audit("p").await["ok"], true);
+    let shops = Simulated::selling(Queue, 5).await;
+    // Nobody is elected while they are in time.
+    shops.occupy(&[REDIS], "p", 8_200);
+    let buy = async |process| shops.purchase(process, waiting(&shops, 8_000, 5_000, 1)).await;
+    let other = after(500, async || {
+        // To all others, a process that is cut off for ever is dead.
+        shops.cut(&[REDIS], 600_000);
+        let turned_away = after(7_000, async || buy(1).await).await;
+        assert!(matches!(turned_away.failure, Some(Failure::QueueFull(_))), "{turned_away:?}");
+        assert_eq!(after(1_000, async || buy(1).await).await.outcome, Outcome::Sold);
+    });
+    tokio::join!(join_all((0..QUEUE_MAX).map(|_| buy(0))), other);
+    shops.has_sold("p", 1).await;
 }
 
 /// A server that stops in the middle of a ticket resigns: its lease is released.
@@ -328,16 +328,14 @@ async fn what_is_no_ticket_blocks_no_queue() {
 }
 
 /// A queue that has lost its tickets is looked at again, but not in a frenzy.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn an_empty_queue_is_not_stormed() {
-    let (redis, server) = Redis::with_server(&[]).await;
-    server.reset("p", 5).await;
-    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
-    let lose = async {
-        until("it waits", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 1).await;
-        let () = redis.send(&["DEL", "queue:p", "lock:p"]).await;
-        let () = redis.send(&["PUBLISH", "released:p", ""]).await;
-    };
-    server.post_and("/purchase?product=p&lock=queue&ttl=60s&wait=6s", lose).await.ended("busy");
-    assert_eq!(server.metric(ELECTIONS).await, 1.0, "one lease is enough to wait under");
+    let shops = Simulated::selling(Queue, 5).await;
+    shops.occupy(&[REDIS], "p", 60_000);
+    let lose = after(100, async || {
+        shops.send(&[REDIS], &["DEL", "queue:p", "lock:p"]);
+        shops.send(&[REDIS], &["PUBLISH", "released:p", ""]);
+    });
+    tokio::join!(shops.buy(waiting(&shops, 6_000, 60_000, 1), Outcome::Busy), lose);
+    assert_eq!(shops.metric(ELECTIONS), 1.0, "one lease is enough to wait under");
 }

@@ -3,18 +3,20 @@
 use std::cell::Cell;
 
 use futures_util::future::join_all;
+use locklab::{order::Order, outcome::Outcome, strategy::StrategyId::Redlock};
 use locklab_locks::{
     lease::Acquired,
     lock::{Attempt, Release, Votes},
+    wait::Policy,
     wires::redis::RedisMode,
 };
 use serde_json::{Value, json};
-use tokio::time::{Duration, Instant};
 
 use crate::{
     lock_bench::Bench,
     redis_server::{Farm, Redis},
     server::{Server, count, until},
+    simulated::{NODES, Simulated, after, patience},
 };
 
 /// How many nodes hold the product's lock.
@@ -32,7 +34,7 @@ pub async fn votes(server: &Server, vote: &str) -> f64 {
 }
 
 /// Makes a stranger hold the lock of `p` at these nodes.
-pub async fn occupy(nodes: &[Redis]) {
+async fn occupy(nodes: &[Redis]) {
     for node in nodes {
         node.send::<()>(&["SET", "lock:p", "a stranger", "PX", "60000"]).await;
     }
@@ -114,47 +116,29 @@ async fn a_majority_decides() {
 
 /// A loser takes back the votes that it had. That must not wake it: the lock is still held, and its
 /// tries would be used up at once.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_loser_does_not_wake_itself() {
-    let farm = Farm::voting().await;
-    let server = farm.server(&[]);
-    server.reset("p", 1).await;
-    occupy(&farm.nodes[..3]).await;
-    for retry in ["notify", "fifo"] {
-        let query = format!("product=p&lock=redlock&retry={retry}&wait=2s&cap=10s");
-        // At once, when it listens, and when its patience is over. On a busy machine, the first try
-        // may take all of that time, or nobody can listen at once, and then it asks more often.
-        until(&format!("with {retry}, it tries three times at most"), async || {
-            let reply = server.post(&format!("/purchase?{query}")).await.ended("busy");
-            (1..=2).contains(&reply.json["retries"].as_u64().unwrap())
-        })
-        .await;
+    let shops = Simulated::selling(Redlock, 1).await;
+    shops.occupy(&NODES[..3], "p", 600_000);
+    for policy in [Policy::Notify, Policy::Fifo] {
+        let order = Order { patience: patience(policy), ..shops.order(5_000, 1) };
+        // At once, when it listens, and when its patience is over.
+        assert_eq!(shops.buy(order, Outcome::Busy).await.retries, 2, "{policy:?}");
     }
 }
 
 /// Nobody has a majority, and nobody can: that is no contention, and counted apart.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn split_votes_are_told_from_contention() {
-    let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", "1s"]);
-    server.reset("p", 1).await;
-    farm.nodes[0].hang();
-    occupy(&farm.nodes[1..3]).await;
-    let counted = async || [attempts(&server, "contended").await, attempts(&server, "split").await];
-    // On a busy machine, another node may be too late to vote: then somebody else comes.
-    until("only the silent node has not voted", async || {
-        let [contended, split] = counted().await;
-        let reply = server.post("/purchase?product=p&lock=redlock").await;
-        if reply.json["votes"] != json!({"granted": 2, "refused": 2, "failed": 1}) {
-            return false;
-        }
-        assert_eq!(reply.outcome(), "busy", "{}", reply.text);
-        assert_eq!(counted().await, [contended, split + 1.0]);
-        true
-    })
-    .await;
-    farm.nodes[0].wake();
-    until("the late vote is undone", async || holding(&farm.nodes, "p").await == 2).await;
+    let shops = Simulated::selling(Redlock, 2).await;
+    // From now on, the nodes know the scripts.
+    shops.buy(shops.order(5_000, 1), Outcome::Sold).await;
+    shops.cut(&NODES[..1], 60);
+    shops.occupy(&NODES[1..3], "p", 60_000);
+    let votes = shops.buy(shops.order(60_000, 1), Outcome::Busy).await.votes.unwrap();
+    assert_eq!((votes.granted, votes.refused, votes.failed), (2, 2, 1));
+    assert_eq!(["contended", "split"].map(|it| shops.total("attempts", it)), [0.0, 1.0]);
+    after(1_000, async || assert_eq!(shops.locked_at(), NODES[1..3], "its vote is undone")).await;
 }
 
 /// Whoever is outvoted while a node is silent has not done with it: its vote may come yet, and is
@@ -256,29 +240,6 @@ async fn one_redis_is_one_node() {
     let urls = ["/0", "/1", "/2"].map(|database| redis.url() + database).join(",");
     let server = redis.server(&["--redlock-urls", &urls]);
     server.says_against("redlock", "is named twice").await;
-}
-
-/// A node comes back to the roll when its time is over, which begins again after each silence:
-/// meanwhile, the node may have voted, and lost its memory again.
-#[tokio::test]
-async fn a_node_votes_again_after_the_delay() {
-    let farm = Farm::with_nodes_to_break().await;
-    let delay = ["--redlock-restart-delay", "5s", "--redlock-timeout", "2s"];
-    let server = farm.server(&delay);
-    server.has_voters(5).await;
-    farm.nodes[0].send::<()>(&["FLUSHALL"]).await;
-    server.has_voters(4).await;
-    // It may have been late before, too.
-    let before = server.asked("redlock-1", "vote", "error").await;
-    farm.nodes[0].hang();
-    until("it is asked, and silent", async || {
-        server.asked("redlock-1", "vote", "error").await > before
-    })
-    .await;
-    let woken = Instant::now();
-    farm.nodes[0].wake();
-    server.has_voters(5).await;
-    assert!(woken.elapsed() >= Duration::from_secs(5), "{:?}", woken.elapsed());
 }
 
 /// A lease that could outlast the memory of a node is not granted.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use locklab::product::Product;
+use locklab::{outcome::Outcome, product::Product, strategy::StrategyId};
 use locklab_locks::{
     lock::redlock::RedlockLock,
     measure,
@@ -13,35 +13,46 @@ use locklab_locks::{
         tls::TlsFiles,
     },
 };
-use tokio::time::{Duration, Instant};
+use locklab_simulator::network::Cut;
+use tokio::time::{self, Duration};
 
 use crate::{
     redis_server::{Farm, Redis, lent_voters},
     server::until,
+    simulated::{NODES, RESTART_DELAY, Simulated, after},
 };
+
+/// A node has lost its memory, and then something happens when half of its time is over. It votes
+/// again a whole delay after that, and not before.
+async fn waits_again_after(happen: impl FnOnce(&Simulated)) {
+    let shops = Simulated::selling(StrategyId::Redlock, 9).await;
+    let voters =
+        async || shops.buy(shops.order(5_000, 1), Outcome::Sold).await.votes.unwrap().granted;
+    assert_eq!(voters().await, 5);
+    shops.flush(NODES[0]);
+    time::sleep(RESTART_DELAY / 2).await;
+    happen(&shops);
+    time::sleep(RESTART_DELAY).await;
+    assert_eq!(voters().await, 4);
+    assert_eq!(after(6_000, voters).await, 5);
+}
+
+/// The time for which a node does not vote begins again after each silence: meanwhile, the node may
+/// have voted, and lost its memory again.
+#[tokio::test(start_paused = true)]
+async fn a_node_that_was_silent_waits_again() {
+    waits_again_after(|shops| {
+        let until_ms = shops.network.now_ms() + 2_000;
+        (0..2).for_each(|host| shops.network.cut(Cut { host, server: NODES[0], until_ms }));
+    })
+    .await;
+}
 
 /// A node that loses its memory while it waits may have voted in between: each server lets it vote
 /// when it has waited for long enough by that server's clock. So it has to wait again.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_node_that_forgets_again_waits_again() {
-    let farm = Farm::voting().await;
-    let delay = ["--redlock-restart-delay", "5s", "--redlock-timeout", "2s"];
-    let server = farm.server(&delay);
-    let looks = async || server.asked("redlock-1", "vote", "ok").await;
-    server.has_voters(5).await;
-    farm.nodes[0].send::<()>(&["FLUSHALL"]).await;
-    server.has_voters(4).await;
-    // The first of two looks may have begun before.
-    let two_looks = async || {
-        let before = looks().await;
-        until("it is looked at again", async || looks().await >= before + 2.0).await;
-    };
-    two_looks().await;
-    let forgot = Instant::now();
-    farm.nodes[0].send::<()>(&["FLUSHALL"]).await;
-    two_looks().await;
-    server.has_voters(5).await;
-    assert!(forgot.elapsed() >= Duration::from_secs(5), "{:?}", forgot.elapsed());
+    waits_again_after(|shops| shops.flush(NODES[0])).await;
 }
 
 /// Nodes that only wait must not be started again, for then they would have to wait again.

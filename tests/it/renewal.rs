@@ -1,12 +1,18 @@
 //! The watchdog: leases that last as long as the work, and what happens when they do not.
 
 use futures_util::future::join_all;
+use locklab::{
+    order::Order,
+    outcome::Outcome::{Busy, Error, Lost, Sold},
+    strategy::StrategyId::Watchdog,
+};
 use nix::sys::signal::Signal;
 use reqwest::StatusCode;
 
 use crate::{
     redis_server::Redis,
-    server::{BRIEF, assert_sold, until},
+    server::{assert_sold, until},
+    simulated::{REDIS, Simulated, after, ms},
 };
 
 /// Work of several ttls: nobody comes in, and the lease was never violated, although Redis forgets
@@ -53,44 +59,33 @@ async fn a_lost_lease_cancels_the_work() {
 }
 
 /// Renewals without an answer are no loss, a passed deadline is: the work is cancelled then.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_redis_that_hangs_ends_the_lease_at_its_deadline() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
-    server.reset("p", 1).await;
-    let hang = async {
-        server.reads_stock(1.0).await;
-        redis.hang();
-    };
-    server.post_and("/purchase?product=p&lock=watchdog&ttl=3s&delay=60s", hang).await.ended("lost");
-    redis.wake();
-    until("nothing is left", async || !redis.is_locked("p").await).await;
+    let shops = Simulated::selling(Watchdog, 1).await;
+    let hang = after(100, async || shops.cut(&[REDIS], 4_000));
+    let (long, ()) = tokio::join!(shops.buy(shops.order(3_000, 60_000), Lost), hang);
+    assert!((ms(2_900)..ms(3_200)).contains(&long.duration), "{long:?}");
+    after(2_000, async || shops.has_sold("p", 0).await).await;
+    assert!(shops.locked_at().is_empty());
 }
 
 /// A stuck holder is not renewed for ever.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_hold_is_capped() {
-    let (redis, server) = Redis::with_server(&[]).await;
-    server.reset("p", 1).await;
-    until("somebody has got stuck", async || {
-        let stuck = server.post("/purchase?product=p&lock=watchdog&ttl=500ms&delay=60s").await;
-        // On a busy machine, a grant may come when its ttl is over: that is none.
-        assert!(["lost", "busy"].contains(&stuck.outcome()), "{}", stuck.text);
-        stuck.outcome() == "lost"
-    })
-    .await;
-    until("the lock is free", async || !redis.is_locked("p").await).await;
-    assert_eq!(server.post("/purchase?product=p&lock=watchdog").await.outcome(), "sold");
+    let shops = Simulated::selling(Watchdog, 1).await;
+    let stuck = shops.buy(shops.order(1_000, 60_000), Lost).await;
+    assert!((ms(19_000)..ms(20_100)).contains(&stuck.duration), "twenty ttls: {stuck:?}");
+    shops.buy(shops.order(1_000, 1), Sold).await;
 }
 
 /// A crash ends the renewals with the process: the lock is free after its ttl.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_crash_is_not_renewed() {
-    let (redis, server) = Redis::with_server(&[]).await;
-    server.reset("p", 1).await;
-    // Renewals end after twenty ttls by themselves, which is longer than anybody waits here.
-    server.post("/purchase?product=p&lock=watchdog&ttl=3s&fault=crash@after-acquire").await;
-    until("the ttl frees it", async || !redis.is_locked("p").await).await;
-    assert_eq!(server.post("/purchase?product=p&lock=watchdog").await.outcome(), "sold");
+    let shops = Simulated::selling(Watchdog, 1).await;
+    let crash = Order { faults: shops.fault("crash@after-acquire"), ..shops.order(3_000, 1) };
+    shops.buy(crash, Error).await;
+    after(2_900, async || shops.buy(shops.order(3_000, 1), Busy).await).await;
+    after(100, async || shops.buy(shops.order(3_000, 1), Sold).await).await;
 }
 
 /// The whole process is really stopped (SIGSTOP) for longer than the ttl, the watchdog with it. A

@@ -2,25 +2,19 @@
 
 use futures_util::future::join_all;
 use locklab::{
-    product::Product,
-    strategy::{Family, table::STRATEGIES},
+    order::Order,
+    outcome::Outcome,
+    strategy::{Family, StrategyId, table::STRATEGIES},
 };
-use locklab_locks::{
-    lease::{Acquired, keeper::Wish},
-    wait::{Patience, Policy},
-    wires::redis::RedisMode,
-};
+use locklab_locks::wait::Policy;
 use reqwest::Method;
 use strum::VariantArray;
-use tokio::{
-    task::JoinHandle,
-    time::{Duration, timeout},
-};
+use tokio::task::JoinHandle;
 
 use crate::{
-    lock_bench::{Bench, TTL},
     redis_server::{Farm, Redis},
     server::{Reply, Server, count, until},
+    simulated::{NODES, Simulated, ms, patience},
 };
 
 /// With every policy but `none`, as many buyers as there are units all get one in the end.
@@ -107,19 +101,14 @@ async fn the_ttl_of_a_dead_holder_ends_the_wait() {
 
 /// Redlock needs a majority of its nodes: nobody waits for the others, which somebody else may hold
 /// for much longer.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_minority_is_not_waited_for() {
-    let bench = Bench::new("redlock", RedisMode::Multiplexed).await;
-    let ttls = ["600000", "600000", "2000", "2000", "2000"];
-    for (node, ttl) in bench.farm.nodes.iter().zip(ttls) {
-        node.send::<()>(&["SET", "lock:default", "a stranger", "PX", ttl]).await;
-    }
-    let (product, wish) = (Product::default(), Wish::lasting(TTL));
-    let patience = Patience { policy: Policy::Notify, wait: TTL, ..Patience::default() };
-    let acquired = bench.keeper.acquire(&product, &wish, &patience);
-    // Far longer than a majority is held, and far shorter than all of them are.
-    let acquired = timeout(Duration::from_secs(60), acquired).await;
-    assert!(matches!(acquired, Ok(Ok(Acquired::Lease(_)))), "{acquired:?}");
+    let shops = Simulated::selling(StrategyId::Redlock, 1).await;
+    shops.occupy(&NODES[..2], "p", 600_000);
+    shops.occupy(&NODES[2..], "p", 3_000);
+    let order = Order { patience: patience(Policy::Notify), ..shops.order(5_000, 1) };
+    let waited = shops.buy(order, Outcome::Sold).await.wait;
+    assert!((ms(3_000)..ms(3_100)).contains(&waited), "{waited:?}");
 }
 
 /// The locks that are held at the server where others wait, for a while: `mutex` reaches no other
