@@ -88,7 +88,7 @@ impl RecorderTask {
     async fn send(mut self, stock: &dyn Stock, offset: &Mutex<Offset>) {
         let mut messages = Vec::with_capacity(BATCH_MAX);
         // What the store does not have yet, and who waits until it has everything.
-        let (mut notes, mut waiting) = (Vec::<Note>::new(), Vec::new());
+        let (mut notes, mut waiting) = (Vec::<Note>::new(), Vec::<oneshot::Sender<()>>::new());
         let (mut failed, mut is_open) = (Failed::default(), true);
         while is_open || !notes.is_empty() {
             tokio::select! {
@@ -117,6 +117,8 @@ impl RecorderTask {
                     done.send(()).ok();
                 }
             }
+            // While the store fails, callers leave at once, and must not pile up here.
+            waiting.retain(|done| !done.is_closed());
         }
     }
 
