@@ -37,19 +37,10 @@ pub const EXACT: &[Case] = &[
     case(StrategyId::Queue, &[Network, Leavers, Unheard, Deaths, Clocks, Restarts, Resets]),
 ];
 
-/// What keeps nobody waiting who wants the lock.
-const QUIET: &[Trouble] = &[Unheard, Deafness];
-
-/// What serves everybody soon if nothing else happens.
-pub const CALM: &[Case] = &[
-    case(StrategyId::Safe, QUIET),
-    case(StrategyId::Watchdog, QUIET),
-    case(StrategyId::Fenced, QUIET),
-    case(StrategyId::Redlock, QUIET),
-    case(StrategyId::Optimistic, QUIET),
-    case(StrategyId::Atomic, QUIET),
-    case(StrategyId::Queue, QUIET),
-];
+/// What serves everybody soon if nothing happens that would keep anybody waiting.
+pub fn calm() -> impl Iterator<Item = Case> {
+    EXACT.iter().map(|case| of(case.strategy, case.processes, false, &[Unheard, Deafness]))
+}
 
 /// What oversells, loses a sale or stays locked, if there is one such trouble.
 pub const BROKEN: &[Case] = &[

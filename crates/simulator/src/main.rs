@@ -1,8 +1,8 @@
 //! Searches seeds for one under which a strategy fails, or tells what happens under a seed.
 
-use std::{borrow::Cow, error::Error, io::Write, process::ExitCode};
+use std::{borrow::Cow, collections::BTreeSet, error::Error, io::Write, process::ExitCode};
 
-use clap::Parser;
+use clap::{Parser, builder::PossibleValuesParser, builder::TypedValueParser};
 use locklab_shop::strategy::StrategyId;
 use locklab_simulator::{
     Met, cases, explain,
@@ -13,15 +13,16 @@ use locklab_simulator::{
 /// Runs the locks and the shop in a simulated network, in which a seed decides what goes wrong.
 #[derive(Parser)]
 struct Arguments {
-    /// The strategy, as in lock=; if none is named, all: with what they bear, and what they do not
+    /// The strategy, as in lock=; without one, all are played, with the troubles that each bears
+    /// and those that break it
+    #[arg(value_parser = simulated())]
     strategy: Option<StrategyId>,
-    /// What may go wrong: network, leavers, unheard, deafness, deaths, pauses, clocks, restarts,
-    /// amnesia, resets
+    /// What may go wrong
     #[arg(long, value_delimiter = ',', requires = "strategy")]
     with: Vec<Trouble>,
     /// How many processes sell
-    #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..=9))]
-    processes: u8,
+    #[arg(long, default_value_t = 2, value_parser = 1..=9, requires = "strategy")]
+    processes: i64,
     /// Lets nodes of Redlock vote at once that have lost their memory
     #[arg(long, requires = "strategy")]
     hasty: bool,
@@ -36,10 +37,16 @@ struct Arguments {
     seeds: u64,
 }
 
+/// Takes the strategies whose servers are simulated: others would sell nothing, and seem exact.
+fn simulated() -> impl TypedValueParser<Value = StrategyId> {
+    let names = cases::EXACT.iter().chain(cases::BROKEN).map(|case| case.strategy.row().name);
+    PossibleValuesParser::new(names.collect::<BTreeSet<_>>()).try_map(|name| name.parse())
+}
+
 fn main() -> Result<ExitCode, Box<dyn Error>> {
     let Arguments { strategy, with, processes, hasty, seed, without, seeds } = Arguments::parse();
     let mut out = std::io::stdout();
-    let (troubles, processes) = (Cow::Owned(with), processes.into());
+    let (troubles, processes) = (Cow::Owned(with), processes.try_into()?);
     let named = strategy.map(|strategy| Case { strategy, troubles, processes, is_hasty: hasty });
     if let (Some(seed), Some(case)) = (seed, &named) {
         let told = match &without[..] {

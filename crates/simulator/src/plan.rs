@@ -9,7 +9,7 @@ use locklab_locks::{
 };
 use locklab_shop::strategy::{StrategyId, server::Backend};
 use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::IndexedRandom};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::IntoStaticStr;
 use tokio::time::Duration;
 
 use crate::network::Pace;
@@ -22,7 +22,7 @@ pub const PAUSE: Duration = Duration::from_secs(4);
 const NODES: usize = 3;
 
 /// What can go wrong.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr, VariantArray)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr, clap::ValueEnum)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Trouble {
     /// Messages are late, connections break, and a process is cut off from a server.

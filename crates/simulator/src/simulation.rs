@@ -115,26 +115,23 @@ impl<'a> Simulation<'a> {
     ) -> Result<Self, Box<dyn Error>> {
         Source::seed_thread(seed);
         let source = Source::default();
-        let mut servers = Vec::with_capacity(plan.servers);
-        for number in 0..plan.servers {
-            let draw = || source.draw::<u16>();
-            // Clocks of servers run apart by up to 5 ms in a second.
-            let mut server = Server::new(number, i64::from(draw()), i64::from(draw() % 11) - 5);
-            if let Some(Mistake::Sent(slip)) = mistake {
-                server.slip = Some(slip);
-            }
-            servers.push(server);
-        }
+        let (slip, blunder) = match mistake {
+            Some(Mistake::Sent(slip)) => (Some(slip), None),
+            Some(Mistake::Treated(blunder)) => (None, Some(blunder)),
+            None => (None, None),
+        };
+        let draw = || i64::from(source.draw::<u16>());
+        // Clocks of servers run apart by up to 5 ms in a second.
+        let servers = (0..plan.servers).map(|number| Server::new(number, draw(), draw() % 11 - 5));
+        let mut servers: Vec<Server> = servers.collect();
+        servers.iter_mut().for_each(|server| server.slip = slip);
         let network = Network::new(servers, source.draw());
         tokio::spawn(network.clone().run());
         let setting = Setting {
             strategy: case.strategy,
             restart_delay: if case.is_hasty { Duration::ZERO } else { RESTART_DELAY },
             servers: plan.servers,
-            blunder: match mistake {
-                Some(Mistake::Treated(blunder)) => Some(blunder),
-                _ => None,
-            },
+            blunder,
             records,
             registry: measure::nowhere(),
         };

@@ -114,14 +114,11 @@ fn describe(event: Event) -> String {
 
 /// The command that shows a seed again.
 fn command(case: &Case, seed: u64, left_out: &BTreeSet<usize>) -> String {
-    let list = |items: Vec<String>| items.join(",");
-    let mut command = format!(
-        "cargo run --package locklab-simulator -- {} --seed {seed}",
-        case.strategy.row().name
-    );
+    let name = case.strategy.row().name;
+    let mut command = format!("cargo run --package locklab-simulator -- {name} --seed {seed}");
     if !case.troubles.is_empty() {
-        let troubles = case.troubles.iter().map(|it| <&str>::from(it).to_owned()).collect();
-        command += &format!(" --with {}", list(troubles));
+        let troubles: Vec<&str> = case.troubles.iter().map(Into::into).collect();
+        command += &format!(" --with {}", troubles.join(","));
     }
     if case.processes != 2 {
         command += &format!(" --processes {}", case.processes);
@@ -130,7 +127,8 @@ fn command(case: &Case, seed: u64, left_out: &BTreeSet<usize>) -> String {
         command += " --hasty";
     }
     if !left_out.is_empty() {
-        command += &format!(" --without {}", list(left_out.iter().map(usize::to_string).collect()));
+        let parts: Vec<String> = left_out.iter().map(usize::to_string).collect();
+        command += &format!(" --without {}", parts.join(","));
     }
     command
 }

@@ -2,7 +2,7 @@
 //! does not fails.
 #![allow(clippy::unwrap_used, clippy::panic, reason = "these are tests")]
 
-use std::thread;
+use std::{env, process::Command, thread};
 
 use locklab_simulator::{Met, cases, explain, plan::Case, search, simulation::play};
 
@@ -29,7 +29,7 @@ fn what_is_exact_stays_exact() {
 
 #[test]
 fn whoever_waits_is_served_soon() {
-    let met = clean(cases::CALM, SEEDS / 10);
+    let met = clean(&cases::calm().collect::<Vec<_>>(), SEEDS / 10);
     assert_eq!(met.lacks(), Some("no lease ran out during a purchase"));
 }
 
@@ -52,5 +52,15 @@ fn a_seed_tells_the_same_story_again() {
             assert_eq!(events(seed), events(seed), "{case}, seed {seed}");
         }
         assert_ne!(events(0), events(1), "{case}");
+    }
+}
+
+#[test]
+fn what_was_not_played_is_not_called_exact() {
+    let program = env::var("CARGO_BIN_EXE_locklab-simulator").unwrap();
+    for (words, why) in [("etcd", "redlock, safe"), ("--seeds=1", "more --seeds")] {
+        let told = Command::new(&program).arg(words).output();
+        let (code, text) = told.map(|it| (it.status.code(), [it.stdout, it.stderr])).unwrap();
+        assert_eq!((code, String::from_utf8_lossy(&text.concat()).contains(why)), (Some(2), true));
     }
 }
