@@ -25,6 +25,9 @@ jobs:
       - uses: actions/checkout@v7
       # The image has the compiler alone.
       - run: rustup component add clippy rustfmt
+      # For the programs that Debian lacks.
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
       - run: .ci/run
 
   # `make compose-check` does without the images that the compose file names. This job uses them.
