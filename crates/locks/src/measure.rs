@@ -4,18 +4,24 @@
 //! path, and starts every series at 0: an alert on `increase(…) > 0` never fires for a counter that
 //! first appears at 1.
 
-use std::sync::Arc;
+use std::{
+    ptr,
+    sync::{Arc, LazyLock},
+};
 
 use enum_map::{EnumArray, EnumMap};
 use metrics::{Counter, Gauge, Histogram, Key, Label, Level, Metadata, NoopRecorder, Recorder};
 
-/// Where series are registered: at an exporter, or nowhere ([`metrics::NoopRecorder`]).
+/// Where series are registered: at an exporter, or nowhere ([`NOWHERE`]).
 pub type Registry = dyn Recorder + Send + Sync;
 
-/// A registry that records nothing.
+/// A registry that records nothing. Its series cost nothing either: they get no names.
+pub static NOWHERE: LazyLock<Arc<Registry>> = LazyLock::new(|| Arc::new(NoopRecorder));
+
+/// A registry that records nothing: [`NOWHERE`].
 #[must_use]
 pub fn nowhere() -> Arc<Registry> {
-    Arc::new(NoopRecorder)
+    Arc::clone(&NOWHERE)
 }
 
 /// How a metric is recorded.
@@ -47,28 +53,33 @@ const METADATA: Metadata<'static> =
     Metadata::new(module_path!(), Level::INFO, Some(module_path!()));
 
 impl Definition {
-    fn key(&self, labels: &[Pair]) -> Key {
+    /// The name and the labels of a series, unless nobody would see them.
+    fn key(&self, registry: &Registry, labels: &[Pair]) -> Option<Key> {
         let label = |&(name, value): &Pair| Label::from_static_parts(name, value);
-        Key::from_parts(self.name, labels.iter().map(label).collect::<Vec<_>>())
+        let key = || Key::from_parts(self.name, labels.iter().map(label).collect::<Vec<_>>());
+        (!ptr::eq(registry, &**NOWHERE)).then(key)
     }
 
     /// A counter that starts at 0.
     pub fn counter(&self, registry: &Registry, labels: &[Pair]) -> Counter {
-        let counter = registry.register_counter(&self.key(labels), &METADATA);
+        let Some(key) = self.key(registry, labels) else { return Counter::noop() };
+        let counter = registry.register_counter(&key, &METADATA);
         counter.increment(0);
         counter
     }
 
     /// A gauge that starts at 0.
     pub fn gauge(&self, registry: &Registry, labels: &[Pair]) -> Gauge {
-        let gauge = registry.register_gauge(&self.key(labels), &METADATA);
+        let Some(key) = self.key(registry, labels) else { return Gauge::noop() };
+        let gauge = registry.register_gauge(&key, &METADATA);
         gauge.set(0.0);
         gauge
     }
 
     /// A histogram without samples.
     pub fn histogram(&self, registry: &Registry, labels: &[Pair]) -> Histogram {
-        registry.register_histogram(&self.key(labels), &METADATA)
+        let Some(key) = self.key(registry, labels) else { return Histogram::noop() };
+        registry.register_histogram(&key, &METADATA)
     }
 
     /// A histogram whose label values are known only at run time.

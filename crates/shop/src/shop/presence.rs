@@ -7,7 +7,7 @@ use std::{
     sync::atomic::{AtomicU32, Ordering},
 };
 
-use metrics::{Counter, Gauge, Histogram, NoopRecorder};
+use metrics::{Counter, Gauge, Histogram};
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
@@ -16,12 +16,12 @@ use crate::{
     product::{Item, Product},
     strategy::{Family, StrategyId},
 };
-use locklab_locks::measure::Registry;
+use locklab_locks::measure::{NOWHERE, Registry};
 
 /// The registry for the lock metrics of a strategy. A strategy that grants no lease gets one that
 /// discards everything, so that it has no such series.
 pub(super) fn registry_of_locks(registry: &Registry, id: StrategyId) -> &Registry {
-    if id.row().family == Family::Lock { registry } else { &NoopRecorder }
+    if id.row().family == Family::Lock { registry } else { &**NOWHERE }
 }
 
 /// The metrics, and the counts that they are computed from.

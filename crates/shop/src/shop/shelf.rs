@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use metrics::NoopRecorder;
-
 use super::Shop;
 use crate::{
     backends::{Backends, Database},
@@ -16,7 +14,7 @@ use locklab_locks::{
     lock::{
         Lock, mutex::ProcessMutex, none::NoLock, prefixed::Prefixed, ready, redlock::RedlockLock,
     },
-    measure::Registry,
+    measure::{NOWHERE, Registry},
 };
 
 /// A strategy that is ready to use, or the reason why it is not.
@@ -107,7 +105,7 @@ impl Parts<'_> {
     /// discards everything.
     #[must_use]
     pub fn registry_of(&self, id: StrategyId) -> &Registry {
-        if self.backends.has(id.row()) { self.registry } else { &NoopRecorder }
+        if self.backends.has(id.row()) { self.registry } else { &**NOWHERE }
     }
 
     fn lease_metrics(&self, id: StrategyId) -> Arc<LeaseMetrics> {
