@@ -193,6 +193,7 @@ fn brisk() -> Value {
 /// that are to.
 #[tokio::test]
 async fn strangers_are_answered_as_described() {
+    const ALL: [&str; 2] = ["--phases=coverage,fuzzing", "--max-time=30"];
     let (server, folder) = (Server::start(&[]), TempDir::new().unwrap());
     let schemathesis = async |name: &str, description: &Value, more: &[&str]| {
         let folder = folder.path().join(name);
@@ -202,8 +203,8 @@ async fn strangers_are_answered_as_described() {
         command.current_dir(&folder).kill_on_drop(true).args(["run", "openapi.json"]);
         // One worker: threads of Python 3.11 that parse at once break each other's parser, see
         // https://github.com/python/cpython/issues/106905.
-        command.args(["--url", &server.url, "--seed=1", "--max-time=30", "--workers=1"]);
-        command.args(["--phases=coverage,fuzzing", "--request-timeout=100", "--no-color"]);
+        command.args(["--url", &server.url, "--seed=1", "--workers=1"]);
+        command.args(["--request-timeout=100", "--no-color"]);
         // Its answer has no end.
         command.arg("--exclude-path=/events");
         let output = command.args(more).output().await;
@@ -218,6 +219,11 @@ async fn strangers_are_answered_as_described() {
     );
     let (allowed, brisk) = (format!("--checks={described}"), brisk());
     let (refused, allowed) = ([refused.as_str()], ["--mode=positive", &allowed]);
+    // A busy machine may use up the time before it comes to purchases. These come first, and are
+    // bounded by their number.
+    let some = ["--include-path=/purchase", "--phases=fuzzing", "--max-examples=20"];
+    schemathesis("purchases", &brisk, &[&allowed[..], &some].concat()).await;
+    let (refused, allowed) = ([&refused[..], &ALL].concat(), [&allowed[..], &ALL].concat());
     tokio::join!(
         schemathesis("any", &Contract::get().description, &refused),
         schemathesis("allowed", &brisk, &allowed),
