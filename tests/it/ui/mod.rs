@@ -4,4 +4,5 @@ mod event_streams;
 mod live_page;
 mod pages;
 mod product_pages;
+mod race_pages;
 mod report_page;

@@ -1,13 +1,11 @@
-//! The HTML pages: content negotiation, accessibility and races.
+//! The HTML pages: content negotiation, assets and accessibility.
 
 use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::json;
-use thirtyfour::{By, Key};
 
 use crate::support::{
     browser::Browser,
     locklab_server::{Server, until},
-    static_site::site,
 };
 
 /// Browsers keep a file until its content, and so its name, is another.
@@ -48,87 +46,6 @@ async fn browsers_get_html() {
         assert!(reply.header("content-type").starts_with(media_type), "{accepted}");
         assert!(reply.text.contains("postgres-row"), "{accepted}");
     }
-}
-
-/// From the click to the verdict, which is that of the audit; then the race is played again.
-#[tokio::test]
-#[ignore = "slow"]
-async fn race_page_shows_an_oversell() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
-    let page = &browser.driver;
-    page.goto(&server.url).await.unwrap();
-    page.find(By::Css("form.race button")).await.unwrap().click().await.unwrap();
-    until("the race has ended", async || {
-        browser.eval("return document.querySelectorAll('.raced').length").await == 2
-    })
-    .await;
-    let verdicts = "return [...document.querySelectorAll('.raced .verdict strong')]\
-                    .map(it => it.textContent)";
-    let verdicts = browser.eval(verdicts).await;
-    assert!(verdicts[0].as_str().unwrap().starts_with("OVERSOLD without a lock: "), "{verdicts}");
-    assert_eq!(verdicts[1], "safe: sold exactly");
-
-    let path = page.current_url().await.unwrap().path().to_owned();
-    let report = server.get(&format!("{path}/report.json")).await.json;
-    for (number, run) in report["runs"].as_array().unwrap().iter().enumerate() {
-        let evidence = report["parts"][number]["evidence"].as_array().unwrap();
-        let product = evidence.last().unwrap()["product_id"].as_str().unwrap();
-        let audit = server.audit(product).await;
-        let told =
-            format!("return document.querySelectorAll('.raced .verdict')[{number}].textContent");
-        let told = browser.eval(&told).await;
-        let sold = audit["sold"].as_u64().unwrap();
-        assert_eq!(run["sold"], sold);
-        assert_eq!(audit["oversold"].as_u64().unwrap(), sold - 3);
-        assert!(told.as_str().unwrap().contains(&format!("and {sold} w")), "{told}: {audit}");
-        let units = format!(
-            "return [...document.querySelectorAll('.raced .units')[{number}]\
-             .querySelectorAll('dd')].map(it => Number(it.textContent))"
-        );
-        let ledger = ["initial", "sold", "oversold", "lost_updates"].map(|it| &audit[it]);
-        assert_eq!(browser.eval(&units).await, json!(ledger), "{audit}");
-    }
-
-    let told = async || {
-        let told = browser.eval("return document.querySelector('.player output').textContent");
-        told.await.as_str().unwrap().to_owned()
-    };
-    let moments = "return document.querySelector('.raced').textContent";
-    let moments = browser.eval(moments).await;
-    assert!(moments.as_str().unwrap().contains(", while "), "others come in: {moments}");
-    // It plays by itself, and counts what is sold.
-    until("it has played", async || told().await.starts_with("It lasted ")).await;
-    let counted = "return [...document.querySelectorAll('.count')].map(it => it.textContent)";
-    let counted = browser.eval(counted).await;
-    assert!(counted[0].as_str().unwrap().ends_with(" sold of 3"), "{counted}");
-    assert_eq!(counted[1], "3 sold of 3");
-    let play = page.find(By::Css(".player button")).await.unwrap();
-    let stands_still = async || play.text().await.unwrap() == "Play";
-    until("it plays again", async || {
-        // On a busy machine, it may have come to its end before anybody looks.
-        if stands_still().await {
-            play.click().await.unwrap();
-        }
-        told().await.contains(" ms: ")
-    })
-    .await;
-    until("it stands still again", async || {
-        let is_done = stands_still().await;
-        if !is_done {
-            play.click().await.unwrap();
-        }
-        is_done
-    })
-    .await;
-    let slider = page.find(By::Css(".player input")).await.unwrap();
-    slider.send_keys(Key::Home).await.unwrap();
-    assert!(told().await.starts_with("0.0 ms: "), "{}", told().await);
-    let hidden = "return [...document.querySelectorAll('.large g[data-after-ns]')]\
-                  .every(it => it.style.visibility === 'hidden')";
-    assert_eq!(browser.eval(hidden).await, true, "nothing points at what has yet to happen");
-    slider.send_keys(Key::End).await.unwrap();
-    assert!(told().await.starts_with("It lasted "), "{}", told().await);
-    browser.assert_quiet(&server.url).await;
 }
 
 /// Everybody can read all pages and use what is on them, on a telephone as well, and by night.
@@ -177,147 +94,6 @@ async fn pages_are_accessible() {
     }
 }
 
-/// Whoever has no mouse reaches everything by the keyboard.
-#[tokio::test]
-#[ignore = "slow"]
-async fn a_race_is_started_by_keyboard() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(&server.url).await.unwrap();
-    let press = async |key: Key| {
-        let keys = browser.driver.action_chain().send_keys(key);
-        keys.perform().await.unwrap();
-    };
-    let mut reached = Vec::new();
-    let here = "return document.activeElement.textContent.trim() || document.activeElement.name";
-    while reached.last().is_none_or(|last| last != "Race" || reached.len() < 5) {
-        press(Key::Tab).await;
-        reached.push(browser.eval(here).await.as_str().unwrap().to_owned());
-        assert!(reached.len() < 50, "{reached:?}");
-    }
-    assert_eq!(reached[0], "Skip to the content");
-    press(Key::Enter).await;
-    until("the race has an address", async || {
-        browser.driver.current_url().await.unwrap().path().starts_with("/races/")
-    })
-    .await;
-}
-
-/// Some people press every button twice. The second time would only say that a race is under way.
-#[tokio::test]
-async fn double_click_submits_once() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(&server.url).await.unwrap();
-    // Nothing is really sent, so that the page stays.
-    let press = "const stopped = [], button = document.querySelector('form.race button');\
-                 document.addEventListener('submit', event => {\
-                   stopped.push(event.defaultPrevented);\
-                   event.preventDefault();\
-                 });\
-                 button.click();\
-                 button.click();\
-                 return stopped;";
-    assert_eq!(browser.eval(press).await, json!([false, true]));
-}
-
-/// Nobody who has chosen no strategy is shown a race between others.
-#[tokio::test]
-async fn a_race_without_a_strategy_is_not_started() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(&server.url).await.unwrap();
-    let form = "return document.querySelector('form.race').checkValidity()";
-    assert_eq!(browser.eval(form).await, true);
-    browser.eval("document.querySelectorAll('.choices :checked').forEach(it => it.click())").await;
-    assert_eq!(browser.eval(form).await, false);
-    // Any other strategy will do.
-    browser.eval("document.querySelector('.choices label:last-of-type input').click()").await;
-    assert_eq!(browser.eval(form).await, true);
-}
-
-/// For those who want no motion, a timeline that is played changes only when something happens.
-#[tokio::test]
-#[ignore = "slow"]
-async fn timeline_respects_reduced_motion() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
-    let started = server.post("/races?buyers=4&lock=none").await;
-    let race = &format!("/{}", started.header("location"));
-    until("it has ended", async || server.get(race).await.json["ended"] == true).await;
-    let calm = json!({"features": [{"name": "prefers-reduced-motion", "value": "reduce"}]});
-    browser.driver.cdp().send_raw("Emulation.setEmulatedMedia", calm).await.unwrap();
-    browser.driver.goto(format!("{}{race}", server.url)).await.unwrap();
-    // Keeps all places at which the line was that moves over the picture, and plays the last fifth.
-    let play = "window.places = new Set();\
-                const line = document.querySelector('.large path[stroke=\"var(--accent)\"]');\
-                const [button, slider] = document.querySelector('.player').children;\
-                slider.value = 800;\
-                slider.dispatchEvent(new Event('input'));\
-                new MutationObserver(() => places.add(line.getAttribute('d')))\
-                  .observe(line, { attributes: true });\
-                button.click();";
-    browser.eval(play).await;
-    until("it has ended", async || {
-        browser.eval("return document.querySelector('.player input').value === '1000'").await
-            == true
-    })
-    .await;
-    let count =
-        "return [window.places.size, document.querySelectorAll('li[data-after-ns]').length]";
-    let count = browser.eval(count).await;
-    let (places, moments) = (count[0].as_u64().unwrap(), count[1].as_u64().unwrap());
-    assert!(places > 0 && places <= moments + 1, "{places} places, {moments} moments");
-}
-
-/// A race is started and watched by a browser without scripts as well.
-#[tokio::test]
-async fn races_work_without_javascript() {
-    let server = Server::start(&[]);
-    let offer = server.get("/?lesson=long-work").await.text;
-    assert!(offer.contains("If you choose nothing: safe, fenced"), "{offer}");
-    let form = server.request(Method::POST, "/races").header(ACCEPT, "text/html");
-    let form = form.header("content-type", "application/x-www-form-urlencoded");
-    let form = form.body("lesson=long-work&lock=safe&ttl=200ms&work=2s");
-    let started = server.exchange(form).await.with_status(303);
-    let race = &format!("/{}", started.header("location"));
-    let page = async || {
-        let request = server.request(Method::GET, race).header(ACCEPT, "text/html");
-        server.exchange(request).await.text
-    };
-    until("the page says how it ended", async || {
-        let page = page().await;
-        let is_over = page.contains("OVERSOLD under");
-        assert_ne!(is_over, page.contains("http-equiv=\"refresh\""), "{page}");
-        is_over
-    })
-    .await;
-    assert!(server.get(&format!("{race}/report.html")).await.text.contains("<h1>locklab crash"));
-}
-
-/// Bad input changes nothing, says what is valid, and is still there to be mended.
-#[tokio::test]
-async fn invalid_race_form_shows_errors() {
-    let server = Server::start(&["--admin-token=secret"]);
-    let post = async |body: &'static str| {
-        let form = server.request(Method::POST, "/races").header(ACCEPT, "text/html");
-        let form = form.header("content-type", "application/x-www-form-urlencoded");
-        server.exchange(form.body(body)).await
-    };
-    let refused = post("lesson=no-lock&buyers=7").await.with_status(401);
-    assert!(refused.text.contains("name=\"admin_token\""), "{}", refused.text);
-    let refused = post("buyers=201&work=33ms&admin_token=secret").await.with_status(400);
-    assert!(refused.text.contains("from 2 to 200"), "{}", refused.text);
-    assert!(refused.text.contains("value=\"33ms\"") && !refused.text.contains("secret"));
-    // With the script, nobody can choose that many.
-    let five = "lock=none&lock=mutex&lock=naive&lock=safe&lock=atomic&admin_token=secret";
-    let refused = post(five).await.with_status(400);
-    assert!(refused.text.contains("is given 5 times, which is more than 4"), "{}", refused.text);
-    assert_eq!(server.get("/races").await.json["races"], json!([]));
-
-    let started = post("lesson=pause&lock=safe&ttl=10s&admin_token=secret").await.with_status(303);
-    let busy = post("admin_token=secret").await.with_status(409);
-    assert!(busy.text.contains("is under way"), "{}", busy.text);
-    let link = format!("<a href=\"./{}\">Watch", started.header("location"));
-    assert!(busy.text.contains(&link), "{}", busy.text);
-}
-
 /// A proxy may serve Locklab below a path, so no link begins at the root of the host.
 #[tokio::test]
 async fn links_stay_below_the_path_of_a_proxy() {
@@ -355,23 +131,4 @@ async fn browsers_get_html_error_pages() {
         assert!(reply.text.contains(words) && reply.text.contains("<nav"), "{}", reply.text);
         assert!(server.get(path).await.header("content-type").ends_with("json"), "{path}");
     }
-}
-
-/// A page of another site can start no race.
-#[tokio::test]
-async fn other_sites_cannot_start_a_race() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
-    let page = format!(
-        "<!doctype html><title>Cats</title><form method=post action='{}/races'></form>\
-         <script>document.forms[0].submit()</script>",
-        server.url
-    );
-    browser.driver.goto(format!("http://{}/", site(page).await)).await.unwrap();
-    until("it was refused", async || {
-        let refused = "http_server_request_duration_seconds_count{http_request_method=\"POST\",\
-                       http_route=\"/races\",http_response_status_code=\"403\"}";
-        server.metric(refused).await == 1.0
-    })
-    .await;
-    assert_eq!(server.get("/races").await.json["races"], json!([]));
 }
