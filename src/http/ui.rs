@@ -24,14 +24,11 @@ use maud::{DOCTYPE, Markup, Render, html};
 
 use crate::http::{middleware::security, response::problem::Problem};
 
-const PAGES: [(&str, &str); 8] = [
+const TABS: [(&str, &str); 5] = [
     ("/", "Race"),
     ("/which", "Which lock?"),
     ("/live", "Live"),
-    ("/locks", "Locks"),
-    ("/products", "Products"),
     ("/strategies", "Strategies"),
-    ("/problems", "Problems"),
     ("/docs/", "Docs"),
 ];
 
@@ -56,12 +53,14 @@ pub struct Page {
     pub main: Markup,
     /// Whether the page still changes. A browser without scripts then loads it again every second.
     pub is_pending: bool,
+    /// Whether the layout renders the title as the `h1`. If not, `main` must contain one.
+    pub has_heading: bool,
 }
 
 impl Page {
     /// A page that does not change any more.
     pub fn new(place: &'static str, title: impl Into<String>, main: Markup) -> Self {
-        Self { place, title: title.into(), main, is_pending: false }
+        Self { place, title: title.into(), main, is_pending: false, has_heading: true }
     }
 }
 
@@ -137,6 +136,16 @@ pub fn flags(text: &str) -> Markup {
     }
 }
 
+/// A code block. `language` is its name in Markdown, such as `sql` or `sh`.
+pub fn code_block(language: &str, source: &str) -> Markup {
+    html! { div.code data-language=(language) { pre tabindex="0" { code { (source) } } } }
+}
+
+/// The name of a strategy, in code style.
+pub fn strategy_name(name: &str) -> Markup {
+    html! { code.strategy data-strategy=(name) { (name) } }
+}
+
 /// A button that sends these requests by POST, one after the other, and then loads the page again.
 /// Only the script can do that, and shows the button.
 pub fn sends(requests: &[&str], words: &str) -> Markup {
@@ -192,9 +201,12 @@ fn draw(page: &Page, root: &str) -> Markup {
             body data-root=(root) {
                 a.skip href="#main" { "Skip to the content" }
                 header.top {
-                    a.brand href="/" { "Locklab" }
+                    a.brand href="/" aria-label="Locklab" {
+                        img src=(assets::path("icon.svg")) alt="" width="24" height="24";
+                        span { "Locklab" }
+                    }
                     nav aria-label="Pages" {
-                        @for (path, name) in PAGES {
+                        @for (path, name) in TABS {
                             a href=(path) aria-current=[(path == page.place).then_some("page")] {
                                 (name)
                             }
@@ -202,17 +214,17 @@ fn draw(page: &Page, root: &str) -> Markup {
                     }
                 }
                 main #main {
-                    h1 { (page.title) }
+                    @if page.has_heading { h1 { (page.title) } }
                     p #stream-state role="status" {}
                     p #stream-end.unseen role="status" {}
                     (page.main)
                 }
                 footer {
-                    a href="/docs/how-locks-fail.md" { "How locks fail" }
-                    a href="/docs/glossary.md" { "Glossary" }
-                    a href="/docs/http.md" { "HTTP interface" }
-                    a href="/metrics" { "Metrics" }
                     span { "Locklab " (env!("CARGO_PKG_VERSION")) }
+                    a href="/docs/how-locks-fail.md" { "How locks fail" }
+                    a href="/docs/http.md" { "HTTP API" }
+                    a href="/docs/glossary.md" { "Glossary" }
+                    a href="/metrics" { "Metrics" }
                 }
             }
         }

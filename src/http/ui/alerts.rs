@@ -44,7 +44,7 @@ pub async fn problems(State(app): State<Arc<App>>) -> Page {
         }
         div data-stream="/events?page=problems" { (list) }
     };
-    Page { is_pending: true, ..Page::new("/problems", "Problems", main) }
+    Page { is_pending: true, ..Page::new("/live", "Problems", main) }
 }
 
 /// The list of problems, the most serious first.

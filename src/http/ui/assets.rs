@@ -22,8 +22,9 @@ struct Asset {
 }
 
 static ASSETS: LazyLock<[Asset; 5]> = LazyLock::new(|| {
-    // Pages use the style of the reports, and have more rules after it.
-    let style = [STYLE, include_str!("page.css")].concat();
+    // Pages extend the stylesheet of the reports.
+    let pages = [include_str!("race.css"), include_str!("recommendation.css")].concat();
+    let style = [STYLE, include_str!("page.css"), pages.as_str()].concat();
     let (script, icon) = (include_bytes!("page.js"), include_bytes!("icon.svg"));
     let connections = include_bytes!("../../../docs/images/connections.svg");
     let overview = include_bytes!("../../../docs/images/overview.png");

@@ -53,6 +53,10 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
              of Locklab's source code: "
             code { "k6 run -e BASE_URL=" (ui::address()) " load-tests/oversell-test.js" }
         }
+        p {
+            a href="/locks" { "Locks" } " · " a href="/products" { "Products" } " · "
+            a href="/problems" { "Problems" }
+        }
         div data-stream="/events?page=live" { (whole) }
     };
     Page { is_pending: true, ..Page::new("/live", "Live", main) }

@@ -37,7 +37,7 @@ pub fn all(locks: &LockSnapshot, wants_token: bool) -> Page {
             }
         }
     };
-    Page { is_pending: true, ..Page::new("/locks", "Locks", main) }
+    Page { is_pending: true, ..Page::new("/live", "Locks", main) }
 }
 
 /// The page about the locks of one product, on which a lease can be ended by force. The page does
@@ -72,7 +72,7 @@ pub fn one(
         }
         p { a href="/locks" { "All locks" } }
     };
-    Page::new("/locks", format!("Locks of {product}"), main)
+    Page::new("/live", format!("Locks of {product}"), main)
 }
 
 const HEADS: [&str; 5] = ["held by", "held for", "ends by itself", "waiting", "strategies"];

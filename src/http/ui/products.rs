@@ -100,7 +100,7 @@ async fn list(app: &App) -> Page {
             }
         }
     };
-    Page::new("/products", "Products", main)
+    Page::new("/live", "Products", main)
 }
 
 const HEADS: [&str; 4] = ["what its lock did", "numbers", "last strategy", "last request"];
@@ -191,7 +191,7 @@ async fn one(app: &App, (product, mut fields): (Product, Fields<'_>)) -> Result<
     let (name, here) = (product.clone(), app.shop.clock());
     let draw = move |store, evidence: AuditInput| draw(&name, store, &evidence, &query, here);
     let main = examine(app, &product, store_of, draw).await?;
-    Ok(Page::new("/products", product.to_string(), main))
+    Ok(Page::new("/live", product.to_string(), main))
 }
 
 /// Draws the page of a product. `here` is the name of this machine's clock.
@@ -253,6 +253,7 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
             ul { @for line in &verdict.gaps { li { (line) } } }
         }
         h2 { "More about this product" }
+        (ui::code_block("http", &format!("GET /audit{query}")))
         ul {
             li { a href={ "/audit" (query) } { "The verdict" } " as JSON" }
             li {

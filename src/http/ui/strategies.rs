@@ -41,7 +41,7 @@ fn strategy(row: &Strategy, reason: Option<String>, wants_token: bool) -> Markup
     html! {
         tr #(row.name) {
             th scope="row" {
-                code { (row.name) }
+                (ui::strategy_name(row.name))
                 br;
                 span.seen {
                     @if row.id == StrategyId::None { "no lock" } @else { (row.family) }
