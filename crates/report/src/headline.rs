@@ -10,7 +10,7 @@ pub struct Headline {
     pub did: LockOutcome,
     /// The coloured start of the sentence.
     pub first: String,
-    /// The rest of the sentence.
+    /// The rest of the sentence. Backticks mark strategy names.
     pub rest: String,
 }
 
@@ -20,11 +20,19 @@ pub fn called(name: &str) -> &str {
     if name == StrategyId::None.row().name { "no lock" } else { name }
 }
 
-/// The name of a strategy in a sentence about what was done under it.
-fn under(name: &str) -> String {
+/// Like [`called`], with the name in backticks.
+pub(super) fn quoted(name: &str) -> String {
+    match called(name) {
+        "no lock" => "no lock".to_owned(),
+        name => format!("`{name}`"),
+    }
+}
+
+/// "with `safe`", or "without a lock".
+fn with(name: &str) -> String {
     match called(name) {
         "no lock" => "without a lock".to_owned(),
-        name => format!("under `{name}`"),
+        name => format!("with `{name}`"),
     }
 }
 
@@ -35,14 +43,14 @@ impl Run {
         let Self { strategy, sold, initial_stock: had, .. } = self;
         if self.oversold {
             return Some((
-                format!("OVERSOLD {}", under(strategy)),
-                format!("{sold} sold, {had} existed"),
+                format!("OVERSOLD {}", with(strategy)),
+                format!("{sold} sold, stock {had}"),
             ));
         }
         let gave_up = self.count(Outcome::Busy) as u64;
         (sold < had && gave_up > 0).then(|| {
             let buyers = counted(gave_up, "buyer", "buyers");
-            (format!("{sold} of {had} sold {}", under(strategy)), format!("{buyers} gave up"))
+            (format!("{sold} of {had} sold {}", with(strategy)), format!("{buyers} gave up"))
         })
     }
 }
@@ -60,7 +68,7 @@ impl Report {
                 let is_told = matches!(did, LockOutcome::SoldTwice | LockOutcome::SoldExactly);
                 match runs.filter(|_| is_told).find_map(Run::headline) {
                     Some((first, rest)) => all.push(Headline { did, first, rest }),
-                    None => others.push(called(name)),
+                    None => others.push(quoted(name)),
                 }
             }
             if !others.is_empty() {

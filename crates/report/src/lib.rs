@@ -92,17 +92,20 @@ impl Report {
         self.checks().map(|check| check.met).max().unwrap_or(CheckResult::Unknown)
     }
 
-    /// How many of the checks have passed, in words.
+    /// How many checks had the expected result, in words. A demonstration may expect an oversell,
+    /// so the text never says "passed".
     #[must_use]
     pub fn passed(&self) -> String {
         let count = |met| self.checks().filter(|check| check.met == met).count();
         let all = self.checks().count();
         let checks = if all == 1 { "check" } else { "checks" };
-        let unknown = match count(CheckResult::Unknown) {
+        let others = |met, what: &str| match count(met) {
             0 => String::new(),
-            unknown => format!(", {unknown} not measured"),
+            count => format!(", {count} {what}"),
         };
-        format!("{} of {all} {checks} passed{unknown}", count(CheckResult::Yes))
+        let failed = others(CheckResult::No, "failed");
+        let unknown = others(CheckResult::Unknown, "not measured");
+        format!("{} of {all} {checks} as expected{failed}{unknown}", count(CheckResult::Yes))
     }
 
     /// The lock outcomes, worst first, each with the names of its locks. A lock appears several
@@ -155,6 +158,13 @@ mod tests {
             part.checks.push(Check { claim: "it holds".to_owned(), seen: "so".to_owned(), met });
         }
         Report { parts: vec![part], ..Report::new("test") }
+    }
+
+    #[test]
+    fn summary_counts_each_result() {
+        assert_eq!(report(&[CheckResult::Yes]).passed(), "1 of 1 check as expected");
+        let mixed = report(&[CheckResult::No, CheckResult::Unknown, CheckResult::Yes]);
+        assert_eq!(mixed.passed(), "1 of 3 checks as expected, 1 failed, 1 not measured");
     }
 
     #[test]

@@ -93,17 +93,17 @@ impl Run {
     }
 }
 
-/// What was sold of a product, and whether the audit is ok, in words.
+/// A product's sales and audit result, in words.
 #[must_use]
 pub fn numbers(tally: &Tally, ok: bool) -> String {
     let Tally { initial, sold, .. } = tally;
-    let found = if ok { "audit ok" } else { "audit NOT ok" };
+    let found = if ok { "audit passed" } else { "audit failed" };
     // After an oversell there are lost updates as well, which would say nothing new.
     let lost = match (tally.oversold(), tally.lost_updates()) {
         (0, 1..) => format!("lost updates: {}, ", tally.lost_updates()),
         _ => String::new(),
     };
-    format!("{sold} sold of {initial}, {} oversold, {lost}{found}", tally.oversold())
+    format!("{sold} sold, stock {initial}, {} oversold, {lost}{found}", tally.oversold())
 }
 
 /// Writes all runs as `runs`. A single run also has its fields at the top level, for programs that

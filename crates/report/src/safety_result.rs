@@ -35,15 +35,15 @@ impl LockOutcome {
         })
     }
 
-    /// Words that follow the name of a lock.
+    /// The label of this result.
     #[must_use]
     pub fn words(self) -> &'static str {
         match self {
-            Self::SoldExactly => "sold exactly",
-            Self::RefusedLateWrite => "refused a late write",
-            Self::SoldWrongly => "sold wrongly",
+            Self::SoldExactly => "no oversell",
+            Self::RefusedLateWrite => "stale write rejected",
+            Self::SoldWrongly => "inconsistent",
             Self::LostUpdates => "lost updates",
-            Self::SoldTwice => "sold twice",
+            Self::SoldTwice => "oversold",
         }
     }
 

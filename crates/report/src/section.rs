@@ -54,6 +54,18 @@ pub enum CheckResult {
     No,
 }
 
+impl CheckResult {
+    /// The label of a check with this result. Not "passed", because it may label an oversell.
+    #[must_use]
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Yes => "as expected",
+            Self::Unknown => "not measured",
+            Self::No => "FAIL",
+        }
+    }
+}
+
 /// A measured quantity, with several samples if possible.
 #[derive(Debug, Serialize)]
 pub struct Figure {
@@ -107,7 +119,7 @@ impl Part {
         match result {
             Ok(known) => Some(known),
             Err(error) => {
-                self.unknown("it can be measured", error);
+                self.unknown("the scenario runs to completion", error);
                 None
             }
         }
@@ -145,8 +157,10 @@ impl Display for Figure {
             return Ok(());
         };
         match count {
-            1 => write!(f, "{name}: {median:.1} {unit} (measured once)"),
-            many => write!(f, "{name}: {median:.1} {unit} ({least:.1} to {most:.1}, {many} times)"),
+            1 => write!(f, "{name}: {median:.1} {unit} (1 sample)"),
+            many => {
+                write!(f, "{name}: {median:.1} {unit} ({least:.1} to {most:.1}, {many} samples)")
+            }
         }
     }
 }

@@ -7,7 +7,7 @@ use anstyle::{AnsiColor, Style};
 
 use super::{
     Check, CheckResult, LockOutcome, Part, Picture, Report,
-    headline::{Headline, called},
+    headline::{Headline, quoted},
     word_wrap::wrap,
 };
 
@@ -55,7 +55,7 @@ impl Display for Text<'_> {
     }
 }
 
-/// Writes what matters most: the answer, what the locks did, and how many checks passed.
+/// Writes the verdict: the answer, each lock's result, and the summary of the checks.
 fn write_result(f: &mut fmt::Formatter<'_>, report: &Report) -> fmt::Result {
     if let Some(answer) = &report.answer {
         let bold = Style::new().bold();
@@ -78,8 +78,8 @@ fn write_part(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
     write_title(f, part)?;
     write_checks(f, part)?;
     for figure in &part.figures {
-        write!(f, "{:7}", "")?;
-        wrap(f, 7, &figure.to_string())?;
+        write!(f, "  ")?;
+        wrap(f, 2, &figure.to_string())?;
     }
     for table in part.tables.iter().filter(|table| !table.is_detail) {
         write!(f, "\n  ")?;
@@ -106,22 +106,17 @@ fn write_title(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
 fn write_checks(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
     for (lock, did) in &part.locks {
         let style = colour(*did);
-        let lock = format!("  {}: ", called(lock));
+        let lock = format!("  {}: ", quoted(lock));
         write!(f, "{lock}{style}")?;
         wrap(f, lock.chars().count(), did.words())?;
         write!(f, "{style:#}")?;
     }
     for Check { claim, seen, met } in &part.checks {
-        let mark = match met {
-            CheckResult::Yes => "pass",
-            CheckResult::No => "FAIL",
-            CheckResult::Unknown => "?",
-        };
-        let style = style(*met);
-        write!(f, "  {style}{mark}{style:#}{:1$}", "", 5 - mark.len())?;
-        wrap(f, 7, claim)?;
-        write!(f, "{:9}", "")?;
-        wrap(f, 9, seen)?;
+        let (mark, style) = (met.words(), style(*met));
+        write!(f, "  {style}{mark}{style:#}: ")?;
+        wrap(f, mark.len() + 4, claim)?;
+        write!(f, "    ")?;
+        wrap(f, 4, seen)?;
     }
     Ok(())
 }
@@ -131,7 +126,7 @@ fn colour(did: LockOutcome) -> Style {
     if did.is_right() { AnsiColor::Green.on_default() } else { AnsiColor::Red.on_default().bold() }
 }
 
-/// The colour for a check: yellow if it has not passed.
+/// The colour for a check: yellow unless its result was as expected.
 fn style(met: CheckResult) -> Style {
     match met {
         CheckResult::Yes => Style::new(),
@@ -174,12 +169,12 @@ mod tests {
         let report = Report { parts: vec![part()], ..Report::new("test") };
         let text = plain(Text { report: &report, quiet: false });
         assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");
-        assert!(text.contains("how long: 2.0 ms (1.0 to 3.0, 3 times)"), "{text}");
+        assert!(text.contains("how long: 2.0 ms (1.0 to 3.0, 3 samples)"), "{text}");
         assert!(!text.contains("nothing:") && text.contains("side by side"), "{text}");
         assert!(text.contains("seed") && text.contains(report.commit), "{text}");
-        let begin = "sold twice: no lock\ntest: 1 of 2 checks passed, 1 not";
+        let begin = "oversold: no lock\ntest: 1 of 2 checks as expected, 1 not";
         assert!(text.starts_with(begin), "{text}");
-        assert!(text.contains("\n  no lock: sold twice\n  pass word"), "{text}");
+        assert!(text.contains("\n  no lock: oversold\n  as expected: word"), "{text}");
         assert!(!text.contains('\x1b'), "{text:?}");
     }
 
@@ -205,8 +200,8 @@ mod tests {
     fn quiet_text_is_the_result_titles_and_checks() {
         let report = Report { parts: vec![part()], ..Report::new("test") };
         let text = plain(Text { report: &report, quiet: true });
-        assert!(text.contains("\n\na part") && text.contains("\n  pass word word"), "{text}");
-        assert!(text.ends_with("\n  ?    it [31mholds\n         nobody knows\n"), "{text}");
+        assert!(text.contains("\n\na part") && text.contains("\n  as expected: word"), "{text}");
+        assert!(text.ends_with("\n  not measured: it [31mholds\n    nobody knows\n"), "{text}");
         assert!(!text.contains("how long") && !text.contains("side by side"), "{text}");
         let seeded = plain(Text { report: &Report { seed: Some(7), ..report }, quiet: true });
         assert_eq!(seeded, text + "seed: 7\n");

@@ -33,7 +33,7 @@ const SETTLING: Duration = Duration::from_secs(5);
 /// The pause between two looks at something that is waited for.
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// What to do if something took too long, or went another way than planned.
-pub const AGAIN: &str = "see what else keeps the machine busy, and run it again";
+pub const AGAIN: &str = "run it again when the machine is less busy";
 
 /// The lab and configuration that a scenario runs with.
 pub struct Harness {
@@ -58,7 +58,7 @@ impl Harness {
         let mut config = config.clone().keeping(records.saturating_mul(2)).embedding(embeds);
         // Scenarios sell products of their own. At a server of the user, "default" would stay.
         config.stock = 0;
-        let _spinner = Progress::spinner("servers are started");
+        let _spinner = Progress::spinner("Starting servers");
         let lab = Lab::open(&config).await?;
         let harness = Self { lab: Arc::new(lab), config, watched: None };
         time::timeout(SETTLING, harness.until_settled(strategies)).await.ok();
@@ -166,7 +166,7 @@ impl RunContext {
         let mut report = harness.report(scenario, seed).await;
         let bar = match &harness.watched {
             Some(watched) => Progress::told(watched.clone()),
-            None => Progress::bar(locks.len() as u64, scenario),
+            None => Progress::bar(locks.len() as u64, format!("Running {scenario}")),
         };
         for &lock in locks {
             let (part, runs) = show(&harness, lock, &bar).await;
@@ -190,11 +190,11 @@ pub fn product(scenario: &str, lock: StrategyId) -> Result<Product, ScenarioErro
 
 /// The error for a product that has disappeared during a scenario.
 pub fn gone(product: &Product) -> ScenarioError {
-    ScenarioError::NotMeasured(format!("{product} is not on sale any more; {AGAIN}"))
+    ScenarioError::NotMeasured(format!("product {product} disappeared during the run; {AGAIN}"))
 }
 
 pub fn named(name: &str) -> Result<Product, ScenarioError> {
-    name.parse().map_err(|_| ScenarioError::NotMeasured(format!("no product {name}")))
+    name.parse().map_err(|_| ScenarioError::NotMeasured(format!("invalid product name {name}")))
 }
 
 /// Notes the versions of the servers that a lab uses, each of them once.
@@ -224,7 +224,7 @@ pub async fn poll<T>(
         }
         if Instant::now() >= deadline {
             return Err(ScenarioError::NotMeasured(format!(
-                "waited {} s in vain until {what}: {AGAIN}",
+                "timed out after {} s waiting until {what}; {AGAIN}",
                 PATIENCE.as_secs()
             )));
         }

@@ -12,9 +12,9 @@ use crate::support::binary::{command, measured_by, refused, text};
 const SCENARIO: [&str; 4] =
     ["anomaly", "late-advisory-lock", "--postgres-url", "postgres://nobody@127.0.0.1:1/nothing"];
 /// How its report begins.
-const RESULT: &str = "anomaly: 0 of 1 check passed, 1 not measured\n";
+const RESULT: &str = "anomaly: 0 of 1 check as expected, 1 not measured\n";
 /// The check that says so, in yellow.
-const COLOURED: &str = "\x1b[33m?\x1b[0m";
+const COLOURED: &str = "\x1b[33mnot measured\x1b[0m";
 
 fn run(arguments: &[&str], variables: &[(&str, &str)]) -> Output {
     let mut command = command(&[&SCENARIO, arguments].concat());
@@ -40,7 +40,7 @@ fn a_pipe_gets_no_colours_unless_it_asks_for_them() {
     for variables in [&[][..], &[("NO_COLOR", "1")]] {
         let output = run(&[], variables);
         let shown = text(&output.stdout);
-        assert!(shown.contains("\n  ?    it was shown to its end\n         "), "{shown}");
+        assert!(shown.contains("\n  not measured: it was shown to its end\n    "), "{shown}");
         assert!(!shown.contains('\x1b'), "{variables:?}: {shown:?}");
         // On a busy machine it takes long enough to be told what is being done.
         let said = text(&output.stderr);
@@ -57,7 +57,7 @@ fn a_pipe_gets_no_colours_unless_it_asks_for_them() {
 fn a_terminal_gets_colours_and_progress() {
     let shown = run_on_terminal(&[]);
     assert!(shown.contains(COLOURED), "{shown:?}");
-    let (progress, report) = shown.split_once("anomaly: \x1b[33m0 of 1 check passed").unwrap();
+    let (progress, report) = shown.split_once("anomaly: \x1b[33m0 of 1 check as expected").unwrap();
     assert!(progress.contains("anomaly: servers are started"), "{shown:?}");
     assert!(progress.ends_with("\x1b[2K"), "cleared before the report: {progress:?}");
     assert!(!report.contains("\x1b[2K") && report.contains("locklab 0."), "{report:?}");
@@ -76,7 +76,7 @@ fn result_comes_first_and_quiet_omits_measurements() {
     assert!(whole.starts_with(RESULT) && whole.contains("\n\nseed: none; "), "{whole}");
     let quiet = text(&run(&["--quiet"], &[]).stdout);
     assert!(quiet.starts_with(RESULT) && quiet.contains("\n\nlate-advisory-lock: "), "{quiet}");
-    assert!(quiet.contains("\n  ?    it was shown to its end\n         "), "{quiet}");
+    assert!(quiet.contains("\n  not measured: it was shown to its end\n    "), "{quiet}");
     assert!(!quiet.contains("seed: "), "{quiet}");
     assert!(whole.lines().all(|line| line.chars().count() <= 80), "{whole}");
     assert!(quiet.lines().all(|line| whole.lines().any(|it| it == line)), "{quiet}");

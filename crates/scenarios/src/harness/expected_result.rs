@@ -47,10 +47,8 @@ impl Promise {
 
     pub fn claim(self) -> &'static str {
         match self {
-            Self::Exact | Self::ExactWithinTtl => {
-                "no unit is sold twice, and every sale is accounted for"
-            }
-            Self::Oversell => "units are sold twice, and the audit notices",
+            Self::Exact | Self::ExactWithinTtl => "no oversell, and every sale is accounted for",
+            Self::Oversell => "the product is oversold, and the audit detects it",
         }
     }
 }
@@ -101,15 +99,15 @@ fn tell(runs: &[Run]) -> String {
     };
     let oversold = range(|run| run.units_oversold);
     let found = match runs.iter().filter(|run| run.audit["ok"] != true).count() {
-        0 => "audit ok".to_owned(),
-        bad if bad == runs.len() => "audit NOT ok".to_owned(),
-        bad => format!("audit NOT ok in {bad}"),
+        0 => "audit passed".to_owned(),
+        bad if bad == runs.len() => "audit failed".to_owned(),
+        bad => format!("audit failed in {bad}"),
     };
     let races = match runs.iter().map(|run| run.races).max() {
         Some(races) if races > 1 => format!(" (after {races} races)"),
         _ => String::new(),
     };
-    format!("{count}{sold} sold of {initial}, {oversold} oversold, {lost}{found}{races}")
+    format!("{count}{sold} sold, stock {initial}, {oversold} oversold, {lost}{found}{races}")
 }
 
 pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
@@ -125,24 +123,30 @@ pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
         }
         Promise::Exact | Promise::ExactWithinTtl if all_are_exact => {
             if runs.iter().any(|run| run.sold == 0) {
-                part.unknown(claim, format!("{seen}: where nothing is sold, nothing can show"));
+                part.unknown(claim, format!("{seen}; a run that sells nothing proves nothing"));
             } else {
                 part.check(claim, seen, true);
             }
         }
         Promise::ExactWithinTtl if runs.iter().all(|run| is_exact(run) || is_outlived(run)) => {
-            let why = "leases were outlived, although the work takes less: give more with --ttl";
+            let why = "locks expired although the work is shorter than the TTL. Raise --ttl";
             part.unknown(claim, format!("{seen}; {why}"));
         }
         // The user may have asked for more than the lock promises.
         Promise::Exact if Promise::listed(race) == Promise::Oversell => {
             let name = race.lock.row().name;
-            let hint = format!("`{name}` does that: `--expect oversell` passes if it does");
-            part.check(claim, format!("{seen}; {hint}"), false);
+            let hint = format!(
+                "`{name}` is known to oversell here. Add --expect=oversell to run this as a \
+                 demonstration"
+            );
+            part.check(claim, format!("{seen}. {hint}"), false);
         }
         Promise::Exact | Promise::ExactWithinTtl => part.check(claim, seen, false),
         Promise::Oversell if race.has_enough() => {
-            part.unknown(claim, "there are as many units as buyers: give fewer with --stock");
+            part.unknown(
+                claim,
+                "the stock covers every buyer, so it cannot oversell. Lower --stock",
+            );
         }
         Promise::Oversell => part.check(claim, seen, any_is_caught),
     }
@@ -152,11 +156,11 @@ pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
     note_undecided(part, undecided.count(), first);
 }
 
-/// Adds that some purchases had no decision, if there are any, and why the first had none.
+/// Adds an inconclusive check if any purchases ended in an error.
 pub fn note_undecided(part: &mut Part, count: usize, first: Option<&str>) {
     if count > 0 {
-        let seen = format!("not decided: {count}; the first: {}", first.unwrap_or_default());
-        part.unknown("every purchase is decided", seen);
+        let seen = format!("{count} ended in an error. First error: {}", first.unwrap_or_default());
+        part.unknown("every purchase completes", seen);
     }
 }
 
@@ -272,10 +276,10 @@ mod tests {
 
     #[test]
     fn several_runs_are_told_in_ranges() {
-        assert_eq!(tell(&[run(1, true)]), "1 sold of 1, 0 oversold, audit ok");
+        assert_eq!(tell(&[run(1, true)]), "1 sold, stock 1, 0 oversold, audit passed");
         let told = tell(&[run(1, true), run(3, false), run(0, true)]);
-        assert_eq!(told, "3 races: 0 to 3 sold of 1, 0 to 2 oversold, audit NOT ok in 1");
+        assert_eq!(told, "3 races: 0 to 3 sold, stock 1, 0 to 2 oversold, audit failed in 1");
         let late = Run { races: 3, ..run(2, false) };
-        assert_eq!(tell(&[late]), "2 sold of 1, 1 oversold, audit NOT ok (after 3 races)");
+        assert_eq!(tell(&[late]), "2 sold, stock 1, 1 oversold, audit failed (after 3 races)");
     }
 }

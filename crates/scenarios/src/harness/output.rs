@@ -11,6 +11,7 @@ use std::{
 use dialoguer::console::Term;
 use tempfile::NamedTempFile;
 
+use super::progress;
 use crate::{
     ScenarioError,
     error::{EXIT_NOT_AS_EXPECTED, EXIT_NOT_MEASURED},
@@ -25,6 +26,9 @@ pub async fn tell(
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
 ) -> Result<u8, ScenarioError> {
     check(output)?;
+    if output.quiet {
+        progress::silence();
+    }
     let mut report = scenario.await?;
     if config.stop.is_cancelled() {
         let found = report.answer.take().unwrap_or_default();

@@ -23,7 +23,7 @@ pub async fn show_parts<N: Copy>(
             match config.stop.run_until_cancelled(show(name, &mut part)).await {
                 Some(Err(error)) if error.exit() == EXIT_USAGE => return Err(error),
                 Some(Err(error)) => {
-                    part.unknown("it can be measured", &error);
+                    part.unknown("the scenario runs to completion", &error);
                     errors.push(error);
                 }
                 Some(Ok(())) | None => {}

@@ -1,9 +1,12 @@
-//! Progress reporting: a spinner or bar on a terminal, otherwise a line on standard error every two
-//! seconds.
+//! Progress reporting: a spinner or bar on a terminal, otherwise plain lines on standard error.
 
 use std::{
+    collections::BTreeSet,
     io::{self, Write},
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
 };
 
 use indicatif::{ProgressBar, ProgressStyle};
@@ -11,18 +14,29 @@ use parking_lot::Mutex;
 use tokio::time::{self, Duration};
 use tokio_util::task::AbortOnDropHandle;
 
+use locklab_cli::wants_ascii;
 use locklab_shop::{product::Product, strategy::StrategyId};
 
 /// How often the spinner moves.
 const TURN: Duration = Duration::from_millis(120);
-/// The time between two lines if there is no terminal.
-const SILENCE: Duration = Duration::from_secs(2);
+/// The minimum time between two lines if there is no terminal.
+const LINE_INTERVAL: Duration = Duration::from_secs(2);
 /// What the line shows, without colours. The end of a long message is cut off: a second line would
 /// not be cleared everywhere.
 const SPINNER: &str = "{spinner} {elapsed} {wide_msg}";
 const BAR: &str = "{bar:24} {pos}/{len} {eta} left: {wide_msg}";
 
-/// What a scenario does now, for people who watch it on a web page.
+/// Whether `--quiet` is set. Global, like standard error.
+static IS_QUIET: AtomicBool = AtomicBool::new(false);
+/// The lines printed so far. Global, because nested steps each have their own [`Progress`].
+static PRINTED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+
+/// Turns off all progress output of this process.
+pub fn silence() {
+    IS_QUIET.store(true, Ordering::Relaxed);
+}
+
+/// A scenario's current step, for the web page of a race.
 #[derive(Debug, Clone, Default)]
 pub struct Doing {
     /// In words.
@@ -31,10 +45,10 @@ pub struct Doing {
     pub on_sale: Option<(StrategyId, Product)>,
 }
 
-/// Where a scenario says what it does now.
+/// Where a scenario publishes its current step.
 pub type ProgressHandle = Arc<Mutex<Doing>>;
 
-/// Shows what is being done, until it is dropped.
+/// Shows the current step until it is dropped. Messages read like "Starting PostgreSQL".
 pub struct Progress {
     bar: ProgressBar,
     told: Option<ProgressHandle>,
@@ -59,6 +73,9 @@ impl Progress {
     }
 
     fn show(bar: ProgressBar, template: &str, what: impl Into<String>) -> Self {
+        if IS_QUIET.load(Ordering::Relaxed) {
+            return Self { bar: ProgressBar::hidden(), told: None, _lines: None };
+        }
         // If the template is not valid, the default is shown.
         if let Ok(style) = ProgressStyle::with_template(template) {
             bar.set_style(style);
@@ -86,13 +103,17 @@ impl Progress {
     }
 }
 
-/// Writes the progress to standard error every [`SILENCE`].
+/// Prints the current step to standard error every [`LINE_INTERVAL`], unless it was printed before.
 async fn print(bar: ProgressBar) {
+    let ellipsis = if wants_ascii() { "..." } else { "…" };
     loop {
-        time::sleep(SILENCE).await;
-        let of = bar.length().map(|all| format!("{} of {all}: ", bar.position()));
-        // An error only means that nobody reads this output.
-        writeln!(io::stderr(), "locklab: {}{}", of.unwrap_or_default(), bar.message()).ok();
+        time::sleep(LINE_INTERVAL).await;
+        let step = bar.length().map(|all| format!("[{}/{all}] ", all.min(bar.position() + 1)));
+        let line = format!("locklab: {}{}{ellipsis}", step.unwrap_or_default(), bar.message());
+        if PRINTED.lock().insert(line.clone()) {
+            // A write error only means that the reader has gone.
+            writeln!(io::stderr(), "{line}").ok();
+        }
     }
 }
 
