@@ -139,6 +139,28 @@ pub enum Expected {
     ExactInLayers,
 }
 
+impl Expected {
+    /// The guarantee in plain terms, for pages and reports.
+    #[must_use]
+    pub fn description(self) -> &'static str {
+        match self {
+            Self::Oversells => "oversells",
+            Self::OversellsOrSticks => {
+                "oversells if the work outlasts the TTL; stays locked after a crash between its \
+                 two commands"
+            }
+            Self::ExactOnOneServer => "correct in one process, oversells with two",
+            Self::ExactWithinTtl => "correct if the work ends within the TTL",
+            Self::ExactWhileRenewed => "correct, even if the work outlasts the TTL",
+            Self::ExactWhileConnected => "correct while the connection stays open",
+            Self::Exact => "correct",
+            Self::ExactAlways => "correct: stale writes are rejected (`fenced`)",
+            Self::ExactInLayers => "correct, even if the Redis lock fails",
+        }
+    }
+}
+
+/// The `expected` member of `/strategies`. Load tests parse it, so the wording must not change.
 impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {

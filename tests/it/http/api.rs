@@ -189,7 +189,8 @@ async fn status_endpoints_describe_the_server() {
     let strategies = server.get("/strategies").await.json;
     let safe = strategies["strategies"].as_array().unwrap().iter().find(|it| it["name"] == "safe");
     let expected = json!({
-        "name": "safe", "summary": "SET NX PX token; compare-and-delete script", "store": "redis",
+        "name": "safe", "summary": "Redis lock: SET NX PX, with a token-checked release",
+        "store": "redis",
         "expected": "exact while work < ttl", "available": true, "reason": null,
         "sells_carts": true,
         "extends_leases": false,

@@ -150,7 +150,7 @@ fn manual_lists_the_registered_strategies() {
             strategy.name,
             strategy.store.name(),
             strategy.summary,
-            strategy.expected,
+            strategy.expected.description(),
             strategy.fails
         )
     };

@@ -22,14 +22,14 @@ const PLAIN_STEPS: &[Step] = &[Read, Work, BeforeWrite, Write, AfterWrite];
 /// The steps of a purchase that checks and reduces the stock in one step.
 const TAKE_STEPS: &[Step] = &[Take, AfterTake, Work];
 
-/// How those fail that have no other way to: one statement, and the layers of a database.
-const FORGETS: &str = "a failover of the store can lose a confirmed sale";
+/// The only failure mode of the atomic strategies and `layered`.
+const FORGETS: &str = "a store failover can lose an acknowledged sale";
 
-/// How a database sells a unit by itself. If no row has changed, it is sold out.
+/// An atomic sale. If it updates no row, the product is sold out.
 const ONE_STATEMENT: &str =
     "UPDATE stock SET units = units - 1 WHERE product = 'p' AND units >= 1;";
 
-/// What most locks have in common.
+/// Defaults for locks.
 const LOCK: Strategy = Strategy {
     id: StrategyId::None,
     name: "",
@@ -46,28 +46,28 @@ const LOCK: Strategy = Strategy {
     renews_leases: false,
 };
 
-/// What locks with fencing tokens have in common.
+/// Defaults for locks with fencing tokens.
 const FENCED: Strategy = Strategy { expected: Expected::ExactAlways, steps: FENCED_STEPS, ..LOCK };
 
-/// What strategies without a lease have in common.
+/// Defaults for lock-free strategies.
 const SELLER: Strategy =
     Strategy { family: Family::LockFree, expected: Expected::Exact, steps: PLAIN_STEPS, ..LOCK };
 
-/// What strategies have in common that lock the rows which they read.
+/// Defaults for row locks.
 const ROW: Strategy = Strategy {
-    summary: "SELECT … FOR UPDATE, work, UPDATE, in one transaction",
+    summary: "row lock: SELECT … FOR UPDATE, work and UPDATE in one transaction",
     code: "BEGIN;\nSELECT units FROM stock WHERE product = 'p' FOR UPDATE;\n\
-           /* none left: ROLLBACK; otherwise, your work */\n\
+           /* if sold out, ROLLBACK; otherwise, do your work */\n\
            UPDATE stock SET units = units - 1 WHERE product = 'p';\nCOMMIT;",
-    fails: "waiting buyers use up the connection pool; whoever forgets `FOR UPDATE` oversells",
+    fails: "waiters exhaust the connection pool; code that omits `FOR UPDATE` oversells",
     steps: &[LockRow, Read, Work, BeforeWrite, Write, AfterWrite],
     ..SELLER
 };
 
-/// What strategies have in common that notice if a row has changed since they read it.
+/// Defaults for optimistic locking with a version column.
 const VERSION: Strategy = Strategy {
-    summary: "version column in the WHERE of the UPDATE, retry on conflict",
-    fails: "conflicts: wasted work grows with contention",
+    summary: "optimistic locking: UPDATE checks a version column, and retries on conflict",
+    fails: "under contention, retries waste work",
     ..SELLER
 };
 
@@ -87,22 +87,22 @@ impl Strategy {
 /// its row. The length of the array makes sure that no row is missing.
 pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
-        summary: "GET, work, SET",
+        summary: "no lock: GET, work, SET",
         expected: Expected::Oversells,
-        fails: "any concurrency",
+        fails: "concurrent requests overwrite each other",
         steps: PLAIN_STEPS,
         ..LOCK.named(StrategyId::None)
     },
     Strategy {
         summary: "in-process mutex per product",
         expected: Expected::ExactOnOneServer,
-        fails: "a second server process",
+        fails: "a second process has its own mutex",
         ..LOCK.named(StrategyId::Mutex)
     },
     Strategy {
-        summary: "SETNX, then EXPIRE, then unconditional DEL",
+        summary: "flawed Redis lock: SETNX, then EXPIRE; DEL without an owner check",
         expected: Expected::OversellsOrSticks,
-        fails: "crash at `between-setnx-and-expire`; work > ttl",
+        fails: "the holder crashes at `between-setnx-and-expire`, or its work outlasts the TTL",
         steps: &[
             Acquire,
             BetweenSetnxAndExpire,
@@ -117,65 +117,64 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Naive)
     },
     Strategy {
-        summary: "SET NX PX token; compare-and-delete script",
+        summary: "Redis lock: SET NX PX, with a token-checked release",
         expected: Expected::ExactWithinTtl,
-        fails: "work > ttl, pause > ttl",
+        fails: "slow work or a pause outlasts the TTL",
         ..LOCK.named(StrategyId::Safe)
     },
     Strategy {
-        summary: "`safe`, renewed every ttl/3, hold cap, work cancelled when lost",
+        summary: "`safe`, renewed every TTL/3 up to a limit; losing the lock cancels the work",
         expected: Expected::ExactWhileRenewed,
-        fails: "for longer than the ttl, the process stands still (SIGSTOP), or the network holds \
-                a write back",
+        fails: "a process pause (SIGSTOP) or a delayed write outlasts the TTL",
         renews_leases: true,
         ..LOCK.named(StrategyId::Watchdog)
     },
     Strategy {
-        summary: "grant and fencing token in one script; write refused when its token is older \
-              than the newest seen",
-        fails: "a failover of its Redis can set the counter of tokens back",
+        summary: "Redis lock with a fencing token that the store checks; not renewed",
+        fails: "a Redis failover can roll back the token counter",
         ..FENCED.named(StrategyId::Fenced)
     },
     Strategy {
         backend: Backend::Redlock,
-        summary: "majority of N independent Redis, validity = ttl − elapsed − drift, enforced",
+        summary: "lock on a majority of independent Redis nodes, valid for TTL − elapsed − drift",
         expected: Expected::ExactWithinTtl,
-        fails: "minority down: works; majority down: `unavailable`; pause > validity; a node \
-                forgets its vote, or its clock steps",
+        fails: "a pause outlasts the lock, a node loses data, or its clock jumps; `unavailable` \
+            without a majority",
         extends_leases: true,
         ..LOCK.named(StrategyId::Redlock)
     },
     Strategy {
         backend: Backend::Etcd,
-        summary: "key under a lease, the oldest holds; its create_revision is the fencing token",
-        fails: "lease lost while paused: `fenced`; majority of members down: `unavailable`",
+        summary: "the oldest leased key holds the lock; its create_revision is the fencing token",
+        fails: "`fenced` if a pause outlasts the lease; `unavailable` without a quorum",
         renews_leases: true,
         ..FENCED.named(StrategyId::Etcd)
     },
     Strategy {
         backend: Backend::ZooKeeper,
-        summary: "ephemeral sequential node, the lowest holds; its czxid is the fencing token",
-        fails: "session expired while paused: `fenced`; majority of servers down: `unavailable`",
+        summary: "the lowest ephemeral sequential node holds the lock; its czxid is the fencing \
+            token",
+        fails: "`fenced` if a pause outlasts the session; `unavailable` without a quorum",
         renews_leases: true,
         ..FENCED.named(StrategyId::Zookeeper)
     },
     Strategy {
-        summary: "session advisory lock on a pinned connection",
+        summary: "session-level advisory lock on a dedicated connection",
         expected: Expected::ExactWhileConnected,
-        fails: "connection killed during the write",
+        fails: "the lock's connection drops during the write",
         renews_leases: true,
         ..LOCK.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresAdvisory)
     },
     Strategy {
-        summary: "GET_LOCK on a pinned connection",
+        summary: "GET_LOCK on a dedicated connection",
         expected: Expected::ExactWhileConnected,
-        fails: "connection killed during the write",
+        fails: "the lock's connection drops during the write",
         renews_leases: true,
         ..LOCK.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlLock)
     },
     Strategy {
         store: Store::Postgres,
-        summary: "`safe` lock, then SELECT … FOR UPDATE, CHECK (stock ≥ 0), idempotent orders",
+        summary: "`safe`, backed by SELECT … FOR UPDATE, CHECK (stock ≥ 0) and idempotent orders",
         expected: Expected::ExactInLayers,
         fails: FORGETS,
         steps: &[
@@ -192,12 +191,12 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Layered)
     },
     Strategy {
-        summary: "WATCH, read, work, MULTI/EXEC, retry on conflict",
-        fails: "wasted work grows with contention",
+        summary: "optimistic locking: WATCH and MULTI/EXEC, with retries on conflict",
+        fails: "under contention, retries waste work",
         ..SELLER.named(StrategyId::Optimistic)
     },
     Strategy {
-        summary: "one script: check and decrement",
+        summary: "one Lua script checks and decrements the stock",
         code: "EVAL \"if tonumber(redis.call('GET', KEYS[1]) or 0) < 1 then return 0 end \
                redis.call('DECR', KEYS[1]) return 1\" 1 stock:p",
         fails: FORGETS,
@@ -205,11 +204,10 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..SELLER.named(StrategyId::Atomic)
     },
     Strategy {
-        code: "every buyer: LPUSH orders ID\n\
-               whoever holds a lock with fencing tokens: BRPOP orders 0",
-        summary: "one server at a time serves all buyers of a product; late writes of an old one \
-              are refused",
-        fails: "when the consumer dies, nobody is served until its lease ends",
+        code: "each client: LPUSH orders ID\n\
+               the consumer, under a fenced lock: BRPOP orders 0",
+        summary: "one elected consumer per product; a stale consumer's writes are rejected",
+        fails: "a consumer crash stalls orders until its lease expires",
         steps: &[Enqueue, Read, Work, BeforeWrite, Write, AfterWrite],
         sells_carts: false,
         renews_leases: true,
@@ -220,7 +218,7 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     VERSION.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresOptimistic),
     VERSION.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlOptimistic),
     Strategy {
-        summary: "UPDATE … SET stock = stock − q WHERE stock ≥ q, CHECK (stock ≥ 0)",
+        summary: "one conditional UPDATE … WHERE stock ≥ quantity, with CHECK (stock ≥ 0)",
         code: ONE_STATEMENT,
         fails: FORGETS,
         steps: TAKE_STEPS,
@@ -228,8 +226,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     },
     Strategy {
         code: ONE_STATEMENT,
-        summary: "UPDATE … SET stock = stock − q WHERE stock ≥ q, INSERT, in one transaction; \
-              CHECK (stock ≥ 0)",
+        summary: "conditional UPDATE … WHERE stock ≥ quantity and INSERT in one transaction, with \
+            CHECK (stock ≥ 0)",
         fails: FORGETS,
         steps: TAKE_STEPS,
         ..SELLER.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlAtomic)
