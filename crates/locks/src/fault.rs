@@ -34,10 +34,9 @@ pub const FAULTS_MAX: usize = 8;
 
 definitions! {
     FAULTS_INJECTED: "locklab_faults_injected_total", MetricKind::Counter,
-        "Faults that purchases asked for and that struck, by kind.";
+        "Injected faults that were triggered, by kind.";
     FAULTS_ACTIVE: "locklab_faults_active", MetricKind::Gauge,
-        "Purchases that a fault makes stand still at this moment; the other kinds of faults take \
-         no time.";
+        "Purchases currently paused by an injected fault. Other faults are instantaneous.";
 }
 
 /// What a fault does.

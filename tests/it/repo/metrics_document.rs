@@ -14,17 +14,16 @@ const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
 const HEAD: &str = "\
 # Metrics
 
-- Every series is there from the start, at 0. So `increase(…) > 0` also sees the first event, unless
-  that came before Prometheus first asked for the metrics. Strategies and backends without a server
-  have `locklab_strategy_available` only, at 0.
-- Label values come from fixed lists, so no request creates a series. Labels with many values are
-  listed here without them. `lock` is the name of a strategy.
-- `backend` is `redis`, `redlock-1` and so on, `etcd`, `zookeeper`, or one of the two pools of a
-  database: `postgres` and `mysql` to sell with, `postgres-locks` and `mysql-locks` for sessions
-  that hold locks.
+- Every series starts at 0, so `increase(…) > 0` catches the first event, unless it precedes the
+  first scrape. Strategies without a backend export only `locklab_strategy_available`, at 0.
+- Label cardinality is bounded: requests never create series. Long value lists are omitted below.
+  `lock` is the strategy name.
+- `backend` is `redis`, `redlock-1` and so on, `etcd`, `zookeeper`, or a database connection pool:
+  `postgres` and `mysql` for sales, `postgres-locks` and `mysql-locks` for lock sessions.
+  Unconfigured backends export nothing.
 - The stock differs from the ledger by exactly the units in `locklab_lost_updates_total`.
-- At a port that several servers share, each series has the label `server`. `locklab_server_up` is 1
-  for each server whose metrics are there, and 0 for one that has not answered in time.
+- When several processes share a port, each series has a `server` label. `locklab_server_up` is 1
+  for each process that reported its metrics, and 0 for one that timed out.
 
 | metric | type | labels | meaning |
 |---|---|---|---|

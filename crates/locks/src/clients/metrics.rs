@@ -30,38 +30,39 @@ const POOL_SECONDS: Kind = Kind::Histogram(&[
 
 definitions! {
     BACKEND_REQUEST_DURATION: "locklab_backend_request_duration_seconds", BACKEND_SECONDS,
-        "Time for one exchange with a backend, the wait for a connection included.";
+        "Latency of one backend request, including the wait for a connection.";
     BACKEND_UP: "locklab_backend_up", Kind::Gauge,
-        "Whether the backend was fit for use at the last look.";
+        "1 if the backend passed its last health check, otherwise 0.";
     BACKEND_ERRORS: "locklab_backend_errors_total", Kind::Counter,
-        "Failed exchanges with a backend, by kind.";
+        "Failed backend requests, by kind.";
     BACKEND_EVICTED_KEYS: "locklab_backend_evicted_keys_total", Kind::Counter,
-        "Keys that the backend has thrown away for want of memory: one may have been a lock.";
+        "Keys that the backend evicted to free memory. An evicted key may have been a lock.";
     BACKEND_FULLNESS: "locklab_backend_fullness_ratio", Kind::Gauge,
-        "How full the space is that the backend may use, from 0 to 1; 0 if no limit is known.";
+        "Fraction of the backend's memory limit or storage quota in use; 0 if no limit is known.";
     CIRCUIT_STATE: "locklab_circuit_state", Kind::Gauge,
-        "1 for the state in which the circuit of the backend is, 0 for the others.";
+        "1 for the current state of the backend's circuit breaker, 0 for the other states.";
     CIRCUIT_TRANSITIONS: "locklab_circuit_transitions_total", Kind::Counter,
-        "Changes of a circuit's state, by the state it changed to.";
+        "Circuit breaker transitions, by new state.";
     POOL_CONNECTIONS: "locklab_pool_connections", Kind::Gauge,
-        "Connections that the pools own, by state.";
+        "Pooled connections, by state.";
     POOL_WAIT: "locklab_pool_wait_seconds", POOL_SECONDS,
-        "Time to check a connection out of a pool; multiplexed commands never do, transactions and \
-         SQL always.";
+        "Wait for a pooled connection. Applies to transactions and SQL, not to multiplexed \
+         commands.";
     POOL_TIMEOUTS: "locklab_pool_timeouts_total", Kind::Counter,
-        "Checkouts that got no connection from the pool in time.";
+        "Timeouts while waiting for a pooled connection.";
     REDIS_REPLICAS: "locklab_redis_replicas", Kind::Gauge,
-        "Replicas that follow the Redis of locks and stock, by what it says itself.";
+        "Connected replicas, as reported by the Redis primary.";
     REDIS_REPLICAS_BEHIND: "locklab_redis_replicas_behind_bytes", Kind::Gauge,
-        "What the replica that is furthest behind has not confirmed yet; a failover may lose it.";
+        "Replication lag of the slowest replica. A failover may lose these bytes.";
     REDIS_REPLICAS_ACKED: "locklab_redis_replicas_acked", Kind::Gauge,
-        "Replicas that had confirmed the last write which waited for them; 0 if none has waited.";
+        "Replicas that acknowledged the last write that waited for replication; 0 if none has \
+         waited.";
     REDIS_ACK_SHORTFALLS: "locklab_redis_ack_shortfalls_total", Kind::Counter,
-        "Writes that too few replicas confirmed in time: nobody was told that they had succeeded.";
+        "Writes that too few replicas acknowledged in time. They were not reported as successful.";
     REDIS_FAILOVERS: "locklab_redis_failovers_total", Kind::Counter,
-        "Times that a replica was found in the place of the primary.";
+        "Detected failovers: a replica replaced the primary.";
     REDIS_FAILOVER_DURATION: "locklab_redis_failover_seconds", Kind::Gauge,
-        "How long no primary could be used at the last failover; 0 if there was none.";
+        "Time without a usable primary during the last failover; 0 if there was none.";
 }
 
 /// What a command was for.

@@ -100,9 +100,9 @@ const LOOK_INTERVAL: Duration = Duration::from_secs(1);
 
 definitions! {
     REDLOCK_VOTES: "locklab_redlock_votes_total", Kind::Counter,
-        "What the nodes of Redlock did when they were asked for a lock, or to extend one.";
+        "Votes of Redlock nodes on acquire and extend requests.";
     REDLOCK_VOTERS: "locklab_redlock_voters", Kind::Gauge,
-        "Nodes of Redlock that vote, at the last look.";
+        "Redlock nodes eligible to vote at the last health check.";
 }
 
 /// Why there can be no Redlock on these nodes.

@@ -12,12 +12,13 @@ use crate::{
 
 definitions! {
     LOCK_AMBIGUOUS_ACQUIRES: "locklab_lock_ambiguous_acquires_total", Kind::Counter,
-        "Acquires of which nobody knows whether they were granted: the reply was lost, or not \
-         waited for.";
+        "Acquire attempts with an unknown result: the reply was lost, or the caller stopped \
+         waiting.";
     LOCK_RENEWALS: "locklab_lock_renewals_total", Kind::Counter,
-        "Renewals of leases, by outcome; unknown means that there was no answer, or too few.";
+        "Lease renewals, by outcome. unknown: no reply, or too few replies.";
     LOCK_ORPHANS: "locklab_lock_orphans_total", Kind::Counter,
-        "Claims that no purchase ended, by cause; all but crashes are left to the release task.";
+        "Locks that a purchase left unreleased, by cause. Except after a crash, a background task \
+         releases them.";
 }
 
 /// How a renewal ended.
