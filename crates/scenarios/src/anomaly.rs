@@ -19,20 +19,22 @@ use locklab_locks::clients::sql::Dialect;
 use locklab_report::{Part, Report};
 
 pub async fn run(config: &Config, args: &AnomalyArgs) -> Result<Report, ScenarioError> {
-    let progress = Progress::spinner("anomaly: servers are started");
+    let progress = Progress::bar(args.names.len() as u64, "Starting the databases");
     let (databases, mut report) = (Databases::new(config), Report::new("anomaly"));
     for &name in &args.names {
         if config.stop.is_cancelled() {
             break;
         }
         let mut part = Part::new(title(name));
-        progress.say(format!("anomaly: {}", part.title));
+        let label = title(name).split(':').next().unwrap_or_default();
+        progress.say(format!("Reproducing `{label}`"));
         match show(name, &databases, &mut part).await {
             Err(error) if error.exit() == EXIT_USAGE => return Err(error),
-            Err(error) => part.unknown("it was shown to its end", error),
+            Err(error) => part.unknown("the scenario runs to completion", error),
             Ok(()) => {}
         }
         report.parts.push(part);
+        progress.tick();
     }
     report.servers = databases.close().await;
     Ok(report)
@@ -72,15 +74,19 @@ async fn show(
 fn title(name: AnomalyName) -> &'static str {
     match name {
         AnomalyName::StrandedAdvisoryLock => {
-            "stranded-advisory-lock: a session lock of Postgres is taken through a pooler"
+            "stranded-advisory-lock: a PostgreSQL advisory lock leaks behind PgBouncer"
         }
-        AnomalyName::LostGetLock => "lost-get-lock: the connection that holds GET_LOCK is killed",
+        AnomalyName::LostGetLock => {
+            "lost-get-lock: the connection that holds a MySQL GET_LOCK is killed"
+        }
         AnomalyName::SkipLockedMiscount => {
-            "skip-locked-miscount: a buyer counts sales, and leaves out locked ones"
+            "skip-locked-miscount: a count with SKIP LOCKED misses locked rows"
         }
-        AnomalyName::StaleSnapshot => "stale-snapshot: MySQL reads what was there before the wait",
+        AnomalyName::StaleSnapshot => {
+            "stale-snapshot: MySQL reads a stale snapshot after a lock wait"
+        }
         AnomalyName::LateAdvisoryLock => {
-            "late-advisory-lock: Postgres grants the lock after it has taken the snapshot"
+            "late-advisory-lock: PostgreSQL takes the snapshot before it grants the lock"
         }
     }
 }

@@ -52,7 +52,7 @@ async fn every_anomaly_is_shown_beside_its_controls() {
     for (part, name) in parts.iter().zip(names()) {
         assert!(part["title"].as_str().unwrap().starts_with(&format!("{name}: ")), "{part:#}");
         let claims = list(part, "checks").iter().map(|check| check["claim"].as_str().unwrap());
-        let controls = claims.filter(|claim| claim.starts_with("for comparison, ")).count();
+        let controls = claims.filter(|claim| claim.starts_with("control: ")).count();
         assert!(controls >= 2, "{part:#}");
     }
     assert_eq!(parts.len(), names().len());
@@ -153,7 +153,7 @@ async fn without_a_server_nothing_is_measured() {
     let [absent, shown] = list(&report, "parts") else { panic!("{report:#}") };
     let checks = list(absent, "checks");
     assert_eq!((checks.len(), &checks[0]["met"]), (1, &"unknown".into()), "{report:#}");
-    assert!(checks[0]["seen"].as_str().unwrap().contains("mysql is away"), "{report:#}");
+    assert!(checks[0]["seen"].as_str().unwrap().contains("mysql is down"), "{report:#}");
     assert!(list(shown, "checks").iter().all(|check| check["met"] == "yes"), "{report:#}");
 }
 

@@ -84,7 +84,7 @@ impl Databases {
             Dialect::MySql => LabError::MySqlUrl(error),
         })?);
         if let Some(reason) = client.health().status().reason() {
-            let text = format!("{} is away: {reason}", client.name());
+            let text = format!("{} is down: {reason}", client.name());
             return Err(ScenarioError::NotMeasured(text));
         }
         let version = version::of_client(&client).await;

@@ -24,26 +24,25 @@ type Arm = (&'static str, [&'static str; 2], Writes, Ends);
 
 const ARMS: [Arm; 4] = [
     (
-        "under REPEATABLE READ, the first statement takes the lock: the unit is sold twice",
+        "under REPEATABLE READ, locking in the first statement oversells",
         [REPEATABLE_READ, LOCK_WITHIN],
         Writes::Sale,
         Ends::Misread,
     ),
     (
-        "for comparison, the lock is taken before the transaction begins: the unit is sold once",
+        "control: locking before BEGIN does not oversell",
         [LOCK_BEFORE, REPEATABLE_READ],
         Writes::Sale,
         Ends::TurnedAway,
     ),
     (
-        "for comparison, under READ COMMITTED, each statement has a snapshot of its own: the unit \
-         is sold once",
+        "control: READ COMMITTED takes a new snapshot per statement, and does not oversell",
         [READ_COMMITTED, LOCK_WITHIN],
         Writes::Sale,
         Ends::TurnedAway,
     ),
     (
-        "for comparison, both buyers also change the same row: Postgres refuses the second one",
+        "control: if both transactions update the same row, PostgreSQL rejects the second",
         [REPEATABLE_READ, LOCK_WITHIN],
         Writes::StockToo,
         Ends::Failed,
@@ -78,7 +77,7 @@ pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError>
         let (sold, ()) = tokio::try_join!(sells, waits)?;
         let look = second.look(item, &left, &values).await?;
         let bought = second.decide(item, look, writes).await;
-        let story = format!("session {second_id} waited for the lock of session {}", first.id);
+        let story = format!("session {second_id} waited for the lock held by session {}", first.id);
         ledger.judge(part, item, (claim, ends), story, &[sold, bought]).await?;
     }
     Ok(())

@@ -46,16 +46,15 @@ pub async fn show(
     ledger: &Ledger,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let claim = "the holder works over another connection: both buyers sell the unit";
+    let claim = "a holder that writes on another connection oversells";
     race(ledger, part, "elsewhere", Works::Elsewhere, (claim, Ends::Overlap)).await?;
-    let claim = "for comparison, the holder writes over the connection that held the lock: the \
-                 write fails, and the unit is sold once";
+    let claim = "control: a write on the lock's own connection fails, so there is no oversell";
     race(ledger, part, "there", Works::There, (claim, Ends::Failed)).await?;
     // The strategy is tried in a lab that sells from the same MySQL.
     let servers = [(Backend::MySql, databases.url(Dialect::MySql).await?)];
     let config = databases.config.with_servers(&servers);
-    let claim = "for comparison, `mysql-lock` looks at its lock before it writes: the purchase is \
-                 `lost`, and the unit is sold once";
+    let claim = "control: `mysql-lock` checks its lock before writing and returns `lost`, so there \
+                 is no oversell";
     let asked = async {
         let lab = Lab::open(&config).await?;
         let asked = ask_first(&lab, ledger, claim, part).await;
@@ -99,15 +98,16 @@ async fn race(
     let (before, granted) = tokio::try_join!(strikes, waits)?;
     let after = ledger.ask(HOLDER, &[lock.as_str().into()]).await?;
     if granted != Some(1) || (before, after) != (Some(holder_id), Some(second_id)) {
-        let text =
-            format!("the lock was not passed on: {before:?} held it, then {after:?}; {AGAIN}");
+        let text = format!(
+            "the lock was not handed over (holder before: {before:?}, after: {after:?}); {AGAIN}"
+        );
         return Err(ScenarioError::NotMeasured(text));
     }
     let second_look = second.look(item, &left, &[item.into()]).await?;
     let sold = first.decide(item, first_look, Writes::StockToo).await;
     let bought = second.decide(item, second_look, Writes::StockToo).await;
     let story =
-        format!("session {holder_id} held the lock and was killed, then {second_id} held it");
+        format!("lock holder (session {holder_id}) killed, lock acquired by session {second_id}");
     ledger.judge(part, item, claim, story, &[sold, bought]).await
 }
 
@@ -143,8 +143,8 @@ async fn ask_first(
     let outcomes = [first.outcome, second.outcome];
     let [of_first, of_second] = outcomes.map(<&str>::from);
     let seen = format!(
-        "session {killed} held it and was killed; first: {of_first}; second: {of_second}; \
-         {sold} sold of {initial}, {oversold} oversold"
+        "lock holder (session {killed}) killed; first: {of_first}; second: {of_second}; {sold} \
+         sold, stock {initial}, {oversold} oversold"
     );
     let is_met = outcomes == [Outcome::Lost, Outcome::Sold] && (initial, sold) == (1, 1);
     part.check(claim, seen, is_met);

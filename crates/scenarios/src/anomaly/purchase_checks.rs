@@ -36,10 +36,10 @@ impl Purchase {
         let Self { buyer, session, look: Look { read, free }, did } = self;
         let did = match did {
             Did::Sold => "sold",
-            Did::TurnedAway => "turned away",
+            Did::TurnedAway => "sold out",
             Did::Failed(why) => &format!("failed ({why})"),
         };
-        format!("{buyer} (session {session}) read {read} (free: {free}): {did}")
+        format!("{buyer} (session {session}) read stock {read} (actual {free}): {did}")
     }
 }
 

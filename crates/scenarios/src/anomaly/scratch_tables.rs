@@ -132,7 +132,7 @@ impl Ledger {
 
     /// Waits until a session waits for a lock of this kind, according to the database.
     pub async fn until_waits(&self, waiter: i64, lock: Awaited) -> Result<(), ScenarioError> {
-        let said = poll("a session waits for a lock", async || {
+        let said = poll("a session blocks on the lock", async || {
             if lock == Awaited::Row {
                 time::sleep(FRESH).await;
             }
@@ -168,7 +168,7 @@ impl Ledger {
         let (initial, sold, oversold) = (tally.initial, tally.sold, tally.oversold());
         let mut seen = vec![story];
         seen.extend(purchases.iter().map(Purchase::seen));
-        seen.push(format!("{sold} sold of {initial}, {oversold} oversold"));
+        seen.push(format!("{sold} sold, stock {initial}, {oversold} oversold"));
         let anomaly = part.title.split(':').next().unwrap_or_default().to_owned();
         let counted = Tally { stock: tally.expected(), ..tally };
         part.did(&anomaly, LockOutcome::of(&counted, true, false));

@@ -13,10 +13,10 @@ const UNITS: i64 = 2;
 
 /// Buyers count sales while one of these is locked; and for comparison, buyers pick rows.
 pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
-    let claim = "sold units are counted with SKIP LOCKED: one unit too many is sold";
+    let claim = "counting sales with SKIP LOCKED oversells by 1";
     let skips = " FOR UPDATE SKIP LOCKED";
     count(ledger, part, "counted", skips, (claim, Ends::Misread)).await?;
-    let claim = "for comparison, sold units are counted without it: nothing more is sold";
+    let claim = "control: counting sales without SKIP LOCKED does not oversell";
     count(ledger, part, "counted-all", "", (claim, Ends::TurnedAway)).await?;
     pick(ledger, part).await
 }
@@ -52,7 +52,7 @@ async fn count(
     let look = buyer.look(item, &left, &[units.into(), item.into()]).await?;
     let bought = buyer.decide(item, look, Writes::Sale).await;
     packer.run("COMMIT").await?;
-    let story = format!("{UNITS} are sold, one of them locked by session {}", packer.id);
+    let story = format!("{UNITS} earlier sales, one locked by session {}", packer.id);
     ledger.judge(part, item, claim, story, &[bought]).await
 }
 
@@ -81,8 +81,7 @@ async fn pick(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
         }
         purchases.push(buyer.decide(item, look, Writes::Sale).await);
     }
-    let claim = "for comparison, each buyer picks one of many rows with SKIP LOCKED: each row is \
-                 sold once";
-    let story = "all pick before anybody commits".to_owned();
+    let claim = "control: claiming one row per unit with SKIP LOCKED sells each row once";
+    let story = "all transactions claim a row before any commits".to_owned();
     ledger.judge(part, item, (claim, Ends::TurnedAway), story, &purchases).await
 }

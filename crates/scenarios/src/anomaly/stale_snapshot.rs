@@ -36,27 +36,25 @@ pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError>
     };
     let arms = [
         (
-            "under REPEATABLE READ, a buyer acts on a plain SELECT after FOR UPDATE: the unit is \
-             sold twice",
+            "under REPEATABLE READ, using a plain SELECT after FOR UPDATE oversells",
             begin("OFF", "REPEATABLE READ"),
             Acts::OnRead,
             Ends::Misread,
         ),
         (
-            "for comparison, a buyer acts on the row that FOR UPDATE gave: the unit is sold once",
+            "control: using the row that FOR UPDATE returned does not oversell",
             begin("OFF", "REPEATABLE READ"),
             Acts::OnRow,
             Ends::TurnedAway,
         ),
         (
-            "for comparison, under READ COMMITTED, a buyer acts on a plain SELECT: the unit is \
-             sold once",
+            "control: under READ COMMITTED, using a plain SELECT does not oversell",
             begin("OFF", "READ COMMITTED"),
             Acts::OnRead,
             Ends::TurnedAway,
         ),
         (
-            "for comparison, MariaDB has innodb_snapshot_isolation on: FOR UPDATE is refused",
+            "control: with innodb_snapshot_isolation on, MariaDB rejects the FOR UPDATE",
             begin("ON", "REPEATABLE READ"),
             Acts::OnRead,
             Ends::Failed,
@@ -100,7 +98,7 @@ async fn race(
         }
     };
     let (sold, row) = tokio::try_join!(sells, waits)?;
-    let gave = row.as_ref().map_or("nothing".to_owned(), |row| row.read.to_string());
+    let gave = row.as_ref().map_or("an error".to_owned(), |row| row.read.to_string());
     let bought = match row {
         Ok(row) => {
             let look = match acts {
@@ -111,6 +109,6 @@ async fn race(
         }
         Err(refusal) => second.leave(shown, Did::Failed(refusal)).await,
     };
-    let story = format!("FOR UPDATE waited, and gave {gave}");
+    let story = format!("FOR UPDATE waited, then returned {gave}");
     ledger.judge(part, item, claim, story, &[sold, bought]).await
 }

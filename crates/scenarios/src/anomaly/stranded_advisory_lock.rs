@@ -69,11 +69,9 @@ pub async fn show(databases: &Databases, part: &mut Part) -> Result<(), Scenario
     let direct = databases.connect(Dialect::Postgres, server.url()).await?;
     let pooled = Pooled { pooler, through, direct };
     judge_stranded(part, &strand(&pooled).await?);
-    let claim =
-        "for comparison, the same without the pooler: the lock ends with its client's session";
+    let claim = "control: without PgBouncer, the lock is released when its client disconnects";
     judge_free(part, claim, &let_go(&pooled, Ends::Session).await?);
-    let claim =
-        "for comparison, pg_advisory_xact_lock through the pooler: it ends with its transaction";
+    let claim = "control: behind PgBouncer, pg_advisory_xact_lock is released at commit";
     judge_free(part, claim, &let_go(&pooled, Ends::Transaction).await?);
     pooled.pooler.stop().await;
     Ok(())
@@ -96,7 +94,10 @@ async fn strand(pooled: &Pooled) -> Result<LockTries, ScenarioError> {
     let (mut same, mut next) =
         if sessions[0] == taken.session { (one, other) } else { (other, one) };
     if !sessions.contains(&taken.session) {
-        let text = format!("nobody was given session {}, but {sessions:?}; {AGAIN}", taken.session);
+        let text = format!(
+            "PgBouncer assigned sessions {sessions:?} instead of session {}; {AGAIN}",
+            taken.session
+        );
         return Err(ScenarioError::NotMeasured(text));
     }
     next.run(Op::Rollback, "ROLLBACK").await?;
@@ -104,7 +105,7 @@ async fn strand(pooled: &Pooled) -> Result<LockTries, ScenarioError> {
     let released = ask(&mut client, &release).await?;
     let clients = pgbouncer::clients(&pooled.pooler).await?;
     drop(client);
-    poll("the pooler knows that its client has gone", async || {
+    poll("PgBouncer detects the disconnect", async || {
         Ok((pgbouncer::clients(&pooled.pooler).await? < clients).then_some(()))
     })
     .await?;
@@ -149,7 +150,7 @@ async fn let_go(pooled: &Pooled, ends: Ends) -> Result<LockTries, ScenarioError>
         drop(client);
         // Postgres ends the session as soon as it notices that the client has gone.
         let is_free = async || Ok(holders(pooled, key).await?.is_empty().then_some(()));
-        poll("nobody holds the lock", is_free).await?;
+        poll("the lock is released", is_free).await?;
     }
     let holders = holders(pooled, key).await?;
     let next = ask(&mut next, &try_it).await?;
@@ -192,23 +193,23 @@ fn judge_stranded(part: &mut Part, tries: &LockTries) {
     let is_by =
         |answered: &Answered, yes, same| answered.yes == yes && (answered.session == took) == same;
     part.check(
-        "the release comes over another session of the pooler, and releases nothing",
-        format!("taken by session {took}; pg_advisory_unlock {}", told(released.as_ref())),
+        "the unlock runs in a different server session, and releases nothing",
+        format!("acquired in session {took}; pg_advisory_unlock {}", told(released.as_ref())),
         taken.yes && released.as_ref().is_some_and(|released| is_by(released, false, false)),
     );
     part.check(
-        "the client has gone, and the next client does not get the lock",
-        format!("a try {}", told(Some(next))),
+        "after the holder disconnects, the next client cannot acquire the lock",
+        format!("pg_try_advisory_lock {}", told(Some(next))),
         is_by(next, false, false),
     );
     part.check(
-        "a client that is given the same session by the pooler gets the lock at once",
-        format!("a try {}", told(same.as_ref())),
+        "a client that is assigned the holder's server session acquires the lock immediately",
+        format!("pg_try_advisory_lock {}", told(same.as_ref())),
         same.as_ref().is_some_and(|same| is_by(same, true, true)),
     );
     part.check(
-        "when all clients are done, the lock is still held",
-        format!("by {}", named(holders)),
+        "the lock is still held after all clients have finished",
+        format!("held by {}", named(holders)),
         matches!(holders.as_slice(), [(holder, _)] if *holder == took),
     );
     part.evidence.push(json!(tries));
@@ -217,7 +218,7 @@ fn judge_stranded(part: &mut Part, tries: &LockTries) {
 fn judge_free(part: &mut Part, claim: &str, tries: &LockTries) {
     let LockTries { taken, meanwhile, holders, next, .. } = tries;
     let seen = format!(
-        "taken by session {}; another try meanwhile {}; then held by {}; the next try {}",
+        "acquired in session {}; a concurrent attempt {}; then held by {}; the next attempt {}",
         taken.session,
         told(meanwhile.as_ref()),
         named(holders),
@@ -229,14 +230,14 @@ fn judge_free(part: &mut Part, claim: &str, tries: &LockTries) {
 }
 
 fn told(answered: Option<&Answered>) -> String {
-    answered.map_or("was not made".to_owned(), |Answered { session, yes }| {
-        format!("over session {session} answered {yes}")
+    answered.map_or("did not run".to_owned(), |Answered { session, yes }| {
+        format!("returned {yes} in session {session}")
     })
 }
 
 fn named(holders: &[(i64, String)]) -> String {
     if holders.is_empty() {
-        return "nobody".to_owned();
+        return "no session".to_owned();
     }
     let holders = holders.iter().map(|(session, state)| format!("session {session} ({state})"));
     holders.collect::<Vec<_>>().join(", ")
