@@ -35,7 +35,7 @@ pub struct Scene<'a> {
 /// Carries out the parts that the user asked for.
 pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, ScenarioError> {
     let (mut report, servers) = (Report::new("failover"), Mutex::default());
-    let progress = Progress::spinner("a Postgres is started");
+    let progress = Progress::spinner("Starting PostgreSQL");
     let postgres = locklab_embedded::postgres::start().await?;
     drop(progress);
     let scene = Scene { config, postgres: &postgres, servers: &servers };
@@ -66,17 +66,19 @@ async fn once(scene: &Scene<'_>, name: FailoverPart, part: &mut Part) -> Result<
 
 fn title(name: FailoverPart) -> &'static str {
     match name {
-        FailoverPart::LostLock => "The primary dies before its replicas have heard of the lock",
-        FailoverPart::Wait => "One replica has to confirm the lock (WAIT 1)",
-        FailoverPart::WaitLost => "The replica that has confirmed the lock is lost as well",
-        FailoverPart::Watchdog => "A lock is renewed at a primary that has never heard of it",
-        FailoverPart::Fenced => "The counter of fencing tokens falls back",
-        FailoverPart::Split => "The primary is cut off, and takes writes beside the new one",
-        FailoverPart::Cluster => "The primary of a Redis Cluster dies that has the lock",
-        FailoverPart::Redlock => "One of three nodes of Redlock fails over",
-        FailoverPart::Quorum => "The leader of etcd dies, and that of ZooKeeper",
-        FailoverPart::Atomic => "A Redis dies after it has confirmed a sale",
-        FailoverPart::Postgres => "A Postgres dies after it has confirmed a sale",
-        FailoverPart::PostgresLock => "A Postgres dies whose locks guard the stock",
+        FailoverPart::LostLock => "Redis failover before the lock is replicated",
+        FailoverPart::Wait => "Redis failover with WAIT 1",
+        FailoverPart::WaitLost => {
+            "Redis failover with WAIT 1, losing the acknowledging replica too"
+        }
+        FailoverPart::Watchdog => "Lock renewal after a Redis failover",
+        FailoverPart::Fenced => "Fencing token rollback after a Redis failover",
+        FailoverPart::Split => "Split brain: two Redis primaries accept writes",
+        FailoverPart::Cluster => "Redis Cluster failover of the node that has the lock",
+        FailoverPart::Redlock => "Failover of one of three Redlock nodes",
+        FailoverPart::Quorum => "Leader failure in etcd and ZooKeeper",
+        FailoverPart::Atomic => "Redis failover after a confirmed sale",
+        FailoverPart::Postgres => "PostgreSQL failover after a confirmed sale",
+        FailoverPart::PostgresLock => "PostgreSQL failover while a lock is held",
     }
 }

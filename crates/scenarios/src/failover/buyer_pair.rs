@@ -80,7 +80,10 @@ impl Pair {
     /// Waits until the lab of a buyer has its lock and its stock.
     pub async fn until_ready(&self, buyer: usize) -> Result<(), ScenarioError> {
         let (backends, lock) = (self.labs[buyer].backends(), self.order.strategy.row());
-        until("the lock can be used", async || backends.unavailable_reason(lock).is_none()).await?;
+        until("the lock backend is available", async || {
+            backends.unavailable_reason(lock).is_none()
+        })
+        .await?;
         self.until_read(buyer).await
     }
 
@@ -89,7 +92,7 @@ impl Pair {
     async fn until_read(&self, buyer: usize) -> Result<(), ScenarioError> {
         let (shop, store) = (self.labs[buyer].shop(), self.order.store());
         let is_read = async || shop.tally(&self.product, store).await.is_ok();
-        until("the stock can be read", is_read).await
+        until("the stock is readable", is_read).await
     }
 
     /// Starts the first buyer, and pauses it at this step until [`First::end`].
@@ -100,7 +103,7 @@ impl Pair {
     /// Retries the second buyer until its outcome is final. `busy` is final if the lock is held,
     /// but not if connecting to a new primary timed out.
     pub async fn second(&self) -> Result<Receipt, ScenarioError> {
-        poll("the second buyer has an answer", async || {
+        poll("the second buyer gets a response", async || {
             self.until_read(1).await?;
             let (id, patience) = (OwnerToken::random(), asking(BASE, ASKS));
             let order = Order { id, patience, ..self.order.clone() };
@@ -115,7 +118,7 @@ impl Pair {
     /// failover, the next primary would get it, and the audit would miss the sale there.
     pub async fn until_recorded(&self) -> Result<(), ScenarioError> {
         let (shop, store) = (self.labs[0].shop(), self.order.store());
-        until("the first buyer is recorded", async || shop.flush_to(store).await).await
+        until("the first purchase is in the history", async || shop.flush_to(store).await).await
     }
 
     /// Reads what was recorded, and closes both labs.

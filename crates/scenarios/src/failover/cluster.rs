@@ -25,15 +25,15 @@ const KEYS_MAX: &str = "100";
 
 /// Kills the primary before the lock is replicated, after it is, and before it is with `WAIT 1`.
 pub async fn cluster(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let _progress = Progress::spinner("cluster: the primary dies that has the lock");
+    let _progress = Progress::spinner("Killing the Redis Cluster primary that has the lock");
     let (mut seen, control) = try_join!(meet(scene, false, 0), meet(scene, true, 0))?;
     let acked = meet(scene, false, 1).await?;
     seen.draw(part);
-    let claim = "its replica has not heard of the lock: two holders, and both sell the unit";
+    let claim = "the lock was not replicated, so two buyers hold it and oversell";
     seen.check(part, claim, seen.is_sold_twice());
-    let claim = "the same, but it has to confirm the lock (WAIT 1): the unit is sold once";
+    let claim = "with WAIT 1, an unreplicated lock is not granted, so there is no oversell";
     acked.check(part, claim, acked.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
-    let claim = "for comparison, it has heard of the lock: the second buyer gets nothing";
+    let claim = "control: the lock was replicated, so the second buyer cannot acquire it";
     control.check(part, claim, control.is_kept_out());
     Ok(())
 }
@@ -50,7 +50,7 @@ async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, 
     let acks = |config: &mut Config| config.redis.redis_replicas_acked = acked;
     let pair = Pair::open(scene, (StrategyId::Safe, 1), [&url; 2], &acks).await?;
     let key = format!("{}lock:{{{}}}", scene.config.redis_prefix, pair.product);
-    let at = poll("a primary has the slot of the lock", async || {
+    let at = poll("a primary serves the lock's hash slot", async || {
         let told = join_all(nodes.iter().map(|node| leads(node, &key))).await;
         Ok(told.into_iter().position(|leads| leads))
     })
@@ -69,7 +69,7 @@ async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, 
     let first = pair.first(Step::Work).await?;
     if is_heard {
         let slot = ask::<u16>(replica, &["CLUSTER", "KEYSLOT", &key]).await?.to_string();
-        poll("the replica has heard of the lock", async || {
+        poll("the lock is replicated", async || {
             let look = ["CLUSTER", "GETKEYSINSLOT", &slot, KEYS_MAX];
             let keys: Vec<String> = ask(replica, &look).await?;
             Ok(keys.contains(&key).then_some(()))
@@ -81,7 +81,7 @@ async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, 
     if !is_heard {
         replica.signal(Signal::SIGCONT).map_err(io::Error::from)?;
     }
-    until("the replica takes the writes", async || leads(replica, &key).await).await?;
+    until("the replica is promoted", async || leads(replica, &key).await).await?;
     reigns.begin(1);
     if acked > 0 {
         // The new primary has no replica to acknowledge writes, so it gets another primary's.
@@ -89,7 +89,7 @@ async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, 
         let id: String = ask(replica, &["CLUSTER", "MYID"]).await?;
         // That replica rejects the command until it learns of the new primary.
         let follows = async || ask::<()>(other, &["CLUSTER", "REPLICATE", &id]).await.is_ok();
-        until("another replica follows", follows).await?;
+        until("the new primary has a replica", follows).await?;
     }
     let second = pair.second().await?;
     let (first, _) = first.end().await?;

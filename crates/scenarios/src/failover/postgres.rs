@@ -43,7 +43,7 @@ impl Replicated {
 
     /// Waits until the standby has caught up.
     async fn until_heard(&self) -> Result<(), ScenarioError> {
-        poll("the standby has what its primary has", async || {
+        poll("the standby has caught up", async || {
             Ok(standby::has_all(&self.standby, &self.primary).await?.then_some(()))
         })
         .await
@@ -61,21 +61,20 @@ impl Replicated {
 
 /// A sale is confirmed, and the primary dies.
 pub async fn sale(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let progress = Progress::spinner("postgres: the primary dies after a sale");
+    let progress = Progress::spinner("Killing the PostgreSQL primary after a sale");
     let (seen, heard) = try_join!(sell(scene, false, true), sell(scene, false, false))?;
-    progress.say("postgres: it dies while it waits for its standby");
+    progress.say("Repeating the failover with synchronous replication");
     let waited = sell(scene, true, true).await?;
-    let claim = "the standby has not heard of the sale: two buyers were told that they have it";
+    let claim = "the sale was not replicated, so the same unit is confirmed to two buyers";
     let is_met = seen.is_sold_once([Outcome::Sold; 2]);
     seen.check(part, claim, is_met);
     if is_met {
         // The ledger has forgotten one of the two.
         part.did(StrategyId::PostgresRow.row().name, Some(LockOutcome::SoldTwice));
     }
-    let claim = "with synchronous_standby_names, a sale that the standby has not heard of is \
-                 confirmed to nobody";
+    let claim = "with synchronous_standby_names, an unreplicated sale is never confirmed";
     waited.check(part, claim, waited.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
-    let claim = "for comparison, the standby has heard of the sale: the second buyer is too late";
+    let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
     heard.check(part, claim, heard.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
     Ok(())
 }
@@ -108,19 +107,18 @@ async fn sell(scene: &Scene<'_>, waits: bool, is_cut: bool) -> Result<Meeting, S
 
 /// Locks of the database end with its primary.
 pub async fn locks(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let _progress = Progress::spinner("postgres-lock: the primary dies");
+    let _progress = Progress::spinner("Killing the PostgreSQL primary while a lock is held");
     let advisory = StrategyId::PostgresAdvisory;
     let (seen, mut late) =
         try_join!(hold(scene, advisory, Step::Work), hold(scene, advisory, Step::Write))?;
     let row = hold(scene, StrategyId::PostgresRow, Step::Work).await?;
     late.draw(part);
-    let claim = "an advisory lock is lost: its holder is told before it writes";
+    let claim = "the holder detects its lost advisory lock before it writes";
     seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
-    let claim = "an advisory lock is lost after its holder has last looked at it: both buyers sell \
-                 the unit";
+    let claim = "an advisory lock that is lost after the holder's last check causes an oversell";
     late.check(part, claim, late.is_sold_twice());
-    let claim = "for comparison, a locked row: the write is lost together with its transaction, \
-                 and the unit is sold once";
+    let claim =
+        "control: with a row lock, the write is lost with its transaction, so there is no oversell";
     let is_met = row.receipts[1].outcome == Outcome::Sold && row.recorded.is_exact(1);
     row.check(part, claim, is_met);
     Ok(())

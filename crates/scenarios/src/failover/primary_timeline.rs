@@ -73,8 +73,8 @@ impl Reigns {
             }
         }
         timeline.lanes.splice(0..0, self.0);
-        timeline.legend.push((Shade::Primary, "takes the writes"));
-        timeline.letters.extend([(KILLED, "killed"), (CUT_OFF, "cut off from the others")]);
+        timeline.legend.push((Shade::Primary, "primary"));
+        timeline.letters.extend([(KILLED, "killed"), (CUT_OFF, "partitioned")]);
         // The last primary's span is open-ended, and not every letter has a mark.
         timeline.cut(timeline.until_ns);
         timeline
@@ -105,6 +105,6 @@ mod tests {
         let [first, .., last] = &timeline.lanes[..] else { panic!("{timeline}") };
         assert!(first.spans[0].until_ns >= last.spans[0].from_ns, "{timeline}");
         assert_eq!(last.spans[0].until_ns, timeline.until_ns);
-        assert_eq!(timeline.letters, [(CUT_OFF, "cut off from the others")]);
+        assert_eq!(timeline.letters, [(CUT_OFF, "partitioned")]);
     }
 }

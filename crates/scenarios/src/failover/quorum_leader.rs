@@ -23,10 +23,10 @@ use locklab_shop::strategy::StrategyId;
 
 /// Kills the leader of etcd, and that of ZooKeeper.
 pub async fn quorum(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let _progress = Progress::spinner("quorum: the leader dies");
+    let _progress = Progress::spinner("Killing the etcd and ZooKeeper leaders");
     let seen = join!(meet(scene, StrategyId::Etcd), meet(scene, StrategyId::Zookeeper));
     for (lock, seen) in [(StrategyId::Etcd, seen.0), (StrategyId::Zookeeper, seen.1)] {
-        let claim = format!("`{}`: the unit is sold once", lock.row().name);
+        let claim = format!("`{}` does not oversell", lock.row().name);
         match seen {
             Ok(mut seen) => {
                 seen.check(part, claim, seen.recorded.is_exact(1));

@@ -99,12 +99,12 @@ async fn compare(
         try_join!(meet(scene, case), meet(scene, control))?;
     seen.draw(part);
     part.waited(
-        "until a buyer had an answer again",
-        "nobody had an answer for {}",
+        "downtime during failover",
+        "the failover caused {} of downtime",
         vec![second, after],
     );
     if case.works_on {
-        part.measure("until the holder was told that its lease is lost", "ms", vec![first]);
+        part.measure("time to detect the lost lock", "ms", vec![first]);
     }
     Ok([seen, control])
 }
@@ -113,11 +113,10 @@ async fn compare(
 pub async fn lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let heard = Case::of(StrategyId::Safe);
     let cases = [Case { cut: &[0, 1], ..heard }, heard];
-    let [seen, control] = compare(scene, part, cases, "lost-lock: the primary dies").await?;
-    let claim = "no replica has heard of the lock: two buyers hold it, and both sell the unit";
+    let [seen, control] = compare(scene, part, cases, "Killing the Redis primary").await?;
+    let claim = "the lock was not replicated, so two buyers hold it and oversell";
     seen.check(part, claim, seen.is_sold_twice());
-    let claim =
-        "for comparison, the replicas have heard of the lock: the second buyer gets nothing";
+    let claim = "control: the lock was replicated, so the second buyer cannot acquire it";
     control.check(part, claim, control.is_kept_out());
     Ok(())
 }
@@ -126,10 +125,11 @@ pub async fn lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErro
 pub async fn wait(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let heard = Case { acked: 1, ..Case::of(StrategyId::Safe) };
     let cases = [Case { cut: &[0, 1], ..heard }, heard];
-    let [seen, control] = compare(scene, part, cases, "wait: the primary dies").await?;
-    let claim = "no replica has heard of the lock: nobody gets it, and the unit is sold once";
+    let [seen, control] =
+        compare(scene, part, cases, "Killing the Redis primary, with WAIT 1").await?;
+    let claim = "an unreplicated lock is not granted, so there is no oversell";
     seen.check(part, claim, seen.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
-    let claim = "for comparison, the replicas have heard of the lock: the first buyer gets it";
+    let claim = "control: a replicated lock is granted, and survives the failover";
     control.check(part, claim, control.is_kept_out());
     Ok(())
 }
@@ -138,11 +138,12 @@ pub async fn wait(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErro
 pub async fn wait_lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let confirmed = Case { acked: 1, cut: &[1], ..Case::of(StrategyId::Safe) };
     let cases = [Case { lost: &[0], ..confirmed }, Case { lost: &[1], ..confirmed }];
-    let [seen, control] = compare(scene, part, cases, "wait-lost: two of three die").await?;
-    let claim = "the replica that has confirmed the lock dies too: two buyers hold it, and both \
-                 sell the unit";
+    let [seen, control] =
+        compare(scene, part, cases, "Killing the Redis primary and one replica").await?;
+    let claim = "the acknowledging replica also fails, so two buyers hold the lock and oversell";
     seen.check(part, claim, seen.is_sold_twice());
-    let claim = "for comparison, the other replica dies too: the second buyer gets nothing";
+    let claim =
+        "control: the other replica fails instead, so the second buyer cannot acquire the lock";
     control.check(part, claim, control.is_kept_out());
     Ok(())
 }
@@ -152,11 +153,11 @@ pub async fn wait_lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), Scenari
 pub async fn watchdog(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let unheard = Case { cut: &[0, 1], ..Case::of(StrategyId::Watchdog) };
     let cases = [Case { works_on: true, ..unheard }, unheard];
-    let [seen, control] = compare(scene, part, cases, "watchdog: the primary dies").await?;
-    let claim = "the work goes on: its holder is told that the lease is lost, and writes nothing";
+    let [seen, control] =
+        compare(scene, part, cases, "Killing the Redis primary of a `watchdog` lock").await?;
+    let claim = "the holder detects the lost lock at its next renewal, and does not write";
     seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
-    let claim =
-        "for comparison, the work is done before the next renewal: both buyers sell the unit";
+    let claim = "control: work that finishes before the next renewal oversells";
     control.check(part, claim, control.is_sold_twice());
     Ok(())
 }
@@ -165,20 +166,19 @@ pub async fn watchdog(scene: &Scene<'_>, part: &mut Part) -> Result<(), Scenario
 pub async fn fenced(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let heard = Case::of(StrategyId::Fenced);
     let cases = [Case { cut: &[0, 1], ..heard }, heard];
-    let [seen, control] = compare(scene, part, cases, "fenced: the primary dies").await?;
+    let [seen, control] =
+        compare(scene, part, cases, "Killing the Redis primary of a `fenced` lock").await?;
     let [one, other] = seen.receipts.each_ref().map(|it| it.line().fencing_token);
-    let claim = "one grant is forgotten: two buyers have the same fencing token, and both sell the \
-                 unit";
+    let claim = "one grant is lost, so two buyers get the same fencing token and oversell";
     seen.check(part, claim, seen.is_sold_twice() && one.is_some() && one == other);
-    let claim =
-        "for comparison, the replicas have heard of the grant: the second buyer gets nothing";
+    let claim = "control: the grant was replicated, so the second buyer cannot acquire the lock";
     control.check(part, claim, control.is_kept_out());
     behind(scene, part).await
 }
 
 /// Several grants are forgotten, so the counter is behind the numbers that the store has seen.
 async fn behind(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let _progress = Progress::spinner("fenced: the counter falls back");
+    let _progress = Progress::spinner("Rolling back the fencing token counter");
     let (lock, units) = (StrategyId::Fenced, FORGOTTEN as u64 + 1);
     let mut redis = Replicated::start().await?;
     let pair = Pair::open(scene, (lock, units), [&redis.url; 2], &|_| ()).await?;
@@ -201,28 +201,32 @@ async fn behind(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError>
         && ended(&after, [Outcome::Fenced, Outcome::Fenced, Outcome::Sold])
         && recorded.is_exact(units);
     let claim = format!(
-        "{FORGOTTEN} grants are forgotten: the store refuses rightful holders until the numbers \
-         have caught up"
+        "{FORGOTTEN} grants are lost, so the store rejects valid holders until the counter catches \
+         up"
     );
     let told: Vec<String> = after.iter().map(tell).collect();
-    part.check(claim, format!("then {}; {}", told.join(", "), recorded.numbers()), is_met);
+    part.check(
+        claim,
+        format!("after the failover: {}; {}", told.join(", "), recorded.numbers()),
+        is_met,
+    );
     recorded.show(part, json!({ "lock": lock.row().name, "grants_forgotten": FORGOTTEN }));
     Ok(())
 }
 
 /// A sale in one step needs no lock, and is lost with its server all the same.
 pub async fn sale(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let _progress = Progress::spinner("atomic: the primary dies after a sale");
+    let _progress = Progress::spinner("Killing the Redis primary after a sale");
     let (seen, heard) = try_join!(sell(scene, &[0, 1]), sell(scene, &[]))?;
-    let claim = "no replica has heard of the sale: two buyers were told that they have the unit, \
-                 and the audit knows only that sales may be missing";
+    let claim = "the sale was not replicated, so the same unit is confirmed to two buyers, and the \
+                 audit only warns that sales may be missing";
     let is_met = seen.is_sold_once([Outcome::Sold; 2]) && !seen.recorded.verdict.gaps.is_empty();
     seen.check(part, claim, is_met);
     if is_met {
         // The ledger has forgotten one of the two.
         part.did(StrategyId::Atomic.row().name, Some(LockOutcome::SoldTwice));
     }
-    let claim = "for comparison, the replicas have heard of the sale: the second buyer is too late";
+    let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
     heard.check(part, claim, heard.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
     Ok(())
 }

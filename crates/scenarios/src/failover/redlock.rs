@@ -30,13 +30,13 @@ const SECOND: usize = 1;
 /// Lets nodes that have forgotten their votes vote at once, and then not before all leases have
 /// ended.
 pub async fn redlock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let _progress = Progress::spinner("redlock: one of three nodes fails over");
+    let _progress = Progress::spinner("Failing over one of three Redlock nodes");
     let (mut seen, guarded) = try_join!(meet(scene, Duration::ZERO), meet(scene, TTL))?;
     seen.draw(part);
-    let claim = "the node's replica has not heard of the vote, and votes at once: both buyers sell \
-                 the unit";
+    let claim = "the promoted replica lacks the lock and votes immediately, so two buyers oversell";
     seen.check(part, claim, seen.is_sold_twice());
-    let claim = "with a restart delay, the replica does not vote: the second buyer gets nothing";
+    let claim = "with a restart delay, the replica does not vote, so the second buyer cannot \
+                 acquire the lock";
     guarded.check(part, claim, guarded.is_kept_out());
     Ok(())
 }
@@ -64,13 +64,13 @@ async fn meet(scene: &Scene<'_>, restart_delay: Duration) -> Result<Meeting, Sce
     let first = pair.first(Step::Work).await?;
 
     reigns.kill(&[(0, &two)]).await?;
-    until("the node is seen no more", async || !is_seen(lab, SECOND)).await?;
+    until("the node is marked down", async || !is_seen(lab, SECOND)).await?;
     let () = ask(&replica.server, &["REPLICAOF", "NO", "ONE"]).await?;
     front.lead_to(replica.server.address());
     reigns.begin(1);
     let votes = if restart_delay.is_zero() { 3 } else { 2 };
     let is_back = async || is_seen(lab, SECOND) && voters(lab) == votes;
-    until("the replica answers in place of its primary", is_back).await?;
+    until("the promoted replica is reachable", is_back).await?;
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
     let lock = StrategyId::Redlock.row().name;

@@ -49,8 +49,7 @@ impl Replica {
         let (server, place) = server::start_beside(primary).await?;
         let link = Proxy::open(primary.address).await?;
         sentinel::follow(&server, link.address).await?;
-        until("a replica has what its primary has", async || sentinel::has_data(&server).await)
-            .await?;
+        until("the replica has caught up", async || sentinel::has_data(&server).await).await?;
         Ok(Self { place, server, link })
     }
 
@@ -71,7 +70,7 @@ impl Replicated {
         let servers = Self { primary, front, replicas, sentinels, url, reigns };
         servers.tell_sentinels("failover-timeout", FAILOVER_MS[0]).await?;
         let others = (servers.sentinels.len() - 1).to_string();
-        poll("the Sentinels know each other and the replicas", async || {
+        poll("the Sentinels have discovered each other and the replicas", async || {
             let all = try_join_all(servers.sentinels.iter().map(sentinel::about)).await?;
             let is_complete = all.iter().all(|about| {
                 about.get("num-other-sentinels") == Some(&others)
@@ -107,9 +106,9 @@ impl Replicated {
         for (at, replica) in self.replicas.iter().enumerate() {
             if !cut.contains(&at) {
                 let heard = async || Ok(replica.has(key).await?.then_some(()));
-                poll("a replica has heard of it", heard).await?;
+                poll("the write is replicated", heard).await?;
             } else if replica.has(key).await? {
-                let why = format!("a replica has heard of it before it was cut off; {AGAIN}");
+                let why = format!("the write was replicated before the partition began; {AGAIN}");
                 return Err(ScenarioError::NotMeasured(why));
             }
         }
@@ -142,7 +141,7 @@ impl Replicated {
     /// Waits until a replica is the primary, and gives its address. Those that are lost cannot be.
     pub async fn until_replaced(&mut self, lost: &[usize]) -> Result<SocketAddr, ScenarioError> {
         self.tell_sentinels("failover-timeout", FAILOVER_MS[1]).await?;
-        let next = poll("another server is the primary", async || {
+        let next = poll("a replica is promoted", async || {
             for at in (0..REPLICAS).filter(|at| !lost.contains(at)) {
                 if takes_writes(&self.replicas[at].server).await {
                     return Ok(Some(at));
@@ -158,7 +157,7 @@ impl Replicated {
     /// Waits until the first primary refuses writes.
     pub async fn until_refused(&mut self) -> Result<(), ScenarioError> {
         let refuses = async || !takes_writes(&self.primary).await;
-        until("the first primary takes no more writes", refuses).await?;
+        until("the old primary rejects writes", refuses).await?;
         self.reigns.end(0);
         Ok(())
     }

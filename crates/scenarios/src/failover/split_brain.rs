@@ -42,21 +42,21 @@ struct Split {
 
 /// Cuts the primary off, once for each guard.
 pub async fn split(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let _progress = Progress::spinner("split: the primary is cut off");
+    let _progress = Progress::spinner("Partitioning the Redis primary");
     let (mut unguarded, late) = try_join!(cut(scene, Guard::None), cut(scene, Guard::TooLate))?;
     let guarded = cut(scene, Guard::InTime).await?;
     unguarded.meeting.draw(part);
-    part.measure("while two primaries took writes", "ms", vec![millis(unguarded.both)]);
-    let claim = "there are two primaries: two buyers hold the lock, and both sell the unit";
+    part.measure("split-brain duration", "ms", vec![millis(unguarded.both)]);
+    let claim = "each primary grants the lock, so two buyers hold it and oversell";
     unguarded.meeting.check(part, claim, unguarded.meeting.is_sold_twice());
-    let name = "until a primary without replicas took no more writes (min-replicas-max-lag 1)";
+    let name = "time until the isolated primary rejects writes (min-replicas-max-lag 1)";
     part.measure(name, "ms", vec![millis(guarded.refused)]);
-    let claim = "with min-replicas-to-write 1, the old primary gives up before there is a new one: \
-                 the unit is sold once";
+    let claim = "with min-replicas-to-write 1, there is no oversell if the old primary rejects \
+                 writes before the promotion";
     let is_met = guarded.meeting.is_sold_once([Outcome::Unavailable, Outcome::Sold]);
     guarded.meeting.check(part, claim, is_met);
-    let claim = "with min-replicas-to-write 1, the old primary grants the lock before it gives up: \
-                 both buyers sell the unit";
+    let claim = "with min-replicas-to-write 1, a lock granted before the old primary rejects \
+                 writes still causes an oversell";
     late.meeting.check(part, claim, late.meeting.is_sold_twice());
     Ok(())
 }
