@@ -41,7 +41,7 @@ impl Scene<'_> {
         let cut_by = if why_no_namespaces.is_none() { "namespaces" } else { "a proxy" };
         let told = json!({ "cut_by": cut_by, "why_no_namespaces": why_no_namespaces });
         if !part.evidence.contains(&told) {
-            part.title += &format!(" (nodes are cut off by {cut_by})");
+            part.title += &format!(" (partitioned with {cut_by})");
             part.evidence.push(told);
         }
         Ok(testbed)
@@ -71,13 +71,13 @@ fn fenced() -> impl Iterator<Item = StrategyId> {
 /// Carries out the parts that the user asked for.
 pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, ScenarioError> {
     if !args.restart_delay.is_zero() && args.restart_delay < args.ttl {
-        let text =
-            "--restart-delay: expected 0, or at least the --ttl: a lease must not outlast it";
+        let text = "--restart-delay is shorter than --ttl, so a lock could outlast it. Use 0, or \
+                    at least the TTL";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
     if args.ignores_how() {
-        let text = "--how: leave it out, or choose a part that heeds it: minority, majority, \
-                    etcd-member or zookeeper-server";
+        let text = "--how has no effect on the selected parts. Remove it, or select --part \
+                    minority, majority, etcd-member or zookeeper-server";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
     let (mut report, servers) = (Report::new("partition"), Mutex::default());
@@ -116,13 +116,13 @@ async fn once(scene: &Scene<'_>, name: PartName, part: &mut Part) -> Result<(), 
 
 fn title(name: PartName) -> &'static str {
     match name {
-        PartName::Minority => "A minority of Redlock's nodes is away",
-        PartName::Majority => "A majority of Redlock's nodes is away, and comes back",
-        PartName::Restart => "A node of Redlock crashes, and forgets who holds the lock",
-        PartName::Ghost => "A write is held back on its way until its lease is over",
-        PartName::Pause => "A server stands still between its last look at the lease and its write",
-        PartName::Clock => "The clock of a server that grants locks steps",
-        PartName::EtcdMember => "One of three members of etcd is away, or two",
-        PartName::ZookeeperServer => "One of three servers of ZooKeeper is away, or two",
+        PartName::Minority => "Redlock with a minority of nodes down",
+        PartName::Majority => "Redlock with a majority of nodes down, then recovered",
+        PartName::Restart => "Redlock node restart without persistence",
+        PartName::Ghost => "Write delayed in the network past the TTL",
+        PartName::Pause => "Process pause between the lock check and the write",
+        PartName::Clock => "Clock jump on a lock server",
+        PartName::EtcdMember => "etcd with one or two of three members down",
+        PartName::ZookeeperServer => "ZooKeeper with one or two of three servers down",
     }
 }

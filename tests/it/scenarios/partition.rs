@@ -56,12 +56,12 @@ fn failed(recorded: &Value, outcome: &str) -> usize {
 async fn minority_of_nodes_down() {
     let flags = ["--part", "minority", "--via", "proxy", "--purchases", "12"];
     let part = &shown(&flags).await;
-    for how in ["stopped", "killed", "cut off"] {
-        let claim = format!("when two of five nodes are {how}, purchases go on");
+    for how in ["paused", "killed", "partitioned"] {
+        let claim = format!("purchases continue with 2 of 5 nodes {how}");
         assert_eq!(met(part, &claim), ["yes"], "{how}");
     }
-    assert_eq!(met(part, "the votes of 3 nodes, and 2 failed"), ["yes"; 3]);
-    assert_eq!(met(part, "for comparison, when three of five are"), ["yes"; 3]);
+    assert_eq!(met(part, "3 votes granted and 2 failed"), ["yes"; 3]);
+    assert_eq!(met(part, "control: nothing is sold with 3 of 5 nodes"), ["yes"; 3]);
     let evidence = list(part, "evidence");
     assert_eq!(evidence[0]["cut_by"], "a proxy");
     for recorded in &evidence[1..] {
@@ -77,7 +77,7 @@ async fn majority_of_nodes_down() {
     let flags = ["--part", "majority", "--via", "proxy", "--purchases", "12"];
     let part = &shown(&flags).await;
     assert_eq!(met(part, "every purchase is `unavailable`"), ["yes"; 3]);
-    assert_eq!(met(part, "everything is sold, and nothing twice"), ["yes"; 3]);
+    assert_eq!(met(part, "after recovery, every unit is sold exactly once"), ["yes"; 3]);
     let figures = list(part, "figures");
     assert_eq!(figures.len(), 3, "{figures:#?}");
     let killed = figures.iter().find(|it| it["name"].as_str().unwrap().contains("killed")).unwrap();
@@ -115,8 +115,8 @@ async fn nodes_run_in_network_namespaces() {
 async fn node_restarts_without_its_data() {
     let flags = ["--part", "restart", "--via", "proxy", "--ttl", "6s", "--restart-delay", "6s"];
     let part = &shown(&flags).await;
-    assert_eq!(met(part, "for comparison, without a restart delay, two buyers"), ["yes"]);
-    assert_eq!(met(part, "the second buyer gets nothing"), ["yes"]);
+    assert_eq!(met(part, "control: without a restart delay, two buyers"), ["yes"]);
+    assert_eq!(met(part, "the second buyer cannot acquire the lock"), ["yes"]);
     let control = recorded(part, "restart_delay_ms", &json!(0));
     assert_eq!((orders(control, "granted"), orders(control, "written")), (2, 2), "of one unit");
     assert_eq!(control["audit"]["overlaps"]["grants"], 1);
@@ -133,8 +133,8 @@ async fn missing_restart_delay_fails_the_expectation() {
     let (code, report) = read(&measured(partition(&flags)).await);
     assert_eq!(code, 1, "{report:#}");
     let part = &report["parts"][0];
-    assert_eq!(met(part, "for comparison, without a restart delay, two buyers"), ["yes"]);
-    assert_eq!(met(part, "the second buyer gets nothing"), ["no"]);
+    assert_eq!(met(part, "control: without a restart delay, two buyers"), ["yes"]);
+    assert_eq!(met(part, "the second buyer cannot acquire the lock"), ["no"]);
 }
 
 /// A whole server is stopped: without fencing, its late write lands; with it, it is refused.
@@ -142,15 +142,15 @@ async fn missing_restart_delay_fails_the_expectation() {
 #[ignore = "slow"]
 async fn paused_server_oversells_without_fencing() {
     let part = &shown(&["--part", "pause", "--via", "proxy"]).await;
-    assert_eq!(met(part, "`safe`, which has no fencing: the late write"), ["yes"]);
-    assert_eq!(met(part, "`redlock`, which has no fencing: the late write"), ["yes"]);
+    assert_eq!(met(part, "`safe` (no fencing), the stale write is accepted"), ["yes"]);
+    assert_eq!(met(part, "`redlock` (no fencing), the stale write is accepted"), ["yes"]);
     for lock in ["safe", "redlock"] {
         let recorded = recorded(part, "lock", &json!(lock));
         assert_eq!((orders(recorded, "written"), failed(recorded, "fenced")), (2, 0), "{lock}");
         assert_eq!(recorded["audit"]["oversold"], 1, "{lock}");
     }
     for lock in ["fenced", "etcd", "zookeeper"] {
-        assert_eq!(met(part, &format!("`{lock}`: the late write is refused")), ["yes"]);
+        assert_eq!(met(part, &format!("`{lock}`, the stale write is rejected")), ["yes"]);
         let recorded = recorded(part, "lock", &json!(lock));
         assert_eq!((orders(recorded, "written"), failed(recorded, "fenced")), (1, 1), "{lock}");
         assert_eq!(recorded["conditions"]["reply"]["outcome"], "fenced");
@@ -163,9 +163,9 @@ async fn paused_server_oversells_without_fencing() {
 #[ignore = "slow"]
 async fn delayed_write_oversells_without_fencing() {
     let part = &shown(&["--part", "ghost"]).await;
-    assert_eq!(met(part, "the late write is accepted, and the unit is sold twice"), ["yes"; 2]);
-    assert_eq!(met(part, "the late write is refused"), ["yes"]);
-    assert_eq!(met(part, "its write never arrives"), ["yes"]);
+    assert_eq!(met(part, "the stale write is accepted and oversells"), ["yes"; 2]);
+    assert_eq!(met(part, "the stale write is rejected"), ["yes"]);
+    assert_eq!(met(part, "the write never arrives"), ["yes"]);
 }
 
 /// The clock of one node steps, and its key ends early: two holders. The store refuses the older
@@ -175,9 +175,9 @@ async fn delayed_write_oversells_without_fencing() {
 async fn clock_jump_gives_two_holders() {
     let flags = ["--part", "clock", "--via", "proxy", "--ttl", "4s", "--restart-delay", "4s"];
     let part = &shown(&flags).await;
-    assert_eq!(met(part, "when the clock of one node steps by 9000 ms, two buyers"), ["yes"]);
+    assert_eq!(met(part, "when one node's clock jumps by 9000 ms, two buyers"), ["yes"]);
     assert_eq!(
-        met(part, "for comparison, when no clock steps, the second buyer gets nothing"),
+        met(part, "control: without a clock jump, the second buyer cannot acquire"),
         ["yes"]
     );
     let stepped = recorded(part, "step_ms", &json!(9_000));
@@ -198,8 +198,9 @@ async fn clock_jump_gives_two_holders() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn one_of_three_servers_down() {
-    let etcd = ("etcd-member", "no purchase fails", &["stopped", "killed", "cut off"][..], "all");
-    let zookeeper = ("zookeeper-server", "go on", &["stopped"][..], "stop");
+    let etcd =
+        ("etcd-member", "no purchase fails", &["paused", "killed", "partitioned"][..], "all");
+    let zookeeper = ("zookeeper-server", "purchases continue", &["paused"][..], "stop");
     for (name, claim, hows, flag) in [etcd, zookeeper] {
         // On a busy machine, an election may take longer than the 3 s that a lease lasts otherwise.
         let mut flags = vec!["--part", name, "--purchases", "12"];
@@ -207,12 +208,12 @@ async fn one_of_three_servers_down() {
         flags.extend((flag != "all").then_some(["--how", flag]).iter().flatten());
         let part = &shown(&flags).await;
         for how in hows {
-            for who in ["the server that is used", "the leader"] {
+            for who in ["the connected server", "the leader"] {
                 assert_eq!(met(part, &format!("when {who} is {how}, ")), ["yes"; 2], "{name}");
             }
         }
         assert_eq!(met(part, claim), vec!["yes"; 2 * hows.len()], "{name}");
-        assert_eq!(met(part, "for comparison, "), vec!["yes"; hows.len()], "{name}");
+        assert_eq!(met(part, "control: "), vec!["yes"; hows.len()], "{name}");
         assert_eq!(list(part, "figures").len(), 2 * hows.len());
         for recorded in &list(part, "evidence")[1..] {
             assert_eq!(orders(recorded, "written"), 12, "{recorded:#}");
@@ -233,7 +234,7 @@ async fn partial_results_are_reported_after_an_error() {
         // A busy machine may keep the first part from being measured, too: then both run again.
         let report: Value = serde_json::from_slice(&ended.stdout).unwrap_or_default();
         let first = &report["parts"][0];
-        if first.is_object() && met(first, "it can be measured").is_empty() {
+        if first.is_object() && met(first, "the scenario runs to completion").is_empty() {
             break;
         }
         ended = run().await;
@@ -241,7 +242,7 @@ async fn partial_results_are_reported_after_an_error() {
     let (code, report) = read(&ended);
     let [shown, failed] = list(&report, "parts") else { panic!("{report:#}") };
     assert_eq!(list(shown, "checks").len(), 4, "{shown:#}");
-    assert_eq!(met(failed, "it can be measured"), ["unknown"], "{failed:#}");
+    assert_eq!(met(failed, "the scenario runs to completion"), ["unknown"], "{failed:#}");
     assert_ne!(code, 0);
 }
 

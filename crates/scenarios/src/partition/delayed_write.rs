@@ -28,19 +28,19 @@ const TTL: Duration = Duration::from_secs(1);
 
 /// Shows that the held-back write is accepted, refused, or never arrives, depending on the lock.
 pub async fn ghost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let safe = "for comparison, `safe`: the late write is accepted, and the unit is sold twice";
-    let watchdog =
-        "for comparison, `watchdog`: the late write is accepted, and the unit is sold twice";
-    let fenced = "`fenced`: the late write is refused, and the unit is sold once";
-    let reset = "`watchdog`, whose buyer has given up: its write never arrives, and the unit is \
-                 sold once";
+    let safe = "control: with `safe`, the stale write is accepted and oversells";
+    let watchdog = "control: with `watchdog`, the stale write is accepted and oversells";
+    let fenced = "with `fenced`, the stale write is rejected, so there is no oversell";
+    let reset =
+        "with `watchdog` and a client timeout, the write never arrives, so there is no oversell";
     for (claim, lock, gives_up, sold) in [
         (safe, StrategyId::Safe, false, 2),
         (watchdog, StrategyId::Watchdog, false, 2),
         (fenced, StrategyId::Fenced, false, 1),
         (reset, StrategyId::Watchdog, true, 1),
     ] {
-        let _progress = Progress::spinner(format!("ghost: {}", lock.row().name));
+        let _progress =
+            Progress::spinner(format!("Delaying the `{}` holder's write", lock.row().name));
         let mut seen = meet(scene, lock, gives_up).await?;
         seen.check(part, claim, seen.recorded.tally.sold == sold);
         if lock == StrategyId::Watchdog && !gives_up {
@@ -73,7 +73,7 @@ async fn meet(
     let order = Order { ttl: TTL, ..Order::of(lock, product.clone()) };
     let first = First::come(&labs[0], order, Step::Write, PATIENCE).await?;
     if !first.has_come {
-        let why = format!("the first buyer did not come to its write; {AGAIN}");
+        let why = format!("the first buyer did not reach its write; {AGAIN}");
         return Err(ScenarioError::NotMeasured(why));
     }
     stock.pass(Passes::Nothing).await?;
@@ -86,10 +86,10 @@ async fn meet(
     }
     let (first, _) = first.end().await?;
     if gives_up {
-        until("the connection is given up", async || !redis.health().is_up()).await?;
+        until("the connection times out", async || !redis.health().is_up()).await?;
         stock.pass(Passes::All).await?;
     }
-    until("Redis is reached again", async || redis.health().is_up()).await?;
+    until("Redis is reachable again", async || redis.health().is_up()).await?;
     let recorded = Recorded::of_all(&labs, &product, lock).await?;
     for lab in labs {
         lab.close().await;

@@ -44,23 +44,23 @@ pub async fn minority(
     how: How,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let progress = Progress::spinner(format!("minority: {MINORITY} nodes {}", past(how)));
+    let progress = Progress::spinner(format!("Selling with {MINORITY} of 5 nodes {}", state(how)));
     let seen = go_away(scene, testbed, how, MINORITY, part).await?;
     let sales = sold(&seen.tried).count();
-    let claim = format!("when two of five nodes are {}, purchases go on", past(how));
+    let claim = format!("purchases continue with 2 of 5 nodes {}", state(how));
     check_sales(part, claim, &seen.tried, sales > 0);
     if sales > 0 {
         let expected = Votes { granted: MAJORITY, refused: 0, failed: MINORITY };
         let as_expected = sold(&seen.tried).filter(|it| it.votes == Some(expected)).count();
-        let claim = "each sale had the votes of 3 nodes, and 2 failed";
+        let claim = "every sale had 3 votes granted and 2 failed";
         part.check(claim, format!("{as_expected} of {sales}"), as_expected == sales);
     }
     let is_exact = seen.recorded.is_exact(scene.args.purchases);
-    part.check("every unit is sold once", seen.recorded.numbers(), is_exact);
+    part.check("every unit is sold exactly once", seen.recorded.numbers(), is_exact);
 
-    progress.say(format!("minority: {MAJORITY} nodes {}, as the control", past(how)));
+    progress.say(format!("Running the control with {MAJORITY} of 5 nodes {}", state(how)));
     let control = go_away(scene, testbed, how, MAJORITY, part).await?;
-    let claim = format!("for comparison, when three of five are {}, nothing is sold", past(how));
+    let claim = format!("control: nothing is sold with 3 of 5 nodes {}", state(how));
     part.check(claim, outcomes(&control.tried), sold(&control.tried).count() == 0);
     Ok(())
 }
@@ -73,22 +73,21 @@ pub async fn majority(
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let delay = scene.args.restart_delay;
-    let _progress = Progress::spinner(format!("majority: {MAJORITY} nodes {}", past(how)));
+    let _progress = Progress::spinner(format!("Selling with {MAJORITY} of 5 nodes {}", state(how)));
     let seen = go_away(scene, testbed, how, MAJORITY, part).await?;
     let is_met = seen.tried.iter().all(|it| it.outcome == Outcome::Unavailable);
-    let claim =
-        format!("when three of five nodes are {}, every purchase is `unavailable`", past(how));
+    let claim = format!("every purchase is `unavailable` with 3 of 5 nodes {}", state(how));
     part.check(claim, outcomes(&seen.tried), is_met);
     let ms = millis(seen.recovery);
-    let name = format!("until the first sale, after nodes that were {} came back", past(how));
+    let name = format!("time to first sale after {} nodes recover", state(how));
     part.measure(name, "ms", vec![ms]);
     if how == How::Kill {
-        let claim = format!("nodes that have forgotten do not vote for {} ms", delay.as_millis());
-        let text = format!("the first sale came after {ms:.0} ms");
+        let claim = format!("restarted nodes do not vote for {} ms", delay.as_millis());
+        let text = format!("first sale after {ms:.0} ms");
         part.check(claim, text, seen.recovery >= delay);
     }
     let is_exact = seen.recorded.is_exact(scene.args.purchases);
-    let claim = "when the nodes are back, everything is sold, and nothing twice";
+    let claim = "after recovery, every unit is sold exactly once";
     part.check(claim, seen.recorded.numbers(), is_exact);
     Ok(())
 }
@@ -123,7 +122,7 @@ async fn go_away(
     if away == MAJORITY {
         let first =
             |all: &[Attempt]| sold(all).filter(|it| it.began >= broken).map(|it| it.ended).min();
-        recovery = crowd.until("something is sold again", first).await?.duration_since(healed);
+        recovery = crowd.until("sales resume", first).await?.duration_since(healed);
         crowd.leave().await?;
     }
     testbed.until_back().await?;
@@ -136,7 +135,7 @@ async fn go_away(
 /// machine, everything may have been sold by then, which shows nothing.
 pub fn check_sales(part: &mut Part, claim: String, since: &[Attempt], is_met: bool) {
     if since.iter().all(|it| it.outcome == Outcome::SoldOut) {
-        part.unknown(claim, "everything was sold before: give more with --purchases");
+        part.unknown(claim, "the stock sold out before the fault; increase --purchases");
     } else {
         part.check(claim, outcomes(since), is_met);
     }
@@ -151,7 +150,16 @@ pub fn outcomes(attempts: &[Attempt]) -> String {
     told.collect::<Vec<_>>().join(", ")
 }
 
-/// What was done to the nodes, in a word.
+/// The state of the failed nodes, for reports.
+pub fn state(how: How) -> &'static str {
+    match how {
+        How::Stop => "paused",
+        How::Kill => "killed",
+        How::Cut => "partitioned",
+    }
+}
+
+/// The value of `how` in JSON evidence, which must stay stable.
 pub fn past(how: How) -> &'static str {
     match how {
         How::Stop => "stopped",

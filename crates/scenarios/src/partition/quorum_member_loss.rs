@@ -8,7 +8,7 @@ use tokio::time::Instant;
 
 use super::{
     Scene,
-    node_loss::{check_sales, outcomes, past},
+    node_loss::{check_sales, outcomes, past, state},
     testbed::HISTORY,
     workload::{Attempt, Crowd, sold},
 };
@@ -36,6 +36,12 @@ enum Who {
 }
 
 impl Who {
+    /// The name for reports.
+    fn label(self, how: How) -> &'static str {
+        if self == Self::Used { "the connected server" } else { self.name(how) }
+    }
+
+    /// The value of `who` in JSON evidence, which must stay stable.
     fn name(self, how: How) -> &'static str {
         match self {
             // Cut-off servers still reach each other, so all of them must be cut off from Locklab.
@@ -84,7 +90,7 @@ pub async fn away(
 impl Ensemble {
     async fn open(scene: &Scene<'_>, lock: StrategyId) -> Result<Self, ScenarioError> {
         let (name, backend) = (lock.row().name, lock.row().backend);
-        let _progress = Progress::spinner(format!("{name}: {SERVERS} servers are started"));
+        let _progress = Progress::spinner(format!("Starting {SERVERS} servers for `{name}`"));
         let (servers, place) = ensemble(backend).await?;
         // The lab starts the Redis of the stock.
         let mut config = scene.config.with_servers(&[(backend, place)]).keeping(HISTORY);
@@ -98,7 +104,8 @@ impl Ensemble {
 
     async fn until_available(&self) -> Result<(), ScenarioError> {
         let (backends, lock) = (self.lab.backends(), self.lock.row());
-        until("the servers can be used", async || backends.unavailable_reason(lock).is_none()).await
+        until("the servers are available", async || backends.unavailable_reason(lock).is_none())
+            .await
     }
 
     /// The indices of the servers that are meant, of those that were not killed.
@@ -119,7 +126,9 @@ impl Ensemble {
                 Err(_) => living.into_iter().find(|&at| self.servers[at].is_used()),
             },
         };
-        let missing = || ScenarioError::NotMeasured(format!("no server is used: {AGAIN}"));
+        let missing = || {
+            ScenarioError::NotMeasured(format!("Locklab is not connected to any server; {AGAIN}"))
+        };
         Ok(vec![found.ok_or_else(missing)?])
     }
 
@@ -132,13 +141,14 @@ impl Ensemble {
         part: &mut Part,
     ) -> Result<(), ScenarioError> {
         let (args, lock, product) = (scene.args, self.lock, Product::default());
-        let what = format!("{} is {}", who.name(how), past(how));
-        let _progress = Progress::spinner(format!("{}: {what}", lock.row().name));
+        let what = format!("{} is {}", who.label(how), state(how));
+        let _progress =
+            Progress::spinner(format!("Selling with `{}` while {what}", lock.row().name));
         self.until_available().await?;
         let shop = Arc::clone(self.lab.shop());
         // Servers that have just come back may still have to elect a leader.
         let reset = async || Ok(shop.reset(&product, args.purchases, Some(lock)).await.ok());
-        poll("a product can be put on sale", reset).await?;
+        poll("the product can be reset", reset).await?;
         let patience = || RetryOptions {
             policy: RetryPolicy::Notify,
             wait: PATIENCE,
@@ -152,7 +162,7 @@ impl Ensemble {
         let broken = Instant::now();
         if who == Who::Majority {
             let tried = crowd.tried_since(broken).await?;
-            let claim = format!("for comparison, when {what}, nothing is sold");
+            let claim = format!("control: when {what}, nothing is sold");
             part.check(claim, outcomes(&tried), sold(&tried).count() == 0);
             if how == How::Kill {
                 return Ok(());
@@ -163,7 +173,7 @@ impl Ensemble {
             // A ZooKeeper session first has to find another server. Purchases fail in the meantime,
             // and say so.
             let may_fail = lock == StrategyId::Zookeeper;
-            let claim = if may_fail { "purchases go on" } else { "no purchase fails" };
+            let claim = if may_fail { "purchases continue" } else { "no purchase fails" };
             let is_well = |it: &Attempt| {
                 may_fail || matches!(it.outcome, Outcome::Sold | Outcome::SoldOut | Outcome::Busy)
             };
@@ -175,14 +185,14 @@ impl Ensemble {
             };
             let has_outlived = tried.iter().any(is_outlived);
             if has_outlived && tried.iter().all(|it| is_well(it) || is_outlived(it)) {
-                let why = "the election took longer than a lease lasts: give more with --ttl";
+                let why = "the election took longer than the TTL; increase --ttl";
                 part.unknown(claim, why);
             } else {
                 check_sales(part, claim, &tried, is_met);
             }
             let first = sold(&tried).filter(|it| it.began >= broken).map(|it| it.ended).min();
             let ms = first.map(|first| millis(first.duration_since(broken)));
-            part.measure(format!("{what}: until the next sale"), "ms", ms.into_iter().collect());
+            part.measure(format!("time to next sale when {what}"), "ms", ms.into_iter().collect());
         }
         for &at in &gone {
             self.servers[at].come_back(how).await?;
@@ -190,7 +200,7 @@ impl Ensemble {
         // Without a majority, nobody could buy the rest until now.
         crowd.leave().await?;
         let recorded = Recorded::of(&self.lab, &product, lock).await?;
-        let claim = format!("when {what}, every unit is sold once");
+        let claim = format!("when {what}, every unit is sold exactly once");
         part.check(claim, recorded.numbers(), recorded.is_exact(args.purchases));
         let conditions = json!({ "away": gone.len(), "who": who.name(how), "how": past(how) });
         recorded.show(part, conditions);

@@ -51,19 +51,20 @@ pub async fn restart(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioE
     for (is_control, delay) in [(true, Duration::ZERO), (false, scene.args.restart_delay)] {
         let ms = delay.as_millis() as u64;
         let _progress =
-            Progress::spinner(format!("restart: a node forgets, restart delay {ms} ms"));
+            Progress::spinner(format!("Restarting a Redlock node (restart delay {ms} ms)"));
         let mut testbed =
             scene.testbed(Wanted { restart_delay: delay, ..scene.wanted() }, part).await?;
         let conditions = json!({ "restart_delay_ms": ms });
         let (lock, harm) = (StrategyId::Redlock, Harm::NodeCrashes);
         let mut seen = meet(scene, &mut testbed, lock, harm, conditions).await?;
         if is_control {
-            let claim = "for comparison, without a restart delay, two buyers hold the lock, and \
-                         both sell the unit";
+            let claim = "control: without a restart delay, two buyers hold the lock and oversell";
             seen.check(part, claim, seen.is_sold_twice());
             seen.draw(part);
         } else {
-            let claim = format!("with a restart delay of {ms} ms, the second buyer gets nothing");
+            let claim = format!(
+                "with a restart delay of {ms} ms, the second buyer cannot acquire the lock"
+            );
             seen.check(part, claim, seen.is_kept_out());
         }
         testbed.close().await;
@@ -75,13 +76,14 @@ pub async fn restart(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioE
 pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let (lock, step_ms) = (StrategyId::Redlock, (scene.args.ttl + BEYOND).as_millis() as u64);
     let stepped_claim = format!(
-        "when the clock of one node steps by {step_ms} ms, two buyers hold the lock, and both sell \
-         the unit"
+        "when one node's clock jumps by {step_ms} ms, two buyers hold the lock and oversell"
     );
-    let control_claim = "for comparison, when no clock steps, the second buyer gets nothing";
+    let control_claim = "control: without a clock jump, the second buyer cannot acquire the lock";
     let fenced_claim = |lock: StrategyId| {
         let name = lock.row().name;
-        format!("`{name}`: when the clock of the stock's Redis steps, the unit is sold once")
+        format!(
+            "`{name}` does not oversell when the clock jumps on the Redis that stores the stock"
+        )
     };
     let wanted = Wanted { clocks: true, all: true, ..scene.wanted() };
     let mut testbed = match scene.testbed(wanted, part).await {
@@ -96,10 +98,10 @@ pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
         }
         Err(error) => return Err(error),
     };
-    let progress = Progress::spinner("clock: nothing steps, as the control");
+    let progress = Progress::spinner("Running the control without a clock jump");
     let conditions = json!({ "step_ms": 0 });
     let control = meet(scene, &mut testbed, lock, Harm::Nothing, conditions).await?;
-    progress.say("clock: the clock of a node steps");
+    progress.say("Advancing a Redlock node's clock");
     let conditions = json!({ "step_ms": step_ms });
     let mut seen = meet(scene, &mut testbed, lock, Harm::NodeSteps, conditions).await?;
     seen.check(part, stepped_claim, seen.is_sold_twice());
@@ -111,7 +113,7 @@ pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
             part.unknown(claim, reason);
             continue;
         }
-        progress.say(format!("clock: the clock of the stock's Redis steps, under {name}"));
+        progress.say(format!("Advancing the Redis clock while `{name}` is held"));
         let conditions = json!({ "step_ms": step_ms, "lock": name });
         let seen = meet(scene, &mut testbed, lock, Harm::StockSteps, conditions).await?;
         seen.check(part, claim, seen.recorded.is_exact(1));
@@ -148,7 +150,7 @@ async fn meet(
     let wanted = Order { delay: work, ..order() };
     let first = First::come(&testbed.labs[0], wanted, Step::Work, Duration::ZERO).await?;
     if !first.has_come {
-        let why = "the first buyer did not get the lock: the machine is too busy";
+        let why = "the first buyer did not acquire the lock, because the machine is too busy";
         return Err(ScenarioError::NotMeasured(why.to_owned()));
     }
     let ends = Instant::now() + work;
@@ -172,7 +174,7 @@ async fn meet(
     // The second buyer tries until shortly before the first one writes.
     let wait = ends.saturating_duration_since(Instant::now()).saturating_sub(ttl / 10);
     if wait.is_zero() || first.is_answered() {
-        let why = "the first buyer had done before the second one came; give a longer --ttl";
+        let why = "the first buyer finished before the second started; increase --ttl";
         return Err(ScenarioError::NotMeasured(why.to_owned()));
     }
     let second = Order { patience: asking(BASE, wait), ..order() };
@@ -187,7 +189,7 @@ async fn meet(
 /// How a purchase ended, with the votes for its lock.
 fn tell(receipt: &Receipt) -> String {
     let votes = receipt.votes.map(|Votes { granted, refused, failed }| {
-        format!("votes: {granted} for, {refused} against, {failed} failed")
+        format!("votes: {granted} granted, {refused} rejected, {failed} failed")
     });
     two_buyers::tell(receipt, votes)
 }

@@ -39,7 +39,7 @@ pub async fn pause(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
         }
     }
     let names: Vec<&str> = locks.iter().map(|lock| lock.row().name).collect();
-    let what = format!("pause: a server is stopped that sells under {}", names.join(", "));
+    let what = format!("Pausing an instance that holds `{}`", names.join("`, `"));
     let _progress = Progress::spinner(what);
     let is_ready = async |at| http_client::check(at).await.is_ok();
     let stale = locklab::start(&testbed.environment, is_ready).await?;
@@ -61,7 +61,7 @@ pub async fn pause(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
     let sales = join_all(sales).await;
     stale.signal(Signal::SIGCONT).map_err(io::Error::from)?;
     let replies = time::timeout(PATIENCE, join_all(purchases)).await.map_err(|_| {
-        let why = format!("the server that was stopped did not answer again; {AGAIN}");
+        let why = format!("the paused instance did not respond after it resumed; {AGAIN}");
         ScenarioError::NotMeasured(why)
     })?;
     for ((lock, sale), reply) in locks.into_iter().zip(sales).zip(replies) {
@@ -79,7 +79,7 @@ pub async fn pause(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
             "sold" => !is_fenced(lock) && recorded.tally.oversold() == 1,
             _ => false,
         };
-        let seen = format!("the stopped buyer: {late}; the other: {other}; {numbers}");
+        let seen = format!("paused buyer: {late}; other buyer: {other}; {numbers}");
         part.check(claim(lock), seen, is_as_expected && sale.outcome == Outcome::Sold);
         if lock == StrategyId::Redlock {
             part.pictures.extend(recorded.timeline(|_| None).map(Picture::Timeline));
@@ -104,11 +104,9 @@ fn is_fenced(lock: StrategyId) -> bool {
 fn claim(lock: StrategyId) -> String {
     let name = lock.row().name;
     if is_fenced(lock) {
-        format!("`{name}`: the late write is refused (`fenced`), and the unit is sold once")
+        format!("with `{name}`, the stale write is rejected, so there is no oversell")
     } else {
-        format!(
-            "`{name}`, which has no fencing: the late write is accepted, and the unit is sold twice"
-        )
+        format!("with `{name}` (no fencing), the stale write is accepted and oversells")
     }
 }
 
@@ -122,7 +120,7 @@ fn path(scene: &Scene<'_>, lock: StrategyId) -> String {
 /// Waits until the server's metrics show `count` paused purchases.
 async fn until_paused(server: &Embedded, count: usize) -> Result<(), ScenarioError> {
     let expected = format!("locklab_faults_active{{fault=\"pause\"}} {count}");
-    poll("every buyer of the server stands still", async || {
+    poll("all purchases on the instance are paused", async || {
         let reply = ask(server.address(), Method::GET, "/metrics").await;
         let (_, body) = reply.map_err(io::Error::other)?;
         let metrics = String::from_utf8_lossy(&body);

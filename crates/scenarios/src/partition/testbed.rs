@@ -80,7 +80,7 @@ impl Testbed {
 
     /// Waits until every lab sees that a node is up, or, if `up` is false, that it is not.
     pub async fn until_seen(&self, node: usize, up: bool) -> Result<(), ScenarioError> {
-        let what = format!("node {} is seen {}", node + 1, if up { "again" } else { "no more" });
+        let what = format!("node {} is marked {}", node + 1, if up { "up" } else { "down" });
         until(&what, async || self.labs.iter().all(|lab| is_seen(lab, node) == up)).await
     }
 
@@ -114,7 +114,7 @@ pub fn is_seen(lab: &Lab, node: usize) -> bool {
 async fn links(via: Via) -> Result<(Vec<Option<Namespace>>, Option<String>), ScenarioError> {
     let proxies = || (0..NODES).map(|_| None).collect();
     if via == Via::Proxy {
-        return Ok((proxies(), Some("--via proxy asks for none".to_owned())));
+        return Ok((proxies(), Some("disabled by --via proxy".to_owned())));
     }
     match try_join_all((0..NODES).map(|_| Namespace::open())).await {
         Ok(namespaces) => Ok((namespaces.into_iter().map(Some).collect(), None)),

@@ -79,7 +79,7 @@ impl Crowd {
         drop(sender);
         let (mut crowd, some) = (Self { attempts, _buyers: buyers }, args.purchases / 6);
         let have_bought = |all: &[Attempt]| (sold(all).count() as u64 >= some).then_some(());
-        crowd.until("purchases run", have_bought).await?;
+        crowd.until("the first units are sold", have_bought).await?;
         Ok(crowd)
     }
 
@@ -104,7 +104,7 @@ impl Crowd {
             let since: Vec<_> = all.iter().filter(|it| it.began >= broken).cloned().collect();
             (since.len() >= WATCHED).then_some(since)
         };
-        self.until("purchases were tried", tried).await
+        self.until("enough purchases have completed", tried).await
     }
 
     /// Waits until the product is sold out, and gives all purchases. Many units take long, so only
@@ -118,7 +118,7 @@ impl Crowd {
                 Ok(Ok(now)) => count = now,
                 // All buyers have left.
                 Ok(Err(_)) => return Ok(self.attempts.borrow().clone()),
-                Err(_) => return Err(self.in_vain("it was sold out")),
+                Err(_) => return Err(self.in_vain("the product is sold out")),
             }
         }
     }
@@ -129,8 +129,8 @@ impl Crowd {
         let last = attempts
             .last()
             .map_or("none", |last| last.failure.as_deref().unwrap_or(<&str>::from(last.outcome)));
-        let text = format!("{} purchases; the last: {last}; {AGAIN}", attempts.len());
-        ScenarioError::NotMeasured(format!("waited in vain until {what}: {text}"))
+        let text = format!("({} purchases, last result: {last}); {AGAIN}", attempts.len());
+        ScenarioError::NotMeasured(format!("timed out waiting until {what} {text}"))
     }
 }
 
