@@ -33,7 +33,7 @@ use self::{
 use crate::{PATIENCE, Progress, ScenarioError, until};
 use locklab_cli::{Config, FaultName, NemesisArgs, each_once};
 use locklab_report::{
-    Part, Report,
+    Part, Report, counted,
     timeline::{Shade, Span},
 };
 use locklab_shop::measure::clock;
@@ -52,27 +52,24 @@ pub struct Phase {
 
 /// Lets buyers buy, and breaks one thing after the other.
 pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, ScenarioError> {
-    let progress = Progress::spinner("nemesis: servers are started");
+    let progress = Progress::spinner("Starting the backends and Locklab instances");
     let (mut testbed, absent) =
         Testbed::open(config, &each_once(&args.lock), &args.faults()).await?;
     let workload = Arc::clone(&testbed.workload);
     let servers = std::mem::take(&mut testbed.versions);
-    let under = match workload.stalls.len() {
-        1 => "Under 1 strategy".to_owned(),
-        several => format!("Under each of {several} strategies"),
-    };
+    let strategies = counted(workload.stalls.len() as u64, "strategy", "strategies");
+    let clients = counted(args.buyers.into(), "client", "clients");
     let mut part = Part::new(format!(
-        "{under}, {} buyers buy from {} Locklab servers for {:?}",
-        args.buyers,
+        "Chaos test: {strategies}, {clients} per strategy, {} Locklab instances, {:?}",
         testbed::LOCKLABS,
         args.duration
     ));
     for (_, why) in absent {
-        part.unknown("every server can be used", why);
+        part.unknown("every backend is available", why);
     }
     let available = workload.stalls.iter().map(|stall| testbed.until_available(stall.lock));
     for error in join_all(available).await.into_iter().filter_map(Result::err) {
-        part.unknown("every strategy can be used", error);
+        part.unknown("every strategy is available", error);
     }
     renew(&workload, None).await?;
     let enough = CancellationToken::new();
@@ -87,7 +84,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         if Instant::now() >= ends && phases.len() >= least {
             break;
         }
-        progress.say(format!("nemesis: fault {}, {}", phases.len() + 1, drawn.name.name()));
+        progress.say(format!("Injecting fault {}: {}", phases.len() + 1, drawn.name.name()));
         let phase = async {
             // Earlier products are judged first, because the fault may take their ledger.
             renew(&workload, Some(drawn.name)).await?;
@@ -111,7 +108,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     // After a signal or an error, the products that were judged so far are shown. Servers may stand
     // still.
     if found.is_ok() && !config.stop.is_cancelled() {
-        progress.say("nemesis: the last buyers leave");
+        progress.say("Waiting for in-flight purchases");
         time::timeout(PATIENCE, async { while buyers.join_next().await.is_some() {} }).await.ok();
         let settled = async {
             renew(&workload, None).await?;
@@ -122,7 +119,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         testbed.close().await;
     }
     if let Err(error) = found {
-        part.unknown("the run comes to its end", error);
+        part.unknown("the scenario runs to completion", error);
     }
     let mut report = Report { seed: Some(args.seed), servers, ..Report::new("nemesis") };
     report::tell(&mut part, &workload, &records, &phases, &faults);
@@ -138,7 +135,7 @@ fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<Faul
         if let Some((why, is_defect)) = reason
             && (is_defect || args.names_faults())
         {
-            part.unknown("every fault can be caused", format!("{}: {why}", name.name()));
+            part.unknown("every fault can be injected", format!("{}: {why}", name.name()));
         }
         reason.is_none()
     });
@@ -170,7 +167,8 @@ async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), Scen
         Ok::<_, ScenarioError>(())
     });
     let renewed = time::timeout(PATIENCE, try_join_all(renewals)).await;
-    let late = |_| ScenarioError::NotMeasured("no product can be put on sale any more".to_owned());
+    let late =
+        |_| ScenarioError::NotMeasured("timed out creating a new product with /reset".to_owned());
     renewed.map_err(late)?.map(drop)
 }
 
@@ -184,6 +182,6 @@ async fn until_all_sell(workload: &Workload) -> Vec<Option<Duration>> {
         |stall: &StrategyProducts| stall.healed.lock().and_then(|(_, recovery)| recovery);
     let sells = |stall: &StrategyProducts| recovery(stall).is_some() || may_stick(stall.lock.row());
     // Who does not sell in time has no recovery.
-    until("every strategy sells", async || workload.stalls.iter().all(sells)).await.ok();
+    until("every strategy makes a sale", async || workload.stalls.iter().all(sells)).await.ok();
     workload.stalls.iter().map(recovery).collect()
 }

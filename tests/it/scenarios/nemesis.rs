@@ -41,7 +41,7 @@ async fn guarantees_hold_under_faults() {
     // Whether a fault struck at the moment that matters is chance, and is told as such.
     let is_chance = |check: &Value| check["claim"].as_str().unwrap().starts_with("at least one");
     // So is whether the buyers who are promised nothing came at the same time.
-    let is_luck = |check: &Value| check["claim"].as_str().unwrap().starts_with("`none`");
+    let is_luck = |check: &Value| check["claim"].as_str().unwrap().starts_with("control: `none`");
     // A busy machine may keep the rest from being measured: then it is measured again.
     let is_measured = |part: &Value| {
         let mut checks = part["checks"].as_array().unwrap().iter();
@@ -64,9 +64,9 @@ async fn guarantees_hold_under_faults() {
     assert_eq!(code, if others.count() == checks.len() { 0 } else { 2 }, "{checks:#?}");
     let claims: Vec<&str> = checks.iter().map(|check| check["claim"].as_str().unwrap()).collect();
     for claim in [
-        "`none`, which promises nothing: it is seen that units are sold twice",
-        "`atomic`: no unit is sold twice where that is promised",
-        "`postgres-row`: no unit is sold twice where that is promised",
+        "control: `none` oversells, and the audit detects it",
+        "`atomic` does not oversell while its guarantee applies",
+        "`postgres-row` does not oversell while its guarantee applies",
     ] {
         assert!(claims.contains(&claim), "{claim}: {claims:#?}");
     }
@@ -82,8 +82,7 @@ async fn run_without_faults_is_inconclusive() {
     let (code, part) = nemesis(&flags).await;
     assert_ne!(code, 0, "{part:#}");
     let mut checks = part["checks"].as_array().unwrap().iter();
-    let recovered =
-        checks.find(|it| it["claim"] == "after every fault, every strategy sells again");
+    let recovered = checks.find(|it| it["claim"] == "every strategy recovers after every fault");
     assert_eq!(recovered.unwrap()["met"], "unknown");
 }
 
@@ -106,10 +105,10 @@ async fn uninstalled_servers_are_skipped() {
     assert_eq!(code, 2, "{part:#}");
     let checks = part["checks"].as_array().unwrap();
     let find = |claim: &str| checks.iter().find(|it| it["claim"] == claim).unwrap();
-    let missing = find("every server can be used");
+    let missing = find("every backend is available");
     assert_eq!(missing["met"], "unknown");
     assert!(missing["seen"].as_str().unwrap().contains("etcd"), "{missing}");
-    assert_eq!(find("after every fault, every strategy sells again")["met"], "yes", "{part:#}");
+    assert_eq!(find("every strategy recovers after every fault")["met"], "yes", "{part:#}");
     let is_of_etcd = |check: &Value| check["claim"].as_str().unwrap().starts_with("`etcd`");
     assert!(!checks.iter().any(is_of_etcd), "{checks:#?}");
 }
@@ -125,7 +124,8 @@ async fn partial_results_are_reported_after_an_error() {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
         let mut said = BufReader::new(child.stderr.take().unwrap()).lines().map_while(Result::ok);
         // Products are judged before the first fault. There may be a whole one between two lines.
-        let is_later = |line: String| line.contains(": fault ") && !line.contains(": fault 1,");
+        let is_later =
+            |line: String| line.contains("Injecting fault ") && !line.contains("fault 1:");
         assert!(said.any(is_later), "there was no second fault");
         for process in descendants(child.id().try_into().unwrap()) {
             let name = process.stat().map(|stat| stat.comm).unwrap_or_default();
@@ -140,8 +140,8 @@ async fn partial_results_are_reported_after_an_error() {
     let (_, report) = read(&tokio::task::spawn_blocking(run).await.unwrap());
     let checks = report["parts"][0]["checks"].as_array().unwrap();
     let find = |claim: &str| checks.iter().find(|it| it["claim"] == claim).unwrap();
-    assert_eq!(find("the run comes to its end")["met"], "unknown", "{checks:#?}");
-    let told = "no buyer gets an impossible answer, and purchases fail with a 503 only";
+    assert_eq!(find("the scenario runs to completion")["met"], "unknown", "{checks:#?}");
+    let told = "every response is valid, and the only server error is 503";
     assert_eq!(find(told)["met"], "yes", "{checks:#?}");
 }
 

@@ -56,8 +56,8 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
             }
             // Every buyer of a product holds it.
             let is_left = async || Arc::strong_count(&batch) == 1;
-            if until("nobody buys it", is_left).await.is_err() {
-                let why = format!("a purchase of {} did not end: {AGAIN}", batch.product);
+            if until("all purchases of the product have finished", is_left).await.is_err() {
+                let why = format!("a purchase of {} did not finish; {AGAIN}", batch.product);
                 record.unjudged.push(why);
                 continue;
             }
@@ -113,7 +113,7 @@ impl Record {
             (None, true) => {
                 self.ledgers.1 += 1;
                 if !is_rewound && !effect.is_some_and(|effect| effect.loses_ledger(row)) {
-                    self.note(Breach::Ledger, format!("{}: its ledger has gone", under(batch)));
+                    self.note(Breach::Ledger, format!("{}: the ledger is missing", under(batch)));
                 }
             }
             (Some(_), false) => {}

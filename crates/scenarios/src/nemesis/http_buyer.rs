@@ -153,7 +153,7 @@ impl Buyer {
                 _ => true,
             };
             if !is_same {
-                let wrong = format!("the same purchase is sold, and then {}", again.name());
+                let wrong = format!("retrying a confirmed sale returned {}", again.name());
                 batch.count.lock().wrong(wrong);
             }
         }
@@ -202,7 +202,7 @@ impl Buyer {
         let mut count = batch.count.lock();
         if head.status == StatusCode::OK {
             let Ok(reply) = serde_json::from_slice::<Reply>(&body) else {
-                count.wrong("a 200 that is no answer".to_owned());
+                count.wrong("a 200 response with an invalid body".to_owned());
                 return Told::Unsure;
             };
             let is_late = reply.outcome == Outcome::Lost || reply.ttl_violated == Some(true);
@@ -210,7 +210,7 @@ impl Buyer {
             return match (reply.outcome, reply.order_id) {
                 (Outcome::Sold, Some(sale)) => Told::Sold { sale, repeated },
                 (Outcome::Sold, None) => {
-                    count.wrong("a sale without a name".to_owned());
+                    count.wrong("a sale without an order ID".to_owned());
                     Told::Unsure
                 }
                 (outcome, _) => Told::Not(outcome),
@@ -238,11 +238,11 @@ impl Buyer {
 impl Told {
     fn name(&self) -> &'static str {
         match self {
-            Self::Sold { repeated: true, .. } => "another sale",
-            Self::Sold { .. } => "sold once more",
+            Self::Sold { repeated: true, .. } => "a different sale",
+            Self::Sold { .. } => "a duplicate sale",
             Self::Not(outcome) => outcome.into(),
-            Self::Absent => "absent",
-            Self::Nobody | Self::Unsure => "unknown",
+            Self::Absent => "unknown-product",
+            Self::Nobody | Self::Unsure => "no result",
         }
     }
 }

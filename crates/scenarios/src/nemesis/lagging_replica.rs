@@ -37,7 +37,8 @@ pub struct Standby {
 impl Standby {
     /// Starts both for a Redis that is behind a proxy.
     pub async fn start(primary: &Node) -> Result<Self, ScenarioError> {
-        let no_proxy = || ScenarioError::NotMeasured(format!("Redis has no proxy: {AGAIN}"));
+        let no_proxy =
+            || ScenarioError::NotMeasured(format!("Redis is not behind a proxy; {AGAIN}"));
         let (front, place) = primary.front().ok_or_else(no_proxy)?;
         let link = Proxy::open(place.address).await?;
         let (replica, _) = server::start_beside(&place).await?;
@@ -73,12 +74,12 @@ impl Standby {
     /// Has a server follow the one at this address, and waits until it has the same data.
     async fn follow(&self, server: &Embedded, primary: SocketAddr) -> Result<(), ScenarioError> {
         sentinel::follow(server, primary).await?;
-        until("a replica has what its primary has", async || sentinel::has_data(server).await).await
+        until("the replica has caught up", async || sentinel::has_data(server).await).await
     }
 
     /// Has the Sentinels make the only replica the primary, as soon as they know it.
     async fn fail_over_to(&self, replica: &Embedded) -> Result<(), ScenarioError> {
-        poll("a replica takes over", async || {
+        poll("the replica is promoted", async || {
             if takes_writes(replica).await {
                 return Ok(Some(()));
             }

@@ -62,14 +62,14 @@ impl Count {
     pub fn sell(&mut self, sale: String) {
         self.sold += 1;
         if !self.sales.insert(sale) {
-            self.wrong("the sale of another buyer".to_owned());
+            self.wrong("one order ID returned to two clients".to_owned());
         }
     }
 
     /// Counts a wrong answer. If there are too many kinds, further ones are counted together.
     pub fn wrong(&mut self, told: String) {
         let is_kept = self.wrongs.len() < WRONGS_MAX || self.wrongs.contains_key(&told);
-        let told = if is_kept { told } else { "something else".to_owned() };
+        let told = if is_kept { told } else { "other invalid responses".to_owned() };
         *self.wrongs.entry(told).or_default() += 1;
     }
 
@@ -93,17 +93,17 @@ impl Count {
             .map(|(it, times)| (Breach::Told, format!("{it} ({times})")))
             .collect();
         let Self { units, sold, unknown, .. } = *self;
-        let told = format!("{sold} told sold of {units}, {unknown} unknown");
+        let told = format!("{sold} of {units} units confirmed, {unknown} unknown");
         let mut is_exact = sold <= units;
         if let Some(Audited { ok, stock, initial, sold: ledger, evidence }) = audited {
-            let seen = format!("{told}; ledger {ledger}, stock {stock}");
+            let seen = format!("{told}; {ledger} in the ledger, {stock} in stock");
             if !(sold..=sold + unknown).contains(&(*ledger).max(0).unsigned_abs()) {
                 found.push((Breach::Ledger, seen.clone()));
             }
             let adds_up = ledger <= initial && stock + ledger == *initial;
             is_exact &= adds_up;
             if *ok && !is_exact {
-                found.push((Breach::Audit, format!("{seen}; /audit is ok")));
+                found.push((Breach::Audit, format!("{seen}; /audit passed")));
             }
             if !ok {
                 let why = evidence.first().cloned().unwrap_or_default();

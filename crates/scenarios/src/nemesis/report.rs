@@ -20,7 +20,7 @@ use locklab_report::{
 use locklab_shop::strategy::{Strategy, server::Store};
 
 /// Why nothing is known if the run ended before a product was judged.
-const NOTHING: &str = "no product was judged: give it longer with --for";
+const NOTHING: &str = "no product was audited; increase --for";
 
 /// Adds all results to a part. `faults` are those that could have come.
 pub fn tell(
@@ -36,10 +36,10 @@ pub fn tell(
     check_recoveries(part, records, phases);
     records.iter().for_each(|record| check_promise(part, record));
     check_sometimes(part, records, phases, faults, &all);
-    part.measure("purchases", "in all", vec![all.all as f64]);
+    part.measure("purchases", "total", vec![all.all as f64]);
     let columns =
-        ["strategy", "purchases", "told sold", "unknown", "late", "fenced", "ledgers", "gone"];
-    let title = "What buyers were told, and how many ledgers were compared or gone";
+        ["strategy", "purchases", "confirmed", "unknown", "expired", "fenced", "ledgers", "lost"];
+    let title = "Client responses, and ledgers audited or lost";
     part.table(title, &columns, records.iter().map(row).collect());
     part.tables.extend(recoveries(records, phases));
     part.pictures.extend(timeline(workload, phases).map(Picture::Timeline));
@@ -79,20 +79,20 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
             _ => part.check(claim, first(&found), false),
         }
     };
-    let claim = "every ledger has the sales that buyers were told of, and no others but those of \
-                 purchases whose end nobody knows";
-    let ends = format!("purchases with an unknown end: {unknown}");
+    let claim =
+        "every confirmed sale is in the ledger, and any other sale there had an unknown outcome";
+    let ends = format!("unknown outcomes: {unknown}");
     check(Breach::Ledger, claim, format!("sales: {sold}, {ends}, ledgers: {ledgers}"), ledgers);
-    let claim = "every verdict of /audit agrees with the numbers";
-    check(Breach::Audit, claim, format!("verdicts: {ledgers}"), ledgers);
-    let claim = "no buyer gets an impossible answer, and purchases fail with a 503 only";
+    let claim = "/audit agrees with the counts";
+    check(Breach::Audit, claim, format!("audits: {ledgers}"), ledgers);
+    let claim = "every response is valid, and the only server error is 503";
     check(Breach::Told, claim, format!("purchases: {purchases}"), *purchases);
     let unjudged: Vec<&String> = records.iter().flat_map(|record| &record.unjudged).collect();
     if !unjudged.is_empty() {
-        part.unknown("every product can be judged", first(&unjudged));
+        part.unknown("every product is audited", first(&unjudged));
     }
     let stuck: Vec<&String> = records.iter().flat_map(|record| &record.stuck).collect();
-    let claim = "no lock is left behind";
+    let claim = "no lock is leaked";
     match (&stuck[..], *purchases) {
         ([], 0) => part.unknown(claim, NOTHING),
         ([], _) => part.check(claim, "none", true),
@@ -108,7 +108,7 @@ fn found<'a>(records: &'a [Record], breach: &Breach) -> Vec<&'a String> {
 
 /// The number of findings, and the first of them. There is at least one.
 fn first(found: &[impl Display]) -> String {
-    format!("{}, the first: {}", counted(found.len() as u64, "time", "times"), found[0])
+    format!("{}, first: {}", counted(found.len() as u64, "time", "times"), found[0])
 }
 
 fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
@@ -122,12 +122,12 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
             }
         }
         if !phase.is_well {
-            away.push(format!("a Locklab server after {name}"));
+            away.push(format!("a Locklab instance after {name}"));
         }
     }
-    let claim = "after every fault, every strategy sells again";
+    let claim = "every strategy recovers after every fault";
     match (phases, &away[..]) {
-        ([], _) => part.unknown(claim, "there was no fault: give it longer with --for"),
+        ([], _) => part.unknown(claim, "no fault was injected; increase --for"),
         (_, []) => part.check(claim, format!("faults: {}", phases.len()), true),
         _ => part.check(claim, first(&away), false),
     }
@@ -148,21 +148,20 @@ fn check_promise(part: &mut Part, record: &Record) {
         },
     );
     if is_control(lock.row()) {
-        let seen = format!("products sold twice: {excused}; ledgers compared: {ledgers}");
-        let claim =
-            format!("`{name}`, which promises nothing: it is seen that units are sold twice");
+        let seen = format!("products oversold: {excused}, ledgers audited: {ledgers}");
+        let claim = format!("control: `{name}` oversells, and the audit detects it");
         return match ledgers {
-            0 if excused == 0 => part.unknown(claim, "no ledger was compared"),
+            0 if excused == 0 => part.unknown(claim, "no ledger was audited"),
             _ => part.check(claim, seen, excused > 0),
         };
     }
-    let claim = format!("`{name}`: no unit is sold twice where that is promised");
+    let claim = format!("`{name}` does not oversell while its guarantee applies");
     let beyond = match excused {
         0 => String::new(),
-        products => format!("; products sold twice where nothing is promised: {products}"),
+        products => format!("; products oversold outside the guarantee: {products}"),
     };
     match (&twice[..], sold) {
-        ([], 0) => part.unknown(claim, "nothing was sold at all"),
+        ([], 0) => part.unknown(claim, "nothing was sold"),
         ([], _) => part.check(claim, format!("{sold} sold{beyond}"), true),
         _ => part.check(claim, first(&twice), false),
     }
@@ -183,19 +182,19 @@ fn check_sometimes(
         }
         let has_come = phases.iter().any(|phase| phase.drawn.name == fault);
         match count {
-            0 if has_come => part.unknown(claim, "it did not: give it longer with --for"),
+            0 if has_come => part.unknown(claim, "not observed; increase --for"),
             0 => {
                 let name = fault.name();
-                let why = format!("the fault {name} never came: give it longer with --for");
+                let why = format!("{name} was never injected; increase --for");
                 part.unknown(claim, why);
             }
             _ => part.check(claim, counted(count, "time", "times"), true),
         }
     };
     let [stop, replies] = WANTED;
-    let claim = "at least one lease ended before its holder was done";
+    let claim = "at least one lock expired mid-work";
     check(stop, |row| row.has_lock() && !is_control(row), claim, all.outlived);
-    let claim = "at least one reply of a sale was lost, and came when the buyer asked again";
+    let claim = "at least one lost sale response was recovered by a retry";
     check(replies, |row| row.store == Store::Redis, claim, all.unheard);
 }
 
@@ -229,7 +228,8 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
     });
     let columns: Vec<&str> =
         iter::once("fault").chain(locks.iter().map(|lock| lock.name)).collect();
-    let title = "Seconds from the end of a fault to the next sale, of strategies that it hits";
+    let title =
+        "Recovery time in seconds, from the end of a fault to each affected strategy's next sale";
     (!names.is_empty()).then(|| Table::new(title, &columns, rows.collect()))
 }
 
@@ -237,7 +237,7 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
 fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
     let (from_ns, until_ns) = (phases.first()?.span.from_ns, phases.last()?.span.until_ns);
     let lane = |name: &str, spans| Lane { name: name.to_owned(), spans, marks: Vec::new() };
-    let faults = lane("something is broken", phases.iter().map(|phase| phase.span).collect());
+    let faults = lane("faults", phases.iter().map(|phase| phase.span).collect());
     let stalls = workload.stalls.iter().map(|stall| {
         let sales = stall.sales.lock().clone();
         let spans = sales.into_iter().filter(|span| span.until_ns >= from_ns);
@@ -245,10 +245,10 @@ fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
         lane(stall.lock.row().name, spans.collect())
     });
     Some(Timeline {
-        title: "What was sold while things broke".to_owned(),
+        title: "Sales during faults".to_owned(),
         from_ns,
         until_ns,
-        legend: vec![(Shade::Overlap, "a fault"), (Shade::Granted, "purchases are sold")],
+        legend: vec![(Shade::Overlap, "fault active"), (Shade::Granted, "selling")],
         letters: Vec::new(),
         lanes: iter::once(faults).chain(stalls).collect(),
     })
@@ -298,7 +298,7 @@ mod tests {
             let (mut part, all) = (Part::new("a run"), Count { unheard, ..Count::default() });
             let records = [Record { lock, ..Record::default() }];
             check_sometimes(&mut part, &records, &phases, faults, &all);
-            part.checks.pop().map(|check| (check.met, check.seen.contains("never came")))
+            part.checks.pop().map(|check| (check.met, check.seen.contains("never injected")))
         };
         let (atomic, replies) = (StrategyId::Atomic, [FaultName::RedisReplies]);
         assert_eq!(met(atomic, &replies, &[], 0), Some((CheckResult::Unknown, true)));
