@@ -31,7 +31,7 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, Scen
         .show_each(("leader", RECORDS, None), &locks, async |harness, lock, progress| {
             let mut part = Part::new(title(lock));
             if let Err(error) = elect(harness, args, lock, progress, &mut part).await {
-                part.unknown("elections took place", error);
+                part.unknown("the scenario runs to completion", error);
             }
             (part, Vec::new())
         })
@@ -40,12 +40,12 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, Scen
 
 fn title(strategy: StrategyId) -> String {
     let (row, place) = (strategy.row(), <&str>::from(strategy.row().backend));
-    let renewed = if strategy == StrategyId::Fenced { ", renewed" } else { "" };
+    let renewed = if strategy == StrategyId::Fenced { " with renewal" } else { "" };
     let tokens = match row.has_fencing_token() {
         true => "with fencing tokens",
-        false => "without fencing tokens, for comparison",
+        false => "without fencing tokens (control)",
     };
-    format!("{}{renewed}: {place} elects leaders, {tokens}", row.name)
+    format!("`{}`{renewed}: leader election on {place}, {tokens}", row.name)
 }
 
 /// Holds elections, and judges them. If a signal comes, those of the rounds that have ended.
@@ -61,7 +61,7 @@ async fn elect(
     let Some((product, mut election)) = begun.transpose()? else { return Ok(()) };
     let mut struck = Vec::new();
     for round in 1..=args.rounds {
-        progress.say(format!("elections under {}, round {round}", lock.row().name));
+        progress.say(format!("Electing leaders with `{}`, round {round}", lock.row().name));
         let Some(blows) = harness.until_stopped(election.round()).await else { break };
         struck.extend(blows?);
     }

@@ -59,7 +59,7 @@ async fn leaders_are_elected_under_faults() {
         let fenced: Vec<_> = events(part, "fail").filter(|(_, event)| is_late(event)).collect();
         let written: Vec<_> = events(part, "written").map(|(_, event)| event).collect();
         let sold: BTreeSet<_> = written.iter().map(|event| event["stock"].as_u64()).collect();
-        if title.contains("for comparison") {
+        if title.contains("(control)") {
             assert!(fenced.is_empty(), "{title}");
             assert!(sold.len() < written.len(), "two leaders have done the same work: {title}");
             continue;

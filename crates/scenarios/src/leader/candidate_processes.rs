@@ -81,7 +81,7 @@ impl Election {
             election.join().await?;
         }
         let works = |_, _, career| career == Some(LeaderEvent::Done);
-        election.until("a leader has done a piece of work", works).await?;
+        election.until("a leader completes a task", works).await?;
         Ok(election)
     }
 
@@ -170,7 +170,7 @@ impl Election {
         let begins = |by, at_ns, career| {
             by == leader && career == Some(LeaderEvent::Begun) && at_ns > seen_ns
         };
-        self.until("the leader begins a piece of work", begins).await?;
+        self.until("the leader starts a task", begins).await?;
         let stopped_ns = self.mark(leader, 'S');
         self.candidates.signal(leader, Signal::SIGSTOP)?;
         let followed = self.followed(stopped_ns).await;
@@ -184,7 +184,7 @@ impl Election {
             );
             by == leader && ends && at_ns > resumed_ns
         };
-        let late = match self.until("the stopped leader goes on", is_late).await? {
+        let late = match self.until("the paused leader resumes", is_late).await? {
             (_, Some(LeaderEvent::Done)) => Late::Accepted,
             (_, Some(LeaderEvent::Fenced)) => Late::Fenced,
             _ => Late::Missed,
@@ -198,10 +198,10 @@ impl Election {
         let is_next = |_, at_ns, career| {
             matches!(career, Some(LeaderEvent::Elected { .. })) && at_ns > since_ns
         };
-        let (elected_ns, _) = self.until("somebody else is elected", is_next).await?;
+        let (elected_ns, _) = self.until("a new leader is elected", is_next).await?;
         let leader = self.leader;
         let works = |by, _, career| by == leader && career == Some(LeaderEvent::Done);
-        self.until("the new leader works", works).await?;
+        self.until("the new leader completes a task", works).await?;
         Ok(Duration::from_nanos(elected_ns - since_ns))
     }
 

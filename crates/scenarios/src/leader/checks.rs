@@ -26,8 +26,8 @@ fn check(
     if certain || dropped == 0 {
         part.check(claim, seen, is_met);
     } else {
-        let why = "records that the store did not keep";
-        part.unknown(claim, format!("{seen}; {why}: {dropped}; give longer --work"));
+        let why = "history records dropped";
+        part.unknown(claim, format!("{seen}; {why}: {dropped}; increase --work"));
     }
 }
 
@@ -44,43 +44,42 @@ pub fn judge(
     let stops: Vec<Late> = struck.iter().filter_map(|struck| struck.late).collect();
     let count = |late| stops.iter().filter(|it| **it == late).count();
     let (grants, beliefs) = (verdict.overlaps.grants, verdict.overlaps.beliefs);
-    let claim = "the lock service never has two leaders at once";
+    let claim = "the backend never grants leadership to two processes at once";
     check(part, claim, format!("overlaps: {grants}"), (grants == 0, grants > 0), *dropped);
     let (all, missed) = (stops.len(), count(Late::Missed));
-    let claim = "a stopped leader believes that it leads while another one does";
-    let seen = format!("stops: {all}, overlaps of beliefs: {beliefs}");
+    let claim = "a paused leader still assumes it leads after a new one is elected";
+    let seen = format!("pauses: {all}, overlaps with a stale leader: {beliefs}");
     let believe = beliefs >= all as u64;
     check(part, claim, seen, (believe, believe), *dropped);
     if missed > 0 {
-        let why = format!("leaders that were not stopped during their work: {missed} of {all}");
-        part.unknown("leaders are stopped during their work", why);
+        let why = format!("{missed} of {all} pauses fell between tasks");
+        part.unknown("leaders are paused mid-task", why);
     } else if strategy.row().has_fencing_token() {
         let fenced = count(Late::Fenced);
-        let seen = format!("{fenced} of {all} refused as `fenced`");
-        part.check("work that a stopped leader ends too late is refused", seen, fenced == all);
+        let seen = format!("{fenced} of {all} rejected as `fenced`");
+        part.check("a stale leader's write is rejected", seen, fenced == all);
         let (epochs, are_in_order) = epochs(&traces);
-        let claim = "each epoch is that of one process, and newer than those before";
+        let claim = "each epoch has one leader, and epochs increase";
         let seen = format!("epochs: {epochs}");
         check(part, claim, seen, (are_in_order, !are_in_order), *dropped);
         let (twice, late) = (verdict.overlaps.effects, verdict.fencing.unwrap_or_default());
         let sold = tally.sold;
-        let seen =
-            format!("pieces of work: {sold}, done twice: {twice}, under an older epoch: {late}");
-        let claim = "no piece of work is done twice";
+        let seen = format!("tasks: {sold}, duplicates: {twice}, writes from an old epoch: {late}");
+        let claim = "no task is committed twice";
         check(part, claim, seen, (verdict.ok, !verdict.ok), *dropped);
     } else {
         let accepted = count(Late::Accepted);
-        let seen = format!("{accepted} of {all} taken");
-        part.check("work that a stopped leader ends too late is taken", seen, accepted == all);
+        let seen = format!("{accepted} of {all} accepted");
+        part.check("a stale leader's write is accepted", seen, accepted == all);
         let twice = verdict.overlaps.effects;
-        let seen = format!("pieces of work done twice: {twice} of {}", tally.sold);
-        let claim = "work is done twice, because nothing else protects it";
+        let seen = format!("duplicate tasks: {twice} of {}", tally.sold);
+        let claim = "without fencing, tasks are committed twice";
         check(part, claim, seen, (twice > 0, twice > 0), *dropped);
     }
     for (blow, name) in [
-        (Blow::Kill, "without a leader after one was killed"),
-        (Blow::Stop, "without a leader after one was stopped"),
-        (Blow::Resign, "without a leader after one has resigned"),
+        (Blow::Kill, "time without a leader after a crash"),
+        (Blow::Stop, "time without a leader after a pause"),
+        (Blow::Resign, "time without a leader after a resignation"),
     ] {
         let gaps = struck.iter().filter(|struck| struck.blow == blow);
         part.measure(name, "ms", gaps.map(|struck| struck.gap.as_secs_f64() * 1e3).collect());
@@ -135,11 +134,11 @@ fn timeline(ended: &Ended, traces: &Traces<'_>) -> Timeline {
         }
     });
     Timeline {
-        title: "Who leads, and who only believes so".to_owned(),
+        title: "Leadership timeline".to_owned(),
         from_ns: ended.from_ns,
         until_ns: ended.until_ns,
-        legend: vec![(Shade::Granted, "leads"), (Shade::Believed, "only believes so")],
-        letters: vec![('K', "killed"), ('S', "stopped"), ('C', "continued"), ('R', "resigns")],
+        legend: vec![(Shade::Granted, "leader"), (Shade::Believed, "stale leader")],
+        letters: vec![('K', "killed"), ('S', "paused"), ('C', "resumed"), ('R', "resigned")],
         lanes: lanes.collect(),
     }
 }
