@@ -30,10 +30,10 @@ const ADDED_BUYERS: u32 = 8;
 /// are sold already, or is lost.
 const WORKS_PER_UNIT: usize = 4;
 /// The percentiles of the hold time that are tried out as a ttl.
-const TRIED: [(&str, f64); 3] = [("the p50", 0.5), ("the p90", 0.9), ("the p99", 0.99)];
+const TRIED: [(&str, f64); 3] = [("p50", 0.5), ("p90", 0.9), ("p99", 0.99)];
 
 /// The error if a signal comes before there is anything to report.
-const STOPPED: &str = "it was stopped before anything was measured";
+const STOPPED: &str = "interrupted before anything was measured";
 
 /// Where hold times come from.
 enum Source {
@@ -94,13 +94,13 @@ async fn choose(
     let mut parts = vec![part, risks];
     let mut tried = Vec::new();
     let candidates = candidates(&known, chosen);
-    let bar = Progress::bar(candidates.len() as u64, "choose-ttl");
+    let bar = Progress::bar(candidates.len() as u64, "Testing TTLs");
     for (which, ttl) in candidates {
         if known.are_given && ttl >= WORK_CUT {
             tried.push((which, ttl, None));
             continue;
         }
-        bar.say(format!("purchases under {} with a ttl of {ttl:?}", lock.row().name));
+        bar.say(format!("Testing `{}` with a TTL of {ttl:?}", lock.row().name));
         let count = args.purchases as usize * WORKS_PER_UNIT;
         let works = match source {
             Source::Drawn(work) => work.draw(count, &mut rng),
@@ -114,7 +114,7 @@ async fn choose(
     if !tried.is_empty() {
         let units = counted(args.purchases.into(), "unit", "units");
         let mut part = Part::new(format!(
-            "What happens under some of these ttls, with {units} on sale under each (seed {})",
+            "Validation of selected TTLs, with {units} each (seed {})",
             args.seed
         ));
         checks::tried(&known, &tried, &mut part);
@@ -130,7 +130,7 @@ async fn given(
     args: &ChooseTtlArgs,
     holds: Vec<f64>,
 ) -> Result<(Known, Part), ScenarioError> {
-    let mut part = Part::new(format!("How long the lock is held (samples: {})", holds.len()));
+    let mut part = Part::new(format!("Lock hold time (samples: {})", holds.len()));
     part.measure("hold time", "ms", holds.clone());
     // How much longer the lock is held than the work takes. The hold times already contain this, so
     // it must not be added again.
@@ -138,7 +138,7 @@ async fn given(
     let purchases = workloads::measure(harness, args.lock, &works, ADDED_BUYERS).await?;
     let added: Vec<f64> = purchases.iter().map(|it| it.held_ms - it.work_ms).collect();
     let median = sample::median(&added);
-    part.measure("what a purchase adds here", "ms", added);
+    part.measure("purchase overhead on this machine", "ms", added);
     let works = holds.iter().map(|hold| (hold - median).clamp(0.0, millis(WORK_CUT))).collect();
     Ok((Known::new(args, holds, works), part))
 }
@@ -150,7 +150,7 @@ async fn measured(
     works: Vec<Duration>,
 ) -> Result<(Known, Part), ScenarioError> {
     let name = args.lock.row().name;
-    let _spinner = Progress::spinner(format!("{} purchases under {name}", args.samples));
+    let _spinner = Progress::spinner(format!("Measuring {} purchases with `{name}`", args.samples));
     let purchases = workloads::measure(harness, args.lock, &works, args.concurrency).await?;
     if purchases.is_empty() {
         return Err(ScenarioError::NotMeasured(STOPPED.to_owned()));
@@ -158,11 +158,11 @@ async fn measured(
     let is_stopped = harness.config.stop.is_cancelled();
     let planned = if is_stopped { purchases.len() } else { works.len() };
     let count = counted(planned as u64, "purchase", "purchases");
-    let title = format!("How long the lock {name} is held in {count} (seed {})", args.seed);
+    let title = format!("Hold time of `{name}` over {count} (seed {})", args.seed);
     let mut part = Part::new(title);
     checks::undisturbed(&mut part, &purchases, planned);
     let works: Vec<f64> = works.into_iter().take(planned).map(millis).collect();
-    part.measure("work that was drawn", "ms", works.clone());
+    part.measure("simulated work", "ms", works.clone());
     let holds: Vec<f64> = purchases.iter().map(|purchase| purchase.held_ms).collect();
     part.measure("hold time", "ms", holds.clone());
     Ok((Known::new(args, holds, works), part))
@@ -171,7 +171,7 @@ async fn measured(
 /// The ttls that are tried out. The first is the control: most purchases take longer than it.
 fn candidates(known: &Known, chosen: Option<Duration>) -> Vec<(&'static str, Duration)> {
     let half = Duration::from_millis((known.quantile(0.5) / 2.0) as u64);
-    let mut all = vec![("half of the p50", half.max(Duration::from_millis(1)))];
+    let mut all = vec![("half of p50", half.max(Duration::from_millis(1)))];
     all.extend(TRIED.map(|(name, q)| (name, ttl(known.quantile(q)))));
     all.extend(chosen.map(|chosen| (checks::RECOMMENDED, chosen)));
     all

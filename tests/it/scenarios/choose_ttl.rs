@@ -62,15 +62,15 @@ fn recommended_ttl_is_validated() {
     let (code, report) = measured(&[&QUICK[..], &["--seed", "11"]].concat(), "");
     assert_eq!((code, &report["seed"]), (0, &Value::from(11)), "{report:#}");
     let [held, risks, tried] = list(&report, "parts") else { panic!("{report:#}") };
-    let (holds, works) = (samples(held, "hold time"), samples(held, "work that was drawn"));
+    let (holds, works) = (samples(held, "hold time"), samples(held, "simulated work"));
     assert_eq!((holds.len(), works.len()), (400, 400));
     let sum = |samples: &[Value]| samples.iter().filter_map(Value::as_f64).sum::<f64>();
     assert!(sum(holds) > sum(works), "the servers take time, too");
     let rows = list(&held["tables"][0], "rows");
-    assert!(rows[3][2].as_str().unwrap().contains("2995 are needed"), "the p99.9: {rows:?}");
+    assert!(rows[3][2].as_str().unwrap().contains("needs 2995 samples"), "the p99.9: {rows:?}");
     assert_eq!(list(&risks["tables"][0], "rows").len(), 8);
     assert_eq!(list(&risks["pictures"][0], "lines").len(), 3);
-    let recommended = seen(risks, "outlasted by at most 1.0 %");
+    let recommended = seen(risks, "at most 1.0% of purchases exceed");
     assert!(recommended[0].1.contains("only fencing makes them harmless"), "{recommended:?}");
     // Half of the p50, the three quantiles, and the one that is recommended.
     let evidence = list(tried, "evidence");
@@ -104,7 +104,7 @@ fn same_seed_generates_the_same_work() {
         let flags = [&few[..], &["--work-p50", "40ms", "--work-p99", "240ms"]].concat();
         let (code, report) = measured(&flags, "");
         assert_eq!(code, 0, "{report:#}");
-        samples(&report["parts"][0], "work that was drawn").to_vec()
+        samples(&report["parts"][0], "simulated work").to_vec()
     };
     let first = drawn("5");
     assert_eq!(first.len(), 20);
@@ -130,13 +130,10 @@ fn hold_times_are_read_from_a_file_or_pipe() {
         assert_eq!(quantiles, ["80.0", "92.0", "94.7", "95.0", "95.0"]);
         assert_eq!(samples(held, "hold time").len(), 300);
         // The p99 is 94.7 ms, and lock services count whole ones: none of 300 outlasts that.
-        let recommended = seen(risks, "outlasted by at most 1.0 %");
-        assert!(
-            recommended[0].1.starts_with("95ms, which is 1 × the p99: 0 of 300"),
-            "{recommended:?}"
-        );
+        let recommended = seen(risks, "at most 1.0% of purchases exceed");
+        assert!(recommended[0].1.starts_with("95ms (1 × p99): 0 of 300"), "{recommended:?}");
         // What a purchase adds is in the samples already.
-        let added = samples(held, "what a purchase adds here");
+        let added = samples(held, "purchase overhead on this machine");
         let added: Vec<f64> = added.iter().map(|sample| sample.as_f64().unwrap()).collect();
         let median = locklab_shop::measure::sample::median(&added);
         // Work is waited for in whole microseconds.
@@ -156,16 +153,14 @@ fn hold_times_are_read_from_a_file_or_pipe() {
 fn insufficient_data_is_reported_as_unknown() {
     let (code, few) = report(&["--holds", "-", "--purchases", "20"], "12ms\n15ms\n9ms\n");
     assert_eq!(code, 2, "{few:#}");
-    let [(met, told)] = seen(&few["parts"][1], "outlasted by at most 0.10 %")[..] else {
+    let [(met, told)] = seen(&few["parts"][1], "at most 0.10% of purchases exceed")[..] else {
         panic!("{few:#}")
     };
     assert_eq!(met, "unknown");
-    assert!(told.contains("from 3 samples: at least 2995 are needed"), "{told}");
+    assert!(told.contains("Too few samples (3). Collect at least 2995"), "{told}");
     let (code, long) = report(&["--holds", "-", "--risk", "0.5"], &"90s\n".repeat(10));
     assert_eq!(code, 2, "{long:#}");
-    let [(met, told)] = seen(&long["parts"][2], "a ttl that is too short")[..] else {
-        panic!("{long:#}")
-    };
+    let [(met, told)] = seen(&long["parts"][2], "a TTL below p50")[..] else { panic!("{long:#}") };
     assert!(met == "unknown" && told.contains("1s"), "{told}");
 }
 
@@ -221,7 +216,7 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--lock", "saef"], "", "a similar value exists: 'safe'"),
         (&["--risk", "0"], "", "such as 0.001"),
         (&["--risk", "0.000002"], "", "from 0.000003 to 0.5"),
-        (&["--work-p50", "60ms", "--work-p99", "10ms"], "", "at least the --work-p50"),
+        (&["--work-p50", "60ms", "--work-p99", "10ms"], "", "must be at least --work-p50"),
         (&["--work-p99", "soon"], "", "such as 250us, 5ms, 1.5s or 2m"),
         (&["--samples", "1"], "", "20..=1000000"),
     ] {

@@ -24,9 +24,9 @@ pub const RECOMMENDED: &str = "recommended";
 /// What the computation may have added to a percentage, in units of the last digit that is shown.
 const NOISE: f64 = 1e-6;
 /// A risk that the samples cannot show.
-const CAVEAT: &str = "Pauses longer than any sample (garbage collection, SIGSTOP, a network that \
-                      hangs) are not counted in that: a ttl makes violations rare, only fencing \
-                      makes them harmless";
+const CAVEAT: &str = "This excludes pauses longer than any sample (garbage collection, SIGSTOP, \
+                      network stalls). A TTL makes violations rare; only fencing makes them \
+                      harmless";
 
 /// Work from a file is cut to this length when ttls are tried out. That makes no difference for
 /// ttls that are shorter.
@@ -77,7 +77,7 @@ type Candidate = (&'static str, Duration, Option<Tried>);
 pub fn undisturbed(part: &mut Part, purchases: &[TimedPurchase], planned: usize) {
     let is_good = |it: &&TimedPurchase| it.outcome == Outcome::Sold && !it.violated;
     let good = purchases.iter().filter(is_good).count();
-    let claim = "under a ttl that nothing outlasts, every purchase is sold, and none violates it";
+    let claim = "with a very long TTL, every purchase succeeds and no lock expires";
     part.check(claim, format!("{good} of {planned}"), good == planned);
 }
 
@@ -87,7 +87,7 @@ pub fn quantiles(known: &Known, part: &mut Part) {
     let row = |(name, q): (&str, f64)| {
         let needed = samples_for(q);
         let is_enough = q >= 1.0 || n >= needed;
-        let note = format!("{n} samples are too few to bound it: {needed} are needed");
+        let note = format!("unreliable: needs {needed} samples, has {n}");
         let note = if is_enough { String::new() } else { note };
         vec![name.to_owned(), format!("{:.1}", known.quantile(q)), note]
     };
@@ -97,7 +97,7 @@ pub fn quantiles(known: &Known, part: &mut Part) {
     if !known.are_given {
         groups.push(Group::new("work", known.works.clone()));
     }
-    part.pictures.push(Picture::distribution("How long the lock is held", "ms", groups));
+    part.pictures.push(Picture::distribution("Hold time distribution", "ms", groups));
 }
 
 /// A ttl in the list of risks.
@@ -133,54 +133,52 @@ impl Listed {
 /// Lists how often each ttl would be exceeded, and chooses the shortest that keeps to the risk.
 /// Gives the answer in words, and the ttl if there is one.
 pub fn risks(known: &Known) -> (Part, String, Option<Duration>) {
-    let mut part = Part::new("How often a ttl would be outlasted, and what it costs");
+    let mut part = Part::new("Risk and cost of each TTL");
     let listed = MULTIPLES.map(|multiple| Listed::new(known, multiple));
     let columns = [
-        "ttl",
-        "a crash blocks others for",
-        "holds longer",
+        "TTL",
+        "lockout after a crash",
+        "samples over TTL",
         "probability",
-        "95 % interval",
+        "95% CI",
         "violations per million",
     ];
-    let title = "The risk of each ttl (intervals by Clopper and Pearson; if none of n holds was \
-                 longer, the interval is one-sided, up to about 3/n)";
+    let title = "Probability that the lock expires mid-work (Clopper-Pearson intervals; with 0 of \
+                 n samples over the TTL, the one-sided bound is about 3/n)";
     part.table(title, &columns, listed.iter().map(Listed::row).collect());
     part.pictures.push(Picture::Lines(lines(known)));
-    let claim = format!("a ttl is outlasted by at most {} of purchases", percent(known.risk));
+    let claim = format!("at most {} of purchases exceed the recommended TTL", percent(known.risk));
     let (n, needed) = (known.holds.len(), samples_for(1.0 - known.risk));
     let chosen = listed.iter().find(|listed| listed.bounds.1 <= known.risk);
     if let Some(Listed { multiple, ttl, longer: Share { k, n }, bounds: (_, high) }) = chosen {
         let most = at_most(*high);
         let seen = format!(
-            "{ttl:?}, which is {multiple} × the p99: {k} of {n} holds were longer, so at most \
-             {most} of purchases are"
+            "{ttl:?} ({multiple} × p99): {k} of {n} samples exceeded it, so the risk is at most \
+             {most}"
         );
         part.check(claim, format!("{seen}. {CAVEAT}"), true);
         let answer = format!(
-            "Recommended ttl: {ttl:?}. At most {most} of purchases take longer than that, by \
-             what was measured."
+            "Recommended TTL: {ttl:?}. Based on the measured hold times, at most {most} of \
+             purchases exceed it."
         );
         return (part, answer, Some(*ttl));
     }
     let why = if n < needed {
-        format!(
-            "cannot be said from {n} samples: at least {needed} are needed (or a greater --risk)"
-        )
+        format!("Too few samples ({n}). Collect at least {needed}, or increase --risk")
     } else {
         let most = ttl(10.0 * known.quantile(0.99));
         format!(
-            "cannot be said of any that is listed, up to {most:?}: hold the lock for less, renew \
-             it, or measure more often"
+            "No TTL up to {most:?} meets the risk target. Hold the lock for less time, renew it, \
+             or collect more samples"
         )
     };
     part.unknown(claim, format!("{why}. {CAVEAT}"));
-    (part, format!("No ttl can be recommended: it {why}."), None)
+    (part, format!("Cannot recommend a TTL. {why}."), None)
 }
 
 /// The probability that each ttl is exceeded, with its bounds.
 fn lines(known: &Known) -> Curves {
-    let names = ["as measured", "at least (95 %)", "at most (95 %)"];
+    let names = ["measured", "lower bound (95%)", "upper bound (95%)"];
     let mut lines = names.map(|name| Curve { name: name.to_owned(), points: Vec::new() });
     for quarter in 1..=40 {
         let Listed { multiple, longer, bounds: (low, high), .. } =
@@ -190,8 +188,8 @@ fn lines(known: &Known) -> Curves {
         }
     }
     Curves {
-        title: "How often a ttl would be outlasted".to_owned(),
-        x: "ttl, as a multiple of the p99 of hold times",
+        title: "Probability of exceeding the TTL".to_owned(),
+        x: "TTL, as a multiple of p99 hold time",
         in_ratios: false,
         y: "probability",
         lines: lines.into(),
@@ -208,8 +206,8 @@ pub fn doubt(known: &Known, candidates: &[Candidate]) -> Option<String> {
     is_more.then(|| {
         let Share { k, n } = outlasted;
         format!(
-            " But {k} of {n} purchases outlasted {ttl:?} here: the lock and the store add more to \
-             them than your hold times have. Take a longer ttl."
+            " However, {k} of {n} test purchases exceeded {ttl:?}, because the lock and the store \
+             add more latency here than your samples include. Use a longer TTL."
         )
     })
 }
@@ -221,20 +219,20 @@ pub fn tried(known: &Known, candidates: &[Candidate], part: &mut Part) {
     let purchases = done.flat_map(|(ttl, tried)| tried.purchases.iter().map(move |it| (ttl, it)));
     let all = purchases.clone().count();
     let wrong = purchases.filter(|(ttl, purchase)| is_wrong(known, *ttl, purchase)).count();
-    let claim = "every purchase whose work outlasts its ttl is recorded as such, and no other";
+    let claim = "a TTL violation is recorded if and only if the purchase exceeds its TTL";
     if all > 0 {
-        part.check(claim, format!("recorded wrongly: {wrong} of {all}"), wrong == 0);
+        part.check(claim, format!("misreported: {wrong} of {all}"), wrong == 0);
     } else {
-        part.unknown(claim, "none was tried out: hold times are too long");
+        part.unknown(claim, "no TTL was tested, because the hold times are too long");
     }
     control(known, part, candidates.first());
     let from = if known.are_given {
-        format!("the samples, less what a purchase adds here, cut at {WORK_CUT:?}")
+        format!("your hold times, minus purchase overhead and capped at {WORK_CUT:?}")
     } else {
         "the same distribution".to_owned()
     };
-    let title = format!("Violations as predicted, and as recorded, with work drawn from {from}");
-    let columns = ["ttl", "predicted", "allowed here", "recorded", "sold", "oversold"];
+    let title = format!("Predicted and observed TTL violations, with work sampled from {from}");
+    let columns = ["TTL", "predicted", "expected range", "observed", "sold", "oversold"];
     part.table(title, &columns, rows);
 }
 
@@ -243,7 +241,7 @@ fn compare(known: &Known, (which, ttl, tried): &Candidate, part: &mut Part) -> V
     let predicted = percent(Share::above(&known.holds, known.limit(*ttl)).ratio());
     let mut row = vec![format!("{ttl:?}, {which}"), predicted.clone()];
     let Some(tried) = tried else {
-        let why = format!("not tried: work is cut at {WORK_CUT:?}");
+        let why = format!("not tested: work is capped at {WORK_CUT:?}");
         row.extend([String::new(), why, String::new(), String::new()]);
         return row;
     };
@@ -253,9 +251,9 @@ fn compare(known: &Known, (which, ttl, tried): &Candidate, part: &mut Part) -> V
     let range = range(allowed);
     let seen = format!("{violated} of {}", recorded.n);
     part.check(
-        format!("a ttl of {ttl:?} ({which}) is violated as often as predicted"),
+        format!("a TTL of {ttl:?} ({which}) is violated as often as predicted"),
         format!(
-            "predicted {predicted}, with what servers added here {range}; recorded {seen} ({}); {} \
+            "predicted {predicted} ({range} with backend latency); observed {seen} ({}); {} \
              oversold",
             percent(recorded.ratio()),
             tried.oversold
@@ -270,17 +268,17 @@ fn compare(known: &Known, (which, ttl, tried): &Candidate, part: &mut Part) -> V
 
 /// The control: a ttl that is too short must be seen to be exceeded.
 fn control(known: &Known, part: &mut Part, candidate: Option<&Candidate>) {
-    let claim = "a ttl that is too short, below the p50, is violated, and that is seen";
+    let claim = "control: a TTL below p50 causes violations, and they are detected";
     let why = match candidate {
         Some((_, ttl, _)) if millis(*ttl) >= known.quantile(0.5) => {
-            format!("no ttl is shorter than {ttl:?}, and half of all holds are")
+            format!("the minimum TTL, {ttl:?}, is not below the p50 hold time")
         }
         Some((_, ttl, Some(tried))) => {
             let violated = tried.violated();
             let seen = format!("{ttl:?}: {violated} of {}", tried.purchases.len());
             return part.check(claim, seen, violated > 0);
         }
-        _ => format!("it is not shorter than {WORK_CUT:?}, at which work is cut"),
+        _ => format!("not tested: the TTL is not below {WORK_CUT:?}, the cap on simulated work"),
     };
     part.unknown(claim, why);
 }
@@ -329,12 +327,12 @@ fn range((low, high): (f64, f64)) -> String {
 fn rounded(ratio: f64, round: fn(f64) -> f64) -> String {
     let percent = ratio * 100.0;
     let (digits, scale) = match percent {
-        0.0 => return "0 %".to_owned(),
+        0.0 => return "0%".to_owned(),
         0.0..0.01 => (4, 1e4),
         0.01..1.0 => (2, 1e2),
         _ => (1, 1e1),
     };
-    format!("{:.digits$} %", round(percent * scale) / scale)
+    format!("{:.digits$}%", round(percent * scale) / scale)
 }
 
 #[cfg(test)]
@@ -344,9 +342,9 @@ mod tests {
     #[test]
     fn bounds_are_rounded_away_from_what_they_bound() {
         let shown = [0.0, 0.000_001_2, 0.009_936, 0.07, 0.5, 0.912_34, 1.0].map(at_most);
-        let least = ["0 %", "0.0002 %", "1.00 %", "7.0 %", "50.0 %", "91.3 %", "100.0 %"];
+        let least = ["0%", "0.0002%", "1.00%", "7.0%", "50.0%", "91.3%", "100.0%"];
         assert_eq!(shown, least);
-        assert_eq!(range((0.034_99, 0.034_01)), "3.4 % to 3.5 %");
-        assert_eq!(percent(0.009_936), "0.99 %");
+        assert_eq!(range((0.034_99, 0.034_01)), "3.4% to 3.5%");
+        assert_eq!(percent(0.009_936), "0.99%");
     }
 }

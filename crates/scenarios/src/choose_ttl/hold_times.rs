@@ -42,7 +42,7 @@ impl Work {
     /// Work with this median and this 99th percentile.
     pub fn between(median: Duration, p99: Duration) -> Result<Self, ScenarioError> {
         if p99 < median {
-            let text = format!("--work-p99: expected at least the --work-p50, {median:?}");
+            let text = format!("--work-p99 must be at least --work-p50 ({median:?})");
             return Err(ScenarioError::Usage(text));
         }
         let (median_ms, p99_ms) = (median.as_secs_f64() * 1e3, p99.as_secs_f64() * 1e3);

@@ -77,13 +77,15 @@ async fn buy(
         let receipt = time::timeout(work + PATIENCE, buy_when_free(shop, order, work)).await;
         let receipt = receipt.map_err(|_| {
             let seconds = (work + PATIENCE).as_secs();
-            ScenarioError::NotMeasured(format!("a buyer was busy for {seconds} s; {AGAIN}"))
+            ScenarioError::NotMeasured(format!(
+                "a purchase did not finish within {seconds} s; {AGAIN}"
+            ))
         })?;
         match receipt.outcome {
             Outcome::SoldOut => return Ok(purchases),
             Outcome::Unavailable | Outcome::Error => {
                 let why = receipt.error().unwrap_or_default();
-                let text = format!("a purchase failed: {why}; see whether its server runs");
+                let text = format!("a purchase failed: {why}. Check that the backend is running");
                 return Err(ScenarioError::NotMeasured(text));
             }
             outcome => purchases.push(TimedPurchase {
