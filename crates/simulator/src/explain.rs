@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, error::Error, fmt::Write};
 
 use locklab_locks::fault::Action;
-use locklab_report::{counted, timeline::from_history};
+use locklab_report::timeline::from_history;
 
 use crate::{
     schedule::{Case, Event, Plan},
@@ -30,8 +30,8 @@ pub fn shrink(
     Ok(left_out)
 }
 
-/// Tells a seed as a story: what was found, what happened, who held the lock, and how to see it
-/// again.
+/// Explains a seed: the verdict, the violations, the events, the lock timeline and the replay
+/// command.
 ///
 /// # Errors
 /// The simulation could not be set up.
@@ -44,13 +44,13 @@ pub fn tell(
     let plan = case.plan(seed).without(left_out);
     let seen = play(case, &plan, seed, mistake, false)?;
     let recorded = play(case, &plan, seed, mistake, true)?;
-    let mut story = format!("{case}, seed {seed}\n\n");
+    let verdict = if seen.findings.is_empty() { "PASS" } else { "FAIL" };
+    let mut story = format!("{verdict}: {case}, seed {seed}\n\n");
     match &seen.findings[..] {
-        [] => story.push_str("  All is well.\n"),
+        [] => story.push_str("  No invariant was violated.\n"),
         findings => findings.iter().try_for_each(|it| writeln!(story, "  {it}"))?,
     }
-    let had = counted(plan.units, "unit is", "units are");
-    writeln!(story, "\n  {had} on sale.")?;
+    writeln!(story, "\n  Initial stock: {}", plan.units)?;
     let events = plan.events.iter().map(|(at_ms, event)| (*at_ms, describe(*event)));
     let mut happened: Vec<(u64, String)> = events.chain(buyers(&plan, &seen)).collect();
     happened.sort();
@@ -67,7 +67,7 @@ pub fn tell(
             write!(story, "\n  {}:\n{timeline}", timeline.title)?;
         }
     }
-    write!(story, "\n\n  To see it again: {}\n", command(case, seed, left_out))?;
+    write!(story, "\n\n  To replay: {}\n", command(case, seed, left_out))?;
     Ok(story)
 }
 
@@ -77,15 +77,15 @@ fn buyers(plan: &Plan, seen: &Seen) -> impl Iterator<Item = (u64, String)> {
         let (number, process, policy) = (number + 1, buyer.process + 1, buyer.policy.name());
         let fate = match buyer.fault {
             Some(fault) if matches!(fault.action, Action::Pause(_)) => {
-                format!("; it stands still at {}", fault.step.name())
+                format!(", paused at {}", fault.step.name())
             }
-            Some(fault) => format!("; {fault}"),
+            Some(fault) => format!(", {fault}"),
             None => String::new(),
         };
-        let told = told.as_deref().unwrap_or("it leaves without an answer");
+        let told = told.as_deref().unwrap_or("disconnected before the response");
         let work = buyer.work;
         let how = format!("retry={policy}, work {work:?}{fate}");
-        (buyer.comes_ms, format!("buyer {number} comes to process {process} ({how}) → {told}"))
+        (buyer.comes_ms, format!("buyer {number} calls process {process} ({how}) → {told}"))
     })
 }
 
@@ -93,22 +93,22 @@ fn describe(event: Event) -> String {
     match event {
         Event::Cut(process, server, length_ms) => {
             let process = process + 1;
-            format!("nothing gets from process {process} to server {server} for {length_ms} ms")
+            format!("process {process} is partitioned from server {server} for {length_ms} ms")
         }
         Event::Lose(process, server, is_done) => {
             let what = if is_done { "the reply to the next" } else { "the next" };
-            format!("{what} command of process {} at server {server} is lost", process + 1)
+            format!("{what} command from process {} to server {server} is lost", process + 1)
         }
         Event::Deafen(server) => {
-            format!("all connections to server {server} break that wait for messages")
+            format!("server {server} drops its pub/sub connections")
         }
-        Event::Step(server, by_ms) => format!("the clock of server {server} is set by {by_ms} ms"),
-        Event::Restart(server) => format!("server {server} is started again, with its keys"),
-        Event::Forget(server, None) => format!("server {server} is started again, without keys"),
+        Event::Step(server, by_ms) => format!("the clock of server {server} jumps by {by_ms} ms"),
+        Event::Restart(server) => format!("server {server} restarts with its keys"),
+        Event::Forget(server, None) => format!("server {server} restarts without its keys"),
         Event::Forget(server, Some(ago_ms)) => {
-            format!("a replica takes the place of server {server}, and lacks the last {ago_ms} ms")
+            format!("server {server} fails over to a replica that lags by {ago_ms} ms")
         }
-        Event::Reset => "the product is put on sale afresh".to_owned(),
+        Event::Reset => "the product is reset".to_owned(),
     }
 }
 

@@ -55,7 +55,7 @@ impl Met {
     #[must_use]
     pub fn lacks(self) -> Option<&'static str> {
         let all = [
-            (self.expired, "no lease ran out during a purchase"),
+            (self.expired, "no lease expired during a purchase"),
             (self.lost, "no reply was lost"),
             (self.split, "no vote was split"),
         ];
@@ -86,7 +86,7 @@ pub fn search(case: &Case, seeds: u64, mistake: Option<Mistake>) -> Result<Searc
     let threads = thread::available_parallelism()?.get();
     thread::scope(|scope| {
         let all: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
-        all.into_iter().try_for_each(|it| it.join().map_err(|_| "a simulation has panicked")?)
+        all.into_iter().try_for_each(|it| it.join().map_err(|_| "a simulation panicked")?)
     })?;
     Ok(search.into_inner())
 }

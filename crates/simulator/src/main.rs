@@ -10,34 +10,34 @@ use locklab_simulator::{
     search,
 };
 
-/// Runs the locks and the shop in a simulated network, in which a seed decides what goes wrong.
+/// Tests the locks in a simulated network, where a seed determines timing and faults.
 #[derive(Parser)]
 struct Arguments {
-    /// The strategy, as in lock=; without one, all are played, with the troubles that each bears
-    /// and those that break it
+    /// Strategy to test, as in lock=. By default, tests each one with the faults it must tolerate
+    /// and with those that break it
     #[arg(value_parser = simulated())]
     strategy: Option<StrategyId>,
-    /// What may go wrong
+    /// Faults to inject
     #[arg(long, value_delimiter = ',', requires = "strategy")]
     with: Vec<FaultKind>,
-    /// How many processes sell
+    /// Number of processes
     #[arg(long, default_value_t = 2, value_parser = 1..=9, requires = "strategy")]
     processes: i64,
-    /// Lets nodes of Redlock vote at once that have lost their memory
+    /// Disable the Redlock restart delay, so that nodes vote right after losing their data
     #[arg(long, requires = "strategy")]
     hasty: bool,
-    /// Tells what happens under this seed
+    /// Replay this seed and print its trace
     #[arg(long, conflicts_with = "seeds", requires = "strategy")]
     seed: Option<u64>,
-    /// What to leave out of that seed, as its story says it
+    /// Steps to omit from the seed's schedule, as printed in a trace's replay command
     #[arg(long, value_delimiter = ',', requires = "seed")]
     without: Vec<usize>,
-    /// How many seeds to search
+    /// Number of seeds to run
     #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
 }
 
-/// Takes the strategies whose servers are simulated: others would sell nothing, and seem exact.
+/// Accepts only strategies whose backend is simulated. Others would sell nothing, and so pass.
 fn simulated() -> impl TypedValueParser<Value = StrategyId> {
     let names = cases::EXACT.iter().chain(cases::BROKEN).map(|case| case.strategy.row().name);
     PossibleValuesParser::new(names.collect::<BTreeSet<_>>()).try_map(|name| name.parse())
@@ -63,8 +63,8 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
         let found = search(case, seeds, None)?.found;
         is_shown &= found.is_some();
         match found {
-            Some(seed) => writeln!(out, "{case}: fails, first under seed {seed}")?,
-            None => writeln!(out, "{case}: can fail, but does not within {seeds} seeds")?,
+            Some(seed) => writeln!(out, "As expected: {case} fails, first at seed {seed}")?,
+            None => writeln!(out, "Inconclusive: {case} should fail, but passed {seeds} seeds")?,
         }
     }
     for case in exact {
@@ -73,13 +73,13 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
         has_failed |= search.found.is_some();
         match search.found {
             Some(seed) => writeln!(out, "{}", explain(case, seed, None)?)?,
-            None => writeln!(out, "{case}: {seeds} seeds, and nothing was found")?,
+            None => writeln!(out, "PASS: {case}, no violation in {seeds} seeds")?,
         }
     }
     let Met { expired, lost, split } = met;
-    writeln!(out, "leases that ran out: {expired}, lost replies: {lost}, split votes: {split}")?;
+    writeln!(out, "Coverage: {expired} expired leases, {lost} lost replies, {split} split votes")?;
     if !has_failed && named.is_none() && (!is_shown || met.lacks().is_some()) {
-        writeln!(out, "Too little went wrong to show anything: ask for more --seeds.")?;
+        writeln!(out, "Inconclusive: coverage is too low. Run more --seeds.")?;
         return Ok(ExitCode::from(2));
     }
     Ok(ExitCode::from(u8::from(has_failed)))

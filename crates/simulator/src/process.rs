@@ -30,7 +30,7 @@ use crate::{
 /// What clients are told, who are led to the simulated servers whatever they name.
 const URL: &str = "redis://in-memory/";
 /// Why a strategy cannot be used.
-const ABSENT: &str = "its server is not simulated";
+const ABSENT: &str = "its backend is not simulated";
 /// How many records are kept of the product.
 const RECORDS_MAX: u32 = 1_000;
 /// How many buyers may wait in a queue.

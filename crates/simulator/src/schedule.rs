@@ -21,29 +21,29 @@ pub const PAUSE: Duration = Duration::from_secs(4);
 /// How many nodes of Redlock there are.
 const NODES: usize = 3;
 
-/// What can go wrong.
+/// A kind of injected fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr, clap::ValueEnum)]
 #[strum(serialize_all = "kebab-case")]
 pub enum FaultKind {
-    /// Messages are late, connections break, and a process is cut off from a server.
+    /// Delayed messages, dropped connections and partitions.
     Network,
-    /// Buyers leave without waiting for the answer.
+    /// Clients disconnect before the response.
     Leavers,
-    /// A buyer does not hear that it has got the lock, or the unit where there is no lock.
+    /// The reply to an acquire is lost, or the reply to a sale if there is no lock.
     Unheard,
-    /// The connections break on which processes hear of releases.
+    /// Subscriptions to lock releases are dropped.
     Deafness,
-    /// A process dies that has the lock, so that nobody releases it.
+    /// A lock holder crashes without releasing the lock.
     Deaths,
-    /// A process stands still for longer than a lease lasts.
+    /// A process pauses for longer than the TTL.
     Pauses,
-    /// The clock of a server is set forward or back.
+    /// A server's clock jumps forward or back.
     Clocks,
-    /// A server is started again, and has all of its keys.
+    /// A server restarts with its keys.
     Restarts,
-    /// A server has lost its keys, or a replica takes its place that lacks the last ones.
+    /// A server loses its keys, or fails over to a lagging replica.
     Amnesia,
-    /// The product is put on sale afresh while it is bought.
+    /// The product is reset during purchases.
     Resets,
 }
 
@@ -64,11 +64,11 @@ impl fmt::Display for Case {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.strategy.row().name)?;
         if self.is_hasty {
-            f.write_str(" whose nodes vote at once")?;
+            f.write_str(" (no restart delay)")?;
         }
         let troubles: Vec<&str> = self.troubles.iter().map(Into::into).collect();
         match &troubles[..] {
-            [] => f.write_str(" without troubles")?,
+            [] => f.write_str(" without faults")?,
             troubles => write!(f, " with {}", troubles.join(", "))?,
         }
         if self.processes == 1 { f.write_str(" in one process") } else { Ok(()) }

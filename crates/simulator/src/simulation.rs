@@ -276,7 +276,7 @@ impl<'a> Simulation<'a> {
         let sold = ended.iter().flat_map(|(receipt, _)| receipt);
         let sold = sold.filter(|receipt| receipt.outcome == Outcome::Sold).count() as i64;
         let Some(tally) = self.tally() else {
-            seen.findings.push(format!("the server has forgotten the product, and {sold} sales"));
+            seen.findings.push(format!("the server lost the product and {sold} sales"));
             return;
         };
         seen.findings.append(&mut self.earlier.lock());
@@ -287,17 +287,17 @@ impl<'a> Simulation<'a> {
         let most = sold + ended.iter().filter(is_unsure).count() as i64;
         if !has_reset && !(sold..=most).contains(&tally.sold) {
             seen.findings.push(format!(
-                "{} units were sold, but by what buyers were told, it is {sold} to {most}",
+                "the ledger has {} sales, but client responses imply {sold} to {most}",
                 tally.sold
             ));
         }
         // A clock that was set prolongs or shortens every lease.
         let is_timely = !self.plan.events.iter().any(|(_, it)| matches!(it, Event::Step(..)));
         if is_timely && self.is_locked() {
-            seen.findings.push("the lock is still held after its ttl".to_owned());
+            seen.findings.push("the lock is still held after its TTL".to_owned());
         }
         if is_timely && self.processes.iter().any(|it| it.condition.overstays.load(Relaxed)) {
-            let finding = "a holder relies on its lease for longer than the server keeps the lock";
+            let finding = "a holder assumed it held the lock after the server had expired it";
             seen.findings.push(finding.to_owned());
         }
         if self.case.is_calm() && self.case.strategy != StrategyId::None {
@@ -305,7 +305,8 @@ impl<'a> Simulation<'a> {
             let heard = heard.filter(|receipt| receipt.outcome.is_decided()).count() as i64;
             let wanted = (self.plan.units as i64).min(heard);
             if tally.sold < wanted {
-                seen.findings.push(format!("{} sold of {wanted} that were wanted", tally.sold));
+                seen.findings
+                    .push(format!("only {} of {wanted} requested units were sold", tally.sold));
             }
             let comes_ms = self.plan.buyers.iter().map(|buyer| buyer.comes_ms).max();
             let comes = Duration::from_millis(comes_ms.unwrap_or_default());
@@ -313,7 +314,7 @@ impl<'a> Simulation<'a> {
             let last = ended.iter().map(|(_, at)| *at).max().unwrap_or(began);
             if last - began > works + CALM {
                 let waited = last - began;
-                seen.findings.push(format!("nothing kept anybody waiting, and it took {waited:?}"));
+                seen.findings.push(format!("purchases stalled for no reason, and took {waited:?}"));
             }
         }
     }

@@ -30,7 +30,7 @@ fn safe_cases_stay_correct() {
 #[test]
 fn waiters_are_served_promptly() {
     let met = clean(&cases::calm().collect::<Vec<_>>(), SEEDS / 10);
-    assert_eq!(met.lacks(), Some("no lease ran out during a purchase"));
+    assert_eq!(met.lacks(), Some("no lease expired during a purchase"));
 }
 
 #[test]
