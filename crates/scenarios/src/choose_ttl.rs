@@ -13,7 +13,7 @@ use rand::{SeedableRng, rngs::SmallRng};
 use tokio::{task, time::Duration};
 
 use self::{
-    checks::{Known, WORK_CUT, ttl},
+    checks::{Samples, WORK_CUT, ttl},
     hold_times::Work,
     input::{HoldTimes, Options},
     workloads::millis,
@@ -129,7 +129,7 @@ async fn given(
     harness: &Harness,
     args: &ChooseTtlArgs,
     holds: Vec<f64>,
-) -> Result<(Known, Part), ScenarioError> {
+) -> Result<(Samples, Part), ScenarioError> {
     let mut part = Part::new(format!("Lock hold time (samples: {})", holds.len()));
     part.measure("hold time", "ms", holds.clone());
     // How much longer the lock is held than the work takes. The hold times already contain this, so
@@ -140,7 +140,7 @@ async fn given(
     let median = sample::median(&added);
     part.measure("purchase overhead on this machine", "ms", added);
     let works = holds.iter().map(|hold| (hold - median).clamp(0.0, millis(WORK_CUT))).collect();
-    Ok((Known::new(args, holds, works), part))
+    Ok((Samples::new(args, holds, works), part))
 }
 
 /// What is known from purchases with this work.
@@ -148,7 +148,7 @@ async fn measured(
     harness: &Harness,
     args: &ChooseTtlArgs,
     works: Vec<Duration>,
-) -> Result<(Known, Part), ScenarioError> {
+) -> Result<(Samples, Part), ScenarioError> {
     let name = args.lock.row().name;
     let _spinner = Progress::spinner(format!("Measuring {} purchases with `{name}`", args.samples));
     let purchases = workloads::measure(harness, args.lock, &works, args.concurrency).await?;
@@ -165,11 +165,11 @@ async fn measured(
     part.measure("simulated work", "ms", works.clone());
     let holds: Vec<f64> = purchases.iter().map(|purchase| purchase.held_ms).collect();
     part.measure("hold time", "ms", holds.clone());
-    Ok((Known::new(args, holds, works), part))
+    Ok((Samples::new(args, holds, works), part))
 }
 
 /// The ttls that are tried out. The first is the control: most purchases take longer than it.
-fn candidates(known: &Known, chosen: Option<Duration>) -> Vec<(&'static str, Duration)> {
+fn candidates(known: &Samples, chosen: Option<Duration>) -> Vec<(&'static str, Duration)> {
     let half = Duration::from_millis((known.quantile(0.5) / 2.0) as u64);
     let mut all = vec![("half of p50", half.max(Duration::from_millis(1)))];
     all.extend(TRIED.map(|(name, q)| (name, ttl(known.quantile(q)))));

@@ -24,7 +24,7 @@ use locklab_report::{Part, Report};
 use locklab_shop::backends::version::ServerVersion;
 
 /// The conditions of one run of a part.
-pub struct Scene<'a> {
+pub struct Context<'a> {
     config: &'a Config,
     /// Has the stock while other servers fail over.
     postgres: &'a Embedded,
@@ -38,8 +38,8 @@ pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, Scenari
     let progress = Progress::spinner("Starting PostgreSQL");
     let postgres = locklab_embedded::postgres::start().await?;
     drop(progress);
-    let scene = Scene { config, postgres: &postgres, servers: &servers };
-    let show = async |name, part: &mut Part| once(&scene, name, part).await;
+    let context = Context { config, postgres: &postgres, servers: &servers };
+    let show = async |name, part: &mut Part| once(&context, name, part).await;
     report.parts = show_parts(config, (&args.parts, args.runs), title, show).await?;
     postgres.stop().await;
     report.servers = servers.into_inner();
@@ -47,20 +47,24 @@ pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, Scenari
 }
 
 /// Shows one part once.
-async fn once(scene: &Scene<'_>, name: FailoverPart, part: &mut Part) -> Result<(), ScenarioError> {
+async fn once(
+    context: &Context<'_>,
+    name: FailoverPart,
+    part: &mut Part,
+) -> Result<(), ScenarioError> {
     match name {
-        FailoverPart::LostLock => redis_sentinel::lost(scene, part).await,
-        FailoverPart::Wait => redis_sentinel::wait(scene, part).await,
-        FailoverPart::WaitLost => redis_sentinel::wait_lost(scene, part).await,
-        FailoverPart::Watchdog => redis_sentinel::watchdog(scene, part).await,
-        FailoverPart::Fenced => redis_sentinel::fenced(scene, part).await,
-        FailoverPart::Split => split_brain::split(scene, part).await,
-        FailoverPart::Cluster => cluster::cluster(scene, part).await,
-        FailoverPart::Redlock => redlock::redlock(scene, part).await,
-        FailoverPart::Quorum => quorum_leader::quorum(scene, part).await,
-        FailoverPart::Atomic => redis_sentinel::sale(scene, part).await,
-        FailoverPart::Postgres => postgres::sale(scene, part).await,
-        FailoverPart::PostgresLock => postgres::locks(scene, part).await,
+        FailoverPart::LostLock => redis_sentinel::lost(context, part).await,
+        FailoverPart::Wait => redis_sentinel::wait(context, part).await,
+        FailoverPart::WaitLost => redis_sentinel::wait_lost(context, part).await,
+        FailoverPart::Watchdog => redis_sentinel::watchdog(context, part).await,
+        FailoverPart::Fenced => redis_sentinel::fenced(context, part).await,
+        FailoverPart::Split => split_brain::split(context, part).await,
+        FailoverPart::Cluster => cluster::cluster(context, part).await,
+        FailoverPart::Redlock => redlock::redlock(context, part).await,
+        FailoverPart::Quorum => quorum_leader::quorum(context, part).await,
+        FailoverPart::Atomic => redis_sentinel::sale(context, part).await,
+        FailoverPart::Postgres => postgres::sale(context, part).await,
+        FailoverPart::PostgresLock => postgres::locks(context, part).await,
     }
 }
 

@@ -59,13 +59,13 @@ async fn elect(
     harness.need(lock)?;
     let begun = harness.until_stopped(begin(harness, args, lock)).await;
     let Some((product, mut election)) = begun.transpose()? else { return Ok(()) };
-    let mut struck = Vec::new();
+    let mut handovers = Vec::new();
     for round in 1..=args.rounds {
         progress.say(format!("Electing leaders with `{}`, round {round}", lock.row().name));
-        let Some(blows) = harness.until_stopped(election.round()).await else { break };
-        struck.extend(blows?);
+        let Some(round_handovers) = harness.until_stopped(election.round()).await else { break };
+        handovers.extend(round_handovers?);
     }
-    if struck.is_empty() {
+    if handovers.is_empty() {
         return Ok(());
     }
     let recorded = async {
@@ -79,7 +79,7 @@ async fn elect(
     tokio::select! {
         recorded = recorded => {
             let (ended, recorded) = recorded?;
-            judge(part, lock, &struck, &ended, &recorded);
+            judge(part, lock, &handovers, &ended, &recorded);
         }
         () = is_late => {}
     }

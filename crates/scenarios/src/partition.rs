@@ -26,14 +26,14 @@ use locklab_shop::{
 };
 
 /// The conditions that all parts share.
-pub struct Scene<'a> {
+pub struct Context<'a> {
     config: &'a Config,
     args: &'a PartitionArgs,
     /// The versions of all servers that any part has used.
     servers: &'a Mutex<Vec<ServerVersion>>,
 }
 
-impl Scene<'_> {
+impl Context<'_> {
     /// Starts the servers of a part, and adds to its title how nodes are cut off.
     async fn testbed(&self, wanted: Wanted, part: &mut Part) -> Result<Testbed, ScenarioError> {
         let testbed = self.open(wanted).await?;
@@ -81,35 +81,35 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
         return Err(ScenarioError::Usage(text.to_owned()));
     }
     let (mut report, servers) = (Report::new("partition"), Mutex::default());
-    let scene = Scene { config, args, servers: &servers };
-    let show = async |name, part: &mut Part| once(&scene, name, part).await;
+    let context = Context { config, args, servers: &servers };
+    let show = async |name, part: &mut Part| once(&context, name, part).await;
     report.parts = show_parts(config, (&args.parts, args.runs), title, show).await?;
     report.servers = servers.into_inner();
     Ok(report)
 }
 
 /// Shows one part once.
-async fn once(scene: &Scene<'_>, name: PartName, part: &mut Part) -> Result<(), ScenarioError> {
+async fn once(context: &Context<'_>, name: PartName, part: &mut Part) -> Result<(), ScenarioError> {
     match name {
         PartName::Minority | PartName::Majority => {
-            let mut testbed = scene.testbed(scene.wanted(), part).await?;
-            for &how in &scene.args.hows {
+            let mut testbed = context.testbed(context.wanted(), part).await?;
+            for &how in &context.args.hows {
                 if name == PartName::Minority {
-                    node_loss::minority(scene, &mut testbed, how, part).await?;
+                    node_loss::minority(context, &mut testbed, how, part).await?;
                 } else {
-                    node_loss::majority(scene, &mut testbed, how, part).await?;
+                    node_loss::majority(context, &mut testbed, how, part).await?;
                 }
             }
             testbed.close().await;
             Ok(())
         }
-        PartName::Restart => restart_and_clock_jump::restart(scene, part).await,
-        PartName::Clock => restart_and_clock_jump::clock(scene, part).await,
-        PartName::Pause => server_pause::pause(scene, part).await,
-        PartName::Ghost => delayed_write::ghost(scene, part).await,
-        PartName::EtcdMember => quorum_member_loss::away(scene, StrategyId::Etcd, part).await,
+        PartName::Restart => restart_and_clock_jump::restart(context, part).await,
+        PartName::Clock => restart_and_clock_jump::clock(context, part).await,
+        PartName::Pause => server_pause::pause(context, part).await,
+        PartName::Ghost => delayed_write::ghost(context, part).await,
+        PartName::EtcdMember => quorum_member_loss::away(context, StrategyId::Etcd, part).await,
         PartName::ZookeeperServer => {
-            quorum_member_loss::away(scene, StrategyId::Zookeeper, part).await
+            quorum_member_loss::away(context, StrategyId::Zookeeper, part).await
         }
     }
 }

@@ -4,7 +4,7 @@
 //! "Transaction Isolation").
 
 use super::{
-    purchase_checks::Ends,
+    purchase_checks::ExpectedResult,
     scratch_tables::{Awaited, Buyer, Ledger, Writes},
 };
 use crate::ScenarioError;
@@ -20,32 +20,32 @@ const LOCK_BEFORE: &str = "SELECT pg_advisory_lock(?)";
 
 /// One experiment: its claim, the statements with which each buyer begins, what the buyers write,
 /// and how that should end.
-type Arm = (&'static str, [&'static str; 2], Writes, Ends);
+type Arm = (&'static str, [&'static str; 2], Writes, ExpectedResult);
 
 const ARMS: [Arm; 4] = [
     (
         "under REPEATABLE READ, locking in the first statement oversells",
         [REPEATABLE_READ, LOCK_WITHIN],
         Writes::Sale,
-        Ends::Misread,
+        ExpectedResult::Misread,
     ),
     (
         "control: locking before BEGIN does not oversell",
         [LOCK_BEFORE, REPEATABLE_READ],
         Writes::Sale,
-        Ends::TurnedAway,
+        ExpectedResult::TurnedAway,
     ),
     (
         "control: READ COMMITTED takes a new snapshot per statement, and does not oversell",
         [READ_COMMITTED, LOCK_WITHIN],
         Writes::Sale,
-        Ends::TurnedAway,
+        ExpectedResult::TurnedAway,
     ),
     (
         "control: if both transactions update the same row, PostgreSQL rejects the second",
         [REPEATABLE_READ, LOCK_WITHIN],
         Writes::StockToo,
-        Ends::Failed,
+        ExpectedResult::Failed,
     ),
 ];
 

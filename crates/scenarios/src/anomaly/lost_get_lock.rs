@@ -7,7 +7,7 @@ use tokio::time::Duration;
 
 use super::{
     databases::Databases,
-    purchase_checks::Ends,
+    purchase_checks::ExpectedResult,
     scratch_tables::{Awaited, Ledger, Writes},
 };
 use crate::{AGAIN, PATIENCE, ScenarioError, harness, poll};
@@ -47,9 +47,9 @@ pub async fn show(
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let claim = "a holder that writes on another connection oversells";
-    race(ledger, part, "elsewhere", Works::Elsewhere, (claim, Ends::Overlap)).await?;
+    race(ledger, part, "elsewhere", Works::Elsewhere, (claim, ExpectedResult::Overlap)).await?;
     let claim = "control: a write on the lock's own connection fails, so there is no oversell";
-    race(ledger, part, "there", Works::There, (claim, Ends::Failed)).await?;
+    race(ledger, part, "there", Works::There, (claim, ExpectedResult::Failed)).await?;
     // The strategy is tried in a lab that sells from the same MySQL.
     let servers = [(Backend::MySql, databases.url(Dialect::MySql).await?)];
     let config = databases.config.with_servers(&servers);
@@ -72,7 +72,7 @@ async fn race(
     part: &mut Part,
     item: &str,
     works: Works,
-    claim: (&str, Ends),
+    claim: (&str, ExpectedResult),
 ) -> Result<(), ScenarioError> {
     ledger.put_on_sale(item, 1, 1).await?;
     // The name has that of the table in it, because all users of the server share named locks.

@@ -9,13 +9,13 @@ pub struct Purchase {
     pub buyer: &'static str,
     pub session: i64,
     #[serde(flatten)]
-    pub look: Look,
-    pub did: Did,
+    pub look: StockRead,
+    pub did: PurchaseResult,
 }
 
 /// What a buyer read of the stock, and what was true at that moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-pub struct Look {
+pub struct StockRead {
     pub read: i64,
     /// How many units there really were, by the committed sales.
     pub free: i64,
@@ -23,7 +23,7 @@ pub struct Look {
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Did {
+pub enum PurchaseResult {
     Sold,
     /// The buyer read that there was none.
     TurnedAway,
@@ -33,11 +33,11 @@ pub enum Did {
 
 impl Purchase {
     pub fn seen(&self) -> String {
-        let Self { buyer, session, look: Look { read, free }, did } = self;
+        let Self { buyer, session, look: StockRead { read, free }, did } = self;
         let did = match did {
-            Did::Sold => "sold",
-            Did::TurnedAway => "sold out",
-            Did::Failed(why) => &format!("failed ({why})"),
+            PurchaseResult::Sold => "sold",
+            PurchaseResult::TurnedAway => "sold out",
+            PurchaseResult::Failed(why) => &format!("failed ({why})"),
         };
         format!("{buyer} (session {session}) read stock {read} (actual {free}): {did}")
     }
@@ -46,7 +46,7 @@ impl Purchase {
 /// How the purchases of an experiment should end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Ends {
+pub enum ExpectedResult {
     /// One unit too many is sold, because a buyer read more units than there were.
     Misread,
     /// One unit too many is sold, although both buyers read right: they worked at the same time.
@@ -57,14 +57,16 @@ pub enum Ends {
     Failed,
 }
 
-impl Ends {
+impl ExpectedResult {
     pub fn is_met(self, purchases: &[Purchase], tally: &Tally) -> bool {
         let is_exact = tally.initial > 0 && tally.sold == tally.initial;
         let is_oversold_by_one = tally.initial > 0 && tally.oversold() == 1;
-        let all_sold = purchases.iter().all(|purchase| purchase.did == Did::Sold);
+        let all_sold = purchases.iter().all(|purchase| purchase.did == PurchaseResult::Sold);
         let misread = purchases.iter().any(|Purchase { look, .. }| look.read > look.free);
-        let turned_away = purchases.iter().any(|purchase| purchase.did == Did::TurnedAway);
-        let failed = purchases.iter().any(|purchase| matches!(purchase.did, Did::Failed(_)));
+        let turned_away =
+            purchases.iter().any(|purchase| purchase.did == PurchaseResult::TurnedAway);
+        let failed =
+            purchases.iter().any(|purchase| matches!(purchase.did, PurchaseResult::Failed(_)));
         match self {
             Self::Misread => is_oversold_by_one && all_sold && misread,
             Self::Overlap => is_oversold_by_one && all_sold && !misread && purchases.len() > 1,
@@ -78,8 +80,8 @@ impl Ends {
 mod tests {
     use super::*;
 
-    fn purchase(read: i64, free: i64, did: Did) -> Purchase {
-        Purchase { buyer: "first", session: 1, look: Look { read, free }, did }
+    fn purchase(read: i64, free: i64, did: PurchaseResult) -> Purchase {
+        Purchase { buyer: "first", session: 1, look: StockRead { read, free }, did }
     }
 
     fn tally(initial: i64, sold: i64) -> Tally {
@@ -89,25 +91,30 @@ mod tests {
     /// Each way to end is recognised by its own evidence, and by no other.
     #[test]
     fn each_end_is_told_from_the_others() {
-        let right = purchase(1, 1, Did::Sold);
-        let stale = purchase(1, 0, Did::Sold);
-        let away = purchase(0, 0, Did::TurnedAway);
-        let failed = purchase(1, 1, Did::Failed("gone".to_owned()));
+        let right = purchase(1, 1, PurchaseResult::Sold);
+        let stale = purchase(1, 0, PurchaseResult::Sold);
+        let away = purchase(0, 0, PurchaseResult::TurnedAway);
+        let failed = purchase(1, 1, PurchaseResult::Failed("gone".to_owned()));
         let cases = [
-            (vec![right.clone(), stale.clone()], tally(1, 2), vec![Ends::Misread]),
-            (vec![right.clone(), away.clone()], tally(1, 1), vec![Ends::TurnedAway]),
-            (vec![failed.clone(), right.clone()], tally(1, 1), vec![Ends::Failed]),
+            (vec![right.clone(), stale.clone()], tally(1, 2), vec![ExpectedResult::Misread]),
+            (vec![right.clone(), away.clone()], tally(1, 1), vec![ExpectedResult::TurnedAway]),
+            (vec![failed.clone(), right.clone()], tally(1, 1), vec![ExpectedResult::Failed]),
             // The ledger contradicts the buyers.
             (vec![right.clone(), stale], tally(1, 1), vec![]),
             (vec![right.clone(), away.clone()], tally(1, 2), vec![]),
-            (vec![right.clone(), right.clone()], tally(1, 2), vec![Ends::Overlap]),
+            (vec![right.clone(), right.clone()], tally(1, 2), vec![ExpectedResult::Overlap]),
             // If nothing was sold or on sale, nothing is proved.
             (vec![failed, away], tally(1, 0), vec![]),
             (vec![right], tally(1, 1), vec![]),
             (vec![], tally(0, 0), vec![]),
         ];
         for (purchases, tally, expected) in cases {
-            let all = [Ends::Misread, Ends::Overlap, Ends::TurnedAway, Ends::Failed];
+            let all = [
+                ExpectedResult::Misread,
+                ExpectedResult::Overlap,
+                ExpectedResult::TurnedAway,
+                ExpectedResult::Failed,
+            ];
             let met = all.into_iter().filter(|ends| ends.is_met(&purchases, &tally));
             assert_eq!(met.collect::<Vec<_>>(), expected, "{purchases:?} {tally:?}");
         }

@@ -7,7 +7,7 @@ use parking_lot::Mutex;
 use serde_json::{Value as Json, json};
 use tokio::time::{self, Duration};
 
-use super::purchase_checks::{Did, Ends, Look, Purchase};
+use super::purchase_checks::{ExpectedResult, Purchase, PurchaseResult, StockRead};
 use crate::{PATIENCE, ScenarioError, harness::scratch_tables, poll};
 use locklab_locks::{
     clients::{
@@ -160,7 +160,7 @@ impl Ledger {
         &self,
         part: &mut Part,
         item: &str,
-        (claim, ends): (&str, Ends),
+        (claim, ends): (&str, ExpectedResult),
         story: String,
         purchases: &[Purchase],
     ) -> Result<(), ScenarioError> {
@@ -243,26 +243,26 @@ impl Buyer<'_> {
         item: &str,
         sql: &str,
         values: &[Value<'_>],
-    ) -> Result<Look, BackendError> {
+    ) -> Result<StockRead, BackendError> {
         let read = self.number(sql, values).await?.unwrap_or_default();
-        Ok(Look { read, free: self.ledger.tally(item).await?.expected() })
+        Ok(StockRead { read, free: self.ledger.tally(item).await?.expected() })
     }
 
     /// Buys one unit and commits, if `look` shows one.
-    pub async fn decide(&mut self, item: &str, look: Look, writes: Writes) -> Purchase {
+    pub async fn decide(&mut self, item: &str, look: StockRead, writes: Writes) -> Purchase {
         let did = match look.read {
-            ..=0 => Did::TurnedAway,
+            ..=0 => PurchaseResult::TurnedAway,
             read => match self.buy(item, read, writes).await {
-                Ok(()) => Did::Sold,
-                Err(error) => Did::Failed(error.to_string()),
+                Ok(()) => PurchaseResult::Sold,
+                Err(error) => PurchaseResult::Failed(error.to_string()),
             },
         };
         self.leave(look, did).await
     }
 
     /// Ends the purchase. Unless it has sold, its transaction is rolled back.
-    pub async fn leave(&mut self, look: Look, did: Did) -> Purchase {
-        if did != Did::Sold && self.is_open {
+    pub async fn leave(&mut self, look: StockRead, did: PurchaseResult) -> Purchase {
+        if did != PurchaseResult::Sold && self.is_open {
             // An error means that the connection is closed, which rolls back as well.
             self.run("ROLLBACK").await.ok();
         }

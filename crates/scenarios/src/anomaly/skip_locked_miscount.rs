@@ -3,7 +3,7 @@
 //! locked for packing is not counted, and is sold again (The-Leetcode-City 1654).
 
 use super::{
-    purchase_checks::{Ends, Look},
+    purchase_checks::{ExpectedResult, StockRead},
     scratch_tables::{Ledger, Writes},
 };
 use crate::ScenarioError;
@@ -15,9 +15,9 @@ const UNITS: i64 = 2;
 pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
     let claim = "counting sales with SKIP LOCKED oversells by 1";
     let skips = " FOR UPDATE SKIP LOCKED";
-    count(ledger, part, "counted", skips, (claim, Ends::Misread)).await?;
+    count(ledger, part, "counted", skips, (claim, ExpectedResult::Misread)).await?;
     let claim = "control: counting sales without SKIP LOCKED does not oversell";
-    count(ledger, part, "counted-all", "", (claim, Ends::TurnedAway)).await?;
+    count(ledger, part, "counted-all", "", (claim, ExpectedResult::TurnedAway)).await?;
     pick(ledger, part).await
 }
 
@@ -28,7 +28,7 @@ async fn count(
     part: &mut Part,
     item: &str,
     how: &str,
-    claim: (&str, Ends),
+    claim: (&str, ExpectedResult),
 ) -> Result<(), ScenarioError> {
     ledger.put_on_sale(item, 1, UNITS).await?;
     let mut past = ledger.enter("past").await?;
@@ -72,7 +72,7 @@ async fn pick(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
         buyer.begin("BEGIN").await?;
         let unit = buyer.number(&pick, &[item.into()]).await?;
         let free = ledger.tally(item).await?.expected();
-        buyers.push((buyer, unit, Look { read: i64::from(unit.is_some()), free }));
+        buyers.push((buyer, unit, StockRead { read: i64::from(unit.is_some()), free }));
     }
     let mut purchases = Vec::new();
     for (mut buyer, unit, look) in buyers {
@@ -83,5 +83,5 @@ async fn pick(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
     }
     let claim = "control: claiming one row per unit with SKIP LOCKED sells each row once";
     let story = "all transactions claim a row before any commits".to_owned();
-    ledger.judge(part, item, (claim, Ends::TurnedAway), story, &purchases).await
+    ledger.judge(part, item, (claim, ExpectedResult::TurnedAway), story, &purchases).await
 }

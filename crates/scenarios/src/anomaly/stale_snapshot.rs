@@ -4,7 +4,7 @@
 //! request 4930).
 
 use super::{
-    purchase_checks::{Did, Ends},
+    purchase_checks::{ExpectedResult, PurchaseResult},
     scratch_tables::{Awaited, Ledger, Writes},
 };
 use crate::ScenarioError;
@@ -39,25 +39,25 @@ pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError>
             "under REPEATABLE READ, using a plain SELECT after FOR UPDATE oversells",
             begin("OFF", "REPEATABLE READ"),
             Acts::OnRead,
-            Ends::Misread,
+            ExpectedResult::Misread,
         ),
         (
             "control: using the row that FOR UPDATE returned does not oversell",
             begin("OFF", "REPEATABLE READ"),
             Acts::OnRow,
-            Ends::TurnedAway,
+            ExpectedResult::TurnedAway,
         ),
         (
             "control: under READ COMMITTED, using a plain SELECT does not oversell",
             begin("OFF", "READ COMMITTED"),
             Acts::OnRead,
-            Ends::TurnedAway,
+            ExpectedResult::TurnedAway,
         ),
         (
             "control: with innodb_snapshot_isolation on, MariaDB rejects the FOR UPDATE",
             begin("ON", "REPEATABLE READ"),
             Acts::OnRead,
-            Ends::Failed,
+            ExpectedResult::Failed,
         ),
     ];
     let count = if can_refuse { arms.len() } else { arms.len() - 1 };
@@ -72,7 +72,7 @@ async fn race(
     part: &mut Part,
     item: &str,
     (begin, acts): (&str, Acts),
-    claim: (&str, Ends),
+    claim: (&str, ExpectedResult),
 ) -> Result<(), ScenarioError> {
     ledger.put_on_sale(item, 1, 1).await?;
     let plain = format!("SELECT stock FROM {} WHERE item = ?", ledger.stock);
@@ -107,7 +107,7 @@ async fn race(
             };
             second.decide(item, look, Writes::StockToo).await
         }
-        Err(refusal) => second.leave(shown, Did::Failed(refusal)).await,
+        Err(refusal) => second.leave(shown, PurchaseResult::Failed(refusal)).await,
     };
     let story = format!("FOR UPDATE waited, then returned {gave}");
     ledger.judge(part, item, claim, story, &[sold, bought]).await

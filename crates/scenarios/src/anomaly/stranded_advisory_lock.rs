@@ -70,9 +70,9 @@ pub async fn show(databases: &Databases, part: &mut Part) -> Result<(), Scenario
     let pooled = Pooled { pooler, through, direct };
     judge_stranded(part, &strand(&pooled).await?);
     let claim = "control: without PgBouncer, the lock is released when its client disconnects";
-    judge_free(part, claim, &let_go(&pooled, Ends::Session).await?);
+    judge_free(part, claim, &let_go(&pooled, LockScope::Session).await?);
     let claim = "control: behind PgBouncer, pg_advisory_xact_lock is released at commit";
-    judge_free(part, claim, &let_go(&pooled, Ends::Transaction).await?);
+    judge_free(part, claim, &let_go(&pooled, LockScope::Transaction).await?);
     pooled.pooler.stop().await;
     Ok(())
 }
@@ -123,7 +123,7 @@ async fn strand(pooled: &Pooled) -> Result<LockTries, ScenarioError> {
 
 /// What ends a lock in the controls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Ends {
+enum LockScope {
     /// The lock ends with the session of a client that is connected to Postgres itself.
     Session,
     /// The lock ends with its transaction, through the pooler.
@@ -131,20 +131,20 @@ enum Ends {
 }
 
 /// Takes a lock, which another client then cannot take, and ends its session or transaction.
-async fn let_go(pooled: &Pooled, ends: Ends) -> Result<LockTries, ScenarioError> {
+async fn let_go(pooled: &Pooled, ends: LockScope) -> Result<LockTries, ScenarioError> {
     let (clients, function) = match ends {
-        Ends::Session => (&pooled.direct, "pg_try_advisory_lock"),
-        Ends::Transaction => (&pooled.through, "pg_try_advisory_xact_lock"),
+        LockScope::Session => (&pooled.direct, "pg_try_advisory_lock"),
+        LockScope::Transaction => (&pooled.through, "pg_try_advisory_xact_lock"),
     };
     let (key, try_it) = lock(function);
     let mut client = enter(clients).await?;
-    if ends == Ends::Transaction {
+    if ends == LockScope::Transaction {
         client.run(Op::Begin, "BEGIN").await?;
     }
     let taken = ask(&mut client, &try_it).await?;
     let mut next = enter(clients).await?;
     let meanwhile = Some(ask(&mut next, &try_it).await?);
-    if ends == Ends::Transaction {
+    if ends == LockScope::Transaction {
         client.run(Op::Commit, "COMMIT").await?;
     } else {
         drop(client);

@@ -32,7 +32,7 @@ const CAVEAT: &str = "This excludes pauses longer than any sample (garbage colle
 /// ttls that are shorter.
 pub const WORK_CUT: Duration = Duration::from_secs(1);
 
-pub struct Known {
+pub struct Samples {
     pub lock: StrategyId,
     /// All hold times in ms, the shortest first.
     pub holds: Vec<f64>,
@@ -45,7 +45,7 @@ pub struct Known {
     pub risk: f64,
 }
 
-impl Known {
+impl Samples {
     /// Sorts hold times and work. Both are in ms, and in any order.
     pub fn new(args: &ChooseTtlArgs, mut holds: Vec<f64>, mut works: Vec<f64>) -> Self {
         holds.sort_by(f64::total_cmp);
@@ -82,7 +82,7 @@ pub fn undisturbed(part: &mut Part, purchases: &[TimedPurchase], planned: usize)
 }
 
 /// Adds the quantiles of the hold times to a part.
-pub fn quantiles(known: &Known, part: &mut Part) {
+pub fn quantiles(known: &Samples, part: &mut Part) {
     let n = known.holds.len();
     let row = |(name, q): (&str, f64)| {
         let needed = samples_for(q);
@@ -111,7 +111,7 @@ struct Listed {
 }
 
 impl Listed {
-    fn new(known: &Known, multiple: f64) -> Self {
+    fn new(known: &Samples, multiple: f64) -> Self {
         let ttl = ttl(multiple * known.quantile(0.99));
         let longer = Share::above(&known.holds, known.limit(ttl));
         Self { multiple, ttl, longer, bounds: longer.interval(DOUBT) }
@@ -132,7 +132,7 @@ impl Listed {
 
 /// Lists how often each ttl would be exceeded, and chooses the shortest that keeps to the risk.
 /// Gives the answer in words, and the ttl if there is one.
-pub fn risks(known: &Known) -> (Part, String, Option<Duration>) {
+pub fn risks(known: &Samples) -> (Part, String, Option<Duration>) {
     let mut part = Part::new("Risk and cost of each TTL");
     let listed = MULTIPLES.map(|multiple| Listed::new(known, multiple));
     let columns = [
@@ -177,7 +177,7 @@ pub fn risks(known: &Known) -> (Part, String, Option<Duration>) {
 }
 
 /// The probability that each ttl is exceeded, with its bounds.
-fn lines(known: &Known) -> Curves {
+fn lines(known: &Samples) -> Curves {
     let names = ["measured", "lower bound (95%)", "upper bound (95%)"];
     let mut lines = names.map(|name| Curve { name: name.to_owned(), points: Vec::new() });
     for quarter in 1..=40 {
@@ -198,7 +198,7 @@ fn lines(known: &Known) -> Curves {
 
 /// What the answer has to add if the recommended ttl was outlasted here far more often than the
 /// hold times say that were given.
-pub fn doubt(known: &Known, candidates: &[Candidate]) -> Option<String> {
+pub fn doubt(known: &Samples, candidates: &[Candidate]) -> Option<String> {
     let (_, ttl, tried) = candidates.iter().find(|(which, ..)| *which == RECOMMENDED)?;
     let tried = tried.as_ref().filter(|_| known.are_given)?;
     let outlasted = Share { k: tried.violated() as u64, n: tried.purchases.len() as u64 };
@@ -213,7 +213,7 @@ pub fn doubt(known: &Known, candidates: &[Candidate]) -> Option<String> {
 }
 
 /// Reports what happened under the ttls that were tried out, beside what was predicted.
-pub fn tried(known: &Known, candidates: &[Candidate], part: &mut Part) {
+pub fn tried(known: &Samples, candidates: &[Candidate], part: &mut Part) {
     let rows = candidates.iter().map(|candidate| compare(known, candidate, part)).collect();
     let done = candidates.iter().filter_map(|(_, ttl, tried)| Some((*ttl, tried.as_ref()?)));
     let purchases = done.flat_map(|(ttl, tried)| tried.purchases.iter().map(move |it| (ttl, it)));
@@ -237,7 +237,7 @@ pub fn tried(known: &Known, candidates: &[Candidate], part: &mut Part) {
 }
 
 /// Checks the result of one ttl against its prediction, and gives its row of the table.
-fn compare(known: &Known, (which, ttl, tried): &Candidate, part: &mut Part) -> Vec<String> {
+fn compare(known: &Samples, (which, ttl, tried): &Candidate, part: &mut Part) -> Vec<String> {
     let predicted = percent(Share::above(&known.holds, known.limit(*ttl)).ratio());
     let mut row = vec![format!("{ttl:?}, {which}"), predicted.clone()];
     let Some(tried) = tried else {
@@ -267,7 +267,7 @@ fn compare(known: &Known, (which, ttl, tried): &Candidate, part: &mut Part) -> V
 }
 
 /// The control: a ttl that is too short must be seen to be exceeded.
-fn control(known: &Known, part: &mut Part, candidate: Option<&Candidate>) {
+fn control(known: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
     let claim = "control: a TTL below p50 causes violations, and they are detected";
     let why = match candidate {
         Some((_, ttl, _)) if millis(*ttl) >= known.quantile(0.5) => {
@@ -286,7 +286,7 @@ fn control(known: &Known, part: &mut Part, candidate: Option<&Candidate>) {
 /// The range of probabilities with which a ttl may be exceeded here. At least, the work alone takes
 /// longer than the ttl; at most, the work and all that the servers add to it do, acquire and
 /// release included. Both bounds allow for the uncertainty of the samples.
-fn allowed(known: &Known, ttl: Duration, purchases: &[TimedPurchase]) -> (f64, f64) {
+fn allowed(known: &Samples, ttl: Duration, purchases: &[TimedPurchase]) -> (f64, f64) {
     let alone = Share::above(&known.works, millis(ttl));
     let limit = known.limit(ttl);
     let longer = purchases.iter().map(|purchase| {
@@ -303,7 +303,7 @@ fn allowed(known: &Known, ttl: Duration, purchases: &[TimedPurchase]) -> (f64, f
 }
 
 /// Whether the record of a purchase contradicts its times.
-fn is_wrong(known: &Known, ttl: Duration, purchase: &TimedPurchase) -> bool {
+fn is_wrong(known: &Samples, ttl: Duration, purchase: &TimedPurchase) -> bool {
     let TimedPurchase { work_ms, held_ms, violated, .. } = *purchase;
     if violated { held_ms < known.limit(ttl) } else { work_ms > millis(ttl) }
 }

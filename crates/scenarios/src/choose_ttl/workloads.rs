@@ -62,17 +62,17 @@ impl Tried {
 }
 
 /// The pieces of work that were drawn, from which each buyer takes the next.
-type Pile<'a> = Mutex<std::slice::Iter<'a, Duration>>;
+type WorkQueue<'a> = Mutex<std::slice::Iter<'a, Duration>>;
 
 /// Buys again and again, until there is no more work or nothing left to sell.
 async fn buy(
     shop: &Shop,
     order: &Order,
-    pile: &Pile<'_>,
+    queue: &WorkQueue<'_>,
 ) -> Result<Vec<TimedPurchase>, ScenarioError> {
     let mut purchases = Vec::new();
     loop {
-        let work = pile.lock().next().copied();
+        let work = queue.lock().next().copied();
         let Some(work) = work else { return Ok(purchases) };
         let receipt = time::timeout(work + PATIENCE, buy_when_free(shop, order, work)).await;
         let receipt = receipt.map_err(|_| {
@@ -121,17 +121,17 @@ pub async fn measure(
     works: &[Duration],
     buyers: u32,
 ) -> Result<Vec<TimedPurchase>, ScenarioError> {
-    let pile = Mutex::new(works.iter());
+    let queue = Mutex::new(works.iter());
     let buys = (0..buyers).map(|_| async {
         let product = harness.put_on_sale("choose-ttl", lock, works.len() as u64).await?;
         let order = Order { ttl: LONG_TTL, ..Order::of(lock, product) };
-        buy(harness.lab.shop(), &order, &pile).await
+        buy(harness.lab.shop(), &order, &queue).await
     });
     let mut all = std::pin::pin!(try_join_all(buys));
     let purchases = match harness.until_stopped(&mut all).await {
         Some(purchases) => purchases?,
         None => {
-            *pile.lock() = std::slice::Iter::default();
+            *queue.lock() = std::slice::Iter::default();
             all.await?
         }
     };
@@ -150,8 +150,8 @@ pub async fn contend(
     let sales = works.chunks(works.len().div_ceil(PRODUCTS)).map(|works| async {
         let product = harness.put_on_sale("choose-ttl", lock, units.into()).await?;
         let order = Order { ttl, ..Order::of(lock, product.clone()) };
-        let pile = Mutex::new(works.iter());
-        let buys = (0..BUYERS).map(|_| buy(harness.lab.shop(), &order, &pile));
+        let queue = Mutex::new(works.iter());
+        let buys = (0..BUYERS).map(|_| buy(harness.lab.shop(), &order, &queue));
         let purchases = try_join_all(buys).await?.concat();
         let recorded = Recorded::of(&harness.lab, &product, lock).await?;
         Ok::<_, ScenarioError>((purchases, recorded.tally))

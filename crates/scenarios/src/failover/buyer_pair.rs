@@ -6,7 +6,7 @@ use futures_util::future::{join_all, try_join_all};
 use serde_json::Value;
 use tokio::time::Duration;
 
-use super::{Scene, primary_timeline::Reigns};
+use super::{Context, primary_timeline::PrimaryTimeline};
 use crate::{
     PATIENCE, Recorded, ScenarioError,
     harness::{
@@ -46,23 +46,23 @@ impl Pair {
     /// Opens a lab for each buyer, whose lock service has this URL, and puts units on sale. If that
     /// is a Postgres, it also has the stock. `configure` changes the configuration of both.
     pub async fn open(
-        scene: &Scene<'_>,
+        context: &Context<'_>,
         (lock, units): (StrategyId, u64),
         urls: [&str; 2],
         configure: &dyn Fn(&mut Config),
     ) -> Result<Self, ScenarioError> {
         let configs = urls.map(|url| {
             // Of two servers of one kind, the first is used.
-            let stock = (Backend::Postgres, scene.postgres.url());
+            let stock = (Backend::Postgres, context.postgres.url());
             let servers = [(lock.row().backend, url.to_owned()), stock];
-            let mut config = scene.config.with_servers(&servers).keeping(HISTORY);
+            let mut config = context.config.with_servers(&servers).keeping(HISTORY);
             config.stock = 0;
             configure(&mut config);
             config
         });
         let open = configs.iter().map(Lab::open);
         let labs = try_join_all(open).await?;
-        note_versions(&labs[0], scene.servers).await;
+        note_versions(&labs[0], context.servers).await;
         let seller = match lock.row().family {
             Family::Lock => StrategyId::PostgresRow,
             Family::LockFree => lock,
@@ -136,14 +136,14 @@ impl Pair {
     pub async fn sum_up(
         self,
         receipts: [Receipt; 2],
-        reigns: Reigns,
+        roles: PrimaryTimeline,
         conditions: Value,
     ) -> Result<Meeting, ScenarioError> {
         let first = self.order.id.clone();
         let recorded = self.close().await?;
         let name = |id: &str| if id == first.as_str() { "first buyer" } else { "second buyer" };
         let timeline = recorded.timeline(|id| Some(name(id).to_owned()));
-        let timeline = timeline.map(|timeline| reigns.draw(timeline));
+        let timeline = timeline.map(|timeline| roles.draw(timeline));
         let told = receipts.each_ref().map(tell);
         Ok(Meeting { receipts, told, recorded, timeline, conditions })
     }

@@ -9,9 +9,9 @@ use serde_json::json;
 use tokio::try_join;
 
 use super::{
-    Scene,
+    Context,
     buyer_pair::Pair,
-    primary_timeline::{CUT_OFF, Reigns},
+    primary_timeline::{CUT_OFF, PrimaryTimeline},
 };
 use crate::{Progress, ScenarioError, harness::two_buyers::Meeting, poll, until};
 use locklab_cli::Config;
@@ -24,10 +24,10 @@ use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 const KEYS_MAX: &str = "100";
 
 /// Kills the primary before the lock is replicated, after it is, and before it is with `WAIT 1`.
-pub async fn cluster(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn cluster(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the Redis Cluster primary that has the lock");
-    let (mut seen, control) = try_join!(meet(scene, false, 0), meet(scene, true, 0))?;
-    let acked = meet(scene, false, 1).await?;
+    let (mut seen, control) = try_join!(meet(context, false, 0), meet(context, true, 0))?;
+    let acked = meet(context, false, 1).await?;
     seen.draw(part);
     let claim = "the lock was not replicated, so two buyers hold it and oversell";
     seen.check(part, claim, seen.is_sold_twice());
@@ -45,11 +45,11 @@ async fn leads(node: &Embedded, key: &str) -> bool {
 
 /// Runs both buyers, with a failover in between. `is_heard`: the lock is replicated first. `acked`:
 /// how many replicas must acknowledge the lock.
-async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, ScenarioError> {
+async fn meet(context: &Context<'_>, is_heard: bool, acked: u32) -> Result<Meeting, ScenarioError> {
     let SentinelGroup { servers: nodes, url } = cluster::start().await?;
     let acks = |config: &mut Config| config.redis.redis_replicas_acked = acked;
-    let pair = Pair::open(scene, (StrategyId::Safe, 1), [&url; 2], &acks).await?;
-    let key = format!("{}lock:{{{}}}", scene.config.redis_prefix, pair.product);
+    let pair = Pair::open(context, (StrategyId::Safe, 1), [&url; 2], &acks).await?;
+    let key = format!("{}lock:{{{}}}", context.config.redis_prefix, pair.product);
     let at = poll("a primary serves the lock's hash slot", async || {
         let told = join_all(nodes.iter().map(|node| leads(node, &key))).await;
         Ok(told.into_iter().position(|leads| leads))
@@ -58,13 +58,13 @@ async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, 
     // The replicas follow in the order of their primaries.
     let primaries = nodes.len() / 2;
     let (primary, replica) = (&nodes[at], &nodes[at + primaries]);
-    let mut reigns = Reigns::new(&["primary", "replica"], 0);
+    let mut roles = PrimaryTimeline::new(&["primary", "replica"], 0);
     if !is_heard {
         replica.signal(Signal::SIGSTOP).map_err(io::Error::from)?;
         // Close the replication link, or buffered writes would still arrive. A paused replica
         // cannot reconnect.
         let _: u64 = ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]).await?;
-        reigns.mark(1, CUT_OFF);
+        roles.mark(1, CUT_OFF);
     }
     let first = pair.first(Step::Work).await?;
     if is_heard {
@@ -77,12 +77,12 @@ async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, 
         .await?;
     }
 
-    reigns.kill(&[(0, primary)]).await?;
+    roles.kill(&[(0, primary)]).await?;
     if !is_heard {
         replica.signal(Signal::SIGCONT).map_err(io::Error::from)?;
     }
     until("the replica is promoted", async || leads(replica, &key).await).await?;
-    reigns.begin(1);
+    roles.begin(1);
     if acked > 0 {
         // The new primary has no replica to acknowledge writes, so it gets another primary's.
         let other = &nodes[(at + 1) % primaries + primaries];
@@ -96,5 +96,5 @@ async fn meet(scene: &Scene<'_>, is_heard: bool, acked: u32) -> Result<Meeting, 
     let conditions = json!({
         "lock": StrategyId::Safe.row().name, "replicas_acked": acked, "replica_has_heard": is_heard,
     });
-    pair.sum_up([first, second], reigns, conditions).await
+    pair.sum_up([first, second], roles, conditions).await
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 use tokio::try_join;
 
-use super::{Scene, buyer_pair::Pair, primary_timeline::Reigns};
+use super::{Context, buyer_pair::Pair, primary_timeline::PrimaryTimeline};
 use crate::{
     Progress, ScenarioError,
     harness::{
@@ -25,7 +25,7 @@ struct Replicated {
     link: Proxy,
     /// Routes clients to the current primary.
     front: Proxy,
-    reigns: Reigns,
+    roles: PrimaryTimeline,
 }
 
 impl Replicated {
@@ -35,8 +35,8 @@ impl Replicated {
         let address = primary.address();
         let (link, front) = try_join!(Proxy::open(address), Proxy::open(address))?;
         let standby = standby::follow(&primary, link.address).await?;
-        let reigns = Reigns::new(&["postgres 1", "postgres 2"], 0);
-        let servers = Self { primary, standby, link, front, reigns };
+        let roles = PrimaryTimeline::new(&["postgres 1", "postgres 2"], 0);
+        let servers = Self { primary, standby, link, front, roles };
         servers.until_heard().await?;
         Ok(servers)
     }
@@ -51,20 +51,20 @@ impl Replicated {
 
     /// Kills the primary, and promotes the standby.
     async fn fail_over(&mut self) -> Result<(), ScenarioError> {
-        self.reigns.kill(&[(0, &self.primary)]).await?;
+        self.roles.kill(&[(0, &self.primary)]).await?;
         standby::promote(&self.standby).await?;
         self.front.lead_to(self.standby.address());
-        self.reigns.begin(1);
+        self.roles.begin(1);
         Ok(())
     }
 }
 
 /// A sale is confirmed, and the primary dies.
-pub async fn sale(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let progress = Progress::spinner("Killing the PostgreSQL primary after a sale");
-    let (seen, heard) = try_join!(sell(scene, false, true), sell(scene, false, false))?;
+    let (seen, heard) = try_join!(sell(context, false, true), sell(context, false, false))?;
     progress.say("Repeating the failover with synchronous replication");
-    let waited = sell(scene, true, true).await?;
+    let waited = sell(context, true, true).await?;
     let claim = "the sale was not replicated, so the same unit is confirmed to two buyers";
     let is_met = seen.is_sold_once([Outcome::Sold; 2]);
     seen.check(part, claim, is_met);
@@ -80,11 +80,11 @@ pub async fn sale(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErro
 }
 
 /// The first buyer buys the unit, the primary dies, and the second buyer comes.
-async fn sell(scene: &Scene<'_>, waits: bool, is_cut: bool) -> Result<Meeting, ScenarioError> {
+async fn sell(context: &Context<'_>, waits: bool, is_cut: bool) -> Result<Meeting, ScenarioError> {
     let mut postgres = Replicated::start(waits).await?;
     let lock = StrategyId::PostgresRow;
     let url = postgres.front.url(&postgres.primary);
-    let pair = Pair::open(scene, (lock, 1), [&url; 2], &|_| ()).await?;
+    let pair = Pair::open(context, (lock, 1), [&url; 2], &|_| ()).await?;
     postgres.until_heard().await?;
     if is_cut {
         postgres.link.pass(Passes::Nothing);
@@ -102,16 +102,16 @@ async fn sell(scene: &Scene<'_>, waits: bool, is_cut: bool) -> Result<Meeting, S
     let conditions = json!({
         "lock": lock.row().name, "synchronous": waits, "standby_cut_off": is_cut,
     });
-    pair.sum_up([first, second], postgres.reigns, conditions).await
+    pair.sum_up([first, second], postgres.roles, conditions).await
 }
 
 /// Locks of the database end with its primary.
-pub async fn locks(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn locks(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the PostgreSQL primary while a lock is held");
     let advisory = StrategyId::PostgresAdvisory;
     let (seen, mut late) =
-        try_join!(hold(scene, advisory, Step::Work), hold(scene, advisory, Step::Write))?;
-    let row = hold(scene, StrategyId::PostgresRow, Step::Work).await?;
+        try_join!(hold(context, advisory, Step::Work), hold(context, advisory, Step::Write))?;
+    let row = hold(context, StrategyId::PostgresRow, Step::Work).await?;
     late.draw(part);
     let claim = "the holder detects its lost advisory lock before it writes";
     seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
@@ -125,10 +125,14 @@ pub async fn locks(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
 }
 
 /// Fails over while the first buyer holds its lock and is paused at this step.
-async fn hold(scene: &Scene<'_>, lock: StrategyId, step: Step) -> Result<Meeting, ScenarioError> {
+async fn hold(
+    context: &Context<'_>,
+    lock: StrategyId,
+    step: Step,
+) -> Result<Meeting, ScenarioError> {
     let mut postgres = Replicated::start(false).await?;
     let url = postgres.front.url(&postgres.primary);
-    let pair = Pair::open(scene, (lock, 1), [&url; 2], &|_| ()).await?;
+    let pair = Pair::open(context, (lock, 1), [&url; 2], &|_| ()).await?;
     let first = pair.first(step).await?;
     postgres.until_heard().await?;
     postgres.fail_over().await?;
@@ -136,5 +140,5 @@ async fn hold(scene: &Scene<'_>, lock: StrategyId, step: Step) -> Result<Meeting
     pair.until_ready(0).await?;
     let (first, _) = first.end().await?;
     let conditions = json!({ "lock": lock.row().name, "stands_at": step.name() });
-    pair.sum_up([first, second], postgres.reigns, conditions).await
+    pair.sum_up([first, second], postgres.roles, conditions).await
 }

@@ -16,16 +16,16 @@ pub const KILLED: char = 'K';
 pub const CUT_OFF: char = 'C';
 
 /// A lane for each server.
-pub struct Reigns(Vec<Lane>);
+pub struct PrimaryTimeline(Vec<Lane>);
 
-impl Reigns {
+impl PrimaryTimeline {
     /// Servers with these names, of which one takes the writes from now on.
     pub fn new(names: &[&str], first: usize) -> Self {
         let lane =
             |name: &&str| Lane { name: (*name).to_owned(), spans: Vec::new(), marks: Vec::new() };
-        let mut reigns = Self(names.iter().map(lane).collect());
-        reigns.begin(first);
-        reigns
+        let mut roles = Self(names.iter().map(lane).collect());
+        roles.begin(first);
+        roles
     }
 
     /// A server takes the writes from now on.
@@ -87,12 +87,12 @@ mod tests {
 
     #[test]
     fn concurrent_primaries_are_both_drawn() {
-        let mut reigns = Reigns::new(&["redis 1", "redis 2", "redis 3"], 0);
-        reigns.mark(0, CUT_OFF);
-        reigns.begin(2);
-        reigns.end(0);
+        let mut roles = PrimaryTimeline::new(&["redis 1", "redis 2", "redis 3"], 0);
+        roles.mark(0, CUT_OFF);
+        roles.begin(2);
+        roles.end(0);
         let now = clock::now_ns();
-        let timeline = reigns.draw(Timeline {
+        let timeline = roles.draw(Timeline {
             title: String::new(),
             from_ns: now,
             until_ns: now + 9,

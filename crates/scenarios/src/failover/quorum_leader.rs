@@ -5,9 +5,9 @@ use serde_json::json;
 use tokio::join;
 
 use super::{
-    Scene,
+    Context,
     buyer_pair::Pair,
-    primary_timeline::{KILLED, Reigns},
+    primary_timeline::{KILLED, PrimaryTimeline},
 };
 use crate::{
     Progress, ScenarioError,
@@ -22,9 +22,9 @@ use locklab_report::Part;
 use locklab_shop::strategy::StrategyId;
 
 /// Kills the leader of etcd, and that of ZooKeeper.
-pub async fn quorum(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the etcd and ZooKeeper leaders");
-    let seen = join!(meet(scene, StrategyId::Etcd), meet(scene, StrategyId::Zookeeper));
+    let seen = join!(meet(context, StrategyId::Etcd), meet(context, StrategyId::Zookeeper));
     for (lock, seen) in [(StrategyId::Etcd, seen.0), (StrategyId::Zookeeper, seen.1)] {
         let claim = format!("`{}` does not oversell", lock.row().name);
         match seen {
@@ -39,20 +39,20 @@ pub async fn quorum(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioEr
 }
 
 /// The leader dies while the first buyer holds the lock.
-async fn meet(scene: &Scene<'_>, lock: StrategyId) -> Result<Meeting, ScenarioError> {
+async fn meet(context: &Context<'_>, lock: StrategyId) -> Result<Meeting, ScenarioError> {
     let backend = lock.row().backend;
     let (mut nodes, place) = ensemble(backend).await?;
-    let pair = Pair::open(scene, (lock, 1), [&place; 2], &|_| ()).await?;
+    let pair = Pair::open(context, (lock, 1), [&place; 2], &|_| ()).await?;
     let first = pair.first(Step::Work).await?;
     let old = leader(&nodes, backend).await?;
     let names = [1, 2, 3].map(|number| format!("{} {number}", <&str>::from(backend)));
-    let mut reigns = Reigns::new(&names.each_ref().map(String::as_str), old);
+    let mut roles = PrimaryTimeline::new(&names.each_ref().map(String::as_str), old);
     nodes[old].go(How::Kill).await?;
-    reigns.end(old);
-    reigns.mark(old, KILLED);
-    reigns.begin(leader(&nodes, backend).await?);
+    roles.end(old);
+    roles.mark(old, KILLED);
+    roles.begin(leader(&nodes, backend).await?);
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
     let conditions = json!({ "lock": lock.row().name, "killed": "the leader" });
-    pair.sum_up([first, second], reigns, conditions).await
+    pair.sum_up([first, second], roles, conditions).await
 }

@@ -8,7 +8,7 @@ use tokio::{
 };
 
 use super::{
-    Scene,
+    Context,
     buyer_pair::{Pair, TTL, tell},
     sentinel_deployment::Replicated,
 };
@@ -55,11 +55,11 @@ impl Case {
 
 /// Has both buyers come, and the primary die in between. Gives with it how long it took from the
 /// death until each buyer had its answer, in ms.
-async fn meet(scene: &Scene<'_>, case: Case) -> Result<(Meeting, [f64; 2]), ScenarioError> {
+async fn meet(context: &Context<'_>, case: Case) -> Result<(Meeting, [f64; 2]), ScenarioError> {
     let Case { lock, acked, cut, lost, works_on } = case;
     let mut redis = Replicated::start().await?;
     let acks = |config: &mut Config| config.redis.redis_replicas_acked = acked;
-    let pair = Pair::open(scene, (lock, 1), [&redis.url; 2], &acks).await?;
+    let pair = Pair::open(context, (lock, 1), [&redis.url; 2], &acks).await?;
     cut.iter().for_each(|&replica| redis.cut(replica));
     let ttl = if works_on { SHORT } else { TTL };
     let first = if works_on {
@@ -69,7 +69,7 @@ async fn meet(scene: &Scene<'_>, case: Case) -> Result<(Meeting, [f64; 2]), Scen
         pair.first(Step::Work).await?
     };
     if first.has_come {
-        let key = format!("{}lock:{}", scene.config.redis_prefix, pair.product);
+        let key = format!("{}lock:{}", context.config.redis_prefix, pair.product);
         redis.until_heard(&key, cut).await?;
     }
     let killed = Instant::now();
@@ -83,20 +83,20 @@ async fn meet(scene: &Scene<'_>, case: Case) -> Result<(Meeting, [f64; 2]), Scen
         "replicas_lost": lost, "ttl_ms": ttl.as_millis() as u64,
         "answered_ms": answered.map(|it| it.as_millis() as u64),
     });
-    let meeting = pair.sum_up([first, second], redis.reigns, conditions).await?;
+    let meeting = pair.sum_up([first, second], redis.roles, conditions).await?;
     Ok((meeting, answered.map(millis)))
 }
 
 /// Carries out a case and its control, and draws the case. Meanwhile, `what` is shown as progress.
 async fn compare(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     part: &mut Part,
     [case, control]: [Case; 2],
     what: &str,
 ) -> Result<[Meeting; 2], ScenarioError> {
     let _progress = Progress::spinner(what);
     let ((mut seen, [first, second]), (control, [_, after])) =
-        try_join!(meet(scene, case), meet(scene, control))?;
+        try_join!(meet(context, case), meet(context, control))?;
     seen.draw(part);
     part.waited(
         "downtime during failover",
@@ -110,10 +110,10 @@ async fn compare(
 }
 
 /// The primary dies before the lock is replicated.
-pub async fn lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn lost(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let heard = Case::of(StrategyId::Safe);
     let cases = [Case { cut: &[0, 1], ..heard }, heard];
-    let [seen, control] = compare(scene, part, cases, "Killing the Redis primary").await?;
+    let [seen, control] = compare(context, part, cases, "Killing the Redis primary").await?;
     let claim = "the lock was not replicated, so two buyers hold it and oversell";
     seen.check(part, claim, seen.is_sold_twice());
     let claim = "control: the lock was replicated, so the second buyer cannot acquire it";
@@ -122,11 +122,11 @@ pub async fn lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErro
 }
 
 /// The lock needs one replica's acknowledgement, and the primary dies before it is replicated.
-pub async fn wait(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn wait(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let heard = Case { acked: 1, ..Case::of(StrategyId::Safe) };
     let cases = [Case { cut: &[0, 1], ..heard }, heard];
     let [seen, control] =
-        compare(scene, part, cases, "Killing the Redis primary, with WAIT 1").await?;
+        compare(context, part, cases, "Killing the Redis primary, with WAIT 1").await?;
     let claim = "an unreplicated lock is not granted, so there is no oversell";
     seen.check(part, claim, seen.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
     let claim = "control: a replicated lock is granted, and survives the failover";
@@ -135,11 +135,11 @@ pub async fn wait(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErro
 }
 
 /// One replica has confirmed the lock, and dies together with the primary.
-pub async fn wait_lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn wait_lost(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let confirmed = Case { acked: 1, cut: &[1], ..Case::of(StrategyId::Safe) };
     let cases = [Case { lost: &[0], ..confirmed }, Case { lost: &[1], ..confirmed }];
     let [seen, control] =
-        compare(scene, part, cases, "Killing the Redis primary and one replica").await?;
+        compare(context, part, cases, "Killing the Redis primary and one replica").await?;
     let claim = "the acknowledging replica also fails, so two buyers hold the lock and oversell";
     seen.check(part, claim, seen.is_sold_twice());
     let claim =
@@ -150,11 +150,11 @@ pub async fn wait_lost(scene: &Scene<'_>, part: &mut Part) -> Result<(), Scenari
 
 /// The watchdog renews a lock at a new primary that lacks it. The holder learns of the loss, but
 /// not immediately.
-pub async fn watchdog(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn watchdog(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let unheard = Case { cut: &[0, 1], ..Case::of(StrategyId::Watchdog) };
     let cases = [Case { works_on: true, ..unheard }, unheard];
     let [seen, control] =
-        compare(scene, part, cases, "Killing the Redis primary of a `watchdog` lock").await?;
+        compare(context, part, cases, "Killing the Redis primary of a `watchdog` lock").await?;
     let claim = "the holder detects the lost lock at its next renewal, and does not write";
     seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
     let claim = "control: work that finishes before the next renewal oversells";
@@ -163,25 +163,25 @@ pub async fn watchdog(scene: &Scene<'_>, part: &mut Part) -> Result<(), Scenario
 }
 
 /// A grant is forgotten, and with it that its fencing token was issued.
-pub async fn fenced(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn fenced(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let heard = Case::of(StrategyId::Fenced);
     let cases = [Case { cut: &[0, 1], ..heard }, heard];
     let [seen, control] =
-        compare(scene, part, cases, "Killing the Redis primary of a `fenced` lock").await?;
+        compare(context, part, cases, "Killing the Redis primary of a `fenced` lock").await?;
     let [one, other] = seen.receipts.each_ref().map(|it| it.line().fencing_token);
     let claim = "one grant is lost, so two buyers get the same fencing token and oversell";
     seen.check(part, claim, seen.is_sold_twice() && one.is_some() && one == other);
     let claim = "control: the grant was replicated, so the second buyer cannot acquire the lock";
     control.check(part, claim, control.is_kept_out());
-    behind(scene, part).await
+    behind(context, part).await
 }
 
 /// Several grants are forgotten, so the counter is behind the numbers that the store has seen.
-async fn behind(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Rolling back the fencing token counter");
     let (lock, units) = (StrategyId::Fenced, FORGOTTEN as u64 + 1);
     let mut redis = Replicated::start().await?;
-    let pair = Pair::open(scene, (lock, units), [&redis.url; 2], &|_| ()).await?;
+    let pair = Pair::open(context, (lock, units), [&redis.url; 2], &|_| ()).await?;
     (0..2).for_each(|replica| redis.cut(replica));
     let (mut before, mut after) = (Vec::new(), Vec::new());
     for _ in 0..FORGOTTEN {
@@ -215,9 +215,9 @@ async fn behind(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError>
 }
 
 /// A sale in one step needs no lock, and is lost with its server all the same.
-pub async fn sale(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the Redis primary after a sale");
-    let (seen, heard) = try_join!(sell(scene, &[0, 1]), sell(scene, &[]))?;
+    let (seen, heard) = try_join!(sell(context, &[0, 1]), sell(context, &[]))?;
     let claim = "the sale was not replicated, so the same unit is confirmed to two buyers, and the \
                  audit only warns that sales may be missing";
     let is_met = seen.is_sold_once([Outcome::Sold; 2]) && !seen.recorded.verdict.gaps.is_empty();
@@ -233,11 +233,11 @@ pub async fn sale(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErro
 
 /// The first buyer buys the unit, the primary dies, and the second buyer comes. The replicas that
 /// are `cut` off do not hear of the sale.
-async fn sell(scene: &Scene<'_>, cut: &[usize]) -> Result<Meeting, ScenarioError> {
+async fn sell(context: &Context<'_>, cut: &[usize]) -> Result<Meeting, ScenarioError> {
     let mut redis = Replicated::start().await?;
     let lock = StrategyId::Atomic;
-    let pair = Pair::open(scene, (lock, 1), [&redis.url; 2], &|_| ()).await?;
-    let key = |kind: &str| format!("{}{kind}:{}", scene.config.redis_prefix, pair.product);
+    let pair = Pair::open(context, (lock, 1), [&redis.url; 2], &|_| ()).await?;
+    let key = |kind: &str| format!("{}{kind}:{}", context.config.redis_prefix, pair.product);
     redis.until_heard(&key("ledger"), &[]).await?;
     cut.iter().for_each(|&replica| redis.cut(replica));
     let first = pair.labs[0].shop().purchase(&pair.order).await;
@@ -247,5 +247,5 @@ async fn sell(scene: &Scene<'_>, cut: &[usize]) -> Result<Meeting, ScenarioError
     redis.fail_over(&[]).await?;
     let second = pair.second().await?;
     let conditions = json!({ "lock": lock.row().name, "replicas_cut_off": cut });
-    pair.sum_up([first, second], redis.reigns, conditions).await
+    pair.sum_up([first, second], redis.roles, conditions).await
 }

@@ -4,9 +4,9 @@ use serde_json::json;
 use tokio::{time::Duration, try_join};
 
 use super::{
-    Scene,
+    Context,
     buyer_pair::{Pair, TTL},
-    primary_timeline::Reigns,
+    primary_timeline::PrimaryTimeline,
     sentinel_deployment::Replica,
 };
 use crate::{
@@ -29,9 +29,9 @@ const SECOND: usize = 1;
 
 /// Lets nodes that have forgotten their votes vote at once, and then not before all leases have
 /// ended.
-pub async fn redlock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn redlock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Failing over one of three Redlock nodes");
-    let (mut seen, guarded) = try_join!(meet(scene, Duration::ZERO), meet(scene, TTL))?;
+    let (mut seen, guarded) = try_join!(meet(context, Duration::ZERO), meet(context, TTL))?;
     seen.draw(part);
     let claim = "the promoted replica lacks the lock and votes immediately, so two buyers oversell";
     seen.check(part, claim, seen.is_sold_twice());
@@ -42,7 +42,7 @@ pub async fn redlock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioE
 }
 
 /// The first buyer has the votes of two nodes out of three, and one of them fails over.
-async fn meet(scene: &Scene<'_>, restart_delay: Duration) -> Result<Meeting, ScenarioError> {
+async fn meet(context: &Context<'_>, restart_delay: Duration) -> Result<Meeting, ScenarioError> {
     let free = RedisSpec::free()?;
     let nodes = try_join!(server::start(), server::start_beside(&free), server::start());
     let (one, (two, place), three) = nodes?;
@@ -57,17 +57,17 @@ async fn meet(scene: &Scene<'_>, restart_delay: Duration) -> Result<Meeting, Sce
         (config.redlock_timeout, config.redlock_new) = (NODE_TIMEOUT, true);
         config.redlock_restart_delay = restart_delay;
     };
-    let pair = Pair::open(scene, (StrategyId::Redlock, 1), [&here, &there], &configure).await?;
-    let mut reigns = Reigns::new(&["node 2", "its replica"], 0);
+    let pair = Pair::open(context, (StrategyId::Redlock, 1), [&here, &there], &configure).await?;
+    let mut roles = PrimaryTimeline::new(&["node 2", "its replica"], 0);
     let lab = &pair.labs[1];
     until("all nodes vote", async || voters(lab) == 3).await?;
     let first = pair.first(Step::Work).await?;
 
-    reigns.kill(&[(0, &two)]).await?;
+    roles.kill(&[(0, &two)]).await?;
     until("the node is marked down", async || !is_seen(lab, SECOND)).await?;
     let () = ask(&replica.server, &["REPLICAOF", "NO", "ONE"]).await?;
     front.lead_to(replica.server.address());
-    reigns.begin(1);
+    roles.begin(1);
     let votes = if restart_delay.is_zero() { 3 } else { 2 };
     let is_back = async || is_seen(lab, SECOND) && voters(lab) == votes;
     until("the promoted replica is reachable", is_back).await?;
@@ -75,5 +75,5 @@ async fn meet(scene: &Scene<'_>, restart_delay: Duration) -> Result<Meeting, Sce
     let (first, _) = first.end().await?;
     let lock = StrategyId::Redlock.row().name;
     let conditions = json!({ "lock": lock, "restart_delay_ms": restart_delay.as_millis() as u64 });
-    pair.sum_up([first, second], reigns, conditions).await
+    pair.sum_up([first, second], roles, conditions).await
 }

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 
 use futures_util::future::try_join_all;
 
-use super::primary_timeline::{CUT_OFF, Reigns};
+use super::primary_timeline::{CUT_OFF, PrimaryTimeline};
 use crate::{
     AGAIN, ScenarioError,
     harness::faults::proxy::{Passes, Proxy},
@@ -33,7 +33,7 @@ pub struct Replicated {
     /// The URL that names the Sentinels.
     pub url: String,
     /// Who took the writes, and when: the first primary, and then the replicas.
-    pub reigns: Reigns,
+    pub roles: PrimaryTimeline,
 }
 
 pub struct Replica {
@@ -66,8 +66,8 @@ impl Replicated {
         let replicas = try_join_all((0..REPLICAS).map(|_| Replica::start(&place))).await?;
         let watched = RedisSpec { address: front.address, ..place };
         let SentinelGroup { servers: sentinels, url } = sentinel::watch(&watched).await?;
-        let reigns = Reigns::new(&["redis 1", "redis 2", "redis 3"], 0);
-        let servers = Self { primary, front, replicas, sentinels, url, reigns };
+        let roles = PrimaryTimeline::new(&["redis 1", "redis 2", "redis 3"], 0);
+        let servers = Self { primary, front, replicas, sentinels, url, roles };
         servers.tell_sentinels("failover-timeout", FAILOVER_MS[0]).await?;
         let others = (servers.sentinels.len() - 1).to_string();
         poll("the Sentinels have discovered each other and the replicas", async || {
@@ -120,7 +120,7 @@ impl Replicated {
     pub async fn fail_over(&mut self, lost: &[usize]) -> Result<(), ScenarioError> {
         let killed = lost.iter().map(|&at| (at + 1, &self.replicas[at].server));
         let killed: Vec<_> = killed.chain([(0, &self.primary)]).collect();
-        self.reigns.kill(&killed).await?;
+        self.roles.kill(&killed).await?;
         let next = self.until_replaced(lost).await?;
         for &at in lost {
             let replica = &mut self.replicas[at];
@@ -135,7 +135,7 @@ impl Replicated {
     pub fn cut_off(&mut self) {
         self.front.pass(Passes::Nothing);
         (0..REPLICAS).for_each(|replica| self.cut(replica));
-        self.reigns.mark(0, CUT_OFF);
+        self.roles.mark(0, CUT_OFF);
     }
 
     /// Waits until a replica is the primary, and gives its address. Those that are lost cannot be.
@@ -150,7 +150,7 @@ impl Replicated {
             Ok(None)
         })
         .await?;
-        self.reigns.begin(next + 1);
+        self.roles.begin(next + 1);
         Ok(self.replicas[next].server.address())
     }
 
@@ -158,7 +158,7 @@ impl Replicated {
     pub async fn until_refused(&mut self) -> Result<(), ScenarioError> {
         let refuses = async || !takes_writes(&self.primary).await;
         until("the old primary rejects writes", refuses).await?;
-        self.reigns.end(0);
+        self.roles.end(0);
         Ok(())
     }
 }

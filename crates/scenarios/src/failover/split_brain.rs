@@ -5,7 +5,7 @@ use serde_json::json;
 use tokio::time::{Duration, Instant};
 use tokio::try_join;
 
-use super::{Scene, buyer_pair::Pair, sentinel_deployment::Replicated};
+use super::{Context, buyer_pair::Pair, sentinel_deployment::Replicated};
 use crate::{
     Progress, ScenarioError,
     harness::{faults::proxy::Passes, two_buyers::Meeting},
@@ -41,10 +41,10 @@ struct Split {
 }
 
 /// Cuts the primary off, once for each guard.
-pub async fn split(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Partitioning the Redis primary");
-    let (mut unguarded, late) = try_join!(cut(scene, Guard::None), cut(scene, Guard::TooLate))?;
-    let guarded = cut(scene, Guard::InTime).await?;
+    let (mut unguarded, late) = try_join!(cut(context, Guard::None), cut(context, Guard::TooLate))?;
+    let guarded = cut(context, Guard::InTime).await?;
     unguarded.meeting.draw(part);
     part.measure("split-brain duration", "ms", vec![millis(unguarded.both)]);
     let claim = "each primary grants the lock, so two buyers hold it and oversell";
@@ -62,7 +62,7 @@ pub async fn split(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
 }
 
 /// Has the first buyer come on the side of the first primary, and the second on the other side.
-async fn cut(scene: &Scene<'_>, guard: Guard) -> Result<Split, ScenarioError> {
+async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError> {
     let mut redis = Replicated::start().await?;
     let lag = if guard == Guard::InTime { LAG } else { LAG_DEFAULT };
     if guard != Guard::None {
@@ -74,7 +74,7 @@ async fn cut(scene: &Scene<'_>, guard: Guard) -> Result<Split, ScenarioError> {
     }
     // Who is cut off reaches no Sentinel, and stays where it is.
     let urls = [&*redis.primary.url(), &redis.url];
-    let pair = Pair::open(scene, (StrategyId::Safe, 1), urls, &|_| ()).await?;
+    let pair = Pair::open(context, (StrategyId::Safe, 1), urls, &|_| ()).await?;
     redis.cut_off();
     let cut = Instant::now();
     let (mut both, mut refused) = (Duration::ZERO, Duration::ZERO);
@@ -109,6 +109,6 @@ async fn cut(scene: &Scene<'_>, guard: Guard) -> Result<Split, ScenarioError> {
         "min_replicas_to_write": u8::from(guard != Guard::None),
         "min_replicas_max_lag_s": lag, "two_primaries_ms": both.as_millis() as u64,
     });
-    let meeting = pair.sum_up([first, second], redis.reigns, conditions).await?;
+    let meeting = pair.sum_up([first, second], redis.roles, conditions).await?;
     Ok(Split { meeting, both, refused })
 }

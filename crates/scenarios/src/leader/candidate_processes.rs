@@ -19,7 +19,7 @@ use locklab_shop::{measure::clock, shop::leader::LeaderEvent};
 const STOPS_MAX: u32 = 3;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Blow {
+pub enum LeaderFault {
     Kill,
     /// SIGSTOP stops the leader in the middle of its work. SIGCONT follows when another leads.
     Stop,
@@ -28,8 +28,8 @@ pub enum Blow {
 
 /// What was done to a leader, and what happened then.
 #[derive(Debug, Clone, Copy)]
-pub struct Struck {
-    pub blow: Blow,
+pub struct Handover {
+    pub fault: LeaderFault,
     /// The time until another leader was elected.
     pub gap: Duration,
     /// What happened to the work of a leader that was stopped; `None` for the others.
@@ -123,25 +123,25 @@ impl Election {
     }
 
     /// Kills the leader, stops the next one, and tells the one after that to resign.
-    pub async fn round(&mut self) -> Result<Vec<Struck>, ScenarioError> {
-        let mut struck = Vec::new();
-        for blow in [Blow::Kill, Blow::Stop, Blow::Resign] {
-            struck.push(self.strike(blow).await?);
+    pub async fn round(&mut self) -> Result<Vec<Handover>, ScenarioError> {
+        let mut handovers = Vec::new();
+        for fault in [LeaderFault::Kill, LeaderFault::Stop, LeaderFault::Resign] {
+            handovers.push(self.inject(fault).await?);
         }
-        Ok(struck)
+        Ok(handovers)
     }
 
     /// Does something to the leader, and waits until another one leads and has done some work.
-    async fn strike(&mut self, blow: Blow) -> Result<Struck, ScenarioError> {
+    async fn inject(&mut self, fault: LeaderFault) -> Result<Handover, ScenarioError> {
         let leader = self.leader;
-        let since_ns = match blow {
-            Blow::Stop => return self.stop_at_work().await,
-            Blow::Kill => {
+        let since_ns = match fault {
+            LeaderFault::Stop => return self.stop_at_work().await,
+            LeaderFault::Kill => {
                 let at_ns = self.mark(leader, 'K');
                 self.candidates.signal(leader, Signal::SIGKILL)?;
                 at_ns
             }
-            Blow::Resign => {
+            LeaderFault::Resign => {
                 let at_ns = self.mark(leader, 'R');
                 self.candidates.dismiss(leader);
                 at_ns
@@ -149,16 +149,16 @@ impl Election {
         };
         let gap = self.followed(since_ns).await?;
         self.join().await?;
-        Ok(Struck { blow, gap, late: None })
+        Ok(Handover { fault, gap, late: None })
     }
 
     /// Stops leaders until one is hit in the middle of its work, [`STOPS_MAX`] times at most.
-    async fn stop_at_work(&mut self) -> Result<Struck, ScenarioError> {
+    async fn stop_at_work(&mut self) -> Result<Handover, ScenarioError> {
         let mut stops = 1;
         loop {
             let (gap, late) = self.stop().await?;
             if late != Late::Missed || stops == STOPS_MAX {
-                return Ok(Struck { blow: Blow::Stop, gap, late: Some(late) });
+                return Ok(Handover { fault: LeaderFault::Stop, gap, late: Some(late) });
             }
             stops += 1;
         }

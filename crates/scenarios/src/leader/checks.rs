@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::candidate_processes::{Blow, Ended, Late, Struck};
+use super::candidate_processes::{Ended, Handover, Late, LeaderFault};
 use crate::Recorded;
 use locklab_report::{
     Part, Picture,
@@ -34,14 +34,14 @@ fn check(
 pub fn judge(
     part: &mut Part,
     strategy: StrategyId,
-    struck: &[Struck],
+    handovers: &[Handover],
     ended: &Ended,
     recorded: &Recorded,
 ) {
     let Recorded { tally, history, verdict, dropped, .. } = recorded;
     let traces = Traces::new(history);
     part.did(strategy.row().name, recorded.did());
-    let stops: Vec<Late> = struck.iter().filter_map(|struck| struck.late).collect();
+    let stops: Vec<Late> = handovers.iter().filter_map(|it| it.late).collect();
     let count = |late| stops.iter().filter(|it| **it == late).count();
     let (grants, beliefs) = (verdict.overlaps.grants, verdict.overlaps.beliefs);
     let claim = "the backend never grants leadership to two processes at once";
@@ -76,13 +76,13 @@ pub fn judge(
         let claim = "without fencing, tasks are committed twice";
         check(part, claim, seen, (twice > 0, twice > 0), *dropped);
     }
-    for (blow, name) in [
-        (Blow::Kill, "time without a leader after a crash"),
-        (Blow::Stop, "time without a leader after a pause"),
-        (Blow::Resign, "time without a leader after a resignation"),
+    for (fault, name) in [
+        (LeaderFault::Kill, "time without a leader after a crash"),
+        (LeaderFault::Stop, "time without a leader after a pause"),
+        (LeaderFault::Resign, "time without a leader after a resignation"),
     ] {
-        let gaps = struck.iter().filter(|struck| struck.blow == blow);
-        part.measure(name, "ms", gaps.map(|struck| struck.gap.as_secs_f64() * 1e3).collect());
+        let gaps = handovers.iter().filter(|it| it.fault == fault);
+        part.measure(name, "ms", gaps.map(|it| it.gap.as_secs_f64() * 1e3).collect());
     }
     part.pictures.push(Picture::Timeline(timeline(ended, &traces)));
     for line in verdict.evidence.iter().chain(&verdict.gaps) {

@@ -7,8 +7,8 @@ use tokio::time::Duration;
 
 use super::{
     faults::{FaultEffect, LATE, is_control, may_stick},
-    http_buyer::{Buyer, Told},
-    reconcile::{Breach, Count},
+    http_buyer::{Buyer, PurchaseResult},
+    reconcile::{Count, Violation},
     workload::{Batch, Workload},
 };
 use crate::{AGAIN, ScenarioError, until};
@@ -32,7 +32,7 @@ pub struct Record {
     /// How many ledgers were read, and how many were lost.
     pub ledgers: (u64, u64),
     /// What is not as it should be.
-    pub breaches: Vec<(Breach, String)>,
+    pub breaches: Vec<(Violation, String)>,
     /// How many products were oversold although nothing was promised for them.
     pub excused: u64,
     /// Leaked locks: without a holder, but impossible to acquire.
@@ -65,7 +65,9 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
             if at == last && row.family == Family::Lock && !may_stick(row) {
                 // Nobody holds the lock any more, so it can be acquired.
                 let mut buyer = Buyer::new(workload, number, 0);
-                if buyer.purchase(stall, &batch, HELD_MAX).await == Told::Not(Outcome::Busy) {
+                if buyer.purchase(stall, &batch, HELD_MAX).await
+                    == PurchaseResult::Not(Outcome::Busy)
+                {
                     record.stuck.push(format!("{}: {}", row.name, under(&batch)));
                 }
             }
@@ -113,7 +115,10 @@ impl Record {
             (None, true) => {
                 self.ledgers.1 += 1;
                 if !is_rewound && !effect.is_some_and(|effect| effect.loses_ledger(row)) {
-                    self.note(Breach::Ledger, format!("{}: the ledger is missing", under(batch)));
+                    self.note(
+                        Violation::Ledger,
+                        format!("{}: the ledger is missing", under(batch)),
+                    );
                 }
             }
             (Some(_), false) => {}
@@ -126,9 +131,9 @@ impl Record {
         let is_promised =
             !is_control(row) && !is_void && effect.is_none_or(|effect| effect.spares(row));
         for (breach, seen) in count.judge(audited.as_ref()) {
-            if breach == Breach::Twice && !is_promised {
+            if breach == Violation::Twice && !is_promised {
                 self.excused += u64::from(is_first);
-            } else if is_first || breach != Breach::Told {
+            } else if is_first || breach != Violation::Told {
                 self.note(breach, format!("{}: {seen}", under(batch)));
             }
         }
@@ -139,7 +144,7 @@ impl Record {
     }
 
     /// Keeps a finding. A product that is judged again may show the same once more.
-    fn note(&mut self, breach: Breach, seen: String) {
+    fn note(&mut self, breach: Violation, seen: String) {
         let of_kind = self.breaches.iter().filter(|(it, _)| *it == breach).count();
         let found = (breach, seen);
         if of_kind < TOLD_MAX && !self.breaches.contains(&found) {
@@ -162,12 +167,12 @@ mod tests {
     fn many_wrong_answers_do_not_hide_a_unit_that_was_sold_twice() {
         let mut record = Record::default();
         for number in 0..=TOLD_MAX {
-            record.note(Breach::Told, number.to_string());
+            record.note(Violation::Told, number.to_string());
         }
         for _ in 0..2 {
-            record.note(Breach::Twice, "a product".to_owned());
+            record.note(Violation::Twice, "a product".to_owned());
         }
-        let twice = record.breaches.iter().filter(|(it, _)| *it == Breach::Twice);
+        let twice = record.breaches.iter().filter(|(it, _)| *it == Violation::Twice);
         assert_eq!((twice.count(), record.breaches.len()), (1, TOLD_MAX + 1));
     }
 }

@@ -36,7 +36,7 @@ const HONEST: [&str; 3] = ["unavailable", "overload", "draining"];
 
 /// What a buyer learned about a purchase.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum PurchaseResult {
     /// The purchase is sold, under this order id.
     Sold { sale: String, repeated: bool },
     /// Nothing was sold, for certain.
@@ -91,8 +91,8 @@ impl Buyer {
             let batch = stall.batch();
             let told = self.purchase(stall, &batch, Duration::from_secs(1)).await;
             match told {
-                Told::Sold { .. } => {}
-                Told::Not(Outcome::SoldOut) | Told::Absent => {
+                PurchaseResult::Sold { .. } => {}
+                PurchaseResult::Not(Outcome::SoldOut) | PurchaseResult::Absent => {
                     let renewed = workload.renew(stall, &batch, batch.fault);
                     // This only fails if the name of the new product is not valid, which is no
                     // concern of a buyer.
@@ -110,7 +110,7 @@ impl Buyer {
         stall: &StrategyProducts,
         batch: &Batch,
         wait: Duration,
-    ) -> Told {
+    ) -> PurchaseResult {
         let retry = RetryPolicy::VARIANTS.choose(&mut self.rng).copied().unwrap_or_default().name();
         let is_wanted = batch.fault.is_some_and(|fault| WANTED.contains(&fault));
         let work = if is_wanted { LONG_WORK } else { WORK };
@@ -125,20 +125,20 @@ impl Buyer {
         );
         let (key, began) = (self.rng.random_bool(0.5).then(OwnerToken::random), Instant::now());
         let mut told = self.ask(batch, &path, key.as_ref()).await;
-        let mut was_unsure = told == Told::Unsure;
+        let mut was_unsure = told == PurchaseResult::Unsure;
         while key.is_some()
-            && matches!(told, Told::Unsure | Told::Nobody)
+            && matches!(told, PurchaseResult::Unsure | PurchaseResult::Nobody)
             && began.elapsed() < PERSISTENCE
         {
             time::sleep(REST).await;
             told = match self.ask(batch, &path, key.as_ref()).await {
                 // An earlier try may still have sold it.
-                Told::Nobody if was_unsure => Told::Unsure,
+                PurchaseResult::Nobody if was_unsure => PurchaseResult::Unsure,
                 told => told,
             };
-            was_unsure |= told == Told::Unsure;
+            was_unsure |= told == PurchaseResult::Unsure;
         }
-        if let Told::Sold { sale, .. } = &told
+        if let PurchaseResult::Sold { sale, .. } = &told
             && key.is_some()
             && self.rng.random_bool(DOUBTED)
         {
@@ -148,8 +148,8 @@ impl Buyer {
             let is_rewound = effect.is_some_and(|effect| effect.rewinds_ledger(stall.lock.row()));
             let is_same = match &again {
                 _ if is_rewound => true,
-                Told::Sold { sale: again, repeated } => again == sale && *repeated,
-                Told::Not(_) => is_forgotten,
+                PurchaseResult::Sold { sale: again, repeated } => again == sale && *repeated,
+                PurchaseResult::Not(_) => is_forgotten,
                 _ => true,
             };
             if !is_same {
@@ -160,39 +160,39 @@ impl Buyer {
         let mut count = batch.count.lock();
         count.all += 1;
         match &told {
-            Told::Sold { sale, repeated } => {
+            PurchaseResult::Sold { sale, repeated } => {
                 count.unheard += u64::from(was_unsure && *repeated);
                 count.sell(sale.clone());
                 drop(count);
                 stall.note_sale(began);
             }
-            Told::Unsure => count.unknown += 1,
+            PurchaseResult::Unsure => count.unknown += 1,
             // If an earlier try was unsure, it may have sold before the store forgot the product.
-            Told::Absent => count.unknown += u64::from(was_unsure),
-            Told::Not(outcome) => count.fenced += u64::from(*outcome == Outcome::Fenced),
-            Told::Nobody => {}
+            PurchaseResult::Absent => count.unknown += u64::from(was_unsure),
+            PurchaseResult::Not(outcome) => count.fenced += u64::from(*outcome == Outcome::Fenced),
+            PurchaseResult::Nobody => {}
         }
         told
     }
 
     /// Sends a purchase to one of the servers. With a `key`, it may be sent several times.
-    async fn ask(&mut self, batch: &Batch, path: &str, key: Option<&OwnerToken>) -> Told {
+    async fn ask(&mut self, batch: &Batch, path: &str, key: Option<&OwnerToken>) -> PurchaseResult {
         let server = self.workload.server(self.rng.random_range(0..60));
         let mut request = Request::builder().method(Method::POST).uri(path);
         request = request.header(header::HOST, server.to_string());
         if let Some(key) = key {
             request = request.header("idempotency-key", key.as_str());
         }
-        let Ok(request) = request.body(Bytes::new()) else { return Told::Nobody };
+        let Ok(request) = request.body(Bytes::new()) else { return PurchaseResult::Nobody };
         let mut connection = match self.connections.remove(&server) {
             Some(connection) => connection,
             None => match time::timeout(ANSWER, Connection::open(server)).await {
                 Ok(Ok(connection)) => connection,
-                _ => return Told::Nobody,
+                _ => return PurchaseResult::Nobody,
             },
         };
         let Ok(Ok(reply)) = time::timeout(ANSWER, connection.send(request)).await else {
-            return Told::Unsure;
+            return PurchaseResult::Unsure;
         };
         // Drops connections to servers that were killed: they come back at another address.
         self.connections.retain(|at, _| self.workload.servers.read().contains(at));
@@ -203,39 +203,39 @@ impl Buyer {
         if head.status == StatusCode::OK {
             let Ok(reply) = serde_json::from_slice::<Reply>(&body) else {
                 count.wrong("a 200 response with an invalid body".to_owned());
-                return Told::Unsure;
+                return PurchaseResult::Unsure;
             };
             let is_late = reply.outcome == Outcome::Lost || reply.ttl_violated == Some(true);
             count.outlived += u64::from(is_late);
             return match (reply.outcome, reply.order_id) {
-                (Outcome::Sold, Some(sale)) => Told::Sold { sale, repeated },
+                (Outcome::Sold, Some(sale)) => PurchaseResult::Sold { sale, repeated },
                 (Outcome::Sold, None) => {
                     count.wrong("a sale without an order ID".to_owned());
-                    Told::Unsure
+                    PurchaseResult::Unsure
                 }
-                (outcome, _) => Told::Not(outcome),
+                (outcome, _) => PurchaseResult::Not(outcome),
             };
         }
         let problem: Problem = serde_json::from_slice(&body).unwrap_or_default();
         let kind = problem.r#type.rsplit(':').next().unwrap_or_default();
         match head.status {
-            StatusCode::NOT_FOUND if kind == "unknown-product" => Told::Absent,
-            StatusCode::TOO_MANY_REQUESTS => Told::Not(Outcome::Busy),
-            StatusCode::CONFLICT if kind == "idempotency-key-in-use" => Told::Unsure,
+            StatusCode::NOT_FOUND if kind == "unknown-product" => PurchaseResult::Absent,
+            StatusCode::TOO_MANY_REQUESTS => PurchaseResult::Not(Outcome::Busy),
+            StatusCode::CONFLICT if kind == "idempotency-key-in-use" => PurchaseResult::Unsure,
             StatusCode::SERVICE_UNAVAILABLE
                 if HONEST.contains(&kind) && head.headers.contains_key(header::RETRY_AFTER) =>
             {
-                Told::Unsure
+                PurchaseResult::Unsure
             }
             status => {
                 count.wrong(format!("{status}: {}", problem.detail));
-                Told::Unsure
+                PurchaseResult::Unsure
             }
         }
     }
 }
 
-impl Told {
+impl PurchaseResult {
     fn name(&self) -> &'static str {
         match self {
             Self::Sold { repeated: true, .. } => "a different sale",

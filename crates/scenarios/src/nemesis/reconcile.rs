@@ -46,7 +46,7 @@ pub struct Audited {
 
 /// A kind of finding against a strategy or a server.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Breach {
+pub enum Violation {
     /// The ledger has fewer sales than buyers were told, or more than can be.
     Ledger,
     /// `/audit` says ok although the numbers do not add up.
@@ -86,11 +86,11 @@ impl Count {
 
     /// Gives all findings, each with what was seen. If the ledger is lost, what buyers were told is
     /// compared with the units on sale.
-    pub fn judge(&self, audited: Option<&Audited>) -> Vec<(Breach, String)> {
-        let mut found: Vec<(Breach, String)> = self
+    pub fn judge(&self, audited: Option<&Audited>) -> Vec<(Violation, String)> {
+        let mut found: Vec<(Violation, String)> = self
             .wrongs
             .iter()
-            .map(|(it, times)| (Breach::Told, format!("{it} ({times})")))
+            .map(|(it, times)| (Violation::Told, format!("{it} ({times})")))
             .collect();
         let Self { units, sold, unknown, .. } = *self;
         let told = format!("{sold} of {units} units confirmed, {unknown} unknown");
@@ -98,21 +98,21 @@ impl Count {
         if let Some(Audited { ok, stock, initial, sold: ledger, evidence }) = audited {
             let seen = format!("{told}; {ledger} in the ledger, {stock} in stock");
             if !(sold..=sold + unknown).contains(&(*ledger).max(0).unsigned_abs()) {
-                found.push((Breach::Ledger, seen.clone()));
+                found.push((Violation::Ledger, seen.clone()));
             }
             let adds_up = ledger <= initial && stock + ledger == *initial;
             is_exact &= adds_up;
             if *ok && !is_exact {
-                found.push((Breach::Audit, format!("{seen}; /audit passed")));
+                found.push((Violation::Audit, format!("{seen}; /audit passed")));
             }
             if !ok {
                 let why = evidence.first().cloned().unwrap_or_default();
-                found.push((Breach::Twice, format!("{seen}; {why}")));
+                found.push((Violation::Twice, format!("{seen}; {why}")));
                 return found;
             }
         }
         if !is_exact {
-            found.push((Breach::Twice, told));
+            found.push((Violation::Twice, told));
         }
         found
     }
@@ -132,7 +132,7 @@ mod tests {
         Audited { ok, stock, initial: 10, sold, evidence: Vec::new() }
     }
 
-    fn breaches(count: &Count, audited: Option<&Audited>) -> Vec<Breach> {
+    fn breaches(count: &Count, audited: Option<&Audited>) -> Vec<Violation> {
         count.judge(audited).into_iter().map(|(breach, _)| breach).collect()
     }
 
@@ -149,14 +149,22 @@ mod tests {
     fn planted_breaches_are_found() {
         let found =
             |count: &Count, ledger, stock, ok| breaches(count, Some(&audited(ledger, stock, ok)));
-        assert_eq!(found(&count(7, 2), 6, 4, true), [Breach::Ledger], "a sale was forgotten");
-        assert_eq!(found(&count(7, 2), 10, 0, true), [Breach::Ledger], "one that nobody asked for");
-        assert_eq!(found(&count(7, 0), 7, 4, false), [Breach::Twice], "an update was lost");
-        assert_eq!(found(&count(11, 0), 11, 0, false), [Breach::Twice], "sold twice");
-        assert_eq!(found(&count(7, 0), 7, 4, true), [Breach::Audit, Breach::Twice], "a blind one");
-        assert_eq!(breaches(&count(11, 0), None), [Breach::Twice], "with no ledger left");
+        assert_eq!(found(&count(7, 2), 6, 4, true), [Violation::Ledger], "a sale was forgotten");
+        assert_eq!(
+            found(&count(7, 2), 10, 0, true),
+            [Violation::Ledger],
+            "one that nobody asked for"
+        );
+        assert_eq!(found(&count(7, 0), 7, 4, false), [Violation::Twice], "an update was lost");
+        assert_eq!(found(&count(11, 0), 11, 0, false), [Violation::Twice], "sold twice");
+        assert_eq!(
+            found(&count(7, 0), 7, 4, true),
+            [Violation::Audit, Violation::Twice],
+            "a blind one"
+        );
+        assert_eq!(breaches(&count(11, 0), None), [Violation::Twice], "with no ledger left");
         let mut two = count(7, 0);
         two.sell("3".to_owned());
-        assert_eq!(found(&two, 8, 2, true), [Breach::Told], "one sale for two buyers");
+        assert_eq!(found(&two, 8, 2, true), [Violation::Told], "one sale for two buyers");
     }
 }

@@ -9,7 +9,7 @@ use super::{
     Phase,
     checks::Record,
     faults::{FaultEffect, WANTED, is_control, may_stick},
-    reconcile::{Breach, Count},
+    reconcile::{Count, Violation},
     workload::Workload,
 };
 use locklab_cli::FaultName;
@@ -82,11 +82,11 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     let claim =
         "every confirmed sale is in the ledger, and any other sale there had an unknown outcome";
     let ends = format!("unknown outcomes: {unknown}");
-    check(Breach::Ledger, claim, format!("sales: {sold}, {ends}, ledgers: {ledgers}"), ledgers);
+    check(Violation::Ledger, claim, format!("sales: {sold}, {ends}, ledgers: {ledgers}"), ledgers);
     let claim = "/audit agrees with the counts";
-    check(Breach::Audit, claim, format!("audits: {ledgers}"), ledgers);
+    check(Violation::Audit, claim, format!("audits: {ledgers}"), ledgers);
     let claim = "every response is valid, and the only server error is 503";
-    check(Breach::Told, claim, format!("purchases: {purchases}"), *purchases);
+    check(Violation::Told, claim, format!("purchases: {purchases}"), *purchases);
     let unjudged: Vec<&String> = records.iter().flat_map(|record| &record.unjudged).collect();
     if !unjudged.is_empty() {
         part.unknown("every product is audited", first(&unjudged));
@@ -101,7 +101,7 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
 }
 
 /// What was seen of each breach of this kind.
-fn found<'a>(records: &'a [Record], breach: &Breach) -> Vec<&'a String> {
+fn found<'a>(records: &'a [Record], breach: &Violation) -> Vec<&'a String> {
     let all = records.iter().flat_map(|record| &record.breaches);
     all.filter(|(it, _)| it == breach).map(|(_, seen)| seen).collect()
 }
@@ -136,7 +136,7 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
 fn check_promise(part: &mut Part, record: &Record) {
     let Record { lock, excused, ledgers: (ledgers, _), count, .. } = record;
     let (name, sold, excused) = (lock.row().name, count.sold, *excused);
-    let twice = found(std::slice::from_ref(record), &Breach::Twice);
+    let twice = found(std::slice::from_ref(record), &Violation::Twice);
     let is_wrong = excused > 0 || !twice.is_empty();
     part.did(
         name,

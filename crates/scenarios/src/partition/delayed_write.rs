@@ -4,7 +4,7 @@
 use serde_json::json;
 use tokio::time::Duration;
 
-use super::Scene;
+use super::Context;
 use crate::{
     AGAIN, PATIENCE, Progress, Recorded, ScenarioError,
     harness::{
@@ -27,7 +27,7 @@ use locklab_shop::{
 const TTL: Duration = Duration::from_secs(1);
 
 /// Shows that the held-back write is accepted, refused, or never arrives, depending on the lock.
-pub async fn ghost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn ghost(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let safe = "control: with `safe`, the stale write is accepted and oversells";
     let watchdog = "control: with `watchdog`, the stale write is accepted and oversells";
     let fenced = "with `fenced`, the stale write is rejected, so there is no oversell";
@@ -41,7 +41,7 @@ pub async fn ghost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
     ] {
         let _progress =
             Progress::spinner(format!("Delaying the `{}` holder's write", lock.row().name));
-        let mut seen = meet(scene, lock, gives_up).await?;
+        let mut seen = meet(context, lock, gives_up).await?;
         seen.check(part, claim, seen.recorded.tally.sold == sold);
         if lock == StrategyId::Watchdog && !gives_up {
             seen.draw(part);
@@ -53,21 +53,21 @@ pub async fn ghost(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
 /// Two buyers want the same unit. The first writes into a network that has stopped. If it
 /// `gives_up`, the network works again only after it has closed its connection.
 async fn meet(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     lock: StrategyId,
     gives_up: bool,
 ) -> Result<Meeting, ScenarioError> {
     let (stock, product) = (Node::start(None, None).await?, Product::default());
     let mut labs = Vec::new();
     for url in [stock.url.clone(), stock.server()?.url()] {
-        let mut config = scene.config.with_servers(&[(Backend::Redis, url)]);
+        let mut config = context.config.with_servers(&[(Backend::Redis, url)]);
         config.stock = 0;
         if !gives_up {
             config.command_timeout = PATIENCE;
         }
         labs.push(Lab::open(&config).await?);
     }
-    note_versions(&labs[0], scene.servers).await;
+    note_versions(&labs[0], context.servers).await;
     labs[1].shop().reset(&product, 1, Some(lock)).await?;
     // The first buyer has checked its lease, and pauses until the partition begins.
     let order = Order { ttl: TTL, ..Order::of(lock, product.clone()) };

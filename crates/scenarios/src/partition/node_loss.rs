@@ -8,9 +8,9 @@ use strum::VariantArray;
 use tokio::time::{Duration, Instant};
 
 use super::{
-    Scene,
+    Context,
     testbed::Testbed,
-    workload::{Attempt, Crowd, sold},
+    workload::{Attempt, Clients, sold},
 };
 use crate::{Progress, Recorded, ScenarioError};
 use locklab_cli::How;
@@ -39,13 +39,13 @@ struct Outage {
 
 /// Two of five nodes fail, and purchases continue. In the control, three fail, and nothing is sold.
 pub async fn minority(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     testbed: &mut Testbed,
     how: How,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let progress = Progress::spinner(format!("Selling with {MINORITY} of 5 nodes {}", state(how)));
-    let seen = go_away(scene, testbed, how, MINORITY, part).await?;
+    let seen = go_away(context, testbed, how, MINORITY, part).await?;
     let sales = sold(&seen.tried).count();
     let claim = format!("purchases continue with 2 of 5 nodes {}", state(how));
     check_sales(part, claim, &seen.tried, sales > 0);
@@ -55,11 +55,11 @@ pub async fn minority(
         let claim = "every sale had 3 votes granted and 2 failed";
         part.check(claim, format!("{as_expected} of {sales}"), as_expected == sales);
     }
-    let is_exact = seen.recorded.is_exact(scene.args.purchases);
+    let is_exact = seen.recorded.is_exact(context.args.purchases);
     part.check("every unit is sold exactly once", seen.recorded.numbers(), is_exact);
 
     progress.say(format!("Running the control with {MAJORITY} of 5 nodes {}", state(how)));
-    let control = go_away(scene, testbed, how, MAJORITY, part).await?;
+    let control = go_away(context, testbed, how, MAJORITY, part).await?;
     let claim = format!("control: nothing is sold with 3 of 5 nodes {}", state(how));
     part.check(claim, outcomes(&control.tried), sold(&control.tried).count() == 0);
     Ok(())
@@ -67,14 +67,14 @@ pub async fn minority(
 
 /// Three of five nodes fail, and recover.
 pub async fn majority(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     testbed: &mut Testbed,
     how: How,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let delay = scene.args.restart_delay;
+    let delay = context.args.restart_delay;
     let _progress = Progress::spinner(format!("Selling with {MAJORITY} of 5 nodes {}", state(how)));
-    let seen = go_away(scene, testbed, how, MAJORITY, part).await?;
+    let seen = go_away(context, testbed, how, MAJORITY, part).await?;
     let is_met = seen.tried.iter().all(|it| it.outcome == Outcome::Unavailable);
     let claim = format!("every purchase is `unavailable` with 3 of 5 nodes {}", state(how));
     part.check(claim, outcomes(&seen.tried), is_met);
@@ -86,7 +86,7 @@ pub async fn majority(
         let text = format!("first sale after {ms:.0} ms");
         part.check(claim, text, seen.recovery >= delay);
     }
-    let is_exact = seen.recorded.is_exact(scene.args.purchases);
+    let is_exact = seen.recorded.is_exact(context.args.purchases);
     let claim = "after recovery, every unit is sold exactly once";
     part.check(claim, seen.recorded.numbers(), is_exact);
     Ok(())
@@ -95,26 +95,26 @@ pub async fn majority(
 /// Sells a product until it is sold out, while `away` nodes fail and recover. Adds the records to
 /// the part.
 async fn go_away(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     testbed: &mut Testbed,
     how: How,
     away: usize,
     part: &mut Part,
 ) -> Result<Outage, ScenarioError> {
-    let (args, lock, product) = (scene.args, StrategyId::Redlock, Product::default());
+    let (args, lock, product) = (context.args, StrategyId::Redlock, Product::default());
     let shops: Vec<_> = testbed.labs.iter().map(|lab| Arc::clone(lab.shop())).collect();
     shops[0].reset(&product, args.purchases, Some(lock)).await?;
     let patience = || {
         let (base, cap) = (Duration::from_millis(10), Duration::from_millis(100));
         RetryOptions { policy: RetryPolicy::Jitter, base, cap, ..RetryOptions::default() }
     };
-    let mut crowd = Crowd::send(&shops, args, lock, patience).await?;
+    let mut clients = Clients::send(&shops, args, lock, patience).await?;
     try_join_all(testbed.nodes[..away].iter_mut().map(|node| node.go(how))).await?;
     let broken = Instant::now();
     let tried = if away == MAJORITY {
-        crowd.tried_since(broken).await?
+        clients.tried_since(broken).await?
     } else {
-        crowd.leave().await?.into_iter().filter(|it| it.began >= broken).collect()
+        clients.leave().await?.into_iter().filter(|it| it.began >= broken).collect()
     };
     let healed = Instant::now();
     try_join_all(testbed.nodes[..away].iter_mut().map(|node| node.come_back(how))).await?;
@@ -122,8 +122,8 @@ async fn go_away(
     if away == MAJORITY {
         let first =
             |all: &[Attempt]| sold(all).filter(|it| it.began >= broken).map(|it| it.ended).min();
-        recovery = crowd.until("sales resume", first).await?.duration_since(healed);
-        crowd.leave().await?;
+        recovery = clients.until("sales resume", first).await?.duration_since(healed);
+        clients.leave().await?;
     }
     testbed.until_back().await?;
     let recorded = Recorded::of_all(&testbed.labs, &product, lock).await?;

@@ -7,10 +7,10 @@ use serde_json::json;
 use tokio::time::Instant;
 
 use super::{
-    Scene,
+    Context,
     node_loss::{check_sales, outcomes, past, state},
     testbed::HISTORY,
-    workload::{Attempt, Crowd, sold},
+    workload::{Attempt, Clients, sold},
 };
 use crate::{
     AGAIN, PATIENCE, Progress, Recorded, ScenarioError,
@@ -27,7 +27,7 @@ use locklab_shop::{
 
 /// Which servers fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Who {
+enum Target {
     /// The server to which Locklab sends its commands.
     Used,
     Leader,
@@ -35,7 +35,7 @@ enum Who {
     Majority,
 }
 
-impl Who {
+impl Target {
     /// The name for reports.
     fn label(self, how: How) -> &'static str {
         if self == Self::Used { "the connected server" } else { self.name(how) }
@@ -62,7 +62,7 @@ struct Ensemble {
 
 /// Injects each of the requested kinds of failure.
 pub async fn away(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     lock: StrategyId,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
@@ -70,16 +70,16 @@ pub async fn away(
     if !part.evidence.contains(&told) {
         part.evidence.push(told);
     }
-    for how in &scene.args.hows {
+    for how in &context.args.hows {
         // Killed servers stay down, so the leader is killed in a new ensemble.
-        let rounds: &[&[Who]] = match how {
-            How::Kill => &[&[Who::Used, Who::Majority], &[Who::Leader]],
-            How::Stop | How::Cut => &[&[Who::Used, Who::Leader, Who::Majority]],
+        let rounds: &[&[Target]] = match how {
+            How::Kill => &[&[Target::Used, Target::Majority], &[Target::Leader]],
+            How::Stop | How::Cut => &[&[Target::Used, Target::Leader, Target::Majority]],
         };
         for round in rounds {
-            let mut ensemble = Ensemble::open(scene, lock).await?;
+            let mut ensemble = Ensemble::open(context, lock).await?;
             for who in *round {
-                ensemble.lose(scene, *who, *how, part).await?;
+                ensemble.lose(context, *who, *how, part).await?;
             }
             ensemble.lab.close().await;
         }
@@ -88,15 +88,15 @@ pub async fn away(
 }
 
 impl Ensemble {
-    async fn open(scene: &Scene<'_>, lock: StrategyId) -> Result<Self, ScenarioError> {
+    async fn open(context: &Context<'_>, lock: StrategyId) -> Result<Self, ScenarioError> {
         let (name, backend) = (lock.row().name, lock.row().backend);
         let _progress = Progress::spinner(format!("Starting {SERVERS} servers for `{name}`"));
         let (servers, place) = ensemble(backend).await?;
         // The lab starts the Redis of the stock.
-        let mut config = scene.config.with_servers(&[(backend, place)]).keeping(HISTORY);
+        let mut config = context.config.with_servers(&[(backend, place)]).keeping(HISTORY);
         config.stock = 0;
         let lab = Lab::open(&config).await?;
-        note_versions(&lab, scene.servers).await;
+        note_versions(&lab, context.servers).await;
         let ensemble = Self { servers, lab, lock };
         ensemble.until_available().await?;
         Ok(ensemble)
@@ -109,19 +109,19 @@ impl Ensemble {
     }
 
     /// The indices of the servers that are meant, of those that were not killed.
-    async fn find(&self, who: Who, how: How) -> Result<Vec<usize>, ScenarioError> {
+    async fn find(&self, who: Target, how: How) -> Result<Vec<usize>, ScenarioError> {
         let is_living = |at: &usize| self.servers[*at].server().is_ok();
         let mut living: Vec<usize> = (0..SERVERS).filter(is_living).collect();
         let found = match who {
-            Who::Majority => {
+            Target::Majority => {
                 if how != How::Cut {
                     // The one that is left alone cannot go on.
                     living.pop();
                 }
                 return Ok(living);
             }
-            Who::Leader => Some(leader(&self.servers, self.lock.row().backend).await?),
-            Who::Used => match &self.lab.backends().etcd {
+            Target::Leader => Some(leader(&self.servers, self.lock.row().backend).await?),
+            Target::Used => match &self.lab.backends().etcd {
                 Ok(etcd) => etcd.member(),
                 Err(_) => living.into_iter().find(|&at| self.servers[at].is_used()),
             },
@@ -135,12 +135,12 @@ impl Ensemble {
     /// Sells a product until it is sold out, while servers fail and recover.
     async fn lose(
         &mut self,
-        scene: &Scene<'_>,
-        who: Who,
+        context: &Context<'_>,
+        who: Target,
         how: How,
         part: &mut Part,
     ) -> Result<(), ScenarioError> {
-        let (args, lock, product) = (scene.args, self.lock, Product::default());
+        let (args, lock, product) = (context.args, self.lock, Product::default());
         let what = format!("{} is {}", who.label(how), state(how));
         let _progress =
             Progress::spinner(format!("Selling with `{}` while {what}", lock.row().name));
@@ -154,21 +154,21 @@ impl Ensemble {
             wait: PATIENCE,
             ..RetryOptions::default()
         };
-        let mut crowd = Crowd::send(&[shop], args, lock, patience).await?;
+        let mut clients = Clients::send(&[shop], args, lock, patience).await?;
         let gone = self.find(who, how).await?;
         for &at in &gone {
             self.servers[at].go(how).await?;
         }
         let broken = Instant::now();
-        if who == Who::Majority {
-            let tried = crowd.tried_since(broken).await?;
+        if who == Target::Majority {
+            let tried = clients.tried_since(broken).await?;
             let claim = format!("control: when {what}, nothing is sold");
             part.check(claim, outcomes(&tried), sold(&tried).count() == 0);
             if how == How::Kill {
                 return Ok(());
             }
         } else {
-            let mut tried = crowd.leave().await?;
+            let mut tried = clients.leave().await?;
             tried.retain(|it| it.ended >= broken);
             // A ZooKeeper session first has to find another server. Purchases fail in the meantime,
             // and say so.
@@ -198,7 +198,7 @@ impl Ensemble {
             self.servers[at].come_back(how).await?;
         }
         // Without a majority, nobody could buy the rest until now.
-        crowd.leave().await?;
+        clients.leave().await?;
         let recorded = Recorded::of(&self.lab, &product, lock).await?;
         let claim = format!("when {what}, every unit is sold exactly once");
         part.check(claim, recorded.numbers(), recorded.is_exact(args.purchases));

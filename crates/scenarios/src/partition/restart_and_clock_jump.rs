@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use tokio::time::{Duration, Instant};
 
 use super::{
-    Scene, fenced,
+    Context, fenced,
     testbed::{Testbed, Wanted},
 };
 use crate::{
@@ -35,7 +35,7 @@ const BEYOND: Duration = Duration::from_secs(5);
 
 /// What happens while the first buyer works.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Harm {
+enum Fault {
     Nothing,
     /// The third node crashes, and is restarted empty.
     NodeCrashes,
@@ -47,16 +47,16 @@ enum Harm {
 
 /// A node that has voted crashes and forgets its vote. With a restart delay, it does not vote again
 /// before the lease has expired.
-pub async fn restart(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    for (is_control, delay) in [(true, Duration::ZERO), (false, scene.args.restart_delay)] {
+pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+    for (is_control, delay) in [(true, Duration::ZERO), (false, context.args.restart_delay)] {
         let ms = delay.as_millis() as u64;
         let _progress =
             Progress::spinner(format!("Restarting a Redlock node (restart delay {ms} ms)"));
         let mut testbed =
-            scene.testbed(Wanted { restart_delay: delay, ..scene.wanted() }, part).await?;
+            context.testbed(Wanted { restart_delay: delay, ..context.wanted() }, part).await?;
         let conditions = json!({ "restart_delay_ms": ms });
-        let (lock, harm) = (StrategyId::Redlock, Harm::NodeCrashes);
-        let mut seen = meet(scene, &mut testbed, lock, harm, conditions).await?;
+        let (lock, fault) = (StrategyId::Redlock, Fault::NodeCrashes);
+        let mut seen = meet(context, &mut testbed, lock, fault, conditions).await?;
         if is_control {
             let claim = "control: without a restart delay, two buyers hold the lock and oversell";
             seen.check(part, claim, seen.is_sold_twice());
@@ -73,8 +73,8 @@ pub async fn restart(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioE
 }
 
 /// The clock of a node is stepped by more than the ttl, so that its key expires too early.
-pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let (lock, step_ms) = (StrategyId::Redlock, (scene.args.ttl + BEYOND).as_millis() as u64);
+pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+    let (lock, step_ms) = (StrategyId::Redlock, (context.args.ttl + BEYOND).as_millis() as u64);
     let stepped_claim = format!(
         "when one node's clock jumps by {step_ms} ms, two buyers hold the lock and oversell"
     );
@@ -85,8 +85,8 @@ pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
             "`{name}` does not oversell when the clock jumps on the Redis that stores the stock"
         )
     };
-    let wanted = Wanted { clocks: true, all: true, ..scene.wanted() };
-    let mut testbed = match scene.testbed(wanted, part).await {
+    let wanted = Wanted { clocks: true, all: true, ..context.wanted() };
+    let mut testbed = match context.testbed(wanted, part).await {
         Ok(testbed) => testbed,
         // Without libfaketime, no clock can be stepped.
         Err(ScenarioError::System(error)) if error.kind() == io::ErrorKind::NotFound => {
@@ -100,10 +100,10 @@ pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
     };
     let progress = Progress::spinner("Running the control without a clock jump");
     let conditions = json!({ "step_ms": 0 });
-    let control = meet(scene, &mut testbed, lock, Harm::Nothing, conditions).await?;
+    let control = meet(context, &mut testbed, lock, Fault::Nothing, conditions).await?;
     progress.say("Advancing a Redlock node's clock");
     let conditions = json!({ "step_ms": step_ms });
-    let mut seen = meet(scene, &mut testbed, lock, Harm::NodeSteps, conditions).await?;
+    let mut seen = meet(context, &mut testbed, lock, Fault::NodeSteps, conditions).await?;
     seen.check(part, stepped_claim, seen.is_sold_twice());
     seen.draw(part);
     control.check(part, control_claim, control.is_kept_out());
@@ -115,7 +115,7 @@ pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
         }
         progress.say(format!("Advancing the Redis clock while `{name}` is held"));
         let conditions = json!({ "step_ms": step_ms, "lock": name });
-        let seen = meet(scene, &mut testbed, lock, Harm::StockSteps, conditions).await?;
+        let seen = meet(context, &mut testbed, lock, Fault::StockSteps, conditions).await?;
         seen.check(part, claim, seen.recorded.is_exact(1));
     }
     testbed.close().await;
@@ -125,16 +125,16 @@ pub async fn clock(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
 /// Two buyers want the same unit, from two labs. Two nodes are cut off when the first buyer comes,
 /// and are back when the second one does.
 async fn meet(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     testbed: &mut Testbed,
     lock: StrategyId,
-    harm: Harm,
+    fault: Fault,
     conditions: Value,
 ) -> Result<Meeting, ScenarioError> {
-    let (ttl, product) = (scene.args.ttl, Product::default());
+    let (ttl, product) = (context.args.ttl, Product::default());
     testbed.until_back().await?;
     testbed.labs[0].shop().reset(&product, 1, Some(lock)).await?;
-    let has_nodes = harm != Harm::StockSteps;
+    let has_nodes = fault != Fault::StockSteps;
     if has_nodes {
         // Wait until the nodes are marked down, so that they are sent nothing that could arrive
         // later.
@@ -154,14 +154,14 @@ async fn meet(
         return Err(ScenarioError::NotMeasured(why.to_owned()));
     }
     let ends = Instant::now() + work;
-    match harm {
-        Harm::Nothing => {}
-        Harm::NodeCrashes => {
+    match fault {
+        Fault::Nothing => {}
+        Fault::NodeCrashes => {
             testbed.nodes[THIRD].go(How::Kill).await?;
             testbed.nodes[THIRD].come_back(How::Kill).await?;
         }
-        Harm::NodeSteps => step(testbed.nodes[THIRD].clock.as_mut(), ttl)?,
-        Harm::StockSteps => step(testbed.stock.clock.as_mut(), ttl)?,
+        Fault::NodeSteps => step(testbed.nodes[THIRD].clock.as_mut(), ttl)?,
+        Fault::StockSteps => step(testbed.stock.clock.as_mut(), ttl)?,
     }
     if has_nodes {
         for node in CUT {

@@ -9,7 +9,7 @@ use nix::sys::signal::Signal;
 use serde_json::{Value, json};
 use tokio::time::{self, Duration};
 
-use super::{Scene, fenced, testbed::Wanted};
+use super::{Context, fenced, testbed::Wanted};
 use crate::{
     AGAIN, PATIENCE, Progress, Recorded, ScenarioError, harness::holder_process::asking, poll,
 };
@@ -29,8 +29,8 @@ const PAUSE: Duration = Duration::from_secs(5);
 const BASE: Duration = Duration::from_millis(50);
 
 /// Shows that the writes of a stopped server are accepted or refused, depending on the lock.
-pub async fn pause(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let testbed = scene.open(Wanted { all: true, ..scene.wanted() }).await?;
+pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+    let testbed = context.open(Wanted { all: true, ..context.wanted() }).await?;
     let mut locks = Vec::new();
     for lock in [StrategyId::Safe, StrategyId::Redlock].into_iter().chain(fenced()) {
         match testbed.labs[0].backends().unavailable_reason(lock.row()) {
@@ -48,14 +48,14 @@ pub async fn pause(scene: &Scene<'_>, part: &mut Part) -> Result<(), ScenarioErr
         fresh.reset(&product(lock), 1, Some(lock)).await?;
     }
     let purchases = locks.iter().map(|&lock| {
-        let (address, path) = (stale.address(), path(scene, lock));
+        let (address, path) = (stale.address(), path(context, lock));
         tokio::spawn(async move { ask(address, Method::POST, &path).await })
     });
     let purchases: Vec<_> = purchases.collect();
     until_paused(&stale, locks.len()).await?;
     stale.signal(Signal::SIGSTOP).map_err(io::Error::from)?;
     let sales = locks.iter().map(async |&lock| {
-        let (ttl, patience) = (scene.args.ttl, asking(BASE, PATIENCE));
+        let (ttl, patience) = (context.args.ttl, asking(BASE, PATIENCE));
         fresh.purchase(&Order { ttl, patience, ..Order::of(lock, product(lock)) }).await
     });
     let sales = join_all(sales).await;
@@ -111,9 +111,9 @@ fn claim(lock: StrategyId) -> String {
 }
 
 /// The request for a purchase that pauses after its lease check.
-fn path(scene: &Scene<'_>, lock: StrategyId) -> String {
+fn path(context: &Context<'_>, lock: StrategyId) -> String {
     let (name, product, pause) = (lock.row().name, product(lock), PAUSE.as_millis());
-    let ttl = scene.args.ttl.as_micros();
+    let ttl = context.args.ttl.as_micros();
     format!("/purchase?product={product}&lock={name}&ttl={ttl}us&fault=pause:{pause}ms@write")
 }
 

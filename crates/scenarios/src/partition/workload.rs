@@ -39,13 +39,13 @@ pub struct Attempt {
 }
 
 /// All buyers of the default product.
-pub struct Crowd {
+pub struct Clients {
     attempts: watch::Receiver<Vec<Attempt>>,
     /// They end when this is dropped.
     _buyers: JoinSet<()>,
 }
 
-impl Crowd {
+impl Clients {
     /// Starts buyers, spread evenly over these shops, and waits until they have bought a sixth of
     /// the units. Each purchase gets fresh retry options.
     pub async fn send(
@@ -77,10 +77,10 @@ impl Crowd {
         }
         // Only the buyers hold the sender, so that nobody waits for more when all have ended.
         drop(sender);
-        let (mut crowd, some) = (Self { attempts, _buyers: buyers }, args.purchases / 6);
+        let (mut clients, some) = (Self { attempts, _buyers: buyers }, args.purchases / 6);
         let have_bought = |all: &[Attempt]| (sold(all).count() as u64 >= some).then_some(());
-        crowd.until("the first units are sold", have_bought).await?;
-        Ok(crowd)
+        clients.until("the first units are sold", have_bought).await?;
+        Ok(clients)
     }
 
     /// Waits until `see` finds what it looks for in the purchases that have ended.
@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     /// A crowd with one buyer, who gets a unit after each of these pauses, in s.
-    fn crowd(pauses: &'static [u64]) -> Crowd {
+    fn clients(pauses: &'static [u64]) -> Clients {
         let (sender, attempts) = watch::channel(Vec::new());
         let mut buyers = JoinSet::new();
         buyers.spawn(async move {
@@ -154,14 +154,14 @@ mod tests {
                 sender.send_modify(|attempts| attempts.push(sale));
             }
         });
-        Crowd { attempts, _buyers: buyers }
+        Clients { attempts, _buyers: buyers }
     }
 
     #[tokio::test(start_paused = true)]
     async fn units_are_waited_for_while_some_are_sold() {
-        let slow = crowd(&[40; 5]).leave().await;
+        let slow = clients(&[40; 5]).leave().await;
         assert_eq!(slow.unwrap().len(), 5);
-        let stuck = crowd(&[1, 70]).leave().await;
+        let stuck = clients(&[1, 70]).leave().await;
         assert!(stuck.unwrap_err().to_string().contains("1 purchases"));
     }
 }
