@@ -40,7 +40,7 @@ fn invalid_usage_is_exit_code_64() {
         (&["failover", "--part=wait,nosuch"], "invalid value 'nosuch'"),
         (&["partition", "--part=ghost,nosuch"], "invalid value 'nosuch'"),
         (&["partition", "--how=stop,nosuch"], "invalid value 'nosuch'"),
-        (&["partition", "--part=ghost,clock", "--how=stop"], "--how: leave it out"),
+        (&["partition", "--part=ghost,clock", "--how=stop"], "--how has no effect"),
     ] {
         let said = refused(arguments);
         assert!(said.contains(told), "{arguments:?}: {said}");

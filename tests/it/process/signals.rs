@@ -116,7 +116,7 @@ async fn interrupted_scenario_reports_partial_results() {
     assert!(words.join(" ").contains("; servers: redis "), "{shown}");
     // It would go on for minutes.
     let choose = ["choose-ttl", "--samples=300000", "--work-p50=1ms", "--work-p99=2ms"];
-    let shown = cut_short(&choose, "purchases under safe", 3).await;
+    let shown = cut_short(&choose, "purchases with `safe`", 1).await;
     assert!(shown.contains("Hold times (samples: "), "{shown}");
 }
 
@@ -131,10 +131,10 @@ async fn interrupted_scenario_reports_completed_runs() {
     let partition = [&["partition", "--part=minority"], &hows[..]].concat();
     let shown = cut_short(&partition, "nodes killed", 1).await;
     let words: Vec<&str> = shown.split_whitespace().collect();
-    assert!(words.join(" ").contains("when two of five nodes are stopped"), "{shown}");
+    assert!(words.join(" ").contains("purchases continue with 2 of 5 nodes paused"), "{shown}");
     let leader = ["leader", "--lock=fenced", "--rounds=20"];
     let shown = cut_short(&leader, "round 2", 1).await;
-    assert!(shown.contains("pass the lock service never has two leaders at once"), "{shown}");
+    assert!(shown.contains("as expected: the backend never grants leadership"), "{shown}");
 }
 
 /// Whoever writes the hold times may never come to an end.
