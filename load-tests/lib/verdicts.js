@@ -52,6 +52,8 @@ export function reasonsOf(crossed, metrics) {
   const has = (metric) => all.some(({ name }) => name === metric);
   const implied = has('units_oversold') ? ['lost_updates', 'audits_ok', 'units_sold'] : [];
   if (has('lost_updates')) implied.push('audits_ok');
+  // Without a ledger, the number of units sold is unknown.
+  if (!ledger && has('audits_ok')) implied.push('units_sold');
   const reasons = all.filter(({ name }) => !implied.includes(name));
   reasons.sort((a, b) => a.rank - b.rank);
   const more = reasons.length - REASONS_MAX;
