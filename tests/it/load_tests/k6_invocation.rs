@@ -15,7 +15,7 @@ use crate::{
             world,
         },
         locklab_server::{Server, until},
-        proxy::Port,
+        proxy::{Port, Proxy},
     },
 };
 
@@ -229,15 +229,18 @@ async fn exit_codes_match_the_readme() {
         rows.flat_map(|codes| codes.split(", ")).map(|code| code.parse().unwrap()).collect();
 
     let server = Server::start(PATIENT);
-    let far = Relay::far(&[&server.url], Duration::from_millis(300)).await;
+    let no_audit = Proxy::start(&server.url).await;
+    no_audit.hold_at("GET /audit");
+    let no_audit_url = format!("http://{}", no_audit.address);
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let silent = format!("http://{}", silent.local_addr().unwrap());
     let taken = server.url.replace("http://", "--address=");
     let ended = [
         (0, &server.url, "VUS=2"),
         (THRESHOLD_CROSSED, &server.url, "--no-teardown"),
-        (100, &silent, "K6_SETUP_TIMEOUT=1s"),
-        (101, &far.url, "K6_TEARDOWN_TIMEOUT=100ms"),
+        // These timeouts include loading the script. If one expires during that, k6 exits with 255.
+        (100, &silent, "K6_SETUP_TIMEOUT=10s"),
+        (101, &no_audit_url, "K6_TEARDOWN_TIMEOUT=10s"),
         (104, &server.url, "K6_VUS=many"),
         (106, &server.url, &taken),
         (SCRIPT_EXCEPTION, &server.url, "VUS=many"),
@@ -245,7 +248,10 @@ async fn exit_codes_match_the_readme() {
         (255, &server.url, "--out=nowhere"),
     ];
     let ended = ended.map(async |(code, url, option)| {
-        k6(url, "oversell-test.js", &[option]).await.ended_with(code);
+        let run = k6(url, "oversell-test.js", &[option]).await.ended_with(code);
+        if code == THRESHOLD_CROSSED {
+            run.says("FAIL: the ledger was not read\n");
+        }
         code
     });
     let stopped = [103, 105].map(async |code| {
