@@ -25,14 +25,14 @@ use locklab_shop::{
 /// The strategies that need the stores, and nothing else.
 const STORES: [StrategyId; 3] =
     [StrategyId::PostgresAtomic, StrategyId::MysqlAtomic, StrategyId::Atomic];
-/// How long buyers come again who find it sold out. Reservations end long before.
+/// How long buyers retry while the product is sold out. Reservations expire much earlier.
 const OPEN: Duration = Duration::from_secs(7);
 /// The delay of a late payment.
 const LATE: Duration = Duration::from_secs(4);
 /// The interval between sweeps for expired reservations, and between buyers' retries.
 const AGAIN: Duration = Duration::from_millis(100);
 
-/// What a buyer does who has taken a unit.
+/// What a buyer does after reserving a unit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Fate {
@@ -42,7 +42,7 @@ enum Fate {
     PaysLate,
 }
 
-/// How it ended for a buyer.
+/// The outcome of a buyer's order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Ended {
@@ -56,19 +56,19 @@ enum Ended {
 pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioError> {
     let harness = Harness::open(config, &STORES, 0).await?;
     let mut report = harness.report("charge", Some(args.seed)).await;
-    let bar = Progress::spinner("charge: buyers take a unit, and pay for it");
+    let bar = Progress::spinner("Reserving and charging");
     let parts = join_all(STORES.map(async |id| {
         let store = id.row().store;
-        let wants = counted(args.stock, "unit", "units");
+        let stock = counted(args.stock, "unit", "units");
         let mut part = Part::new(format!(
-            "{}: {} buyers want {wants}, and pay when they have taken one",
+            "{}: {} buyers reserve and then pay, {stock} in stock",
             store.name(),
             args.concurrency
         ));
-        if harness.allows(id, &mut part, "every unit is paid for, or on sale again")
+        if harness.allows(id, &mut part, "every unit is paid for or back in stock")
             && let Err(error) = show(&harness, store, args, &mut part).await
         {
-            part.unknown("it was shown to its end", error);
+            part.unknown("the scenario runs to completion", error);
         }
         part
     }))
@@ -102,24 +102,24 @@ async fn show(
     let (left, paid) = (sold.left, sold.paid);
     let tally = Tally { initial: units, stock: left, sold: paid };
     part.did(store.name(), LockOutcome::of(&tally, left + paid == units, false));
-    let seen = format!("{paid} paid and {left} on sale, of {units}");
-    part.check("every unit is paid for, or on sale again", seen, left + paid == units);
+    let seen = format!("{paid} paid, {left} left, stock {units}");
+    part.check("every unit is paid for or back in stock", seen, left + paid == units);
     let charged = sold.count(Ended::Paid);
-    let seen = format!("{charged} were charged, and {paid} have a unit");
-    part.check("whoever was charged and not refunded has a unit", seen, charged == paid);
+    let seen = format!("{charged} charged, {paid} with a unit");
+    part.check("every buyer who was charged and not refunded has a unit", seen, charged == paid);
     let missing = units - kept.left - kept.paid;
     part.check(
-        "for comparison, without an end of reservations, units are lost to buyers who never return",
-        format!("{missing} of {units} neither paid nor on sale"),
+        "control: if reservations never expire, abandoned orders leak units",
+        format!("{missing} of {units} neither paid for nor in stock"),
         missing > 0,
     );
     let ends = [Ended::Paid, Ended::Refused, Ended::Vanished, Ended::Refunded, Ended::SoldOut];
     let row = |name: &str, shop: &Sold| {
         [name.to_owned()].into_iter().chain(ends.map(|end| shop.count(end).to_string())).collect()
     };
-    let heads = ["reservations", "paid", "card refused", "vanished", "refunded", "sold out"];
-    let rows = vec![row("end", &sold), row("never end", &kept)];
-    part.table("How it ended for buyers", &heads, rows);
+    let heads = ["reservations", "paid", "declined", "abandoned", "refunded", "sold out"];
+    let rows = vec![row("expire", &sold), row("never expire", &kept)];
+    part.table("Order outcomes", &heads, rows);
     part.evidence.push(json!({ "buyers": sold.buyers, "left": left, "paid": paid }));
     Ok(())
 }

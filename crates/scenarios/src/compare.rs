@@ -35,7 +35,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         if harness.allows(lock, &mut part, checks::promise(lock, &load, &policies).claim()) {
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
             if let Err(error) = warm_up(&harness, lock, &load).await {
-                part.unknown("connections are made before anything is measured", error);
+                part.unknown("the warm-up completes", error);
             }
         }
         parts.push((lock, part));
@@ -46,8 +46,8 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         let own: Vec<&Sample> = samples.iter().filter(|it| it.cell.lock == lock).collect();
         let failed = failures.iter().filter(|(of, _)| *of == lock);
         if let Some((_, first)) = failed.clone().next() {
-            let why = format!("{} could not be; the first: {first}", failed.count());
-            part.unknown("everything is measured", why);
+            let why = format!("{} could not be measured. First error: {first}", failed.count());
+            part.unknown("every run is measured", why);
         }
         if !own.is_empty() {
             checks::judge(&mut part, lock, &load, &own);
@@ -92,12 +92,12 @@ async fn measure(
 ) -> (Vec<Sample>, Vec<(StrategyId, String)>) {
     let (mut samples, mut failures) = (Vec::new(), Vec::new());
     let mut rng = SmallRng::seed_from_u64(seed);
-    let bar = Progress::bar(u64::from(runs) * cells.len() as u64, "compare");
+    let bar = Progress::bar(u64::from(runs) * cells.len() as u64, "Comparing strategies");
     for run in 1..=runs {
         cells.shuffle(&mut rng);
         for &cell in &cells {
             let name = cell.name();
-            bar.say(format!("{name}, run {run} of {runs}"));
+            bar.say(format!("Measuring {name}, run {run} of {runs}"));
             let seed = seed.wrapping_add(run.into());
             let measured = harness.until_stopped(cell.measure(harness, load, run, seed)).await;
             let Some(measured) = measured else { return (samples, failures) };
@@ -113,6 +113,6 @@ async fn measure(
 
 pub fn title(lock: StrategyId, load: &Load) -> String {
     let Load { buyers, duration, work, ttl, processes, .. } = load;
-    let (name, who) = (lock.row().name, race::who(*buyers, *processes, ["buys", "buy"]));
-    format!("{name}: {who} for {duration:?} (work {work:?}, ttl {ttl:?})")
+    let (name, who) = (lock.row().name, race::who(*buyers, *processes, ["client", "clients"]));
+    format!("{name}: {who} for {duration:?} (work {work:?}, TTL {ttl:?})")
 }

@@ -28,7 +28,7 @@ use locklab_shop::{
 
 /// Units on sale when the holder is killed, as in the PHP lab.
 const UNITS: u64 = 5;
-/// The pause between two tries of the next buyer.
+/// The next buyer's retry delay.
 const BASE: Duration = Duration::from_millis(10);
 /// How much longer than a ttl the next buyer waits, because sessions end later than their ttl.
 const SLACK: Duration = Duration::from_secs(15);
@@ -37,10 +37,10 @@ const LATER: Duration = Duration::from_millis(100);
 /// How many records are kept of a product.
 const RECORDS: u32 = 100;
 
-/// What frees the lock of a holder that has died.
+/// What releases the lock of a crashed holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Frees {
-    /// Nothing has to, because this lock keeps nobody out.
+    /// Nothing: this strategy excludes no other process.
     Nobody,
     /// The end of the holder's connection, which the server notices.
     Connection,
@@ -71,11 +71,11 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
     context
         .show_each(asked, &each_once(&args.lock), async |harness, lock, progress| {
             let name = lock.row().name;
-            let what = if ttl_edge { "works for too long" } else { "is killed" };
-            progress.say(format!("a holder under {name} {what}"));
+            let what = if ttl_edge { "Overrunning the TTL of" } else { "Killing" };
+            progress.say(format!("{what} the `{name}` holder"));
             let title = match ttl_edge {
-                true => format!("{name}: the holder works for {work:?}, and the ttl is {ttl:?}"),
-                false => format!("{name}: the process of the holder is killed (ttl {ttl:?})"),
+                true => format!("{name}: slow lock holder (work {work:?}, TTL {ttl:?})"),
+                false => format!("{name}: the lock holder is killed (TTL {ttl:?})"),
             };
             let (mut part, mut runs) = (Part::new(title), Vec::new());
             if !harness.allows(lock, &mut part, "the next buyer is served") {
@@ -91,7 +91,7 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
                     blocked.extend(part.known(killed).flatten());
                 }
                 let lesson = "the next buyer waited {}";
-                part.waited("from the kill until the next buyer had the lock", lesson, blocked);
+                part.waited("recovery time (kill to next acquisition)", lesson, blocked);
             }
             (part, runs)
         })
@@ -172,7 +172,7 @@ impl Killed {
         let Self { ttl, before, at_once, next, .. } = self;
         let blocked_ms = self.blocked_ms();
         let seen = format!(
-            "while the holder lived: {}; just after the kill: {}; then {} after {blocked_ms:.0} ms",
+            "before the kill: {}; right after it: {}; with retries: {} after {blocked_ms:.0} ms",
             outcome(before),
             outcome(at_once),
             outcome(next)
@@ -180,32 +180,32 @@ impl Killed {
         let (is_served, kept_out) = (next.success, !before.success);
         match Frees::of(self.lock) {
             Frees::Nobody => {
-                let claim = "the dead holder keeps nobody out, so nobody has to wait";
+                let claim = "the killed process blocks no other buyer";
                 part.check(claim, seen, is_served && before.success && at_once.success);
             }
             Frees::Connection => {
                 let claim =
-                    "the lock is free when the holder's connection ends, before the ttl is over";
+                    "the lock is released when the holder's connection closes, before the TTL";
                 if is_served && kept_out && blocked_ms >= ttl.as_secs_f64() * 1e3 {
-                    let why = "which may have been the ttl: give more with --ttl";
+                    let why = "so the TTL may have expired first. Raise --ttl";
                     part.unknown(claim, format!("{seen}, {why}"));
                 } else {
                     part.check(claim, seen, is_served && kept_out);
                 }
             }
             Frees::Session => {
-                let claim = "the next buyer is served when the session of the dead holder is over";
+                let claim = "the next buyer is served once the killed holder's session expires";
                 part.check(claim, seen, is_served && kept_out && !at_once.success);
             }
             Frees::Ttl => {
                 // The lease was granted after the holder had begun, so it lasts at least this long.
                 let over_ns = self.began_ns + ttl.as_nanos() as u64;
-                let claim =
-                    "the next buyer is served, but not before the dead holder's lease is over";
+                let claim = "the next buyer is served only after the killed holder's lock expires";
                 let early = [before, at_once].into_iter().filter(|entry| entry.success);
                 let count = early.clone().count();
                 if count > 0 && early.clone().all(|entry| entry.ended_ns > over_ns) {
-                    let why = "the lease may have been over when they came: give more with --ttl";
+                    let why =
+                        "the lock may have expired before the other buyers arrived. Raise --ttl";
                     part.unknown(claim, format!("{seen}; {why}"));
                 } else {
                     let is_late = self.has_ns >= over_ns;
@@ -215,19 +215,18 @@ impl Killed {
         }
     }
 
-    /// Checks that units were sold only to buyers who were told so.
+    /// Checks that the units sold match the confirmed purchases.
     fn judge_sales(&self, part: &mut Part) {
         let Self { before, at_once, next, recorded, .. } = self;
         let told = [before, at_once, next].into_iter().filter(|entry| entry.success).count();
-        let seen =
-            format!("buyers who were told that they have a unit: {told}; {}", recorded.numbers());
+        let seen = format!("confirmed purchases: {told}; {}", recorded.numbers());
         let (is_ok, sold) = (recorded.verdict.ok, recorded.tally.sold - told as i64);
         if self.lock.row().steps.contains(&Step::Enqueue) {
             // The ticket of the dead holder is still in the queue, and may be served.
-            let claim = "the order of the dead holder is served once at most";
+            let claim = "the killed holder's order is processed at most once";
             part.check(claim, seen, is_ok && (0..=1).contains(&sold));
         } else {
-            let claim = "the unfinished purchase of the dead holder sells nothing";
+            let claim = "the killed holder's unfinished purchase sells nothing";
             part.check(claim, seen, is_ok && sold == 0);
         }
     }
@@ -340,12 +339,12 @@ async fn outlast(
     let late = runs.iter().filter(|run| run.entries.iter().any(|entry| entry.ttl_violated)).count();
     let all = runs.len();
     let seen =
-        format!("the holder's purchase: {ends}; runs with an outlived lease: {late} of {all}");
+        format!("the holder's purchase: {ends}; runs in which the lock expired: {late} of {all}");
     if promise == Promise::Oversell && Frees::of(lock) == Frees::Ttl {
-        part.check("the holder works on after its lease is over", seen, late == all);
+        part.check("the holder keeps working after its lock expires", seen, late == all);
     } else if lock.row().expected == Expected::ExactAlways && work > ttl {
         let is_refused = holders().all(|entry| !entry.success || !entry.ttl_violated);
-        part.check("nothing is sold under a lease that is over", seen, is_refused);
+        part.check("a stale holder sells nothing", seen, is_refused);
     }
     runs
 }

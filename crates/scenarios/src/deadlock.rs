@@ -34,7 +34,7 @@ use locklab_shop::{
 
 /// A pause before each lock, so that every process has its first lock when it asks for the second.
 const PAUSE: Duration = Duration::from_millis(100);
-/// The pause between two tries to get a lock.
+/// The retry delay.
 const BASE: Duration = Duration::from_millis(50);
 /// How long the work takes when a process has both locks.
 const WORK: Duration = Duration::from_millis(50);
@@ -50,7 +50,7 @@ enum EndsWait {
     Nothing,
     /// A lease expires, or a process gives up.
     Lease,
-    /// The database detects the deadlock, and undoes one of the transactions.
+    /// The database detects the deadlock, and rolls back one transaction.
     Database,
 }
 
@@ -71,8 +71,8 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
     let locks = each_once(&args.lock);
     let order = match args.processes {
         _ if args.mitigate => "in sorted order",
-        0..=2 => "in opposite orders",
-        _ => "in orders that form a circle",
+        0..=2 => "in opposite order",
+        _ => "in cyclic order",
     };
     let seed = args.run.seed;
     let asked = ("deadlock", RECORDS, Some(seed));
@@ -80,14 +80,14 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
         .show_each(asked, &locks, async |harness, lock, progress| {
             let name = lock.row().name;
             let DeadlockArgs { processes, ttl, .. } = *args;
-            let title = format!("{processes} processes want two products each, {order}");
-            let mut part = Part::new(format!("{name}: {title} (ttl {ttl:?})"));
+            let title = format!("{processes} processes each lock two products {order}");
+            let mut part = Part::new(format!("{name}: {title} (TTL {ttl:?})"));
             let mut runs = Vec::new();
-            if !harness.allows(lock, &mut part, "everybody is served or gives up") {
+            if !harness.allows(lock, &mut part, "every process finishes or times out") {
                 return (part, runs);
             }
             for number in 1..=args.run.runs {
-                progress.say(format!("processes buy {order} under {name}, run {number}"));
+                progress.say(format!("Locking {order} with `{name}`, run {number}"));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
                 let run = circle(harness, args, (lock, number), seed, &mut part);
                 let Some(run) = harness.until_stopped(run).await else { break };
@@ -96,12 +96,10 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             let entries = runs.iter().flat_map(|run: &Run| &run.entries);
             let took = entries.map(|entry| entry.duration_ms).collect();
             let lesson = match EndsWait::of(lock) {
-                EndsWait::Lease if !args.mitigate => {
-                    "served after {}, because each waited for the other"
-                }
-                _ => "both were served within {}",
+                EndsWait::Lease if !args.mitigate => "deadlocked, and finished after {}",
+                _ => "no lasting deadlock, finished in {}",
             };
-            part.waited("until a process had both products, or gave up", lesson, took);
+            part.waited("purchase latency, including timeouts", lesson, took);
             (part, runs)
         })
         .await
@@ -137,16 +135,15 @@ async fn circle(
     }
     judge(part, args, lock, &entries, is_circle(&all));
     let held = all.iter().flat_map(Recorded::held_ms).collect();
-    part.measure(format!("run {number}: each lock was held"), "ms", held);
+    part.measure(format!("run {number}: lock hold time"), "ms", held);
     let is_ok = all.iter().all(|recorded| recorded.verdict.ok);
     let tally = together(all.iter().map(|recorded| recorded.tally));
     let sold = tally.sold;
     let told = entries.iter().filter(|entry| entry.success).count();
-    let seen = format!("processes that were told so: {told}; units sold: {sold}");
+    let seen = format!("confirmed purchases: {told}; units sold: {sold}");
     // Strategies without exclusion may sell a unit twice, which other scenarios show.
     if !matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer) {
-        let claim = "every process that was told it has both products was sold both, and no other \
-                     process was sold anything";
+        let claim = "each confirmed purchase sold both products, and the others sold nothing";
         part.check(claim, seen, is_ok && sold == 2 * told as i64);
     }
     let audits: Vec<Value> = all.iter().map(Recorded::audit).collect();
@@ -199,13 +196,13 @@ fn missed(
     let is_outlived = entries.iter().any(|entry| entry.ttl_violated);
     match (args.mitigate, EndsWait::of(lock)) {
         (true, EndsWait::Lease) if !is_circle && (!all_sold || is_outlived) => {
-            Some("leases ended before the work was done: give more with --ttl".to_owned())
+            Some("locks expired before the work finished. Raise --ttl".to_owned())
         }
         (false, EndsWait::Lease) if !is_circle => Some(format!(
-            "they did not come to hold one lock each at once: give more with --ttl, or {AGAIN}"
+            "the processes never held one lock each at the same time. Raise --ttl, or {AGAIN}"
         )),
         (false, EndsWait::Database) if all_sold && undone(entries) == 0 => {
-            Some(format!("they did not meet: {AGAIN}"))
+            Some(format!("the transactions did not overlap; {AGAIN}"))
         }
         _ => None,
     }
@@ -262,22 +259,20 @@ fn judge(
     let mut seen = seen.collect::<Vec<_>>().join("; ");
     let ends = EndsWait::of(lock);
     let claim = match ends {
-        _ if args.mitigate => {
-            "every process gets both products, and none waits for another in a circle"
-        }
-        EndsWait::Nothing => "every process gets both products, because none waits for another",
-        EndsWait::Lease => "all processes block each other until a lease ends or they give up",
-        EndsWait::Database => "the database finds the deadlock, and undoes one of the transactions",
+        _ if args.mitigate => "no deadlock: every process gets both products",
+        EndsWait::Nothing => "every process gets both products without waiting for a lock",
+        EndsWait::Lease => "the processes deadlock until a lock expires or they time out",
+        EndsWait::Database => "the database detects the deadlock, and rolls back one transaction",
     };
     let undecided = entries.iter().find(|entry| !entry.outcome.is_decided());
     let error = undecided.map(|entry| entry.error.clone().unwrap_or_default());
     if let Some(why) = error.or_else(|| missed(args, lock, entries, is_circle)) {
-        return part.unknown(claim, format!("{seen}: {why}"));
+        return part.unknown(claim, format!("{seen}; {why}"));
     }
     let all_sold = entries.iter().all(|entry| entry.success);
     let undone = undone(entries);
     if ends == EndsWait::Database {
-        seen += &format!("; undone: {undone}");
+        seen += &format!("; rolled back: {undone}");
     }
     // No lease was granted before the first process began, so none is over before this. One that
     // began later waits less than a ttl, and is blocked all the same.

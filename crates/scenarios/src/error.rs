@@ -13,16 +13,16 @@ pub const EXIT_NOT_AS_EXPECTED: u8 = 1;
 /// The exit code if something could not be measured.
 pub const EXIT_NOT_MEASURED: u8 = 2;
 
-/// Why a scenario could not be carried out.
+/// Why a scenario could not run.
 #[derive(Debug, thiserror::Error)]
 pub enum ScenarioError {
     /// The configuration is not valid, or the servers did not start.
     #[error(transparent)]
     Lab(#[from] LabError),
-    /// The flags make no sense together.
+    /// The flags conflict.
     #[error("{0}")]
     Usage(String),
-    /// Something did not happen in time, so nothing can be said about it.
+    /// A step timed out or failed, so the result is inconclusive.
     #[error("{0}")]
     NotMeasured(String),
     /// An embedded server did not start.
@@ -31,19 +31,19 @@ pub enum ScenarioError {
     /// A server failed while the scenario used it.
     #[error("{0}; {remedy}", remedy = remedy(.0))]
     Backend(#[from] BackendError),
-    /// The operating system refused.
-    #[error("{0}; see what this user may do here (id, ulimit -a)")]
+    /// A system call failed.
+    #[error("{0}; check this user's permissions and limits (id, ulimit -a)")]
     System(#[from] io::Error),
 }
 
 fn remedy(error: &BackendError) -> &'static str {
     match error {
         BackendError::Contended { .. } => "run it again when the machine is less busy",
-        _ => "see whether its server runs, or leave its flag out to get a private one",
+        _ => "check that the server is running, or omit its URL to use an embedded one",
     }
 }
 
-/// A text about wrong flags is an error of usage.
+/// A plain message is a usage error.
 impl From<String> for ScenarioError {
     fn from(text: String) -> Self {
         Self::Usage(text)

@@ -37,6 +37,15 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
             _ => path.with_file_name(format!("{}_{which}{name}", run.strategy)),
         });
     }
+    let has_oversold = report.runs.0.iter().any(|run| run.oversold);
+    // An interrupted run has another exit code.
+    if has_oversold && matches!(args.expect, Expect::Exact) && !context.config.stop.is_cancelled() {
+        let expect = if locks.len() == 1 { "oversell" } else { "listed" };
+        report.answer = Some(format!(
+            "FAIL: the product was oversold, so the exit code is 1. To demonstrate an oversell on \
+             purpose, add --expect={expect}."
+        ));
+    }
     report.parts.push(side_by_side(&report.runs.0, locks.len()));
     Ok(report)
 }
@@ -50,9 +59,10 @@ async fn sell(
     let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;
     let patience = RetryOptions { policy: args.retry, ..RetryOptions::default() };
     let race = Race { scenario: "oversell", lock, units, buyers, processes, work, ttl, patience };
-    let (name, who) = (lock.row().name, race::who(buyers, processes, ["wants", "want"]));
-    let wanted = format!("{who} {}", counted(units, "unit", "units"));
-    let mut part = Part::new(format!("{name}: {wanted} (work {work:?}, ttl {ttl:?})"));
+    let (name, who) = (lock.row().name, race::who(buyers, processes, ["buyer", "buyers"]));
+    let stock = counted(units, "unit", "units");
+    let mut part =
+        Part::new(format!("{name}: {who}, {stock} in stock (work {work:?}, TTL {ttl:?})"));
     let promise = match args.expect {
         Expect::Exact => Promise::Exact,
         Expect::Oversell => Promise::Oversell,
@@ -64,7 +74,7 @@ async fn sell(
     }
     let mut timeline = None;
     for number in 1..=args.run.runs {
-        progress.say(format!("{wanted} under {name}, run {number}"));
+        progress.say(format!("Racing {who} with `{name}`, run {number}"));
         let seed = args.run.seed.wrapping_add(u64::from(number) - 1);
         let raced = until_judged(&race, promise, async |races| {
             let (entries, recorded) = race.run(harness, seed).await?;
@@ -108,8 +118,8 @@ fn tell(entries: &[RunEntry]) {
 }
 
 fn side_by_side(runs: &[Run], strategies: usize) -> Part {
-    let mut part = Part::new("What was sold");
-    let columns = ["strategy", "tries", "sold", "sold out", "no lock", "other", "contention", "ms"];
+    let mut part = Part::new("Results by strategy");
+    let columns = ["strategy", "requests", "sold", "sold out", "busy", "other", "contention", "ms"];
     let ended = |run: &Run| {
         let (sold_out, busy) = (run.count(Outcome::SoldOut), run.count(Outcome::Busy));
         vec![
@@ -123,15 +133,15 @@ fn side_by_side(runs: &[Run], strategies: usize) -> Part {
             format!("{:.1}", run.duration_ms),
         ]
     };
-    part.table("How purchases ended", &columns, runs.iter().map(ended).collect());
-    let columns = ["strategy", "on sale", "sold", "left", "oversold", "lost updates"];
+    part.table("Purchase outcomes", &columns, runs.iter().map(ended).collect());
+    let columns = ["strategy", "stock", "sold", "left", "oversold", "lost updates"];
     let counted = |run: &Run| {
         let units =
             [run.initial_stock, run.sold, run.final_stock, run.units_oversold, run.lost_updates];
         let units = units.iter().map(i64::to_string);
         [run.strategy.to_owned()].into_iter().chain(units).collect()
     };
-    part.table("Units, by the ledger", &columns, runs.iter().map(counted).collect());
+    part.table("Ledger (units)", &columns, runs.iter().map(counted).collect());
     let groups = |sample: fn(&Run) -> Vec<f64>| {
         let mut groups: Vec<Group> = Vec::new();
         for run in runs {
@@ -143,10 +153,10 @@ fn side_by_side(runs: &[Run], strategies: usize) -> Part {
         groups
     };
     let took = groups(|run| run.entries.iter().map(|entry| entry.duration_ms).collect());
-    part.pictures.push(Picture::distribution("How long purchases took", "ms", took));
+    part.pictures.push(Picture::distribution("Purchase latency", "ms", took));
     if strategies > 1 {
         let oversold = groups(|run| vec![run.units_oversold as f64]);
-        part.pictures.push(Picture::bars("Units sold that were not there", "units", oversold));
+        part.pictures.push(Picture::bars("Units oversold", "units", oversold));
     }
     part
 }

@@ -1,7 +1,7 @@
 //! `locklab pause`: pauses a lock holder with SIGSTOP just before its write, until its lease has
 //! expired and another buyer has bought, and then resumes it. This is the example of Kleppmann,
-//! "How to do distributed locking" (2016). The write of this stale holder (the "ghost") is harmless
-//! only if the store rejects it.
+//! "How to do distributed locking" (2016). The write of this stale holder is harmless only if the
+//! store rejects it.
 
 use std::collections::BTreeMap;
 
@@ -30,19 +30,22 @@ use locklab_shop::{
 const STANDS: Duration = Duration::from_secs(2);
 /// The most attempts to stop a holder during its pause. A busy machine may need several.
 const STOPS_MAX: u32 = 3;
-/// The pause between two tries of the other buyer.
+/// The other buyer's retry delay.
 const BASE: Duration = Duration::from_millis(20);
 /// How much longer than a ttl the other buyer waits, because sessions end later than their ttl.
 const SLACK: Duration = Duration::from_secs(10);
 const RECORDS: u32 = 100;
+/// The names of the two buyers in the report.
+const PAUSED: &str = "paused holder";
+const OTHER: &str = "other buyer";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum LateWrite {
     /// The write is accepted, and the unit is sold twice.
     Lands,
-    /// The store refuses the write.
+    /// The store rejects the write.
     Refused,
-    /// The unit is sold once: nobody else was let in, or the ghost sells in one step.
+    /// The unit is sold once: the lock stays held, or the sale is one atomic step.
     Harmless,
 }
 
@@ -63,13 +66,9 @@ impl LateWrite {
 
     fn claim(self) -> &'static str {
         match self {
-            Self::Lands => "the ghost's late write is accepted, so the unit is sold twice",
-            Self::Refused => {
-                "the ghost's late write is refused (`fenced`), so the unit is sold once"
-            }
-            Self::Harmless => {
-                "the ghost sells nothing that somebody else has bought: the unit is sold once"
-            }
+            Self::Lands => "the stale write is accepted, so the product is oversold",
+            Self::Refused => "the stale write is rejected (`fenced`), so there is no oversell",
+            Self::Harmless => "only one of the two buyers gets the unit, so there is no oversell",
         }
     }
 }
@@ -79,13 +78,13 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
     context
         .show_each(asked, &each_once(&args.lock), async |harness, lock, progress| {
             let name = lock.row().name;
-            let title = format!("{name}: a holder is stopped before its write (ttl {ttl:?})");
+            let title = format!("{name}: the holder is paused before its write (TTL {ttl:?})");
             let (mut part, mut runs) = (Part::new(title), Vec::new());
             if !harness.allows(lock, &mut part, LateWrite::of(lock).claim()) {
                 return (part, runs);
             }
             for number in 1..=args.run.runs {
-                progress.say(format!("a holder under {name} is stopped, run {number}"));
+                progress.say(format!("Pausing the `{name}` holder, run {number}"));
                 let run = stop(harness, ttl, lock, number, &mut part);
                 let Some(run) = harness.until_stopped(run).await else { break };
                 runs.extend(part.known(run));
@@ -102,25 +101,25 @@ pub async fn stop(
     number: u32,
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
-    let (product, mut ghost, stopped_ns) = stopped(harness, ttl, lock).await?;
+    let (product, mut stale, stopped_ns) = stopped(harness, ttl, lock).await?;
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
     let (delay, patience) = (ttl / 4, holder_process::asking(BASE, ttl + SLACK));
     let other = Order { delay, ttl, patience, ..Order::of(lock, product.clone()) };
     let other = holder_process::buy(harness, Plan::new(1, other)).await;
-    let resumed_ns = ghost.signal(Signal::SIGCONT)?;
-    let (other, ghost) = (other?, ghost.entry().await?);
+    let resumed_ns = stale.signal(Signal::SIGCONT)?;
+    let (other, stale) = (other?, stale.entry().await?);
     let recorded = Recorded::of(&harness.lab, &product, lock).await?;
-    judge(part, lock, &ghost, &other, &recorded);
+    judge(part, lock, &stale, &other, &recorded);
     if number == 1 {
-        part.pictures.extend(picture(&recorded, &ghost, [('S', stopped_ns), ('C', resumed_ns)]));
+        part.pictures.extend(picture(&recorded, &stale, [('S', stopped_ns), ('C', resumed_ns)]));
     }
-    let buyers = BTreeMap::from([(&ghost.order_id, "ghost"), (&other.order_id, "other buyer")]);
+    let buyers = BTreeMap::from([(&stale.order_id, PAUSED), (&other.order_id, OTHER)]);
     let conditions = json!({
         "run": number, "lock": lock.row().name, "stopped_ns": stopped_ns, "resumed_ns": resumed_ns,
         "buyers": buyers,
     });
     recorded.show(part, conditions);
-    let run = recorded.run(vec![ghost, other]);
+    let run = recorded.run(vec![stale, other]);
     Ok(Run { run: number, processes: 2, retry: "fixed", ..run })
 }
 
@@ -135,53 +134,49 @@ async fn stopped(
     for _ in 0..STOPS_MAX {
         let product = harness.put_on_sale("pause", lock, 1).await?;
         let plan = Plan::new(0, Order { ttl, ..Order::of(lock, product.clone()) });
-        let mut ghost = Holder::start(harness, plan, step, STANDS).await?;
-        let stopped_ns = ghost.signal(Signal::SIGSTOP)?;
-        if stopped_ns < ghost.began_ns + STANDS.as_nanos() as u64 {
-            return Ok((product, ghost, stopped_ns));
+        let mut stale = Holder::start(harness, plan, step, STANDS).await?;
+        let stopped_ns = stale.signal(Signal::SIGSTOP)?;
+        if stopped_ns < stale.began_ns + STANDS.as_nanos() as u64 {
+            return Ok((product, stale, stopped_ns));
         }
     }
-    let why = format!("the holder may have gone on before it was stopped; {AGAIN}");
+    let why = format!("the holder may have written before it was paused; {AGAIN}");
     Err(ScenarioError::NotMeasured(why))
 }
 
-/// A timeline of who held the lock, with what was done to the ghost.
-fn picture(recorded: &Recorded, ghost: &RunEntry, done: [(char, u64); 2]) -> Option<Picture> {
-    let name = |id: &str| if id == ghost.order_id { "ghost" } else { "other buyer" };
+/// A timeline of who held the lock, with what was done to the stale holder.
+fn picture(recorded: &Recorded, stale: &RunEntry, done: [(char, u64); 2]) -> Option<Picture> {
+    let name = |id: &str| if id == stale.order_id { PAUSED } else { OTHER };
     let mut timeline = recorded.timeline(|id| Some(name(id).to_owned()))?;
-    for lane in timeline.lanes.iter_mut().filter(|lane| lane.name == "ghost") {
+    for lane in timeline.lanes.iter_mut().filter(|lane| lane.name == PAUSED) {
         // Later marks are drawn over earlier ones, and the marks of the purchase matter more.
         lane.marks.splice(0..0, done.map(|(letter, at_ns)| Mark { at_ns, letter }));
     }
-    timeline.letters.extend([
-        ('S', "its process is stopped"),
-        ('C', "goes on: the rest of its work, then its write"),
-    ]);
+    timeline.letters.extend([('S', "paused"), ('C', "resumes")]);
     Some(Picture::Timeline(timeline))
 }
 
 fn judge(
     part: &mut Part,
     lock: StrategyId,
-    ghost: &RunEntry,
+    stale: &RunEntry,
     other: &RunEntry,
     recorded: &Recorded,
 ) {
     let fate = LateWrite::of(lock);
-    let (of_ghost, of_other) = (<&str>::from(ghost.outcome), <&str>::from(other.outcome));
-    let seen = format!("the ghost: {of_ghost}; the other: {of_other}; {}", recorded.numbers());
+    let (of_stale, of_other) = (<&str>::from(stale.outcome), <&str>::from(other.outcome));
+    let seen = format!("{PAUSED}: {of_stale}; {OTHER}: {of_other}; {}", recorded.numbers());
     let is_so = match fate {
-        LateWrite::Lands => ghost.success && other.success && recorded.tally.oversold() == 1,
+        LateWrite::Lands => stale.success && other.success && recorded.tally.oversold() == 1,
         LateWrite::Refused => {
-            ghost.outcome == Outcome::Fenced && other.success && recorded.is_exact(1)
+            stale.outcome == Outcome::Fenced && other.success && recorded.is_exact(1)
         }
-        LateWrite::Harmless => recorded.is_exact(1) && ghost.success != other.success,
+        LateWrite::Harmless => recorded.is_exact(1) && stale.success != other.success,
     };
     part.check(fate.claim(), seen, is_so);
     if lock.row().has_lock() && fate != LateWrite::Harmless {
         let beliefs = recorded.verdict.overlaps.beliefs;
-        let claim = "two buyers thought at the same time that they held the lock, which no \
-                     lock can prevent";
-        part.check(claim, format!("pairs of buyers who thought so: {beliefs}"), beliefs > 0);
+        let claim = "two buyers assume they hold the lock at once, which no lock can prevent";
+        part.check(claim, format!("overlapping pairs of holders: {beliefs}"), beliefs > 0);
     }
 }

@@ -15,6 +15,7 @@ use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::{
     Part, Picture, Report, Run, RunEntry, counted,
     picture::{Curve, Curves, Group},
+    summary::Summary,
 };
 use locklab_shop::measure::sample;
 
@@ -34,21 +35,21 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     let mut report = harness.report("retry", Some(seed)).await;
     let RetryArgs { lock, concurrency, stock, ttl, .. } = *args;
     let mut part = Part::new(format!(
-        "{}: {} {}, and each may try again {} (ttl {ttl:?})",
+        "{}: {}, {} in stock, up to {} each (TTL {ttl:?})",
         lock.row().name,
-        race::who(concurrency, args.processes, ["wants", "want"]),
+        race::who(concurrency, args.processes, ["client", "clients"]),
         counted(stock, "unit", "units"),
-        counted(args.max_retries.into(), "time", "times")
+        counted(args.max_retries.into(), "retry", "retries")
     ));
     let raced = race(args, hardest(args.policies(), args.processes));
     let promise = Promise::listed(&raced);
     if harness.allows(lock, &mut part, promise.claim()) {
         let rounds = u64::from(args.run.runs) * args.policies().count() as u64;
-        let bar = Progress::bar(rounds, "retry");
+        let bar = Progress::bar(rounds, "Comparing retry policies");
         // All policies race in each run, so that a disturbance of the machine affects all.
         for number in 1..=args.run.runs {
             for policy in args.policies() {
-                bar.say(format!("losers do {}, run {number}", policy.name()));
+                bar.say(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
                 let race = race(args, policy);
                 let ended = harness.until_stopped(race.run(&harness, seed)).await;
@@ -64,6 +65,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
         if !report.runs.0.is_empty() {
             judge(&mut part, promise, &raced, &report.runs.0);
             show(&mut part, args, &report.runs.0);
+            report.answer = winner(&by_policy(args, &report.runs.0));
         }
     }
     harness.close().await;
@@ -94,54 +96,92 @@ fn race(args: &RetryArgs, policy: RetryPolicy) -> Race {
     }
 }
 
-/// Adds the results of all policies to a part, except those that came to no race.
-fn show(part: &mut Part, args: &RetryArgs, runs: &[Run]) {
+/// Groups the runs by policy. A policy without runs is left out.
+fn by_policy<'a>(args: &RetryArgs, runs: &'a [Run]) -> Vec<PolicyRuns<'a>> {
     let each = args.policies().map(|policy| {
         let name = policy.name();
-        Policed { name, runs: runs.iter().filter(|run| run.retry == name).collect() }
+        PolicyRuns { name, runs: runs.iter().filter(|run| run.retry == name).collect() }
     });
-    let each: Vec<Policed<'_>> = each.filter(|it| !it.runs.is_empty()).collect();
+    each.filter(|it| !it.runs.is_empty()).collect()
+}
+
+/// Names the policy that sold the most units, in the shortest time. `None` if there is nothing to
+/// compare, or if an audit failed: then that is the verdict.
+fn winner(policies: &[PolicyRuns<'_>]) -> Option<String> {
+    let mut runs = policies.iter().flat_map(|it| &it.runs);
+    if policies.len() < 2 || runs.any(|run| run.audit["ok"] != true) {
+        return None;
+    }
+    let most = policies.iter().map(PolicyRuns::sold).max().filter(|most| *most > 0)?;
+    let finalists = policies.iter().filter(|it| it.sold() == most);
+    let times: Vec<(&str, Summary)> =
+        finalists.filter_map(|it| Some((it.name, Summary::of(&it.durations_ms())?))).collect();
+    let (name, best) = times.iter().min_by(|one, other| one.1.median.total_cmp(&other.1.median))?;
+    let result =
+        format!("retry={name} sold {} in {}", counted(most, "unit", "units"), best.words(" ms"));
+    let rule = "most units sold, then shortest time";
+    let overlaps = times.iter().any(|(other, time)| other != name && time.least <= best.most);
+    Some(if overlaps {
+        format!("No clear winner: {result}, which overlaps with another policy's range.")
+    } else if best.count == 1 {
+        format!("Winner of this run ({rule}): {result}; use --runs to confirm it.")
+    } else {
+        format!("Winner ({rule}): {result}.")
+    })
+}
+
+/// Adds the table and charts of all policies to a part.
+fn show(part: &mut Part, args: &RetryArgs, runs: &[Run]) {
+    let each = by_policy(args, runs);
     let columns =
-        ["retry", "took ms", "sold", "retries", "wait p50 ms", "max ms", "sigma ms", "Jain"];
-    let title = "What came of each retry policy (medians over runs; retries of a buyer on average; \
-                 fairness over all purchases)";
-    part.table(title, &columns, each.iter().map(Policed::row).collect());
-    for Policed { name, runs } in &each {
-        let took = runs.iter().map(|run| run.duration_ms).collect();
-        part.measure(format!("retry={name}: until all buyers had an answer"), "ms", took);
+        ["retry", "total ms", "sold", "retries", "p50 ms", "max ms", "stddev ms", "fairness"];
+    let title = "Retry policies. Total time and units sold are medians over runs. Retries are the \
+                 mean per client. p50 and max are lock wait times. Stddev and fairness (Jain's \
+                 index) describe the latency of all purchases";
+    part.table(title, &columns, each.iter().map(PolicyRuns::row).collect());
+    for policy in &each {
+        part.measure(format!("retry={}: total time", policy.name), "ms", policy.durations_ms());
     }
     let waits = each.iter().map(|it| Group::new(it.name, it.each(|entry| entry.wait_ms)));
-    part.pictures.push(Picture::distribution("How long buyers waited", "ms", waits.collect()));
+    part.pictures.push(Picture::distribution("Lock wait time", "ms", waits.collect()));
     part.pictures.push(Picture::Lines(Curves {
-        title: "Retries of all buyers who have their answer, first run".to_owned(),
+        title: "Cumulative retries of completed purchases (first run)".to_owned(),
         x: "ms since the start",
         in_ratios: false,
         y: "retries",
-        lines: each.iter().map(Policed::retries).collect(),
+        lines: each.iter().map(PolicyRuns::retries).collect(),
     }));
 }
 
 /// All runs with one policy.
-struct Policed<'a> {
+struct PolicyRuns<'a> {
     name: &'static str,
     runs: Vec<&'a Run>,
 }
 
-impl Policed<'_> {
+impl PolicyRuns<'_> {
     fn each(&self, number: impl Fn(&RunEntry) -> f64) -> Vec<f64> {
         self.runs.iter().flat_map(|run| &run.entries).map(number).collect()
     }
 
-    fn row(&self) -> Vec<String> {
-        let took: Vec<f64> = self.runs.iter().map(|run| run.duration_ms).collect();
+    fn durations_ms(&self) -> Vec<f64> {
+        self.runs.iter().map(|run| run.duration_ms).collect()
+    }
+
+    /// The median of the units sold per run.
+    fn sold(&self) -> u64 {
         let sold: Vec<f64> = self.runs.iter().map(|run| run.sold as f64).collect();
+        sample::median(&sold).round() as u64
+    }
+
+    fn row(&self) -> Vec<String> {
         let waits = self.each(|entry| entry.wait_ms);
         let ends = self.each(|entry| entry.duration_ms);
         let retries = self.each(|entry| f64::from(entry.retries));
         vec![
             self.name.to_owned(),
-            format!("{:.0}", sample::median(&took)),
-            format!("{:.0}", sample::median(&sold)),
+            format!("{:.0}", sample::median(&self.durations_ms())),
+            self.sold().to_string(),
             format!("{:.1}", sample::mean(&retries)),
             format!("{:.1}", sample::quantile(&waits, 0.5)),
             // Each buyer comes once, and there are too few of them for a p99.
@@ -172,6 +212,36 @@ mod tests {
     use super::*;
     use locklab_cli::Scenario;
     use locklab_shop::stock::ledger::Tally;
+
+    /// The verdict on runs, each given as its policy, units sold and total time. The stock is 5.
+    fn verdict(runs: &[(&'static str, i64, f64)]) -> Option<String> {
+        let run = |&(retry, sold, duration_ms): &(&'static str, i64, f64)| {
+            let tally = Tally { initial: 5, stock: 5 - sold, sold };
+            let run = Run::new("safe", &tally, json!({ "ok": sold <= 5 }), Vec::new());
+            Run { retry, duration_ms, ..run }
+        };
+        let runs: Vec<Run> = runs.iter().map(run).collect();
+        let policies = runs.chunk_by(|one, other| one.retry == other.retry);
+        let policies =
+            policies.map(|runs| PolicyRuns { name: runs[0].retry, runs: runs.iter().collect() });
+        winner(&policies.collect::<Vec<_>>())
+    }
+
+    #[test]
+    fn winner_sells_most_and_then_finishes_first() {
+        let once = verdict(&[("none", 1, 9.0), ("fixed", 5, 400.0), ("jitter", 5, 200.0)]).unwrap();
+        assert!(once.starts_with("Winner of this run"), "{once}");
+        assert!(once.contains("retry=jitter sold 5 units in 200 ms"), "{once}");
+        let against = |fixed_ms| {
+            let jitter = [("jitter", 5, 200.0), ("jitter", 5, 300.0)];
+            verdict(&[jitter, [("fixed", 5, fixed_ms), ("fixed", 5, 900.0)]].concat()).unwrap()
+        };
+        assert!(against(400.0).starts_with("Winner ("), "{}", against(400.0));
+        assert!(against(250.0).starts_with("No clear winner: retry=jitter"), "{}", against(250.0));
+        assert_eq!(verdict(&[("fixed", 5, 400.0)]), None, "nothing to compare");
+        assert_eq!(verdict(&[("fixed", 6, 400.0), ("jitter", 5, 200.0)]), None, "oversold");
+        assert_eq!(verdict(&[("fixed", 0, 400.0), ("jitter", 0, 200.0)]), None, "nothing sold");
+    }
 
     #[test]
     fn a_policy_without_a_race_has_no_figures() {

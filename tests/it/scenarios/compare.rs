@@ -135,7 +135,7 @@ async fn a_store_that_hangs_ends_the_race() {
     assert_eq!(code, 2, "{report:#}");
     let part = &list(&report, "parts")[0];
     let mut checks = list(part, "checks").iter();
-    let check = checks.find(|check| check["claim"] == "everything is measured").unwrap();
+    let check = checks.find(|check| check["claim"] == "every run is measured").unwrap();
     assert_eq!(check["met"], "unknown");
     // The first of the two runs may have ended before the store hung.
     let missing = format!("{} could not be", 2 - list(part, "evidence").len());
@@ -148,7 +148,7 @@ async fn a_store_that_hangs_ends_the_race() {
 async fn run_without_contention_proves_nothing() {
     for (load, why) in [
         (["--retry", "fifo", "--concurrency", "8"], "another --retry"),
-        (["--retry", "notify", "--concurrency", "1"], "more with --concurrency"),
+        (["--retry", "notify", "--concurrency", "1"], "Raise --concurrency"),
     ] {
         let few = ["--lock", "mutex,safe", "--runs", "1", "--duration", "100ms", "--json"];
         let (code, report) = read(&compare(&[&few[..], &load].concat()).await);

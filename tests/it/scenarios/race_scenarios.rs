@@ -283,8 +283,8 @@ async fn dead_holder_blocks_until_its_lease_expires() {
     };
     // The same kill, in one run: what the ttl costs.
     for (lock, claimed) in [
-        ("safe", "not before the dead holder's lease is over"),
-        ("atomic", "so nobody has to wait"),
+        ("safe", "only after the killed holder's lock expires"),
+        ("atomic", "blocks no other buyer"),
     ] {
         let mut checks = list(part(lock), "checks").iter();
         let is_claimed = checks.any(|it| it["claim"].as_str().unwrap().contains(claimed));
@@ -336,6 +336,8 @@ async fn retry_policies_are_compared() {
     let flags = ["retry", "--concurrency=8", "--stock=4", "--max-retries=4", "--runs=2"];
     let report = shown(&[&flags[..], &["--retry=fixed,jitter,notify,fifo"]].concat()).await;
     assert_eq!(list(&report, "runs").len(), 8);
+    let answer = report["answer"].as_str().unwrap();
+    assert!(answer.to_lowercase().contains("winner") && answer.contains("retry="), "{answer}");
     let part = &report["parts"][0];
     let rows = list(&part["tables"][0], "rows");
     let names: Vec<_> = rows.iter().map(|row| row[0].as_str().unwrap()).collect();

@@ -1,12 +1,13 @@
 //! How a report is printed, and where colours and progress are shown.
 
 use std::{
+    collections::BTreeSet,
     fs::{self, File},
     path::Path,
     process::{Command, Output, Stdio},
 };
 
-use crate::support::binary::{command, measured_by, refused, text};
+use crate::support::binary::{command, measured, measured_by, refused, text};
 
 /// A scenario that has soon found out that it cannot be done, for there is no such database.
 const SCENARIO: [&str; 4] =
@@ -91,7 +92,7 @@ fn failure_to_write_the_report_is_an_error() {
         let full = File::options().write(true).open("/dev/full").unwrap();
         let lost = command(&race).stdout(full).output().unwrap();
         let said = text(&lost.stderr);
-        assert!(said.contains("the report is not complete: No space left"), "{form}: {said}");
+        assert!(said.contains("cannot write the report: No space left"), "{form}: {said}");
         assert_eq!(lost.status.code(), Some(2), "{form}");
         let read = measured_by(|| {
             let mut race = command(&race);
@@ -131,4 +132,45 @@ fn html_page_is_written_along_with_the_text() {
     let page = folder.path().join("made/for/it.html");
     run(&["--html", page.to_str().unwrap()], &[]);
     assert!(page.is_file());
+}
+
+/// A race without a lock, which oversells.
+const OVERSELL: [&str; 4] = ["oversell", "--lock=none", "--concurrency=2", "--command-timeout=10s"];
+
+/// Runs [`OVERSELL`] with more flags.
+async fn oversell(flags: &[&str]) -> Output {
+    measured(command(&[&OVERSELL[..], flags].concat())).await
+}
+
+#[tokio::test]
+async fn intended_oversell_is_as_expected_and_never_passed() {
+    let output = oversell(&["--delay=300ms", "--expect=oversell"]).await;
+    let shown = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(0), "{shown}");
+    let verdict = "OVERSOLD without a lock: 2 sold, stock 1\noversell: 1 of 1 check as expected\n";
+    assert!(shown.starts_with(verdict) && !shown.contains("pass"), "{shown}");
+}
+
+#[tokio::test]
+async fn unexpected_oversell_explains_its_exit_code() {
+    let output = oversell(&["--delay=300ms"]).await;
+    let shown = text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
+    assert_eq!(output.status.code(), Some(1), "{shown}");
+    assert!(shown.starts_with("FAIL: the product was oversold, so the exit code is 1."), "{shown}");
+    assert!(shown.ends_with("add --expect=oversell."), "{shown}");
+}
+
+/// The race takes longer than two progress intervals.
+#[tokio::test]
+#[ignore = "slow"]
+async fn progress_is_not_repeated_and_quiet_has_none() {
+    let progress = async |form: &str| {
+        let said = text(&oversell(&["--delay=5s", "--ttl=60s", form]).await.stderr);
+        let lines = said.lines().filter(|line| line.starts_with("locklab: "));
+        lines.map(str::to_owned).collect::<Vec<_>>()
+    };
+    let (lines, quiet) = tokio::join!(progress("--json"), progress("--quiet"));
+    assert!(lines.iter().any(|line| line.contains("[1/1] Racing 2 buyers")), "{lines:?}");
+    assert_eq!(lines.iter().collect::<BTreeSet<_>>().len(), lines.len(), "{lines:?}");
+    assert!(quiet.is_empty(), "{quiet:?}");
 }

@@ -64,7 +64,7 @@ impl Tables {
     pub async fn create(client: &Arc<SqlClient>, units: i64) -> Result<Self, ScenarioError> {
         let prefix = format!("locklab_charge_{}_", &OwnerToken::random().as_str()[..8]);
         let tables = Self { client: Arc::clone(client), prefix };
-        let mut statements = tables.statements("Once");
+        let mut statements = tables.statements("Schema");
         statements.push(format!(
             "INSERT INTO {}stock (product, units) VALUES ('{PRODUCT}', {units})",
             tables.prefix
@@ -160,7 +160,7 @@ fn filled<'a>(statement: &str, id: &'a str) -> (String, Vec<Value<'a>>) {
 impl Shelf for Tables {
     async fn take(&self, id: &str) -> Result<bool, BackendError> {
         loop {
-            match self.carry_out("Take", id).await {
+            match self.carry_out("Reserve", id).await {
                 // Either the order already has its unit, or this transaction was a deadlock victim.
                 Err(BackendError::Undone { .. }) => {
                     let sql =
@@ -175,12 +175,12 @@ impl Shelf for Tables {
     }
 
     async fn keep(&self, id: &str) -> Result<bool, BackendError> {
-        self.carry_out("Keep", id).await
+        self.carry_out("Confirm", id).await
     }
 
     async fn give_back(&self, id: &str) -> Result<bool, BackendError> {
         loop {
-            match self.carry_out("Give back", id).await {
+            match self.carry_out("Release", id).await {
                 Err(BackendError::Undone { .. }) => {}
                 done => return done,
             }
@@ -253,15 +253,15 @@ impl Keys {
 #[async_trait]
 impl Shelf for Keys {
     async fn take(&self, id: &str) -> Result<bool, BackendError> {
-        self.has_done("Take", id).await
+        self.has_done("Reserve", id).await
     }
 
     async fn keep(&self, id: &str) -> Result<bool, BackendError> {
-        self.has_done("Keep", id).await
+        self.has_done("Confirm", id).await
     }
 
     async fn give_back(&self, id: &str) -> Result<bool, BackendError> {
-        self.has_done("Give back", id).await
+        self.has_done("Release", id).await
     }
 
     async fn expired(&self) -> Result<Vec<String>, BackendError> {

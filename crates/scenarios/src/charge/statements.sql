@@ -1,24 +1,24 @@
--- Once
+-- Schema
 CREATE TABLE stock (product VARCHAR(64) PRIMARY KEY, units INTEGER NOT NULL CHECK (units >= 0));
 CREATE TABLE reservation (
   id VARCHAR(64) PRIMARY KEY, product VARCHAR(64) NOT NULL,
   ends TIMESTAMPTZ NOT NULL,                                 -- MySQL: TIMESTAMP
   paid BOOLEAN NOT NULL DEFAULT FALSE);
 
--- Take
+-- Reserve
 BEGIN;
-INSERT INTO reservation (id, product, ends)                  -- refused: ROLLBACK, it has its unit
+INSERT INTO reservation (id, product, ends)                  -- duplicate key: ROLLBACK, reserved
 VALUES (:id, :product, CURRENT_TIMESTAMP + INTERVAL '10' MINUTE);
-UPDATE stock SET units = units - 1                           -- no row: ROLLBACK, it is sold out
+UPDATE stock SET units = units - 1                           -- no row: ROLLBACK, sold out
 WHERE product = :product AND units >= 1;
 COMMIT;
 
--- Keep
-UPDATE reservation SET paid = TRUE WHERE id = :id;           -- no row: given back, refund the card
+-- Confirm
+UPDATE reservation SET paid = TRUE WHERE id = :id;           -- no row: released, refund the card
 
--- Give back
+-- Release
 BEGIN;
-DELETE FROM reservation WHERE id = :id AND NOT paid;         -- no row: ROLLBACK, given back already
+DELETE FROM reservation WHERE id = :id AND NOT paid;         -- no row: ROLLBACK, paid or released
 UPDATE stock SET units = units + 1 WHERE product = :product;
 COMMIT;
 

@@ -32,24 +32,24 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
     let retries: BTreeSet<&str> = policies.iter().map(|policy| policy.name()).collect();
     let retries = retries.into_iter().collect::<Vec<_>>().join(",");
     let found = match not_ok {
-        0 => "audit ok".to_owned(),
-        count => format!("audit NOT ok in {count} of {}", samples.len()),
+        0 => "audit passed".to_owned(),
+        count => format!("audit failed in {count} of {} runs", samples.len()),
     };
     let mut seen = format!(
         "with retry={retries}: {sold} sold, {oversold} oversold, lost updates: {lost}, {found}"
     );
     let gaps: Vec<&String> = samples.iter().flat_map(|it| it.gaps.first()).collect();
     if let Some(first) = gaps.first() {
-        seen += &format!("; races with gaps: {}, the first: {first}", gaps.len());
+        seen += &format!("; runs with incomplete evidence: {} (first: {first})", gaps.len());
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
     // `None` if buyers meet with any of the retry policies.
     let apart = samples.iter().map(|it| load.race(it.cell).keeps_apart()).min().flatten();
     match promise {
-        _ if sold == 0 => part.unknown(claim, "nothing was sold, so nothing can show"),
+        _ if sold == 0 => part.unknown(claim, "a run that sells nothing proves nothing"),
         _ if apart.is_some() && is_clean => part.unknown(claim, apart.unwrap_or_default()),
         Promise::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
-            let why = "leases were outlived, although the work takes less: give more with --ttl";
+            let why = "locks expired although the work is shorter than the TTL. Raise --ttl";
             part.unknown(claim, format!("{seen}; {why}"));
         }
         Promise::Exact | Promise::ExactWithinTtl => part.check(claim, seen, is_clean),

@@ -28,8 +28,8 @@ pub fn figures(part: &mut Part, policies: &[RetryPolicy], samples: &[&Sample]) {
             let own = samples.iter().filter(|it| it.cell.policy == *policy).map(|it| of(it));
             own.filter(|it| it.is_finite()).collect::<Vec<_>>()
         };
-        part.measure(format!("retry={name}: sold"), "units/s", known(|it| it.sold_per_s));
-        let title = format!("retry={name}: ≥ 99 % of sales took at most, without their work");
+        part.measure(format!("retry={name}: throughput"), "units/s", known(|it| it.sold_per_s));
+        let title = format!("retry={name}: p99 latency, excluding work");
         part.measure(title, "ms", known(|it| sample::quantile(&it.waits_ms, 0.99)));
     }
 }
@@ -57,18 +57,16 @@ fn overview(part: &mut Part, mut best: Vec<Of<'_>>) {
         ]
     };
     let heads = ["strategy", "retry", "sold/s", "p99 ms", ""];
-    let title = "Units sold per second, with the retry policy that sells most (--html FILE shows \
-                 everything else)";
+    let title = "Throughput with the best retry policy (--html FILE has the details)";
     part.table(title, &heads, best.iter().map(row).collect());
     let speeds = best.iter().map(|of| of.group(&of.name(), |it| it.sold_per_s)).collect();
-    part.pictures.push(Picture::bars("Units sold per second", "units/s", speeds));
+    part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
 }
 
 pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[Sample]) -> Part {
     let mut part = Part::new(
-        "Side by side (medians over runs; – is not known). With retry=fifo, the buyers of one \
-         process stand in line before they ask for a lock: even a broken lock then lets in one \
-         at a time",
+        "Comparison (medians over runs; – means not measured). retry=fifo queues the clients of \
+         each process before they request the lock, so even a broken lock admits one at a time",
     );
     overview(&mut part, best(locks, samples));
     let cells: Vec<Of<'_>> = locks
@@ -89,7 +87,7 @@ pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[S
     }
     for policy in policies {
         let own = cells.iter().filter(|of| of.cell.policy == *policy);
-        let title = format!("Units sold per second, retry={}", policy.name());
+        let title = format!("Throughput, retry={}", policy.name());
         let speeds = own.map(|of| of.group(of.lock(), |it| it.sold_per_s)).collect();
         part.pictures.push(Picture::bars(&title, "units/s", speeds));
     }
@@ -99,22 +97,21 @@ pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[S
         let waits_ms = |of: &Of<'_>| of.samples.iter().flat_map(|it| it.waits_ms.clone()).collect();
         let waits: Vec<Group> = own.map(|of| Group::new(&of.name(), waits_ms(of))).collect();
         if !waits.is_empty() {
-            let title =
-                format!("How long a sale took without its work: {family}, retry= that sells most");
+            let title = format!("Latency excluding work ({family}, best retry policy)");
             part.pictures.push(Picture::distribution(&title, "ms", waits));
         }
     }
     let locklab = best.iter().map(|of| of.group(&of.name(), |it| it.cpu_us));
     let locklab = locklab.filter(|group| !group.samples.is_empty()).collect();
-    part.pictures.push(Picture::bars("Processor time per sale: Locklab", "µs", locklab));
+    part.pictures.push(Picture::bars("CPU time per sale: Locklab", "µs", locklab));
     let servers = best.iter().filter(|of| of.ticked(|it| it.servers_cpu_us).is_some());
     let servers = servers.map(|of| of.group(&of.name(), |it| it.servers_cpu_us)).collect();
-    let title = "Processor time per sale: the servers that it started";
+    let title = "CPU time per sale: embedded servers";
     part.pictures.push(Picture::bars(title, "µs", servers));
     part
 }
 
-/// Which combination sold most, among the strategies that sold exactly and promise to.
+/// Which combination sold most, among the strategies that guarantee no oversell and had none.
 pub fn answer(samples: &[Sample]) -> Option<String> {
     let is_wrong = |it: &Sample| it.did.is_some_and(|did| !did.is_right());
     let is_right = |of: &Of<'_>| {
@@ -136,22 +133,22 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     let known = sold.iter().filter_map(|(name, runs)| Some((name, Summary::of(runs)?)));
     let known: Vec<(&String, Summary)> = known.collect();
     if !known.is_empty() && known.iter().all(|(_, it)| it.most == 0.0) {
-        let why = "nobody had a unit within --duration, which must be longer than a sale takes";
+        let why = "no sale completed within --duration, which must be longer than one sale";
         return Some(format!("No winner: {why}."));
     }
     let best = known.iter().max_by(|one, other| one.1.median.total_cmp(&other.1.median));
     let (first, best) = best?;
     if known.len() > 1 && known.iter().any(|(_, it)| it.count == 1) {
-        let why = "some were measured only once: give more --runs";
+        let why = "some were measured only once (raise --runs)";
         return Some(format!("No clear winner, because {why}."));
     }
     let near = known.iter().filter(|(name, it)| name != first && it.most >= best.least).count();
     let rate = best.words(" units/s");
     Some(match near {
-        0 => format!("Most was sold under {first}: {rate}, and exactly."),
+        0 => format!("Winner: {first} sold {rate}, with no oversell."),
         near => {
             let others = counted(near as u64, "other", "others");
-            format!("No clear winner: the range of {first}, {rate}, overlaps with {others}.")
+            format!("No clear winner: {first} sold {rate}, which overlaps with {others}.")
         }
     })
 }
@@ -261,9 +258,9 @@ type Column = (&'static str, Sum, fn(&Sample) -> f64);
 
 const TABLES: [(&str, &[Column]); 4] = [
     (
-        "How much is sold, and how long a sale took without its work (least to most of the runs). \
-         Buyers who gave up are not in p50 and p99: see the tries per sale. If fewer than 100 were \
-         sold in a run, p99 is the slowest of them",
+        "Throughput, and latency excluding work (min to max over runs). p50 and p99 omit clients \
+         that gave up: see attempts per sale. With fewer than 100 sales in a run, p99 is the \
+         maximum",
         &[
             ("sold/s", Sum::Spread, |it| it.sold_per_s),
             ("p50 ms", Sum::Median, |it| sample::median(&it.waits_ms)),
@@ -271,33 +268,32 @@ const TABLES: [(&str, &[Column]); 4] = [
         ],
     ),
     (
-        "How long the lock was held, how long it took from one holder to the next, and who had it \
-         (longest: the longest time that a buyer got no unit; Jain: fairness of units per buyer)",
+        "Hold time, handoff latency and fairness. Starvation is the longest time that a client \
+         went without a sale. Fairness is Jain's index of units per client",
         &[
             ("hold ms", Sum::Median, |it| sample::median(&it.holds_ms)),
-            ("hand-off ms", Sum::Median, |it| sample::median(&it.hand_offs_ms)),
-            ("longest ms", Sum::Median, |it| it.longest_ms),
-            ("Jain", Sum::Median, |it| it.fairness),
+            ("handoff ms", Sum::Median, |it| sample::median(&it.hand_offs_ms)),
+            ("starvation ms", Sum::Median, |it| it.longest_ms),
+            ("fairness", Sum::Median, |it| it.fairness),
         ],
     ),
     (
-        "What a sale costs: tries, and processor time of Locklab with its buyers, and of the \
-         servers, which is known of those that Locklab started if they used 50 ms or more in all \
-         runs",
+        "Cost per sale: attempts and CPU time. Locklab's time includes its clients. Server time is \
+         measured only for embedded servers that used at least 50 ms over all runs",
         &[
-            ("tries per sale", Sum::Median, |it| it.tries_per_sale),
+            ("attempts per sale", Sum::Median, |it| it.tries_per_sale),
             ("Locklab µs", Sum::Median, |it| it.cpu_us),
             ("servers µs", Sum::Ticked, |it| it.servers_cpu_us),
         ],
     ),
     (
-        "What became of purchases, in all runs, by the ledger",
+        "Ledger totals over all runs",
         &[
             ("sold", Sum::Total, |it| it.sold as f64),
             ("oversold", Sum::Total, |it| it.oversold as f64),
             ("lost updates", Sum::Total, |it| it.lost_updates as f64),
             ("TTL violations", Sum::Total, |it| it.ttl_violated as f64),
-            ("undecided", Sum::Total, |it| it.undecided as f64),
+            ("errors", Sum::Total, |it| it.undecided as f64),
         ],
     ),
 ];
@@ -314,18 +310,18 @@ mod tests {
     #[test]
     fn winner_must_lead_in_every_run() {
         let (slow, quick) = (("safe", &[200.0, 232.0][..]), ("atomic", &[1e3, 3e3, 1.5e3][..]));
-        let clear = "Most was sold under atomic: 1500 units/s (1000 to 3000), and exactly.";
+        let clear = "Winner: atomic sold 1500 units/s (1000 to 3000), with no oversell.";
         assert_eq!(said(&[slow, quick]), clear);
         let near = ("queue", &[900.0, 1_000.0][..]);
-        let range = "the range of atomic, 1500 units/s (1000 to 3000)";
-        let unclear = format!("No clear winner: {range}, overlaps with 1 other.");
+        let range = "atomic sold 1500 units/s (1000 to 3000)";
+        let unclear = format!("No clear winner: {range}, which overlaps with 1 other.");
         assert_eq!(said(&[near, quick, slow]), unclear);
         assert!(said(&[slow, ("atomic", &[3e3])]).starts_with("No clear winner, because some"));
-        assert!(said(&[("safe", &[84.0])]).starts_with("Most was sold under safe: 84 units/s, "));
+        assert!(said(&[("safe", &[84.0])]).starts_with("Winner: safe sold 84 units/s, "));
         assert!(most(&[]).is_none());
         let idle = ("redlock", &[0.0, 0.0][..]);
-        assert!(said(&[idle]).starts_with("No winner: nobody had a unit within --duration"));
+        assert!(said(&[idle]).starts_with("No winner: no sale completed within --duration"));
         assert!(said(&[idle, ("atomic", &[0.0])]).starts_with("No winner:"), "not for few runs");
-        assert!(said(&[idle, slow]).starts_with("Most was sold under safe: 216"));
+        assert!(said(&[idle, slow]).starts_with("Winner: safe sold 216"));
     }
 }

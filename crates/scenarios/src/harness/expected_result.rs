@@ -90,7 +90,7 @@ fn tell(runs: &[Run]) -> String {
             (least, most) => format!("{least} to {most}"),
         }
     };
-    let count = if runs.len() == 1 { String::new() } else { format!("{} races: ", runs.len()) };
+    let count = if runs.len() == 1 { String::new() } else { format!("{} runs: ", runs.len()) };
     let (sold, initial) = (range(|run| run.sold), range(|run| run.initial_stock));
     // After an oversell there are lost updates as well, which would say nothing new.
     let lost = match runs.iter().any(|run| !run.oversold && run.lost_updates > 0) {
@@ -135,10 +135,7 @@ pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
         // The user may have asked for more than the lock promises.
         Promise::Exact if Promise::listed(race) == Promise::Oversell => {
             let name = race.lock.row().name;
-            let hint = format!(
-                "`{name}` is known to oversell here. Add --expect=oversell to run this as a \
-                 demonstration"
-            );
+            let hint = format!("`{name}` is known to oversell under these conditions");
             part.check(claim, format!("{seen}. {hint}"), false);
         }
         Promise::Exact | Promise::ExactWithinTtl => part.check(claim, seen, false),
@@ -278,7 +275,7 @@ mod tests {
     fn several_runs_are_told_in_ranges() {
         assert_eq!(tell(&[run(1, true)]), "1 sold, stock 1, 0 oversold, audit passed");
         let told = tell(&[run(1, true), run(3, false), run(0, true)]);
-        assert_eq!(told, "3 races: 0 to 3 sold, stock 1, 0 to 2 oversold, audit failed in 1");
+        assert_eq!(told, "3 runs: 0 to 3 sold, stock 1, 0 to 2 oversold, audit failed in 1");
         let late = Run { races: 3, ..run(2, false) };
         assert_eq!(tell(&[late]), "2 sold, stock 1, 1 oversold, audit failed (after 3 races)");
     }

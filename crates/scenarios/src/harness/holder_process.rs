@@ -70,12 +70,12 @@ pub async fn buy(harness: &Harness, plan: Plan) -> Result<RunEntry, ScenarioErro
         return Ok(entry);
     }
     let why = entry.error.unwrap_or_default();
-    Err(ScenarioError::NotMeasured(format!("a purchase was not decided: {why}")))
+    Err(ScenarioError::NotMeasured(format!("a purchase ended in an error: {why}")))
 }
 
 fn only(entries: Vec<RunEntry>, whose: &str) -> Result<RunEntry, ScenarioError> {
     let first = entries.into_iter().next();
-    first.ok_or_else(|| ScenarioError::NotMeasured(format!("{whose} told nothing")))
+    first.ok_or_else(|| ScenarioError::NotMeasured(format!("{whose} returned no result")))
 }
 
 /// Retry options with a fixed delay of `base` and a timeout of `wait`; no retries if `wait` is

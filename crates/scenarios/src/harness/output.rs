@@ -32,7 +32,7 @@ pub async fn tell(
     let mut report = scenario.await?;
     if config.stop.is_cancelled() {
         let found = report.answer.take().unwrap_or_default();
-        let told = format!("Stopped early: this is what was found until then. {found}");
+        let told = format!("Stopped early, so the results are partial. {found}");
         report.answer = Some(told.trim_end().to_owned());
     }
     Ok(show(&report, output))
@@ -42,14 +42,14 @@ pub async fn tell(
 fn check(output: &OutputArgs) -> Result<(), ScenarioError> {
     let Some(path) = &output.html else { return Ok(()) };
     if fs::metadata(path).is_ok_and(|it| !it.is_file()) {
-        return Err(refused("--html", path, &"it exists, and is not a file"));
+        return Err(refused("--html", path, &"not a regular file"));
     }
     let written = fs::create_dir_all(folder_of(path)).and_then(|()| page_in(path));
     written.map(drop).map_err(|error| refused("--html", path, &error))
 }
 
 fn refused(flag: &str, path: &Path, why: &dyn Display) -> ScenarioError {
-    let (path, valid) = (path.display(), "expected a file in a folder that can be written to");
+    let (path, valid) = (path.display(), "expected a file in a writable directory");
     ScenarioError::Usage(format!("{flag} {path}: {why}; {valid}"))
 }
 
@@ -62,7 +62,7 @@ fn show(report: &Report, output: &OutputArgs) -> u8 {
     let printed = match print(report, output) {
         // The reader has stopped early, as `head` does.
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
-        printed => printed.map_err(|error| format!("the report is not complete: {error}")),
+        printed => printed.map_err(|error| format!("cannot write the report: {error}")),
     };
     let paged = output.html.as_ref().map_or(Ok(()), |path| {
         write_page(report, path).map_err(|error| format!("--html {}: {error}", path.display()))
@@ -144,7 +144,7 @@ fn page_in(path: &Path) -> io::Result<NamedTempFile> {
 /// folder if it is missing.
 pub fn check_output(path: &Path) -> Result<(), ScenarioError> {
     if path.is_dir() || path.file_name().is_none() {
-        return Err(refused("--output", path, &"it is no file"));
+        return Err(refused("--output", path, &"not a file path"));
     }
     let folder = folder_of(path);
     let written = fs::create_dir_all(folder).and_then(|()| tempfile::tempfile_in(folder));
@@ -165,8 +165,8 @@ pub fn write_runs(report: &mut Report, path: impl Fn(&Run, String) -> PathBuf) {
     };
     let lost: Vec<String> = report.runs.0.iter().filter_map(|run| write(run).err()).collect();
     if let Some(first) = lost.first() {
-        let mut part = Part::new("The files of --output");
-        let why = format!("{} could not be; the first: {first}", lost.len());
+        let mut part = Part::new("Output files (--output)");
+        let why = format!("{} could not be written. First error: {first}", lost.len());
         part.unknown("every run is written to its file", why);
         report.parts.push(part);
     }

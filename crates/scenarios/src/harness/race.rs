@@ -56,9 +56,9 @@ impl Race {
     /// of the lock. `None`: they meet.
     pub fn keeps_apart(&self) -> Option<&'static str> {
         if self.buyers < 2 {
-            return Some("one buyer races with nobody: give more with --concurrency");
+            return Some("a single client has no contention. Raise --concurrency");
         }
-        let why = "buyers come one after the other: give another --retry, or more --processes";
+        let why = "retry=fifo serializes all clients. Use another --retry, or more --processes";
         self.is_in_line().then_some(why)
     }
 
@@ -83,15 +83,13 @@ impl Race {
     }
 }
 
-/// Says how many buyers there are, and what they do: `1 buyer wants`, or `8 buyers in 2 processes
-/// want`.
-pub fn who(buyers: u32, processes: u32, [one, many]: [&str; 2]) -> String {
-    let all = counted(buyers.into(), "buyer", "buyers");
-    let does = if buyers == 1 { one } else { many };
-    // A process without a buyer takes no part.
-    match processes.min(buyers) {
-        0 | 1 => format!("{all} {does}"),
-        several => format!("{all} in {several} processes {does}"),
+/// Describes the load for a title: "5 buyers", or "5 buyers in 2 processes".
+pub fn who(count: u32, processes: u32, [one, many]: [&str; 2]) -> String {
+    let all = counted(count.into(), one, many);
+    // Each process has at least one buyer.
+    match processes.min(count) {
+        0 | 1 => all,
+        several => format!("{all} in {several} processes"),
     }
 }
 
@@ -132,10 +130,10 @@ mod tests {
 
     #[test]
     fn buyers_are_told_in_a_sentence() {
-        let who = |buyers, processes| who(buyers, processes, ["wants", "want"]);
-        assert_eq!(who(1, 1), "1 buyer wants");
-        assert_eq!(who(1, 2), "1 buyer wants");
-        assert_eq!(who(8, 1), "8 buyers want");
-        assert_eq!(who(8, 2), "8 buyers in 2 processes want");
+        let who = |buyers, processes| who(buyers, processes, ["buyer", "buyers"]);
+        assert_eq!(who(1, 1), "1 buyer");
+        assert_eq!(who(1, 2), "1 buyer");
+        assert_eq!(who(8, 1), "8 buyers");
+        assert_eq!(who(8, 2), "8 buyers in 2 processes");
     }
 }

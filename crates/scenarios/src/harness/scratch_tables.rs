@@ -49,7 +49,7 @@ pub async fn create(
 pub async fn remove(client: &Arc<SqlClient>, tables: &[String]) -> Result<(), ScenarioError> {
     drop_if_exists(client, tables).await.map_err(|error| {
         let tables = tables.join(" and ");
-        ScenarioError::NotMeasured(format!("{tables} are left behind: {error}; drop them"))
+        ScenarioError::NotMeasured(format!("cannot drop {tables}: {error}. Drop them manually"))
     })
 }
 

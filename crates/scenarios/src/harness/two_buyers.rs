@@ -47,7 +47,7 @@ impl First {
         let order = Order { faults: Faults::new(vec![pause], Arc::clone(&faults)), ..order };
         let purchase = tokio::spawn(async move { (shop.purchase(&order).await, Instant::now()) });
         let has_come = || pauses.has_changed().unwrap_or_default();
-        until("the first buyer has come", async || purchase.is_finished() || has_come()).await?;
+        until("the first buyer arrives", async || purchase.is_finished() || has_come()).await?;
         Ok(Self { has_come: has_come(), purchase, faults })
     }
 
@@ -101,7 +101,11 @@ impl Meeting {
     pub fn check(&self, part: &mut Part, claim: impl Into<String>, is_met: bool) {
         let [first, second] = &self.told;
         let numbers = self.recorded.numbers();
-        part.check(claim, format!("first {first}; second {second}; {numbers}"), is_met);
+        part.check(
+            claim,
+            format!("first buyer: {first}; second buyer: {second}; {numbers}"),
+            is_met,
+        );
         self.recorded.show(part, &self.conditions);
     }
 

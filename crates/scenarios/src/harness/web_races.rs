@@ -37,8 +37,8 @@ pub fn carry_out<'a>(
         let quiet = [command, &["--quiet".to_owned()]].concat();
         let scenario = Scenario::parse(&quiet)?;
         let why = || match server_stops.is_cancelled() {
-            true => "the server is stopping".to_owned(),
-            false => format!("a race may take {} s", LONGEST.as_secs()),
+            true => "the server is shutting down".to_owned(),
+            false => format!("races are limited to {} s", LONGEST.as_secs()),
         };
         let (mut config, stop) = (config.clone(), server_stops.child_token());
         config.stop = stop.clone();
@@ -53,15 +53,13 @@ pub fn carry_out<'a>(
         let mut report = tokio::select! {
             report = &mut shown => report?,
             () = is_late => {
-                let why = format!("it was stopped, because {}", why());
+                let why = format!("the race was stopped because {}", why());
                 return Err(ScenarioError::NotMeasured(why));
             }
         };
         if stop.is_cancelled() {
-            report.answer = Some(format!(
-                "The race was stopped, because {}. This is what was found until then.",
-                why()
-            ));
+            report.answer =
+                Some(format!("The race was stopped because {}. The results are partial.", why()));
         }
         Ok(report)
     })
@@ -73,6 +71,6 @@ async fn show(context: &RunContext, scenario: &Scenario) -> Result<Report, Scena
         Scenario::Crash(args) => crash::run(context, args).await,
         Scenario::Pause(args) => pause::run(context, args).await,
         Scenario::Deadlock(args) => deadlock::run(context, args).await,
-        _ => Err(ScenarioError::Usage("this scenario is for the command line alone".to_owned())),
+        _ => Err(ScenarioError::Usage("this scenario runs only on the command line".to_owned())),
     }
 }

@@ -61,7 +61,9 @@ async fn start(backend: Backend) -> Result<(Vec<Embedded>, String), ScenarioErro
         }
         _ => {
             let name = <&str>::from(backend);
-            let why = format!("it needs {SERVERS} servers of {name}, which this build leaves out");
+            let why = format!(
+                "this needs {SERVERS} {name} servers, but this build has no {name} support"
+            );
             Err(ScenarioError::NotMeasured(why))
         }
     }
@@ -69,7 +71,7 @@ async fn start(backend: Backend) -> Result<(Vec<Embedded>, String), ScenarioErro
 
 /// The one of these servers of etcd or ZooKeeper that leads the others.
 pub async fn leader(servers: &[Node], backend: Backend) -> Result<usize, ScenarioError> {
-    poll("a server leads", async || {
+    poll("a leader is elected", async || {
         let leads = join_all(servers.iter().map(|server| server.leads(backend))).await;
         Ok(leads.into_iter().position(|leads| leads))
     })

@@ -25,7 +25,7 @@ use locklab_shop::measure::{clock, proc};
 /// How long to wait for a message: several times what the slowest lock needs to become free.
 const PATIENCE: Duration = Duration::from_secs(60);
 /// The error if a process ends too early. Its own standard error says why.
-const GONE: &str = "a process of buyers has ended";
+const GONE: &str = "a worker process exited early";
 /// The time from the signal to the start, in which the signal reaches all processes.
 pub const START: Duration = Duration::from_millis(20);
 
@@ -112,7 +112,7 @@ impl BuyerProcesses {
             unready -= usize::from(matches!(told, Told::Ready));
             (unready == 0).then_some(())
         };
-        self.until("every process of buyers is ready", are_ready).await
+        self.until("all worker processes are ready", are_ready).await
     }
 
     /// Makes all buyers start at the same instant.
@@ -161,7 +161,7 @@ impl BuyerProcesses {
             }
         };
         let seen = time::timeout(*patience, seen).await.unwrap_or_else(|_| {
-            Err(format!("waited {} s in vain until {what}; {AGAIN}", patience.as_secs()))
+            Err(format!("timed out after {} s waiting until {what}; {AGAIN}", patience.as_secs()))
         });
         seen.map_err(ScenarioError::NotMeasured)
     }
@@ -173,9 +173,9 @@ impl BuyerProcesses {
             Told::Ended(entries) => Some(Err(entries)),
             Told::Ready | Told::Career { .. } => None,
         };
-        self.until("a buyer stands still", see).await?.map_err(|entries| {
+        self.until("the holder is paused", see).await?.map_err(|entries| {
             let ended: &str = entries.last().map_or("nothing", |entry| entry.outcome.into());
-            let why = format!("a buyer was to stand still, but ended: {ended}");
+            let why = format!("the holder finished before it could be paused (outcome: {ended})");
             ScenarioError::NotMeasured(why)
         })
     }
@@ -190,7 +190,7 @@ impl BuyerProcesses {
             }
             (out == 0).then_some(())
         };
-        self.until("every buyer has ended", have_ended).await?;
+        self.until("all purchases finish", have_ended).await?;
         Ok(entries)
     }
 
@@ -228,8 +228,9 @@ impl BuyerProcesses {
         let drain = tokio::spawn(async move { while self.told.recv().await.is_some() {} });
         for Member { mut child, pid, .. } in self.members {
             let ended = time::timeout(PATIENCE, child.wait()).await;
-            ended
-                .map_err(|_| ScenarioError::NotMeasured(format!("{pid} did not end; {AGAIN}")))??;
+            ended.map_err(|_| {
+                ScenarioError::NotMeasured(format!("process {pid} did not exit; {AGAIN}"))
+            })??;
         }
         drain.abort();
         Ok(())
