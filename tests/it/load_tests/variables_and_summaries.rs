@@ -183,7 +183,7 @@ async fn every_run_has_an_id() {
         run.says(link).says(&product);
         // The relay has gone with its run; the server has not.
         let page = server.get(product.strip_prefix(&relay.url).unwrap()).await;
-        assert!(page.text.contains("sold exactly"), "{}", page.text);
+        assert!(page.text.contains("no oversell"), "{}", page.text);
     }))
     .await;
     let bad = k6(&server.url, "oversell-test.js", &["--tag=testid=a b"]).await;

@@ -205,9 +205,9 @@ fn an_error_names_the_variable() {
 #[ignore = "slow"]
 fn server_variables_do_not_apply_to_scenarios() {
     for (scenario, wanted) in [
-        (&["oversell"][..], "50 buyers want 1 unit "),
-        (&["oversell", "--stock=3"], "50 buyers want 3 units "),
-        (&["retry"], "20 buyers want 10 units, "),
+        (&["oversell"][..], "50 buyers, 1 unit in stock"),
+        (&["oversell", "--stock=3"], "50 buyers, 3 units in stock"),
+        (&["retry"], "20 clients, 10 units in stock"),
     ] {
         // There is no such server, so the report only says what was to be done.
         let nowhere = ["--lock=postgres-atomic", "--redis-url=redis://127.0.0.1:1"];

@@ -80,15 +80,14 @@ async fn interrupted_scenario_cleans_up() {
     assert_eq!(ended.code(), Some(130));
 }
 
-/// Interrupts a scenario when it has said something for so many times. Gives what it then shows.
-async fn cut_short(scenario: &[&str], told: &'static str, times: usize) -> String {
+/// Interrupts a scenario at the progress line that contains `told`. Returns its report.
+async fn cut_short(scenario: &[&str], told: &'static str) -> String {
     let mut command = command(scenario);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-    // Without a terminal, it says every two seconds how far it has come.
+    // Without a terminal, progress is printed as lines on standard error.
     let mut said = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
     let ended = tokio::task::spawn_blocking(move || {
-        let told = said.by_ref().filter(|line| line.contains(told)).take(times).count();
-        assert_eq!(told, times, "it has come as far as it was to come");
+        assert!(said.any(|line| line.contains(told)), "no progress line contains {told:?}");
         signal::kill(Pid::from_raw(child.id().try_into().unwrap()), Signal::SIGINT).unwrap();
         // Who hears nothing signals again, and gets no report.
         let last: Vec<String> = said.collect();
@@ -108,15 +107,15 @@ async fn cut_short(scenario: &[&str], told: &'static str, times: usize) -> Strin
 #[ignore = "slow"]
 async fn interrupted_scenario_reports_partial_results() {
     let crash = ["crash", "--lock=atomic,safe", "--ttl=30s"];
-    let shown = cut_short(&crash, "1 of 2: ", 1).await;
-    assert!(shown.contains("sold exactly: atomic"), "{shown}");
+    let shown = cut_short(&crash, "[2/2] ").await;
+    assert!(shown.contains("no oversell: `atomic`"), "{shown}");
     // What it has not begun used no servers, but the rest did.
-    let shown = cut_short(&["run-all"], "processes buy", 1).await;
+    let shown = cut_short(&["run-all"], "Locking in ").await;
     let words: Vec<&str> = shown.split_whitespace().collect();
     assert!(words.join(" ").contains("; servers: redis "), "{shown}");
     // It would go on for minutes.
     let choose = ["choose-ttl", "--samples=300000", "--work-p50=1ms", "--work-p99=2ms"];
-    let shown = cut_short(&choose, "purchases with `safe`", 1).await;
+    let shown = cut_short(&choose, "purchases with `safe`").await;
     assert!(shown.contains("Hold times (samples: "), "{shown}");
 }
 
@@ -125,15 +124,15 @@ async fn interrupted_scenario_reports_partial_results() {
 #[ignore = "slow"]
 async fn interrupted_scenario_reports_completed_runs() {
     let race = ["oversell", "--lock=none", "--concurrency=2", "--delay=3s", "--runs=100"];
-    let shown = cut_short(&race, ", run 2", 1).await;
-    assert!(shown.contains("OVERSOLD without a lock: 2 sold, 1 existed"), "{shown}");
+    let shown = cut_short(&race, ", run 2").await;
+    assert!(shown.contains("OVERSOLD without a lock: 2 sold, stock 1"), "{shown}");
     let hows = ["--how=stop", "--how=kill", "--via=proxy", "--purchases=12"];
     let partition = [&["partition", "--part=minority"], &hows[..]].concat();
-    let shown = cut_short(&partition, "nodes killed", 1).await;
+    let shown = cut_short(&partition, "nodes killed").await;
     let words: Vec<&str> = shown.split_whitespace().collect();
     assert!(words.join(" ").contains("purchases continue with 2 of 5 nodes paused"), "{shown}");
     let leader = ["leader", "--lock=fenced", "--rounds=20"];
-    let shown = cut_short(&leader, "round 2", 1).await;
+    let shown = cut_short(&leader, "round 2").await;
     assert!(shown.contains("as expected: the backend never grants leadership"), "{shown}");
 }
 

@@ -104,7 +104,7 @@ fn skeleton(printed: &str) -> String {
     for paragraph in printed.split("\n\n") {
         // Which of several was fastest is chance, and so is whether one of them clearly was. Either
         // is told in one sentence, which may take several lines.
-        let (told, mut is_chance) = (["Most was sold under ", "No clear winner"], false);
+        let (told, mut is_chance) = (["Winner", "No clear winner"], false);
         let is_kept = |line: &&str| {
             is_chance |= told.iter().any(|begin| line.starts_with(begin));
             let is_kept = !line.is_empty() && !is_chance;
@@ -204,6 +204,11 @@ async fn demonstrate(scenario: &str) {
         let printed = print(command, None).await;
         let (first, _) = printed.split_once("\n\n").unwrap_or((&printed, ""));
         assert_eq!(skeleton(first), skeleton(expected), "{command}: {printed}");
+        // An intended oversell is "as expected". Only the audit of another strategy has "passed".
+        if first.to_lowercase().contains("oversold") {
+            let words = printed.split_whitespace().collect::<Vec<_>>().join(" ");
+            assert!(!words.replace("audit passed", "").contains("passed"), "{command}: {printed}");
+        }
     });
     stream::iter(shown).buffer_unordered(3).collect::<Vec<()>>().await;
 }
@@ -311,15 +316,15 @@ fn every_page_with_commands_is_tested() {
 /// The comparison sees what it has to, and nothing else.
 #[test]
 fn comparison_detects_drift_but_ignores_figures() {
-    let old = "oversell: 1 of 1 check passed\n\nsafe: 5 buyers\n  pass no unit is sold twice: 1 \
-               sold of 1\n\n  Who held it\n  proc_1 |██|\n\nseed: 1; locklab 0.1.0\n(abc)\n";
+    let old = "oversell: 1 of 1 check as expected\n\nsafe: 5 buyers\n  as expected: no oversell\n  \
+               1 sold of 1\n\n  Who held it\n  proc_1 |██|\n\nseed: 1; locklab 0.1.0\n(abc)\n";
     let other_figures =
         old.replace("1 sold of 1", "12 sold of 12").replace("██", "█ ").replace("abc", "def");
     assert_eq!(skeleton(old), skeleton(&other_figures));
-    let won = format!("Most was sold under `safe`: 2 units/s, and exactly.\n{old}");
-    let near = format!("No clear winner: the range of `safe`,\n2 units/s, overlaps.\n{old}");
+    let won = format!("Winner: `safe` sold 2 units/s, with no oversell.\n{old}");
+    let near = format!("No clear winner: `safe` sold\n2 units/s, which overlaps.\n{old}");
     assert_eq!([skeleton(&won), skeleton(&near)], [skeleton(old), skeleton(old)]);
-    for drift in [("pass", "FAIL"), ("Who held it", "Who had it"), ("sold twice", "lost")] {
+    for drift in [("as expected", "FAIL"), ("Who held it", "Who had it"), ("no oversell", "lost")] {
         assert_ne!(skeleton(old), skeleton(&old.replace(drift.0, drift.1)), "{drift:?}");
     }
     assert_ne!(skeleton(old), skeleton(&format!("{old}(exit code 1)\n")));

@@ -101,7 +101,7 @@ async fn external_resource_gets_no_guarantee() {
     assert_eq!(titles(&report)[1], "Nothing fits");
     let [.., control] = parts else { panic!("{report:#}") };
     assert!(
-        list(control, "checks")[0]["claim"].as_str().unwrap().contains("late write is accepted")
+        list(control, "checks")[0]["claim"].as_str().unwrap().contains("stale write is accepted")
     );
     assert_eq!(list(control, "evidence")[0]["audit"]["oversold"], 1);
 }

@@ -41,7 +41,10 @@ fn a_pipe_gets_no_colours_unless_it_asks_for_them() {
     for variables in [&[][..], &[("NO_COLOR", "1")]] {
         let output = run(&[], variables);
         let shown = text(&output.stdout);
-        assert!(shown.contains("\n  not measured: it was shown to its end\n    "), "{shown}");
+        assert!(
+            shown.contains("\n  not measured: the scenario runs to completion\n    "),
+            "{shown}"
+        );
         assert!(!shown.contains('\x1b'), "{variables:?}: {shown:?}");
         // On a busy machine it takes long enough to be told what is being done.
         let said = text(&output.stderr);
@@ -59,12 +62,12 @@ fn a_terminal_gets_colours_and_progress() {
     let shown = run_on_terminal(&[]);
     assert!(shown.contains(COLOURED), "{shown:?}");
     let (progress, report) = shown.split_once("anomaly: \x1b[33m0 of 1 check as expected").unwrap();
-    assert!(progress.contains("anomaly: servers are started"), "{shown:?}");
+    assert!(progress.contains("Starting the databases"), "{shown:?}");
     assert!(progress.ends_with("\x1b[2K"), "cleared before the report: {progress:?}");
     assert!(!report.contains("\x1b[2K") && report.contains("locklab 0."), "{report:?}");
     // Without colours, there are still sequences that clear the line of the progress.
     let plain = run_on_terminal(&[("NO_COLOR", "1")]);
-    assert!(plain.contains("anomaly: servers are started"), "{plain:?}");
+    assert!(plain.contains("Starting the databases"), "{plain:?}");
     let colours = plain.split("\x1b[").skip(1).filter(|it| {
         it.find(|c: char| c.is_ascii_alphabetic()).is_some_and(|at| it[at..].starts_with('m'))
     });
@@ -77,7 +80,7 @@ fn result_comes_first_and_quiet_omits_measurements() {
     assert!(whole.starts_with(RESULT) && whole.contains("\n\nseed: none; "), "{whole}");
     let quiet = text(&run(&["--quiet"], &[]).stdout);
     assert!(quiet.starts_with(RESULT) && quiet.contains("\n\nlate-advisory-lock: "), "{quiet}");
-    assert!(quiet.contains("\n  not measured: it was shown to its end\n    "), "{quiet}");
+    assert!(quiet.contains("\n  not measured: the scenario runs to completion\n    "), "{quiet}");
     assert!(!quiet.contains("seed: "), "{quiet}");
     assert!(whole.lines().all(|line| line.chars().count() <= 80), "{whole}");
     assert!(quiet.lines().all(|line| whole.lines().any(|it| it == line)), "{quiet}");

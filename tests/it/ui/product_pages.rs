@@ -21,15 +21,12 @@ async fn product_page_matches_the_audit() {
     }
     assert!(page.contains("sold a unit that was not there"), "the picture says so: {page}");
     let page = server.get("/products/safe?lock=safe").await.text;
-    assert!(
-        page.contains("sold exactly") && page.contains("Every unit is accounted for"),
-        "{page}"
-    );
+    assert!(page.contains("no oversell") && page.contains("Every unit is accounted for"), "{page}");
     let all = server.get("/products").await.text;
     let places =
         ["safe", "none"].map(|lock| all.find(&format!("/products?product={lock}&amp;lock={lock}")));
     assert!(places[0].is_some() && places[0] < places[1], "the latest comes first: {all}");
-    assert!(all.contains("sold twice") && all.contains("sold exactly"), "{all}");
+    assert!(all.contains(">oversold<") && all.contains("no oversell"), "{all}");
     assert_eq!(server.get("/products/nothing").await.status, StatusCode::NOT_FOUND);
 }
 
