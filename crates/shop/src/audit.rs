@@ -30,29 +30,29 @@ use crate::{
     stock::{AuditInput, ledger::Tally},
 };
 
-/// What the ledger and the history of a product prove.
+/// The result of auditing a product's ledger and history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 #[doc(alias = "AuditResult")]
 pub struct Verdict {
-    /// Whether every unit is accounted for, none was sold twice, no effects interleaved, fencing
-    /// tokens never went back, and every buyer was told the truth.
+    /// Whether the audit passed: every unit is accounted for, no unit was sold twice, no sale used
+    /// a stale read, fencing tokens never decreased, and every client got a correct response.
     pub ok: bool,
-    /// Units sold beyond those that were on sale.
+    /// Units sold beyond the initial stock.
     pub oversold: i64,
-    /// Units that were sold and that the stock still has, because a write overwrote their sale.
+    /// Units that were sold but are still in stock, because a later write overwrote the sale.
     pub lost_updates: i64,
-    /// How often leases, beliefs and effects of several buyers overlapped.
+    /// Counts of mutual exclusion violations, by kind.
     pub overlaps: Overlaps,
-    /// Sales under an older fencing token than one before; null if no sale had a token.
+    /// Sales with a lower fencing token than an earlier sale; null if no sale had a token.
     pub fencing: Option<u64>,
-    /// Orders whose buyer was not told how they ended.
+    /// Orders whose outcome is unknown to the client.
     pub unknown: u64,
-    /// How many events were judged.
+    /// The number of events audited.
     pub events: u64,
-    /// Each finding, in words. Overlaps of grants and of beliefs and lost leases are listed here
-    /// too, but do not make `ok` false.
+    /// Human-readable findings. Double grants, stale holders and lost leases are listed too, but do
+    /// not make `ok` false.
     pub evidence: Vec<String>,
-    /// What ledger and history cannot tell, in words.
+    /// Warnings about what the audit could not check.
     pub gaps: Vec<String>,
 }
 
@@ -64,38 +64,37 @@ impl Verdict {
         let AuditInput { tally, history, recorded, is_replaced } = evidence;
         let mut verdict = judge(tally, history, *recorded);
         if *is_replaced {
-            let gap = "the store was restarted or replaced since the reset: sales that it had \
-                       confirmed may be missing";
+            let gap = "the store was restarted or replaced since the last reset, so acknowledged \
+                sales may be missing";
             verdict.gaps.push(gap.to_owned());
         }
         verdict
     }
 }
 
-/// How often leases, beliefs and effects of several buyers overlapped.
+/// Counts of mutual exclusion violations, by kind.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, ToSchema)]
 #[schema(as = OverlapsReply)]
 pub struct Overlaps {
-    /// Pairs of leases of the same lock that were valid at the same time: the lock service broke
-    /// its promise.
+    /// Double grants: pairs of leases on one lock that were valid at the same time. The lock
+    /// service broke its guarantee.
     pub grants: u64,
-    /// Pairs of holders who believed at the same time to be alone: normal for a lease that ends by
-    /// itself.
+    /// Stale holders: pairs of clients that both assumed they held the lock. This is normal when a
+    /// lease expires.
     pub beliefs: u64,
-    /// Sales for which another buyer sold between the read and the write.
+    /// Stale reads: sales where another purchase wrote between the read and the write.
     pub effects: u64,
-    /// Pairs of leases of different machines that may have been valid at the same time: their
-    /// clocks cannot tell.
+    /// Pairs of leases on different machines that may have overlapped, within clock uncertainty.
     pub unclear: u64,
 }
 
-/// The verdict over a product, and the numbers that it is about.
+/// A product's audit result, with its stock and ledger counts.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Audit {
     /// The stock and the ledger.
     #[serde(flatten)]
     pub tally: Tally,
-    /// The verdict.
+    /// The audit result.
     #[serde(flatten)]
     pub verdict: Verdict,
 }
@@ -136,7 +135,7 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
 fn conserve(tally: &Tally, findings: &mut Findings) {
     let (Tally { initial, stock, sold }, expected) = (*tally, tally.expected());
     if tally.oversold() > 0 {
-        findings.add("oversold", [format!("{} sold of {initial}", findings::units(sold))]);
+        findings.add("oversold", [format!("{} sold, stock {initial}", findings::units(sold))]);
     }
     if tally.lost_updates() > 0 {
         let sold = findings::units(sold);
@@ -152,7 +151,7 @@ fn conserve(tally: &Tally, findings: &mut Findings) {
     }
 }
 
-/// What the history cannot tell, in words.
+/// Warnings about what the audit could not check.
 fn gaps(
     traces: &Traces<'_>,
     recorded: u64,
@@ -163,28 +162,27 @@ fn gaps(
     let mut gaps = Vec::new();
     if dropped > 0 {
         gaps.push(format!(
-            "the history no longer has {dropped} of its records: what they held was not judged"
+            "the history has dropped {dropped} of its records, which were not audited"
         ));
     } else if recorded == 0 && unexplained > 0 {
-        gaps.push("nothing was recorded: only the ledger was judged".to_owned());
+        gaps.push("no history was recorded, so only the ledger was audited".to_owned());
     } else if unexplained > 0 {
         gaps.push(format!(
-            "{} sold that no order of this history explains: a server may have died before it \
-             recorded them, or have yet to record them",
+            "{} sold without a matching order in the history. An instance may have crashed, or not \
+             yet written its records",
             findings::units(unexplained)
         ));
     }
     let clocks = leases::clocks(traces);
     if clocks > 1 && !leases.is_whole {
         gaps.push(format!(
-            "exclusive leases were recorded by {clocks} clocks that cannot be compared all the \
-             time: whether leases of different clocks overlapped was judged in part, or not at all"
+            "leases were timed by {clocks} clocks whose offsets are not always known, so overlaps \
+             between machines were checked only partly, or not at all"
         ));
     }
     if leases.unclear > 0 {
         gaps.push(format!(
-            "pairs of leases, each of two machines, that may have overlapped: {}; their clocks \
-             cannot tell",
+            "possible lease overlaps between machines, within clock uncertainty: {}",
             leases.unclear
         ));
     }

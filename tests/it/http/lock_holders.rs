@@ -137,7 +137,7 @@ async fn admin_can_revoke_a_lease() {
     assert_eq!(first.outcome(), "sold", "it was not told");
     let audit = server.audit("p").await;
     let evidence = audit["evidence"].to_string();
-    assert!(evidence.contains("ended by force"), "{audit}");
+    assert!(evidence.contains("lease revoked"), "{audit}");
     assert_eq!(audit["overlaps"]["grants"], 0, "{audit}");
     assert!(!evidence.contains("lease lost"), "{audit}");
 }

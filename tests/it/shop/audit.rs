@@ -34,7 +34,7 @@ fn types(history: &[Value]) -> Vec<&str> {
 }
 
 fn overlaps(audit: &Value) -> [u64; 3] {
-    ["grants", "beliefs", "effects"].map(|kind| audit["overlaps"][kind].as_u64().unwrap())
+    ["grants", "stale holder", "effects"].map(|kind| audit["overlaps"][kind].as_u64().unwrap())
 }
 
 /// Recording what others did is no change of the stock: nobody's transaction fails of it.
@@ -114,7 +114,7 @@ async fn stale_holders_are_detected_across_servers() {
             assert_eq!((&audit["ok"], overlaps(&audit)), (&ok.into(), [0, 1, effects]), "{audit}");
             assert_eq!(audit["oversold"], effects, "{lock}: {audit}");
             let evidence = audit["evidence"].as_array().unwrap();
-            assert!(evidence.iter().any(|line| line.as_str().unwrap().starts_with("beliefs")));
+            assert!(evidence.iter().any(|line| line.as_str().unwrap().starts_with("stale holder")));
         }
         let servers: std::collections::BTreeSet<String> =
             history(&here, lock).await.iter().map(|event| event["server"].to_string()).collect();

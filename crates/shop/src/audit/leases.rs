@@ -42,43 +42,46 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> Judged {
     let told = told.iter().map(|(first, second)| {
         let ((one, granted, ended), (other, meanwhile, _)) = (words(first), words(second));
         format!(
-            "the lease of {one}, granted at {granted}, stood until {ended}, and {other} was \
-             granted another at {meanwhile}"
+            "{one} held the lease from {granted} to {ended}, but {other} was granted it at \
+             {meanwhile}"
         )
     });
     let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
-        format!("the leases of {one} and, on another machine, of {other} both stood for {ms}")
+        format!("{one} and {other}, on different machines, both held a valid lease for {ms}")
     }));
     let (grants, unclear, is_whole) = (grants + apart.certain, apart.unclear, apart.is_whole);
-    findings.tell("grants overlap", told.take(TOLD_MAX).collect(), grants);
+    findings.tell("double grant", told.take(TOLD_MAX).collect(), grants);
     let lost = leases.iter().filter(|lease| lease.was_lost());
     let lost = lost.filter_map(|lease| {
         let Released { at_ns, how, .. } = lease.released?;
         let until = lease.until_ns.map_or_else(
-            || "for as long as it wanted".to_owned(),
+            || "with no expiry".to_owned(),
             |until| format!("until {}", at(lease, until)),
         );
         let found = at(lease, at_ns);
-        Some(format!("{} held it {until}, and found it {how} at {found}", who(lease.origin)))
+        Some(format!("{} held the lease {until}, but found it {how} at {found}", who(lease.origin)))
     });
     findings.add("lease lost", lost);
     let forced = leases.iter().filter_map(|lease| {
         let at = at(lease, lease.forced_ns?);
-        Some(format!("somebody ended the lease of {} at {at}, on purpose", who(lease.origin)))
+        Some(format!("the lease of {} was revoked on request at {at}", who(lease.origin)))
     });
-    findings.add("ended by force", forced);
+    findings.add("lease revoked", forced);
     let (beliefs, told, apart) = overlaps(traces, &leases, HeldLease::believed_until);
     let told = told.iter().map(|(first, second)| {
         let ((one, from, to), (other, since, until)) = (words(first), words(second));
         format!(
-            "{one} believed to be alone from {from} to {to}, and {other} from {since} to {until}"
+            "{one} assumed it held the lock from {from} to {to}, and {other} from {since} to \
+             {until}"
         )
     });
     let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
-        format!("{one} and, on another machine, {other} both believed to be alone for {ms}")
+        format!(
+            "{one} and {other}, on different machines, both assumed they held the lock for {ms}"
+        )
     }));
     let beliefs = beliefs + apart.certain;
-    findings.tell("beliefs overlap", told.take(TOLD_MAX).collect(), beliefs);
+    findings.tell("stale holder", told.take(TOLD_MAX).collect(), beliefs);
     Judged { grants, beliefs, unclear, is_whole }
 }
 
@@ -89,7 +92,7 @@ pub(super) fn clocks(traces: &Traces<'_>) -> usize {
 
 /// Two holders on different machines, and for how long both were it at least, in words.
 fn both((first, second, us): &(Stretch<'_>, Stretch<'_>, i64)) -> (String, String, String) {
-    let ms = format!("{}.{:03} ms at least", us / 1_000, us % 1_000);
+    let ms = format!("at least {}.{:03} ms", us / 1_000, us % 1_000);
     (who(first.lease.origin), who(second.lease.origin), ms)
 }
 
@@ -128,8 +131,7 @@ fn overlaps_of_each_lock<'a>(
     if mixed > 0 {
         let places = places.into_keys().collect::<Vec<_>>().join(" and ");
         let line = format!(
-            "locks of {places} do not keep each other's buyers out; pairs of their leases that \
-             stood at the same time: {mixed}"
+            "locks in {places} do not exclude each other; overlapping lease pairs: {mixed}"
         );
         findings.add("different locks", [line]);
     }

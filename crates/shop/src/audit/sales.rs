@@ -48,17 +48,17 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     let (lost, unexplained) = account(tally, traces, &sales);
     if lost > 0 {
         let line = format!(
-            "the store confirmed {} more than the {} in its ledger: it has forgotten sales",
+            "the store acknowledged {} more than the {} in its ledger, so it has lost writes",
             units(lost),
             tally.sold
         );
         findings.add("lost sales", [line]);
     }
-    findings.add("sold twice", sold_twice(traces, &sales));
+    findings.add("duplicate sale", sold_twice(traces, &sales));
     findings.add("denied sale", traces.iter().filter_map(denied));
     let interleaved: Vec<_> = sales.iter().filter_map(|sold| interleaved(traces, sold)).collect();
     let count = interleaved.len() as u64;
-    findings.add("effects interleave", interleaved);
+    findings.add("stale read", interleaved);
     let regressions = regressions(tally, &sales);
     let fenced = sales.iter().any(|sold| sold.sale.fencing_token.is_some());
     let fencing = fenced.then_some(regressions.len() as u64);
@@ -110,7 +110,7 @@ fn sold_twice(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
                 if other.sale.sold > before && other.trace.order_id != sold.trace.order_id =>
             {
                 found.push(format!(
-                    "{} got {}, of which {} got {}",
+                    "{} got {}, but {} also got {}",
                     who(other.sale.origin),
                     unit(&other.sale),
                     who(sold.sale.origin),
@@ -131,7 +131,7 @@ fn denied(trace: &Trace<'_>) -> Option<String> {
     let outcome: &str = trace.failure()?.into();
     let sale = trace.sales().next()?;
     Some(format!(
-        "{} ended as {outcome}, which promises that nothing was sold, but the store sold it {}",
+        "{} was reported as {outcome}, which means no sale, but the store sold it {}",
         who(sale.origin),
         unit(&sale)
     ))
@@ -176,7 +176,7 @@ fn regressions(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
             None => *newest = Some((token, sold)),
             Some(_) if is_forgotten => {}
             Some((newer, before)) => found.push(format!(
-                "{} wrote {} under token {token}, after {} had written {} under token {newer}",
+                "{} wrote {} with token {token}, after {} had written {} with token {newer}",
                 who(sold.sale.origin),
                 unit(&sold.sale),
                 who(before.sale.origin),

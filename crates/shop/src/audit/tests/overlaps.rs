@@ -72,8 +72,8 @@ proptest! {
         prop_assert_eq!(verdict.overlaps.effects, 0);
         prop_assert!(verdict.ok);
         for (kind, count) in [
-            ("grants overlap: ", verdict.overlaps.grants),
-            ("beliefs overlap: ", verdict.overlaps.beliefs),
+            ("double grant: ", verdict.overlaps.grants),
+            ("stale holder: ", verdict.overlaps.beliefs),
         ] {
             let lines = verdict.evidence.iter().filter(|line| line.starts_with(kind));
             prop_assert_eq!(lines.count() as u64, count.min(TOLD_MAX as u64 + 1));
@@ -97,6 +97,6 @@ fn many_pairs_take_no_longer_than_few() {
     let verdict = judge(&Tally { initial: 0, stock: 0, sold: 0 }, &records, LEASES);
     let pairs = LEASES * (LEASES - 1) / 2;
     assert_eq!((verdict.overlaps.grants, verdict.overlaps.beliefs), (pairs, pairs));
-    let more = format!("grants overlap: and {} more", pairs - TOLD_MAX as u64);
+    let more = format!("double grant: and {} more", pairs - TOLD_MAX as u64);
     assert!(verdict.evidence.contains(&more), "{:?}", verdict.evidence);
 }

@@ -39,7 +39,7 @@ fn kinds(verdict: &Verdict) -> BTreeSet<&str> {
 fn find(shop: &SimulatedShop, kind: &str, also: &[&str]) -> Result<Verdict, TestCaseError> {
     let verdict = verdict(shop);
     prop_assert!(!verdict.ok && kinds(&verdict).contains(kind), "{verdict:#?}");
-    let may_be = |it: &&str| [kind, "beliefs overlap"].contains(it) || also.contains(it);
+    let may_be = |it: &&str| [kind, "stale holder"].contains(it) || also.contains(it);
     prop_assert!(kinds(&verdict).iter().all(may_be), "{verdict:#?}");
     Ok(verdict)
 }
@@ -95,10 +95,10 @@ proptest! {
         prop_assert_eq!((verdict.overlaps.grants, verdict.overlaps.effects), (0, 0));
         prop_assert_eq!(verdict.fencing.unwrap_or(0), 0);
         prop_assert_eq!(verdict.unknown, shop.unknown);
-        let slept = BTreeSet::from(["beliefs overlap"]);
+        let slept = BTreeSet::from(["stale holder"]);
         prop_assert!(kinds(&verdict).is_subset(&slept), "{verdict:#?}");
         prop_assert!(shop.slept || verdict.overlaps == Overlaps::default(), "{verdict:#?}");
-        let unexplained = verdict.gaps.iter().any(|gap| gap.contains("explains"));
+        let unexplained = verdict.gaps.iter().any(|gap| gap.contains("without a matching order"));
         prop_assert!(!unexplained, "{verdict:#?}");
     }
 
@@ -139,7 +139,7 @@ proptest! {
         let mut sales = sales_with_reads(&mut shop);
         prop_assume!(!sales.is_empty());
         *at.get_mut(&mut sales).0 += stale;
-        let verdict = find(&shop, "effects interleave", &[])?;
+        let verdict = find(&shop, "stale read", &[])?;
         prop_assert_eq!(verdict.overlaps.effects, 1, "{:#?}", verdict);
     }
 
@@ -177,7 +177,7 @@ proptest! {
         prop_assert!(verdict.ok, "{verdict:#?}");
         prop_assert_eq!(verdict.overlaps.grants, 1, "{:#?}", verdict);
         prop_assert!(verdict.overlaps.beliefs >= 1, "{verdict:#?}");
-        let found = BTreeSet::from(["grants overlap", "beliefs overlap"]);
+        let found = BTreeSet::from(["double grant", "stale holder"]);
         prop_assert_eq!(kinds(&verdict), found);
     }
 
@@ -206,7 +206,7 @@ proptest! {
         shop.lanes.push(Lane { order_id, server: 0, lock: "atomic", events });
         // The ledger counted these units once, so it lacks a sale; unless it has a sale that no
         // buyer was told of.
-        find(&shop, "sold twice", &["lost sales"])?;
+        find(&shop, "duplicate sale", &["lost sales"])?;
     }
 
     /// A write was sent again although the first one had taken effect.
@@ -236,7 +236,7 @@ proptest! {
         let (initial, sold) = (counts.initial + units, counts.sold + units);
         shop.counts = Counts { initial, sold, ..counts };
         // Other buyers may have sold between the read and the second write.
-        find(&shop, "sold twice", &["effects interleave"])?;
+        find(&shop, "duplicate sale", &["stale read"])?;
     }
 
     #[test]
