@@ -96,15 +96,15 @@ pub enum Attempt {
     },
 }
 
-/// How the nodes voted, for a lock that several nodes grant together.
+/// The votes of the nodes of a quorum lock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "utoipa", derive(utoipa::ToSchema))]
 pub struct Votes {
     /// Nodes that granted the lock.
     pub granted: usize,
-    /// Nodes that had granted the lock to somebody else.
+    /// Nodes where another client held the lock.
     pub refused: usize,
-    /// Nodes that did not answer in time, or do not vote.
+    /// Nodes that timed out, or cannot vote.
     pub failed: usize,
 }
 
@@ -164,7 +164,7 @@ impl Grant {
 /// meantime.
 #[derive(Enum, Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "snake_case")]
-#[must_use = "how a lease ended is a finding"]
+#[must_use = "the release outcome shows whether the lease was still held"]
 pub enum ReleaseOutcome {
     /// The claim was the holder until now.
     Released,

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-/// A step of a purchase. A fault strikes each time its step is reached, retries included.
-/// If the step talks to a server, the fault strikes just before the request is sent.
-/// Only `drop-reply` strikes later: the server has answered, and the answer is lost.
+/// A step of a purchase. An injected fault triggers each time its step is reached, including on
+/// retries. If the step calls a backend, the fault triggers just before the request is sent. Only
+/// `drop-reply` triggers later: it discards the backend's reply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "utoipa", derive(utoipa::ToSchema))]
 #[serde(rename_all = "kebab-case")]

@@ -29,8 +29,7 @@ use utoipa::ToSchema;
 use crate::{history::store_clock::StoreClock, outcome::Outcome, run_id::RunId};
 use locklab_locks::step::Step;
 
-/// What one server recorded of one order. A long order has several records. What is the same in
-/// many of them is not copied into each.
+/// One instance's events for one order. A long order has several records.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Record {
     /// The id of the order, in every record of it, whichever server wrote the record.
@@ -51,19 +50,17 @@ pub struct Record {
     pub events: Vec<Event>,
 }
 
-/// Something that happened during a purchase.
+/// An event in a purchase.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct Event {
-    /// When it was known to have happened: for an answer of a server, when the answer arrived.
+    /// When the event was observed. For a backend request, when its reply arrived.
     pub at_ns: u64,
     /// What happened.
     #[serde(flatten)]
     pub kind: EventKind,
 }
 
-/// What can happen. `since_ns` is when the request to the server was sent: the effect lies between
-#[doc = " that and `at_ns`. They are listed in the order in which they follow each other within \
-          a purchase."]
+/// The event types, in purchase order. A request takes effect between `since_ns` and `at_ns`.
 #[derive(
     Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, ToSchema,
 )]
@@ -71,33 +68,33 @@ pub struct Event {
 #[strum(serialize_all = "snake_case")]
 #[schema(as = Kind)]
 pub enum EventKind {
-    /// A buyer wants units.
+    /// The purchase started.
     Invoke {
-        /// How many units the buyer wants.
+        /// The requested quantity.
         quantity: u32,
     },
     /// The lock was granted.
     Granted {
-        /// When the lock was asked for.
+        /// When the lock was requested.
         since_ns: u64,
         /// The first digits of the owner id. A lease that is handed over keeps its id.
         token: String,
         /// The fencing token of the lease, if the lock issues one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         fencing_token: Option<u64>,
-        /// When the lease ends unless it is renewed; absent if it never ends by itself.
+        /// When the lease expires unless it is renewed; absent if it never expires.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         until_ns: Option<u64>,
-        /// Whether the lock promised that nobody else holds it.
+        /// Whether the lock guarantees mutual exclusion.
         exclusive: bool,
     },
     /// The stock was read.
     Read {
         /// When the read was sent.
         since_ns: u64,
-        /// Units left, by the stock.
+        /// Units in stock.
         stock: i64,
-        /// Units sold until the same instant, by the ledger.
+        /// Units sold at that instant, according to the ledger.
         sold: i64,
     },
     /// The store recorded a sale.
@@ -108,32 +105,31 @@ pub enum EventKind {
         stock: i64,
         /// How many units were sold.
         quantity: u32,
-        /// Units sold since the last reset, including this sale, by the ledger.
+        /// The ledger's count of units sold since the last reset, including this sale.
         sold: i64,
         /// The fencing token of the write, if it had one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         fencing_token: Option<u64>,
     },
-    /// The lease was ended, or found to have ended.
+    /// The lease was released, or found to have expired.
     Released {
         /// When the release was sent.
         since_ns: u64,
-        #[doc = " When the lease ended at the latest, renewals included; absent if it never does \
-                  by itself."]
+        /// The latest possible expiry, including renewals; absent if the lease never expires.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         until_ns: Option<u64>,
-        /// `released`, `expired`, `stolen`, `unknown` or `handed_over`; `forced` if somebody else
-        /// ended it on purpose, of which its holder was not told.
+        /// `released`, `expired`, `stolen`, `unknown` or `handed_over`; `forced` if the lease was
+        /// revoked without notifying its holder.
         how: String,
     },
     /// The units were sold.
     Ok,
-    /// Nothing was sold, for certain.
+    /// The purchase definitely sold nothing.
     Fail {
         /// How the purchase ended.
         outcome: Outcome,
     },
-    /// A reply was lost, or the purchase broke off: it may have sold, or may still come to sell.
+    /// The outcome is unknown: a reply was lost, or the purchase was aborted.
     Unknown {
         /// The step at which that happened.
         step: Step,

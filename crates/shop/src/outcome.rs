@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use utoipa::ToSchema;
 
-/// How one purchase ended.
+/// The outcome of a purchase.
 #[derive(
     Enum,
     Debug,
@@ -25,21 +25,21 @@ use utoipa::ToSchema;
 #[strum(serialize_all = "snake_case")]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// The buyer has the units.
+    /// The units were sold.
     Sold,
-    /// There were fewer units than the buyer wanted.
+    /// The stock was lower than the requested quantity.
     SoldOut,
-    /// Somebody else held the lock until the buyer gave up.
+    /// The lock was still held when the request gave up.
     Busy,
-    /// The store refused the write, because it has seen a newer holder of the lock.
+    /// The store rejected a stale write: it has seen a newer lock holder.
     Fenced,
     /// The lease was lost during the work, and nothing was written.
     Lost,
-    /// The store noticed that the product had changed between read and write.
+    /// The product changed between read and write.
     Conflict,
-    /// A server did not answer.
+    /// A backend is down, or did not reply.
     Unavailable,
-    /// A server refused a command, or the purchase broke off.
+    /// A backend rejected a command, or the purchase was aborted.
     #[default]
     Error,
 }

@@ -14,17 +14,17 @@ const FAILURES: u32 = 5;
 /// How long the circuit stays open before it becomes half-open.
 const OPEN: Duration = Duration::from_millis(500);
 
-/// Whether commands are let through.
+/// The state of a circuit breaker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, IntoStaticStr, Serialize)]
 #[cfg_attr(feature = "utoipa", derive(utoipa::ToSchema))]
 #[strum(serialize_all = "snake_case")]
 #[serde(rename_all = "snake_case")]
 pub enum State {
-    /// Commands are let through.
+    /// Commands are sent.
     Closed,
-    /// Commands are refused.
+    /// Commands fail fast.
     Open,
-    /// Commands are let through, and the first answer or the first failure decides.
+    /// Commands are sent. The first reply closes the circuit, and the first failure reopens it.
     HalfOpen,
 }
 

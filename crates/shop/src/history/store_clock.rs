@@ -4,14 +4,14 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// By how much the clock of the store is ahead of the clock of a record.
+/// The offset of the store's clock from a record's clock. Positive if the store is ahead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct StoreClock {
-    /// Since when these bounds have held, by the clock of the store: microseconds since 1970.
+    /// When these bounds became valid, in Unix microseconds on the store's clock.
     pub since_us: i64,
-    /// The least that the store's clock was ahead since then, in microseconds.
+    /// The lower bound of the offset, in microseconds.
     pub least_us: i64,
-    /// The most that it was ahead, in microseconds.
+    /// The upper bound of the offset, in microseconds.
     pub most_us: i64,
 }
 

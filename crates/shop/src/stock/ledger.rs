@@ -136,7 +136,7 @@ pub struct Sold {
     pub stock: i64,
     /// Units sold since the last reset, including this sale.
     pub sold: i64,
-    /// Units on sale at the last reset.
+    /// The stock at the last reset.
     pub initial: i64,
 }
 
@@ -154,15 +154,15 @@ impl Sold {
     }
 }
 
-/// The three numbers of a product from which follows how many units were oversold or lost.
+/// A product's stock and ledger counts, from which oversells and lost updates are computed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[doc(alias = "Totals")]
 pub struct Tally {
-    /// Units on sale at the last reset.
+    /// The stock at the last reset.
     pub initial: i64,
-    /// Units left, by the racy stock.
+    /// The current stock counter, which a lost update can leave too high.
     pub stock: i64,
-    /// Units sold since the last reset, by the ledger.
+    /// Units sold since the last reset, according to the ledger.
     pub sold: i64,
 }
 

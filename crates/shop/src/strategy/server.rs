@@ -4,14 +4,14 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use utoipa::ToSchema;
 
-/// A kind of server that strategies use.
+/// A backend type.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, Hash, IntoStaticStr, VariantArray, Serialize, ToSchema,
 )]
 #[strum(serialize_all = "lowercase")]
 #[serde(rename_all = "lowercase")]
 pub enum Backend {
-    /// The Redis that holds the stock, and the locks that need only one Redis.
+    /// The Redis that holds the stock and the single-node locks.
     Redis,
     /// The independent Redis nodes of Redlock.
     Redlock,
@@ -25,7 +25,7 @@ pub enum Backend {
     MySql,
 }
 
-/// A kind of server that can hold the stock.
+/// A backend type that can hold the stock.
 #[derive(
     Debug,
     Clone,
