@@ -22,8 +22,8 @@ const SLOTS: usize = 16_384;
 /// failover would lose its last writes.
 const SILENT_MS: &str = "5000";
 
-const TOO_OLD: &str = "a private Redis Cluster needs Redis 7.0 or later, and an older one is \
-     installed: install a newer one, or name a cluster with --redis-url (REDIS_URL)";
+const TOO_OLD: &str = "an embedded Redis Cluster needs Redis 7.0 or later. Upgrade Redis, or set \
+    --redis-url (REDIS_URL) to an existing cluster";
 
 /// Starts the nodes on free loopback ports, and makes them a cluster. Gives the primaries first.
 ///

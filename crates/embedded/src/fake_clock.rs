@@ -19,8 +19,8 @@ const LIBRARY: &str = "faketime/libfaketime.so.1";
 const MALLOC: &str = "libc_malloc_debug.so.0";
 
 /// What to do if libfaketime is not installed.
-pub const MISSING: &str = "no libfaketime, so no clock can be stepped: install it (Debian, Ubuntu: \
-                           apt-get install libfaketime)";
+pub const MISSING: &str =
+    "clock jumps need libfaketime. Install it (Debian, Ubuntu: apt-get install libfaketime)";
 
 /// A wall clock for one server. It shows the right time until it is stepped.
 #[derive(Debug)]

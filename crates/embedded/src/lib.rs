@@ -62,8 +62,8 @@ pub enum EmbeddedError {
     NotInstalled(&'static str),
     /// The operating system refused to start the program.
     #[error(
-        "could not start {program}: {source}; see whether it runs by itself and whether temporary \
-         files have room, or name a server that runs"
+        "could not start {program}: {source}. Check that it runs on its own and that the temporary \
+         directory has free space, or connect to a running server"
     )]
     Start {
         /// The program that was to be started.
@@ -73,8 +73,7 @@ pub enum EmbeddedError {
     },
     /// The program ended, or did not answer in time.
     #[error(
-        "{program} {} on port {port}; it said: {}; put right what it names, or name a server that \
-         runs",
+        "{program} {} on port {port}, and logged {}. Fix the cause, or connect to a running server",
         fate(*has_ended),
         said(log)
     )]
@@ -233,7 +232,7 @@ impl Embedded {
     pub async fn stop(self) {
         self.guard.end();
         if time::timeout(STOP_TIMEOUT, self.ended()).await.is_err() {
-            tracing::warn!(pid = self.server.as_raw(), "the embedded server did not end in time");
+            tracing::warn!(pid = self.server.as_raw(), "the embedded server did not stop in time");
         }
     }
 }
@@ -256,8 +255,8 @@ fn reasons(log: &str) -> String {
 /// What became of a server that has not answered.
 fn fate(has_ended: bool) -> String {
     match has_ended {
-        true => "ended before it answered".to_owned(),
-        false => format!("still ran after {} s, but did not answer", START_TIMEOUT.as_secs()),
+        true => "exited before it was ready".to_owned(),
+        false => format!("was not ready after {} s", START_TIMEOUT.as_secs()),
     }
 }
 
@@ -308,13 +307,13 @@ mod tests {
     /// The remedies differ: one that takes too long may only need a machine with less to do.
     #[tokio::test(start_paused = true)]
     async fn an_error_tells_slow_servers_from_those_that_fail() {
-        for (command, fate) in [(["sleep", "0"], "ended"), (["sleep", "60"], "still ran")] {
+        for (command, fate) in [(["sleep", "0"], "exited"), (["sleep", "60"], "was not ready")] {
             let (address, folder) = (free_address("sleep").unwrap(), folder("sleep").unwrap());
             let (url, command) = (String::new(), command.map(str::to_owned));
             let server =
                 Embedded::spawn([], "sleep", address, url, Ending::Kill, folder, &command).await;
             let server = server.unwrap();
-            if fate == "ended" {
+            if fate == "exited" {
                 server.ended().await;
             }
             let error = server.answering(async |_| false).await.unwrap_err().to_string();

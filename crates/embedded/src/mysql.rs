@@ -29,12 +29,12 @@ const MARIADB_HELPER: &str = "my_print_defaults";
 /// MariaDB and MySQL run as root only if told to. Their packages create this user.
 const SYSTEM_USER: &str = "mysql";
 
-const MISSING: &str = "no MySQL or MariaDB: give --mysql-url (MYSQL_URL), or install one for the \
-     embedded server (Debian, Ubuntu: apt-get install mariadb-server-core mariadb-client-core; \
-     macOS: brew install mariadb)";
+const MISSING: &str = "MySQL or MariaDB is not installed. Set --mysql-url (MYSQL_URL), or install \
+    one (Debian, Ubuntu: apt-get install mariadb-server-core mariadb-client-core; macOS: brew \
+    install mariadb)";
 const NO_HELPER: &str = "MariaDB is installed without my_print_defaults, which mariadb-install-db \
-     needs: give --mysql-url (MYSQL_URL), or install it for the embedded server (Debian, Ubuntu: \
-     apt-get install mariadb-server-core mariadb-client-core; macOS: brew install mariadb)";
+    needs. Set --mysql-url (MYSQL_URL), or install it (Debian, Ubuntu: apt-get install \
+    mariadb-server-core mariadb-client-core; macOS: brew install mariadb)";
 
 /// `$0` is the data folder, `$1` the command that fills it, and the rest is the server's command.
 ///

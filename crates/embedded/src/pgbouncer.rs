@@ -18,10 +18,10 @@ const PROGRAM: &str = "pgbouncer";
 /// PgBouncer refuses to run as root. Its package creates this user.
 const SYSTEM_USER: &str = "postgres";
 
-const MISSING: &str = "no PgBouncer to put in front of PostgreSQL (Debian, Ubuntu: apt-get install \
-     pgbouncer; macOS: brew install pgbouncer)";
-const NO_USER: &str = "PgBouncer does not run as root, and there is no user postgres to run it as: \
-     start locklab as another user";
+const MISSING: &str = "PgBouncer is not installed (Debian, Ubuntu: apt-get install pgbouncer; \
+    macOS: brew install pgbouncer)";
+const NO_USER: &str = "PgBouncer cannot run as root, and there is no postgres user to run it. Run \
+    locklab as another user";
 
 /// `$0` is the file for the configuration, and `$1` the program.
 const START: &str = r#"

@@ -69,7 +69,7 @@ pub(super) fn first_executable(
     let Some(other) = programs.find(is_executable) else { return Some(first) };
     tracing::warn!(
         target: "locklab::configuration",
-        "the user {} cannot execute {}, so {} is started instead; to use the first, install it \
+        "the user {} cannot execute {}, so {} is started instead. To use the first, install it \
          where that user can read it, or do not run locklab as root",
         user.name,
         first.path,

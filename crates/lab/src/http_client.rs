@@ -50,7 +50,7 @@ impl Connection {
     /// # Cancellation
     /// After the future was dropped, the connection can no longer be used.
     pub async fn send(&mut self, request: Request<Bytes>) -> Result<Response<Bytes>, Cause> {
-        let driver = self.driver.as_mut().ok_or("the server has closed the connection")?;
+        let driver = self.driver.as_mut().ok_or("the server closed the connection")?;
         let exchange = async {
             let response = self.sender.send_request(request.map(Full::new)).await?;
             let (head, body) = response.into_parts();
@@ -107,15 +107,17 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// The server does not respond, or reports that it is not ready, and why.
 pub async fn check(listen: SocketAddr) -> Result<(), Cause> {
     let asked = time::timeout(TIMEOUT, ask(connect_address(listen), Method::GET, "/readyz")).await;
-    let answer = asked.unwrap_or_else(|_| Err("no answer in time".into()));
+    let answer = asked.unwrap_or_else(|_| Err("request timed out".into()));
     let (status, said) = answer.map_err(|error| {
-        format!("{listen}: {error}; start locklab there, or name where it listens with --listen")
+        format!(
+            "{listen}: {error}. Start locklab on that address, or pass its address with --listen"
+        )
     })?;
     if status.is_success() {
         Ok(())
     } else {
         let problem: Value = serde_json::from_slice(&said).unwrap_or_default();
-        let why = problem["detail"].as_str().unwrap_or("it does not say why");
+        let why = problem["detail"].as_str().unwrap_or("no reason given");
         Err(format!("{listen}: /readyz answered {status}: {why}").into())
     }
 }

@@ -99,7 +99,7 @@ impl Lab {
                     .map(|task| spawn(task.run(Arc::clone(&stocks), Arc::clone(&backends)))),
             );
             if let ServerStatus::Away(_) = backends.redis.health().status() {
-                tracing::warn!("redis does not answer yet; purchases fail until it does");
+                tracing::warn!("redis is not responding yet; purchases fail until it is up");
             }
             let mut prepared = Vec::new();
             for store in Store::VARIANTS {
@@ -193,7 +193,7 @@ impl Lab {
         let stop = servers.map(Embedded::stop);
         join_all(stop).await;
         if !released {
-            tracing::warn!("leases could not be released in time: they end with their ttl");
+            tracing::warn!("could not release all leases in time; they will expire by TTL");
         }
     }
 }
@@ -262,7 +262,7 @@ async fn prepare_again(
 async fn watch(embedded: Arc<Embedded>) {
     let log = embedded.ended().await;
     if embedded.is_wanted() {
-        tracing::error!(log, "the embedded {} has ended; restart locklab", embedded.program());
+        tracing::error!(log, "the embedded {} has exited; restart locklab", embedded.program());
     }
 }
 

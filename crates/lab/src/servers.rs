@@ -81,7 +81,7 @@ impl Place {
 fn started(started: Result<Place, EmbeddedError>) -> Result<Place, String> {
     started.map_err(|error| {
         let reason = error.to_string();
-        tracing::warn!(reason, "a private server did not start");
+        tracing::warn!(reason, "could not start an embedded server");
         reason
     })
 }
@@ -180,8 +180,8 @@ async fn redlock(config: &Config, exporter: &Exporter) -> Result<Found<RedlockCl
             let nodes = (0..REDLOCK_NODES).map(|_| locklab_embedded::redis::start());
             started(try_join_all(nodes).await.map(Place::of_redis))
         }
-        None => Err("no nodes: name them with --redlock-urls (REDLOCK_URLS), or have private \
-                     ones started with --embed redlock"
+        None => Err("Redlock is not configured. Restart with --embed redlock, or set \
+            --redlock-urls (REDLOCK_URLS)"
             .to_owned()),
     };
     let place = match place {
@@ -223,8 +223,8 @@ async fn etcd(config: &Config, exporter: &Exporter) -> Result<Found<EtcdClient>,
             };
             started(start.await)
         }
-        None => Err("no etcd: name its members with --etcd-endpoints (ETCD_ENDPOINTS), or have \
-                     private ones started with --embed etcd"
+        None => Err("etcd is not configured. Restart with --embed etcd, or set --etcd-endpoints \
+            (ETCD_ENDPOINTS)"
             .to_owned()),
     };
     let place = match place {
@@ -252,8 +252,8 @@ async fn etcd(config: &Config, _: &Exporter) -> Result<Found<EtcdClient>, LabErr
 #[cfg(not(all(feature = "etcd", feature = "zookeeper")))]
 fn left_out(server: &str, is_wanted: bool) -> String {
     let reason = format!(
-        "this program was built without {server}: type `make build` in the folder of Locklab, and \
-         start it again"
+        "this binary was built without {server} support. Run `make build` in the Locklab \
+         repository, and restart"
     );
     if is_wanted {
         tracing::warn!("{reason}");
@@ -284,8 +284,8 @@ async fn zookeeper(
             };
             started(start.await)
         }
-        None => Err("no ZooKeeper: name its servers with --zookeeper-hosts (ZOOKEEPER_HOSTS), or \
-                     have private ones started with --embed zookeeper"
+        None => Err("ZooKeeper is not configured. Restart with --embed zookeeper, or set \
+            --zookeeper-hosts (ZOOKEEPER_HOSTS)"
             .to_owned()),
     };
     let place = match place {
@@ -322,7 +322,7 @@ async fn database(
     let (args, name) = (&config.databases, <&str>::from(dialect));
     let (product, url, pool_size, embed, locks) = match dialect {
         Dialect::Postgres => (
-            "Postgres",
+            "PostgreSQL",
             &args.postgres_url,
             args.postgres_pool_size,
             Embed::Postgres,
@@ -342,8 +342,8 @@ async fn database(
             started(server.map(|server| Place::of(vec![server], Embedded::url)))
         }
         None => Err(format!(
-            "no {product}: name one with --{name}-url ({}_URL), or have a private one started \
-             with --embed {name}",
+            "{product} is not configured. Restart with --embed {name}, or set --{name}-url \
+             ({}_URL)",
             name.to_uppercase()
         )),
     };

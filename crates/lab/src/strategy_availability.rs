@@ -66,10 +66,14 @@ impl Availability {
             changed.entry(reason.clone()).or_default().push(id.row().name);
         }
         for (reason, strategies) in lost {
-            tracing::warn!(strategies = strategies.join(" "), reason, "not available");
+            tracing::warn!(strategies = strategies.join(" "), reason, "strategies unavailable");
         }
         for (reason, strategies) in back {
-            tracing::info!(strategies = strategies.join(" "), was = reason, "available again");
+            tracing::info!(
+                strategies = strategies.join(" "),
+                was = reason,
+                "strategies available again"
+            );
         }
         self.told = now;
     }

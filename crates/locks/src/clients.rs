@@ -40,8 +40,8 @@ pub mod etcd {
 
     // Kept for compatibility.
     #[doc(hidden)]
-    pub const REASON: &str = "built without etcd: build with the feature `etcd`, which is on by \
-                              default and needs protoc";
+    pub const REASON: &str = "built without etcd support. Rebuild with the `etcd` feature, which \
+        is on by default and needs protoc";
 }
 
 /// Placeholders for a build without the `zookeeper` feature.
@@ -54,8 +54,8 @@ pub mod zookeeper {
 
     // Kept for compatibility.
     #[doc(hidden)]
-    pub const REASON: &str =
-        "built without ZooKeeper: build with the feature `zookeeper`, which is on by default";
+    pub const REASON: &str = "built without ZooKeeper support. Rebuild with the `zookeeper` \
+        feature, which is on by default";
 }
 
 // Former names, kept for compatibility. Do not use them in new code.

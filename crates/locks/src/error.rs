@@ -17,21 +17,21 @@ pub enum BackendError {
     #[error("{backend} is unavailable: {cause}")]
     Unavailable { backend: &'static str, cause: Cause },
     /// The command was sent, but its reply was lost: the command may have been executed.
-    #[error("{backend} did not answer, so what happened is unknown: {cause}")]
+    #[error("no reply from {backend}, so the outcome is unknown: {cause}")]
     Unknown { backend: &'static str, cause: Cause },
     /// The server rejected the command. It had no effect.
-    #[error("{backend} refused the command: {cause}")]
+    #[error("{backend} rejected the command: {cause}")]
     Refused { backend: &'static str, cause: Cause },
     /// The command timed out waiting for a row, a lock or a pooled connection. It had no effect.
-    #[error("waited for {backend} for too long: {cause}")]
+    #[error("timed out waiting for {backend}: {cause}")]
     Contended { backend: &'static str, cause: Cause },
     /// The database rolled the transaction back because of another transaction: a deadlock or a
     /// constraint violation. Nothing changed, and the database is healthy.
-    #[error("{backend} has rolled it back: {cause}")]
+    #[error("{backend} rolled back the transaction: {cause}")]
     #[doc(alias = "RolledBack")]
     Undone { backend: &'static str, cause: Cause },
     /// An injected fault simulated a process crash, so no cleanup runs.
-    #[error("crashed at {}, as the fault asked", .step.name())]
+    #[error("crashed at {} (injected fault)", .step.name())]
     Crashed { step: Step },
 }
 

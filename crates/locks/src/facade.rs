@@ -55,7 +55,7 @@ pub struct Locks {
 #[non_exhaustive]
 pub enum AcquireError {
     /// The lock name is invalid. No request was sent.
-    #[error("not the name of a lock: {0}")]
+    #[error("invalid lock name: {0}")]
     Name(#[from] InvalidName),
     /// The backend failed. If it granted the lock anyway, the lock is released in the background.
     #[error(transparent)]

@@ -260,7 +260,7 @@ impl Faults {
             return reply;
         }
         self.count(Kind::DropReply);
-        let cause = format!("its reply was dropped, as {lost} asked").into();
+        let cause = format!("the injected fault {lost} dropped the reply").into();
         Err(BackendError::Unknown { backend: "the server", cause })
     }
 

@@ -35,7 +35,7 @@ use crate::{
 /// Dropping a lease (also by cancellation or a panic) releases the lock in the background. So keep
 /// the lease in a variable while you work: `let _ = …` drops it, and so does
 /// `if locks.acquire(…).await?.is_some()`, before the block begins.
-#[must_use = "a lease that is dropped is released: keep it while you work"]
+#[must_use = "dropping a lease releases it, so keep it until the work is done"]
 pub struct Lease {
     claim: Claim,
     grant: Grant,
@@ -288,7 +288,7 @@ impl Lease {
                 release
             }
             Err(error) => {
-                tracing::debug!(name = %self.claim.name, %error, "release is unknown");
+                tracing::debug!(name = %self.claim.name, %error, "release outcome unknown");
                 self.release_in_background(OrphanCause::Unknown);
                 ReleaseOutcome::Unknown
             }

@@ -126,7 +126,7 @@ fn with(labels: &[Pair], name: &'static str, value: impl Into<&'static str>) -> 
 }
 
 /// Raises a gauge by one until this guard is dropped, also if its task is cancelled or panics.
-#[must_use = "the gauge falls when this is dropped"]
+#[must_use = "dropping this decrements the gauge"]
 #[doc(hidden)]
 pub struct GaugeGuard(Gauge);
 

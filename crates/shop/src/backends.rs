@@ -65,15 +65,15 @@ pub struct BackendStatus {
     pub backend: Backend,
     /// The name of the backend, as in metrics and alerts.
     pub name: &'static str,
-    /// Whether the last probe found that the backend can be used.
+    /// Whether the backend passed its last health check.
     pub up: bool,
-    /// Whether commands are sent to the backend.
+    /// The state of the backend's circuit breaker.
     pub circuit: circuit::State,
-    /// Why the backend cannot be used, and what to do about it.
+    /// Why the backend is unavailable, and how to fix it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reason: Option<String>,
-    /// How full the backend is, from 0 to 1; absent if no limit is known.
+    /// The fraction of its memory limit or storage quota in use; absent if no limit is known.
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "hundredths")]
     #[schema(nullable = false)]
     pub fullness: Option<f64>,
@@ -88,22 +88,22 @@ impl BackendStatus {
     fn of(backend: Backend, health: &Health, is_private: bool) -> Self {
         let (status, circuit) = (health.status(), health.circuit());
         let remedy = match backend {
-            _ if is_private => "its embedded server has ended or hangs; restart locklab",
-            Backend::Redis => "start it, or name another with --redis-url",
-            Backend::Redlock => "start it, or name another with --redlock-urls",
-            Backend::Etcd => "start its members, or name others with --etcd-endpoints",
-            Backend::ZooKeeper => "start its servers, or name others with --zookeeper-hosts",
-            Backend::Postgres => "start it, or name another with --postgres-url",
-            Backend::MySql => "start it, or name another with --mysql-url",
+            _ if is_private => "Restart locklab, because its embedded server has exited or hangs",
+            Backend::Redis => "Start it, or change --redis-url",
+            Backend::Redlock => "Start it, or change --redlock-urls",
+            Backend::Etcd => "Start its members, or change --etcd-endpoints",
+            Backend::ZooKeeper => "Start its servers, or change --zookeeper-hosts",
+            Backend::Postgres => "Start it, or change --postgres-url",
+            Backend::MySql => "Start it, or change --mysql-url",
         };
         let name = health.name();
         let reason = match &status {
             // Whether a half-open circuit closes is known only after a reply.
             ServerStatus::Fit if circuit != circuit::State::Closed => {
-                Some(format!("{name} does not answer: {remedy}"))
+                Some(format!("{name} is not responding. {remedy}"))
             }
             ServerStatus::Fit => None,
-            ServerStatus::Away(why) => Some(format!("{name} does not answer ({why}): {remedy}")),
+            ServerStatus::Away(why) => Some(format!("{name} is not responding ({why}). {remedy}")),
             // The reason itself says what to do.
             ServerStatus::Unfit(why) | ServerStatus::Refusing(why) => {
                 Some(format!("{name}: {why}"))
@@ -147,11 +147,11 @@ impl Backends {
             Backend::Redlock => {
                 let nodes = self.redlock.as_ref()?;
                 let remedy = match self.private.contains(&backend) {
-                    true => "restart locklab, which has started them",
-                    false => "start those that do not answer, or name others with --redlock-urls",
+                    true => "Restart locklab to restart its embedded nodes",
+                    false => "Start the nodes that are down, or change --redlock-urls",
                 };
                 let (quorum, seen) = (nodes.quorum(), nodes.describe());
-                let reason = format!("{quorum} have to vote: {remedy} ({seen})");
+                let reason = format!("Redlock needs {quorum} votes ({seen}). {remedy}");
                 let reason = (!nodes.is_up()).then_some(reason);
                 let (name, circuit) = (backend.into(), circuit::State::Closed);
                 BackendStatus { backend, name, up: nodes.is_up(), circuit, reason, fullness: None }
@@ -244,7 +244,9 @@ impl Backends {
         if strategy.id == StrategyId::Optimistic
             && let Some(why) = self.redis.reason_against_transactions()
         {
-            return Some(format!("redis: a transaction needs a connection of its own, {why}"));
+            return Some(format!(
+                "redis: transactions need a dedicated connection, which failed: {why}"
+            ));
         }
         if strategy.id == StrategyId::Optimistic
             && let Some(why) = self.redis.reason_against_sending(redis_acl::TO_WATCH)

@@ -59,7 +59,7 @@ const RECONNECTED: Duration = Duration::from_millis(100);
 #[derive(Debug, thiserror::Error)]
 pub enum LookupError {
     /// The product was sold from several stores, and the request named none of them.
-    #[error("the product was sold from {}: name a strategy of the one that is meant",
+    #[error("the product was sold from {}. Specify a strategy to select the store",
             .0.iter().map(|store| store.name()).collect::<Vec<_>>().join(" and "))]
     Ambiguous(Vec<Store>),
     /// A store could not be read.

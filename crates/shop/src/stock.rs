@@ -113,7 +113,7 @@ impl AuditInput {
     ) -> Result<Self, BackendError> {
         let made = task::spawn_blocking(move || Self::new(tally, read(), recorded));
         made.await.map_err(|error| BackendError::Refused {
-            backend: "the store of the history",
+            backend: "the history store",
             cause: error.into(),
         })
     }

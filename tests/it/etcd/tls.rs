@@ -79,9 +79,10 @@ async fn etcd_with_tls() {
         *etcd.lock() = Some(Secured::start(&ours, &shown, address));
     };
     troubles_are_named(&server, "etcd", &ours, show).await;
-    for (url, what) in
-        [(url.clone(), "certificate of ours"), (url.replace("https:", "http:"), "it wants TLS")]
-    {
+    for (url, what) in [
+        (url.clone(), "requires a client certificate"),
+        (url.replace("https:", "http:"), "the server requires TLS"),
+    ] {
         let flags = ["--etcd-tls-ca", &ours.ca(), "--etcd-endpoints", &url];
         let server = Server::start(&flags);
         server.says_against("etcd", what).await;

@@ -60,7 +60,7 @@ async fn row_lock_timeout_is_not_logged_as_a_failure() {
     let replies = server.race(5, "product=p&lock=postgres-row&delay=3s&wait=500ms").await;
     assert!(count(&replies, "busy") > 0, "{replies:?}");
     let lines = purchases(server).await;
-    assert!(lines.iter().all(|line| line["message"] != "a purchase failed"), "{lines:?}");
+    assert!(lines.iter().all(|line| line["message"] != "purchase failed"), "{lines:?}");
 }
 
 /// What a server has warned of in these words, parsed.
@@ -83,9 +83,9 @@ async fn cause_of_missing_history_records_is_logged() {
     server.sells("/purchase?product=p&lock=atomic").await;
     let dropped = async || server.metric("locklab_history_dropped_records_total").await > 0.0;
     until("the record is refused", dropped).await;
-    let lines = warnings(server, "refused records").await;
+    let lines = warnings(server, "rejected history records").await;
     assert!(lines.iter().any(|line| line["product"] == "p"), "{lines:?}");
-    assert!(lines[0]["error"].as_str().unwrap().starts_with("redis refused"), "{lines:?}");
+    assert!(lines[0]["error"].as_str().unwrap().starts_with("redis rejected"), "{lines:?}");
 }
 
 /// The reset has succeeded, so nobody else is told.
@@ -94,7 +94,7 @@ async fn cause_of_missing_history_records_is_logged() {
 async fn incomplete_reset_cleanup_is_logged() {
     let server = json(&["--etcd-endpoints", "http://127.0.0.1:1"]);
     server.reset("p", 9).await;
-    let lines = warnings(server, "its next buyers may wait").await;
+    let lines = warnings(server, "requests may wait until they expire").await;
     assert_eq!((&lines[0]["lock"], &lines[0]["product"]), (&"etcd".into(), &"p".into()));
 }
 
@@ -107,7 +107,7 @@ async fn cause_of_a_stalled_queue_is_logged() {
     server.reset("p", 9).await;
     let () = redis.send(&["SET", "fence:p", "no number"]).await;
     server.post("/purchase?product=p&lock=queue&wait=4s").await;
-    let lines = warnings(server, "the queue is not served").await;
+    let lines = warnings(server, "queue consumer failed").await;
     // A server may be a minute old meanwhile, and begin anew to count.
     assert!(lines.len() <= 20, "it is tried ten times a second: {lines:?}");
     assert_eq!(lines[0]["product"], "p");
@@ -122,7 +122,7 @@ async fn failed_purchase_is_logged_with_its_cause() {
     assert_eq!(lines.len(), 1, "{lines:?}");
     let line = &lines[0];
     assert_eq!(line["level"], "WARN");
-    assert_eq!(line["message"], "a purchase failed");
+    assert_eq!(line["message"], "purchase failed");
     assert_eq!(line["lock"], "safe");
     assert_eq!(line["product"], "default");
     assert_eq!(line["outcome"], "error");
@@ -168,7 +168,7 @@ async fn default_format_is_human_readable() {
     let request = server.request(Method::POST, "/purchase?lock=none&fault=crash@read");
     server.exchange(request.header("x-run-id", "r-1")).await;
     let text = log(server).await;
-    let line = text.lines().find(|line| line.contains("a purchase failed")).unwrap();
+    let line = text.lines().find(|line| line.contains("purchase failed")).unwrap();
     assert!(line.contains("WARN") && line.contains("run_id=\"r-1\""), "{line}");
     assert!(!line.contains('\u{1b}'), "no colours where nobody sees them: {line:?}");
 }
@@ -229,7 +229,7 @@ async fn embedded_server_startup_error_is_shown() {
     let log = log(server).await;
     let lines: Vec<&str> = log.lines().filter(|line| line.contains("no such option")).collect();
     assert_eq!(lines.len(), 1, "{log}");
-    assert!(lines[0].contains("a private server did not start"), "{log}");
+    assert!(lines[0].contains("could not start an embedded server"), "{log}");
 }
 
 /// What fills the folder of a MariaDB says a page of advice after an error, which is told as well.

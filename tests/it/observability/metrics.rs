@@ -136,7 +136,9 @@ async fn unavailable_strategy_is_reported() {
     redis.wake();
     until("they are back", async || available("safe").await && available("atomic").await).await;
     let text = log(server).await;
-    for (message, reason) in [("not available", "reason"), ("available again", "was")] {
+    for (message, reason) in
+        [("strategies unavailable", "reason"), ("strategies available again", "was")]
+    {
         let is_meant = |line: &Value| line["message"] == message;
         let lines = text.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
         let lines: Vec<Value> = lines.filter(is_meant).collect();

@@ -146,7 +146,7 @@ async fn failed_spans_have_error_status() {
     assert_eq!(status.code, SpanStatus::Error as i32);
     assert!(status.message.contains("work"), "{}", status.message);
     let text = std::io::read_to_string(&mut log).unwrap();
-    let line = text.lines().find(|line| line.contains("a purchase failed")).unwrap();
+    let line = text.lines().find(|line| line.contains("purchase failed")).unwrap();
     assert!(line.contains(&format!("trace_id=\"{TRACE}\"")), "{line}");
 }
 

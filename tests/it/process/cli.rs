@@ -29,12 +29,12 @@ fn invalid_usage_is_exit_code_64() {
         (&["--log", "=nonsense="], "expected error, warn, info, debug, trace, or a filter such as"),
         (&["--log", "warning"], "warning is no level; expected error, warn, info"),
         (&["oversell", "--log", "warning"], "warning is no level"),
-        (&["--redlock-urls", "redis://127.0.0.1:1"], "expected 3 to 9 URLs, not 1"),
+        (&["--redlock-urls", "redis://127.0.0.1:1"], "expected 3 to 9 URLs, got 1"),
         (
             &["--redlock-urls", "redis://[::1]:1,redis://[::1]:1,redis+cluster://[::1]:1"],
-            "a node is one Redis, and no cluster",
+            "must be a single Redis server, not a cluster",
         ),
-        (&["--etcd-endpoints", "127.0.0.1:2379"], "expected http://host:port of each member"),
+        (&["--etcd-endpoints", "127.0.0.1:2379"], "expected http://host:port or"),
         (&["--postgres-url", "mysql://h/d"], "expected postgres://[user[:password]@]host[:port]/"),
         (&["--command-timeout", "soon"], "such as 250us, 5ms, 1.5s or 2m"),
         (&["failover", "--part=wait,nosuch"], "invalid value 'nosuch'"),
@@ -194,7 +194,7 @@ async fn healthcheck_reports_readiness() {
     let output = run(&["healthcheck", "--listen", &address]);
     assert_eq!(output.status.code(), Some(1));
     let shown = text(&output.stderr);
-    assert!(shown.contains(&address) && shown.contains("start locklab there"), "{shown}");
+    assert!(shown.contains(&address) && shown.contains("Start locklab on that address"), "{shown}");
 }
 
 /// Whoever has nothing to say with a flag may leave it empty.

@@ -131,7 +131,7 @@ async fn tmpdir_may_be_any_directory() {
         let server = Server::run(command).unheard();
         for lock in locks {
             let reason = server.reason_against(lock).await;
-            assert!(!reason.contains("before it answered"), "{lock}: {reason}");
+            assert!(!reason.contains("before it was ready"), "{lock}: {reason}");
             server.offers(lock).await;
         }
         assert!(server.stopped().await.success());

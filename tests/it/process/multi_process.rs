@@ -146,7 +146,7 @@ async fn log_lines_identify_their_server() {
         let failing = format!("http://{second}/purchase?lock=safe&fault=crash@work");
         reqwest::Client::new().post(failing).send().await.unwrap();
         let log = log(server).await;
-        let line = log.lines().find(|line| line.contains("a purchase failed")).expect(&log);
+        let line = log.lines().find(|line| line.contains("purchase failed")).expect(&log);
         assert!(line.ends_with(end), "{line}");
     }
 }

@@ -187,7 +187,7 @@ async fn killed_embedded_redis_is_reported() {
     let server = Server::start(&[]);
     let (pid, _) = embedded(&server).await;
     signal::kill(pid, Signal::SIGKILL).unwrap();
-    server.says_against("safe", "restart locklab").await;
+    server.says_against("safe", "Restart locklab").await;
 }
 
 /// While it drains, a server says so on connections that are still open.

@@ -84,13 +84,13 @@ async fn wrong_password_is_retried_with_backoff() {
         server.sells("/purchase").await;
         drop(server);
         let lines = lines.join().unwrap();
-        let turns_away = |line: &&String| line.contains("the server turns us away");
+        let turns_away = |line: &&String| line.contains("backend denied access");
         // It is said again only if a busy machine's Redis was away in between.
-        let is_change = |line: &&String| turns_away(line) || line.contains("the server is away");
+        let is_change = |line: &&String| turns_away(line) || line.contains("backend is down");
         let changes: Vec<&String> = lines.iter().filter(is_change).collect();
         let is_repeated = changes.windows(2).any(|pair| pair.iter().all(turns_away));
         assert!(changes.iter().any(turns_away) && !is_repeated, "{lines:#?}");
-        assert!(!lines.iter().any(|line| line.contains("sends no wake-ups")), "{lines:#?}");
+        assert!(!lines.iter().any(|line| line.contains("pub/sub is unavailable")), "{lines:#?}");
     });
     join_all(each).await;
 }
@@ -278,7 +278,7 @@ async fn missing_multi_command_sells_nothing() {
     let path = folder.path().to_str().unwrap();
     let poor = Own::start(&["--dir", path, "--rename-command", "MULTI", ""]);
     let server = Server::start(&["--redis-url", &poor.url]);
-    is_unfit(&server, "\"ERR unknown command 'MULTI'\": have its owner enable it").await;
+    is_unfit(&server, "\"ERR unknown command 'MULTI'\": enable the command").await;
     for reply in server.race(5, "lock=optimistic").await {
         reply.put_off();
     }
@@ -296,7 +296,7 @@ async fn sentinel_rejection_is_quoted() {
     for (login, words) in [
         ("", "NOAUTH Authentication required"),
         (":wrong@", "WRONGPASS invalid username-password pair"),
-        (":right@", "no Sentinel knows the service \"main\": name another"),
+        (":right@", "no Sentinel monitors the service \"main\". Check the service name"),
     ] {
         let url = sentinel.url.replace("redis://", &format!("redis+sentinel://{login}")) + "/main";
         let server = Server::start(&["--redis-url", &url]);
@@ -325,7 +325,7 @@ async fn redis_that_evicts_keys_is_unhealthy() {
     // The buffer in which that text came is as large, and goes a little later.
     until("only the text is left", async || used().await < 30 << 20).await;
     set("maxmemory", &(used().await * 21 / 20).to_string()).await;
-    is_unfit(&server, "it evicts keys when it is full, and soon is").await;
+    is_unfit(&server, "memory is almost full, and eviction could delete").await;
     server.post("/purchase?product=p").await.put_off();
     assert_eq!(server.audit("p").await["ok"], true);
     set("maxmemory-policy", "noeviction").await;

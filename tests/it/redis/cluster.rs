@@ -225,7 +225,7 @@ async fn holders_at_other_nodes_are_shown() {
     })
     .await;
     signal::kill(process, Signal::SIGCONT).unwrap();
-    assert!(locks["unseen"].to_string().contains("(only those of b)"), "{locks}");
+    assert!(locks["unseen"].to_string().contains("(only for b)"), "{locks}");
 }
 
 /// A release is told to whoever waits, at whichever server, and whichever node has the lock.

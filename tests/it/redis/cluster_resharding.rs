@@ -126,7 +126,7 @@ async fn slot_migration_loses_no_sale() {
             // Whatever a buyer meets on the way, it is no fault of his.
             assert_ne!(reply.status, StatusCode::INTERNAL_SERVER_ERROR, "{name}: {}", reply.text);
         }
-        let is_unknown = |reply: &&Reply| reply.text.contains("what happened is unknown");
+        let is_unknown = |reply: &&Reply| reply.text.contains("the outcome is unknown");
         let unknown = replies.iter().filter(is_unknown).count();
         let (told, (sold, is_ok)) = (count(&replies, "sold"), sold(&server, name).await);
         let may_be = told..=told + unknown;

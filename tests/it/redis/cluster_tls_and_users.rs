@@ -133,7 +133,7 @@ async fn everything_works_over_tls() {
     }
     // The control: the system does not trust our CA.
     let unsure = Server::start(&["--redis-url", &url]);
-    let what = "signed by nobody who is trusted";
+    let what = "signed by an unknown CA";
     unsure.says_against("safe", what).await;
 }
 
@@ -157,7 +157,7 @@ async fn certificate_for_the_urls_host_is_accepted() {
         server.sells(&format!("/purchase?product={product}&lock=safe")).await;
     }
     // The control: nobody has named the host that this certificate is for.
-    start(&cluster.hosts).says_against("safe", "is for other names").await;
+    start(&cluster.hosts).says_against("safe", "does not match the host").await;
 }
 
 /// A cluster in which no slots move, as a serverless one, need not know the command that follows
@@ -171,7 +171,7 @@ async fn cluster_without_the_asking_command_works() {
     Server::start(&["--redis-url", &url]).offers("safe").await;
     // Only that of a Valkey 9 may have more databases.
     let other = format!("{url}/1");
-    Server::start(&["--redis-url", &other]).says_against("safe", "name its database 0").await;
+    Server::start(&["--redis-url", &other]).says_against("safe", "use database 0").await;
 }
 
 /// The rights that docs/servers.md names for a cluster, beside those for one Redis.

@@ -24,7 +24,7 @@ async fn hidden_sharding_is_detected() {
     })
     .await;
     let server = Server::start(&["--redis-url", &sharded.url]);
-    is_unfit(&server, "it keeps its keys in several shards").await;
+    is_unfit(&server, "the database is sharded").await;
 }
 
 /// A right is taken away that a sale needs after it has taken the unit: then the unit is put back,

@@ -102,7 +102,7 @@ async fn circuit_breaker_opens_and_closes() {
             (reply.status, reply.header("retry-after")),
             (StatusCode::SERVICE_UNAVAILABLE, "1")
         );
-        reply.json["detail"].as_str().unwrap().contains("circuit is open")
+        reply.json["detail"].as_str().unwrap().contains("circuit breaker is open")
     })
     .await;
     let half_open = "locklab_circuit_transitions_total{backend=\"redis\",to=\"half_open\"}";

@@ -53,7 +53,7 @@ async fn tolerates_a_minority_of_nodes_down() {
     sells(json!({"granted": 3, "refused": 0, "failed": 2})).await;
     until("whoever gets the alert finds out why", async || {
         let node = server.backend("redlock-2").await;
-        node["reason"].as_str().is_some_and(|why| why.contains("redlock-2 does not answer"))
+        node["reason"].as_str().is_some_and(|why| why.contains("redlock-2 is not responding"))
     })
     .await;
 
@@ -62,7 +62,7 @@ async fn tolerates_a_minority_of_nodes_down() {
         let reply = server.post("/purchase?product=p&lock=redlock").await;
         let told = (reply.status.as_u16(), reply.outcome());
         assert_eq!(told, (503, "unavailable"), "{}", reply.text);
-        reply.text.contains("2 of 5 nodes answered")
+        reply.text.contains("2 of 5 nodes responded")
     })
     .await;
     until("the nodes are no longer asked, so nothing is unknown", async || {
@@ -231,7 +231,7 @@ async fn databases_of_one_redis_are_not_separate_nodes() {
     let redis = Redis::start().await;
     let urls = ["/0", "/1", "/2"].map(|database| redis.url() + database).join(",");
     let server = redis.server(&["--redlock-urls", &urls]);
-    server.says_against("redlock", "is named twice").await;
+    server.says_against("redlock", "is listed twice").await;
 }
 
 /// A lease that could outlast the memory of a node is not granted.
@@ -283,5 +283,5 @@ async fn marker_restored_from_a_snapshot_is_ignored() {
         node.send::<()>(&["SET", "locklab:voter", "0123456789abcdef"]).await;
     }
     let reply = server.post("/purchase?product=p&lock=redlock").await.ended("unavailable");
-    assert!(reply.text.contains("lost its memory"), "{}", reply.text);
+    assert!(reply.text.contains("may have lost its data"), "{}", reply.text);
 }

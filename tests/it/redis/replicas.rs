@@ -72,7 +72,11 @@ async fn unreplicated_write_is_not_acknowledged() {
     for lock in ["safe", "watchdog", "fenced"] {
         let reply =
             server.post(&format!("/purchase?product=p&lock={lock}&ttl=60s")).await.put_off();
-        assert!(reply.text.contains("0 of 1 have confirmed it after 200 ms"), "{}", reply.text);
+        assert!(
+            reply.text.contains("0 of 1 replicas acknowledged the write within 200 ms"),
+            "{}",
+            reply.text
+        );
         until("the lock is given back", async || !primary.is_locked("p").await).await;
     }
     assert_eq!(server.get("/stock/p").await.json["sold"], 0);
@@ -144,7 +148,7 @@ async fn a_late_write_of_a_consumer_undoes_no_sale() {
 async fn too_few_replicas_are_reported() {
     let (primary, replica) = tokio::join!(Redis::start(), Redis::start());
     let server = server(&primary, "20s");
-    is_unfit(&server, "it has 0 replicas, and 1 have to confirm each write").await;
+    is_unfit(&server, "0 online, but 1 must acknowledge each write").await;
     server.post("/purchase").await.put_off();
     replica.follow(&primary).await;
     until("it can be reset", async || server.post("/reset?product=p&stock=9").await.status == 200)

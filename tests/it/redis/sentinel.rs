@@ -168,7 +168,7 @@ async fn unreachable_announced_address_is_reported() {
     let (node, _bus) = lone_node(&["--dir", path, "--cluster-announce-port", &port]).await;
     let sentinels = sentinel.url.replace("redis://", "redis+sentinel://") + "/main";
     let nodes = node.url.replace("redis://", "redis+cluster://");
-    for (url, who) in [(sentinels, "its Sentinels name"), (nodes, "its nodes name")] {
+    for (url, who) in [(sentinels, "the Sentinels announce"), (nodes, "the cluster announces")] {
         let server = Server::start(&["--redis-url", &url]);
         is_unfit(&server, &format!("{who} 127.0.0.1:{port}: ")).await;
     }

@@ -77,18 +77,18 @@ async fn every_certificate_error_is_explained() {
     // It is what readiness is about.
     redis.send::<()>(&["CONFIG", "SET", "tls-auth-clients", "yes"]).await;
     end_connections(&redis).await;
-    is_unfit(&server, "wants a certificate of ours").await;
+    is_unfit(&server, "requires a client certificate").await;
 
     // The system does not trust our CA, unless nobody is to be trusted. On a busy machine, a server
     // may have found out no more at its start than that nobody answers in time.
     redis.send::<()>(&["CONFIG", "SET", "tls-auth-clients", "no"]).await;
     let server = Server::start(&["--redis-url", &url]);
-    server.says_against("safe", "signed by nobody who is trusted").await;
+    server.says_against("safe", "signed by an unknown CA").await;
     let server = Server::start(&["--redis-url", &format!("{url}#insecure")]);
     server.offers("safe").await;
     for (url, what) in [
-        (redis.url().replace("redis:", "rediss:"), "does not speak TLS at this port"),
-        (url.replace("rediss:", "redis:"), "it wants TLS"),
+        (redis.url().replace("redis:", "rediss:"), "not use TLS"),
+        (url.replace("rediss:", "redis:"), "the server requires TLS"),
     ] {
         let server = Server::start(&["--redis-url", &url]);
         server.says_against("safe", what).await;
@@ -136,7 +136,9 @@ async fn redis_and_redlock_work_over_tls() {
         assert_eq!(refused(node.send(&["ACL", "LOG"]).await), []);
     }
     let unsure = redis.server(&["--redlock-urls", &urls]);
-    unsure.says_against("redlock", "redlock-1: its certificate was signed by nobody").await;
+    unsure
+        .says_against("redlock", "redlock-1: the server certificate is signed by an unknown CA")
+        .await;
 }
 
 /// A socket will do, in both ways to write it, also for a user with a password.

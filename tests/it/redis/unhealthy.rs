@@ -29,9 +29,7 @@ async fn replica_is_unhealthy() {
         let (host, port) = primary.address();
         is_unfit(
             &server,
-            &format!(
-                "it is a replica, and takes no writes of ours: name its primary, {host}:{port}"
-            ),
+            &format!("this is a read-only replica. Connect to its primary, {host}:{port}"),
         )
         .await;
         for strategy in at_redis() {
@@ -213,7 +211,7 @@ async fn replica_without_its_primary_is_unhealthy() {
         }
     };
     tokio::join!(demote, buyers);
-    is_unfit(&server, "it is a replica, and takes no writes of ours").await;
+    is_unfit(&server, "this is a read-only replica").await;
     server.post("/purchase?product=p").await.put_off();
     let () = redis.send(&["REPLICAOF", "NO", "ONE"]).await;
     server.ready().await;
@@ -237,20 +235,23 @@ async fn wrong_kind_of_server_is_reported() {
     let postgres = Postgres::shared().await;
     let postgres = reqwest::Url::parse(&postgres.url).unwrap();
     let cases = [
-        (nodes.url.clone(), "it is the node of a Redis Cluster: name the cluster with"),
+        (nodes.url.clone(), "this is a Redis Cluster node. Use redis+cluster://"),
         (
             small.url.replace("redis://", "redis+cluster://"),
-            "\"ERR This instance has cluster support disabled\": name it with redis://",
+            "\"ERR This instance has cluster support disabled\": use redis://",
         ),
-        (sentinel.url.clone(), "it is a Sentinel, which keeps no data"),
-        (small.url.clone() + "/1", "\"ERR DB index is out of range\": name a database that it has"),
+        (sentinel.url.clone(), "this is a Sentinel, which stores no data"),
+        (
+            small.url.clone() + "/1",
+            "\"ERR DB index is out of range\": use a database number that exists",
+        ),
         (
             other.url.replace("http://", "redis://"),
-            "it is no Redis (it says \"HTTP/1.1 400 Bad Request",
+            "the server is not Redis (it replied \"HTTP/1.1 400 Bad Request",
         ),
         (
             format!("redis://127.0.0.1:{}", postgres.port().unwrap()),
-            "it closes the connection without an answer: it may be no Redis",
+            "closed the connection without replying, and may not be Redis",
         ),
     ];
     join_all(cases.map(async |(url, words)| {
@@ -272,10 +273,7 @@ async fn unsupported_redis_version_is_reported() {
         match client.health().status() {
             ServerStatus::Fit => assert!(is_fit, "{version}"),
             ServerStatus::Unfit(why) => {
-                assert!(
-                    !is_fit && why.contains("the oldest that works is 5.0"),
-                    "{version}: {why}"
-                );
+                assert!(!is_fit && why.contains("Use Redis 5.0 or later"), "{version}: {why}");
             }
             other => panic!("{version}: {other:?}"),
         }
@@ -287,8 +285,8 @@ async fn unsupported_redis_version_is_reported() {
 #[tokio::test(start_paused = true)]
 async fn redis_compatible_servers_are_recognized() {
     for (about, told) in [
-        ("server_mode:sentinel", "it is a Sentinel"),
-        ("role:active-replica", "both could grant the same lock"),
+        ("server_mode:sentinel", "this is a Sentinel"),
+        ("role:active-replica", "its primary could grant the same lock"),
     ] {
         let server = MemoryRedis::start();
         server.with(|it| it.tell(&format!("{about}\r\n")));
@@ -316,7 +314,8 @@ async fn read_only_redlock_node_does_not_vote() {
     let () = farm.nodes[3].send(&["CONFIG", "SET", "maxmemory", "1"]).await;
     until("it is said why there is no majority", async || {
         let reason = server.reason_against("redlock").await;
-        reason.contains("2 of 5 nodes vote") && reason.contains("redlock-1: it is a replica")
+        reason.contains("2 of 5 nodes can vote")
+            && reason.contains("redlock-1: this is a read-only replica")
     })
     .await;
     server.post("/purchase?product=p&lock=redlock").await.put_off();

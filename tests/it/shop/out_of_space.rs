@@ -184,7 +184,7 @@ async fn full_disk_is_reported() {
             let ready = server.get("/readyz").await.json;
             let mut backends = ready["backends"].as_array().unwrap().iter();
             let found = backends.find(|it| it["name"] == database).unwrap();
-            found["up"] == false && found["reason"].as_str().unwrap().contains("make room")
+            found["up"] == false && found["reason"].as_str().unwrap().contains("free disk space")
         })
         .await;
         fs::remove_file(disk.join("filler")).unwrap();

@@ -136,7 +136,7 @@ async fn last_attempts_error_is_reported() {
     let lock = comparers().find(|row| row.store == Store::Postgres).unwrap().name;
     server.reset_for(lock, "p", 5).await;
     farm.postgres.run(MEDDLE).await;
-    for (retry, why) in [("none", "a deadlock"), ("fixed&max_retries=1", "changed by others")] {
+    for (retry, why) in [("none", "a deadlock"), ("fixed&max_retries=1", "write conflict")] {
         farm.postgres.run("ALTER SEQUENCE writes RESTART").await;
         let buy = format!("/purchase?product=p&lock={lock}&retry={retry}");
         let reply = server.post(&buy).await.ended("conflict");
@@ -234,7 +234,7 @@ async fn pool_usage_appears_in_metrics() {
     let replies = race("delay=1s&wait=500ms").await;
     let busy: Vec<_> = replies.iter().filter(|reply| reply.outcome() == "busy").collect();
     assert_eq!(count(&replies, "sold") + busy.len(), 30);
-    let cause = "no connection of its pool came free in time";
+    let cause = "the connection pool is exhausted";
     let unlucky = busy.iter().filter(|reply| reply.text.contains(cause)).count();
     assert!(unlucky > 0, "{}", busy[0].text);
     assert!(server.metric(timeouts).await >= unlucky as f64);

@@ -46,7 +46,7 @@ async fn assert_away(server: &Server, database: &Database) {
     }
     for lock in database.strategies() {
         let reason = server.refuses(lock).await;
-        assert!(reason.contains(&format!("{name} does not answer")), "{lock}: {reason}");
+        assert!(reason.contains(&format!("{name} is not responding")), "{lock}: {reason}");
         assert!(reason.contains(database.flag()), "{lock}: {reason}");
     }
     let product = format!("safe-without-{name}");

@@ -120,7 +120,7 @@ async fn rejected_login_is_retried_with_backoff() {
         let server = locklab(&redis, &database, &url);
         let lock = database.strategies()[0];
         let reason = refused(&server, lock).await;
-        assert!(!reason.contains("does not answer"), "{reason}");
+        assert!(!reason.contains("is not responding"), "{reason}");
         let before = proxy.clients();
         time::sleep(Duration::from_secs(3)).await;
         let logins = proxy.clients() - before;

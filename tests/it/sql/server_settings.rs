@@ -193,7 +193,10 @@ async fn unenforced_check_constraint_is_rejected() {
         );
         database.run(&format!("{replace} {option}")).await;
         let reason = refused(&server, &lock).await;
-        assert!(reason.contains(&format!("enforced CHECK {check}")), "{reason}");
+        assert!(
+            reason.contains(&format!("CHECK constraint {check} is missing or not enforced")),
+            "{reason}"
+        );
         database.run(&replace).await;
         server.offers(&lock).await;
     }
@@ -232,7 +235,7 @@ async fn read_only_mysql_is_unhealthy() {
     assert!(reason.contains("read-only") && reason.contains("1290"), "{reason}");
     for lock in ["mysql-row", "mysql-lock"] {
         let reason = refused(&admin, lock).await;
-        assert!(reason.contains("its read_only is on"), "{reason}");
+        assert!(reason.contains("read_only is on"), "{reason}");
     }
     assert_eq!(server.metric(up).await, 0.0);
     mysql.run("SET GLOBAL read_only = 0").await;

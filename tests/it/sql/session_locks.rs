@@ -333,7 +333,11 @@ async fn an_exhausted_pool_is_busy() {
             join_all(waits.map(async |wait| {
                 let path = format!("{}{wait}", buy("p"));
                 let reply = server.post(&path).await.with_status(200).ended("busy");
-                assert!(reply.text.contains("no connection of its pool"), "{wait}: {}", reply.text);
+                assert!(
+                    reply.text.contains("connection pool is exhausted"),
+                    "{wait}: {}",
+                    reply.text
+                );
             }))
             .await;
             let reset = format!("/reset?product=p&stock=1&lock={}", side.lock);

@@ -76,7 +76,7 @@ async fn a_replica_sells_once_it_is_promoted() {
     };
     until("it is known to be a replica", is_told).await;
     for lock in database.strategies() {
-        assert!(refused(&server, lock).await.contains("name the primary"));
+        assert!(refused(&server, lock).await.contains("Connect to the primary"));
     }
     let mut session = PgConnection::connect(&replica.url).await.unwrap();
     // After a failover, somebody may have a session here before Locklab looks at the server.

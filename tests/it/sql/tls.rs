@@ -66,7 +66,7 @@ async fn postgres_with_tls() {
         (format!("{url}?sslmode=disable"), "no encryption"),
         (format!("{url}?sslmode=require&channel_binding=require"), "channel_binding=require"),
         (format!("{url}?sslmode=require&sslrootcert=system"), "sslrootcert=system"),
-        (unknown, "signed by nobody who is trusted"),
+        (unknown, "signed by an unknown CA"),
     ];
     join_all(cases.map(async |(url, what)| {
         let flags = ["--postgres-url", &url, "--sql-timeout", "10s"];
@@ -117,7 +117,7 @@ async fn mysql_with_tls() {
     let cases = [
         (secure, "Access denied"),
         (known.replace("p%40ss", "hunter2"), "Access denied"),
-        (unknown, "signed by nobody who is trusted"),
+        (unknown, "signed by an unknown CA"),
     ];
     join_all(cases.map(async |(url, what)| {
         let flags = ["--mysql-url", &url, "--sql-timeout", "10s"];

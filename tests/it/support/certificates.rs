@@ -100,10 +100,10 @@ pub async fn troubles_are_named(
     let path = format!("/purchase?product=tls&lock={strategy}");
     server.reset_for(strategy, "tls", 100).await;
     for (bad, what) in [
-        (theirs.sign("127.0.0.1"), "signed by nobody who is trusted"),
+        (theirs.sign("127.0.0.1"), "signed by an unknown CA"),
         (ours.sign_expired("127.0.0.1"), "has expired"),
-        (ours.sign("10.1.2.3"), "is for other names"),
-        (ours.itself(), "is that of a CA"),
+        (ours.sign("10.1.2.3"), "does not match the host"),
+        (ours.itself(), "presents a CA certificate"),
     ] {
         show(&bad).await;
         server.says_against(strategy, what).await;

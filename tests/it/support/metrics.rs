@@ -47,7 +47,7 @@ impl Server {
     /// Waits until so many nodes of Redlock vote.
     pub async fn has_voters(&self, nodes: u32) {
         let vote = async || self.metric("locklab_redlock_voters").await == f64::from(nodes);
-        until(&format!("{nodes} nodes vote"), vote).await;
+        until(&format!("{nodes} nodes can vote"), vote).await;
     }
 
     /// The count of backend requests with this operation and outcome.

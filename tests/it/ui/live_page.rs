@@ -86,7 +86,7 @@ async fn live_page_shows_sales_and_outages() {
     browser.driver.goto(format!("{}/problems", server.url)).await.unwrap();
     says(&browser, "Nothing is wrong", true).await;
     redis.hang();
-    says(&browser, "redis does not answer", true).await;
+    says(&browser, "redis is not responding", true).await;
     redis.wake();
     says(&browser, "Nothing is wrong", true).await;
     browser.assert_quiet(&server.url).await;
@@ -168,7 +168,7 @@ async fn lease_can_be_revoked_on_its_page() {
         reply = server.exchange(buys.timeout(Duration::from_secs(90))) => panic!("{}", reply.text),
         () = end => {}
     }
-    assert!(server.audit("default").await["evidence"].to_string().contains("ended by force"));
+    assert!(server.audit("default").await["evidence"].to_string().contains("lease revoked"));
 }
 
 /// Whoever asks for a product that is not there gets a button that puts it on sale, with the admin

@@ -203,7 +203,7 @@ async fn servers_outside_one_ensemble_are_rejected() {
     let (redis, other) = (Redis::start().await, ZooKeeper::start().await);
     let hosts = format!("{},{}", ZooKeeper::shared().address(), other.address());
     let shop = server(&redis, &hosts);
-    shop.says_against("zookeeper", "runs alone").await;
+    shop.says_against("zookeeper", "standalone").await;
     shop.post("/purchase?lock=zookeeper").await.with_status(503).ended("unavailable");
 }
 
@@ -225,7 +225,7 @@ async fn standalone_server_grants_nothing_beside_a_silent_one() {
         let client = ZooKeeperClient::connect(options.clone(), metrics).await;
         let is_known = async || !matches!(client.health().status(), ServerStatus::Away(_));
         until("something is known of them", is_known).await;
-        matches!(client.health().status(), ServerStatus::Unfit(why) if why.contains("runs alone"))
+        matches!(client.health().status(), ServerStatus::Unfit(why) if why.contains("standalone"))
     })
     .await;
 }

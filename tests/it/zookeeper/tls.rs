@@ -102,5 +102,5 @@ async fn zookeeper_with_tls() {
 
     let flags = ["--zookeeper-tls-ca", &ours.ca(), "--zookeeper-hosts", &hosts];
     let stranger = Server::start(&flags);
-    stranger.says_against("zookeeper", "certificate of ours").await;
+    stranger.says_against("zookeeper", "requires a client certificate").await;
 }

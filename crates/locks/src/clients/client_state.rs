@@ -60,7 +60,7 @@ pub(super) struct ClientState {
 impl ClientState {
     pub(super) fn new(metrics: Arc<BackendMetrics>) -> Arc<Self> {
         let circuit = metrics.circuit();
-        let status = watch::Sender::new(ServerStatus::Away("it has not answered yet".into()));
+        let status = watch::Sender::new(ServerStatus::Away("no response yet".into()));
         Arc::new(Self {
             circuit,
             metrics,
@@ -92,13 +92,13 @@ impl ClientState {
         }
         self.metrics.errors[Kind::CircuitOpen].increment(1);
         let why = self.status.borrow().reason().map(|why| format!(" ({why})"));
-        let cause = format!("its circuit is open{}", why.unwrap_or_default()).into();
+        let cause = format!("the circuit breaker is open{}", why.unwrap_or_default()).into();
         Err(BackendError::Unavailable { backend: self.name(), cause })
     }
 
     pub(super) fn reason(&self) -> Arc<str> {
         let status = self.status.borrow();
-        status.reason().map_or_else(|| "no connection in time".into(), Arc::clone)
+        status.reason().map_or_else(|| "connection timed out".into(), Arc::clone)
     }
 
     /// The error for a command that was not sent, or that the backend temporarily cannot execute.
@@ -154,14 +154,14 @@ impl ClientState {
             _ if mem::discriminant(&before) == mem::discriminant(&now) => {}
             ServerStatus::Fit => {
                 self.circuit.close();
-                tracing::info!(backend, "the server answers");
+                tracing::info!(backend, "backend is up");
             }
-            ServerStatus::Away(reason) => tracing::warn!(backend, %reason, "the server is away"),
+            ServerStatus::Away(reason) => tracing::warn!(backend, %reason, "backend is down"),
             ServerStatus::Unfit(reason) => {
-                tracing::warn!(backend, %reason, "the server cannot be used as it is");
+                tracing::warn!(backend, %reason, "backend is reachable but unusable");
             }
             ServerStatus::Refusing(reason) => {
-                tracing::warn!(backend, %reason, "the server turns us away");
+                tracing::warn!(backend, %reason, "backend denied access");
             }
         }
     }

@@ -47,7 +47,8 @@ use crate::{
 };
 
 /// Why no member can be reached over TLS where nothing says which CAs are trusted.
-const NO_CA: &str = "this system trusts no CA: install ca-certificates, or name one (tls-ca)";
+const NO_CA: &str =
+    "no trusted CA certificates found. Install ca-certificates, or specify a CA (tls-ca)";
 /// How long a command may go unanswered before it triggers a health probe.
 const SLOW: Duration = Duration::from_millis(200);
 /// Initial retry delay for an unanswered command, which a leader change may have dropped. Doubles
@@ -199,7 +200,7 @@ impl EtcdClient {
         send: impl Fn(Client) -> F,
     ) -> Result<T, BackendError> {
         self.command_or_not_found(op, send).await?.ok_or_else(|| {
-            let cause = "there is no such lease".into();
+            let cause = "lease not found".into();
             BackendError::Refused { backend: self.client_state.name(), cause }
         })
     }
@@ -269,7 +270,7 @@ impl EtcdClient {
             Some(why) => self.client_state.unknown(Kind::Timeout, why),
             // Never sent, or the connection was refused.
             None if tries.is_empty() => self.client_state.unavailable(&*self.client_state.reason()),
-            None => self.client_state.unknown(Kind::Timeout, "no answer in time"),
+            None => self.client_state.unknown(Kind::Timeout, "request timed out"),
         })
     }
 

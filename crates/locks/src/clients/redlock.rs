@@ -110,17 +110,17 @@ definitions! {
 #[non_exhaustive]
 pub enum InvalidNodes {
     /// There are too few or too many nodes.
-    #[error("expected {NODES_MIN} to {NODES_MAX} URLs, not {0}")]
+    #[error("expected {NODES_MIN} to {NODES_MAX} URLs, got {0}")]
     Count(usize),
     /// The URL of a node is not valid.
     #[error(transparent)]
     Url(#[from] InvalidUrl),
     /// A URL names a Redis Cluster. It has the lock and the mark of a node at different places, so
     /// it could never vote.
-    #[error("a node is one Redis, and no cluster: name redis://…")]
+    #[error("a Redlock node must be a single Redis server, not a cluster. Use redis://…")]
     Cluster,
     /// Two URLs lead to one Redis, whose end would take both votes.
-    #[error("{0} is named twice: each node has to be a Redis of its own")]
+    #[error("{0} is listed twice. Each node must be an independent Redis server")]
     Twice(String),
 }
 
@@ -300,18 +300,18 @@ impl RedlockClient {
     /// Says in words how many nodes vote, and why the others do not.
     #[must_use]
     pub fn describe(&self) -> String {
-        let mut told = format!("{} of {} nodes vote", self.voters(), self.clients.len());
+        let mut told = format!("{} of {} nodes can vote", self.voters(), self.clients.len());
         for (client, seen) in self.clients.iter().zip(&*self.seen.borrow()) {
             let why = match (client.health().status(), seen) {
                 (ServerStatus::Unfit(why) | ServerStatus::Refusing(why), _) => why.to_string(),
-                (ServerStatus::Away(_), _) => "it does not answer".to_owned(),
+                (ServerStatus::Away(_), _) => "not responding".to_owned(),
                 // Another restart would start the delay over.
                 (ServerStatus::Fit, Seen::Waits) => format!(
-                    "it may have forgotten locks, so it waits for {:?} before it votes again",
+                    "it may have lost its locks, so it waits {:?} before voting again",
                     self.restart_delay
                 ),
                 (ServerStatus::Fit, Seen::Hides) => {
-                    "it hides its run_id, so it never votes".to_owned()
+                    "it hides its run_id, so it cannot vote".to_owned()
                 }
                 (ServerStatus::Fit, Seen::Votes | Seen::Fails) => continue,
             };
@@ -425,7 +425,7 @@ impl Node {
         } else if self.seen_without.as_ref().is_none_or(|(_, before)| *before != found) {
             if found.is_empty() && !delay.is_zero() {
                 let backend = self.client.name();
-                tracing::warn!(backend, "the node hides its run_id, so it does not vote");
+                tracing::warn!(backend, "node hides its run_id, so it cannot vote");
             }
             // The node may have been without the mark for longer, but it is known only from now on.
             self.seen_without = Some((Instant::now(), found));

@@ -246,12 +246,12 @@ impl SqlClient {
                 client_state.suspect.notify_one();
                 client_state.circuit.record(false);
                 client_state.metrics.errors[Kind::Timeout].increment(1);
-                let cause = "it lets no further connection in, or not in time".into();
+                let cause = "new connections are rejected or time out".into();
                 Err(BackendError::Unavailable { backend: self.name(), cause })
             }
             Err(_) => {
                 client_state.metrics.pool_timeouts.increment(1);
-                let cause = "no connection of its pool came free in time".into();
+                let cause = "the connection pool is exhausted".into();
                 Err(BackendError::Contended { backend: self.name(), cause })
             }
         }

@@ -80,7 +80,8 @@ impl TlsFiles {
         // Another library in this program may have chosen another provider for itself.
         let provider = ring::default_provider();
         let algorithms = provider.signature_verification_algorithms;
-        let unusable = |error: rustls::Error| InvalidFiles(format!("TLS cannot be used: {error}"));
+        let unusable =
+            |error: rustls::Error| InvalidFiles(format!("cannot configure TLS: {error}"));
         let config = ClientConfig::builder_with_provider(Arc::new(provider))
             .with_safe_default_protocol_versions()
             .map_err(unusable)?;
@@ -97,7 +98,7 @@ impl TlsFiles {
         let mut config = match &self.cert {
             Some(cert) => self.identified(config, cert)?,
             None if self.key.is_some() => {
-                return Err(InvalidFiles("tls-key is of no use without tls-cert".to_owned()));
+                return Err(InvalidFiles("tls-key requires tls-cert".to_owned()));
             }
             None => config.with_no_client_auth(),
         };
@@ -113,12 +114,13 @@ impl TlsFiles {
         cert: &Path,
     ) -> Result<ClientConfig, InvalidFiles> {
         let path = self.key.as_deref().unwrap_or(cert);
-        let key = PrivateKeyDer::from_pem_file(path)
-            .map_err(|error| InvalidFiles(format!("no key in {}: {error}", path.display())))?;
+        let key = PrivateKeyDer::from_pem_file(path).map_err(|error| {
+            InvalidFiles(format!("no private key in {}: {error}", path.display()))
+        })?;
         let config = config.with_client_auth_cert(certificates(cert)?, key);
         config.map_err(|error| {
             let (cert, key) = (cert.display(), path.display());
-            InvalidFiles(format!("{cert} and {key} do not belong together: {error}"))
+            InvalidFiles(format!("{cert} and {key} do not match: {error}"))
         })
     }
 
@@ -131,7 +133,7 @@ impl TlsFiles {
         };
         for authority in certificates(ca)? {
             trusted.add(authority).map_err(|error| {
-                InvalidFiles(format!("{} holds no certificate of a CA: {error}", ca.display()))
+                InvalidFiles(format!("{} contains no CA certificate: {error}", ca.display()))
             })?;
         }
         Ok(trusted)
@@ -153,48 +155,48 @@ pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
     let what = match error {
         rustls::Error::InvalidCertificate(bad) => match bad {
             Bad::UnknownIssuer | Bad::BadSignature => {
-                "its certificate was signed by nobody who is trusted here: name the CA that signed \
-                 it (tls-ca)"
+                "the server certificate is signed by an unknown CA. Specify that CA (tls-ca)"
             }
             Bad::Expired | Bad::ExpiredContext { .. } => {
-                "its certificate has expired: give it a new one"
+                "the server certificate has expired. Renew it"
             }
             Bad::NotValidYet | Bad::NotValidYetContext { .. } => {
-                "its certificate is not valid yet: see whether both clocks are right"
+                "the server certificate is not valid yet. Check the clocks of both hosts"
             }
             Bad::NotValidForName | Bad::NotValidForNameContext { .. } => {
-                "its certificate is for other names than the one in the URL: use one of those, or \
-                 give it a certificate with this one (subjectAltName)"
+                "the server certificate does not match the host in the URL. Use a name from the \
+                 certificate, or add this host to it (subjectAltName)"
             }
             // rustls has no variant of its own for this error.
             Bad::Other(other) if other.to_string().contains("CaUsedAsEndEntity") => {
-                "its certificate is that of a CA: have that CA sign one for the server"
+                "the server presents a CA certificate. Use that CA to sign a server certificate"
             }
             // What `openssl x509 -req` signs without extensions, before OpenSSL 3.2.
             Bad::Other(other) if other.to_string().contains("UnsupportedCertVersion") => {
-                "its certificate is of version 1, and only version 3 is accepted here: sign it \
-                 again with extensions (openssl x509 -req -extfile FILE)"
+                "the server certificate is X.509 version 1, but version 3 is required. Reissue it \
+                 with extensions (openssl x509 -req -extfile FILE)"
             }
-            _ => "its certificate is not valid: give it another",
+            _ => "the server certificate is invalid. Replace it",
         },
         rustls::Error::AlertReceived(alert) => match alert {
             Alert::CertificateRequired => {
-                "it wants a certificate of ours: give one, and its key (tls-cert, tls-key)"
+                "the server requires a client certificate. Specify one with its key (tls-cert, \
+                 tls-key)"
             }
             Alert::HandshakeFailure | Alert::ProtocolVersion | Alert::InsufficientSecurity => {
-                "it and we have no version of TLS in common, or no cipher, or it wants a \
-                 certificate of ours: let it speak TLS 1.2 or 1.3, or give one (tls-cert, tls-key)"
+                "the TLS handshake found no common version or cipher, or the server requires a \
+                 client certificate. Enable TLS 1.2 or 1.3 on the server, or specify a certificate \
+                 (tls-cert, tls-key)"
             }
             _ => {
-                "it wants a certificate of ours, or another than it got: give one that its CA has \
-                 signed, and that has not expired (tls-cert, tls-key)"
+                "the server requires a client certificate, or rejected this one. Specify an \
+                 unexpired certificate signed by a CA that it trusts (tls-cert, tls-key)"
             }
         },
         rustls::Error::InvalidMessage(_) => {
-            "it does not speak TLS at this port: name the port at which it does, or use a URL \
-             without TLS"
+            "this port does not use TLS. Use the server's TLS port, or a URL without TLS"
         }
-        _ => "no secure connection could be made: see the log of the server",
+        _ => "the TLS handshake failed. Check the server log",
     };
     Some(format!("{what} ({error})"))
 }

@@ -11,11 +11,11 @@ const PROTECTIONS: [(&str, &str); 5] = [
     ("requirepeer", "the owner of the Unix socket is not checked; restrict its directory"),
     (
         "server-public-key-path",
-        "any RSA key of the server is trusted; use ssl-mode=VERIFY_IDENTITY",
+        "any RSA key from the server is trusted; use ssl-mode=VERIFY_IDENTITY",
     ),
     (
         "serverRSAPublicKeyFile",
-        "any RSA key of the server is trusted; use ssl-mode=VERIFY_IDENTITY",
+        "any RSA key from the server is trusted; use ssl-mode=VERIFY_IDENTITY",
     ),
 ];
 /// Values with which such a parameter requires nothing.
@@ -43,7 +43,7 @@ pub(super) fn only_known(mut url: Url, known: &[&str]) -> Result<Url, &'static s
         name.contains("ssl") || name.contains("tls")
     };
     if others.iter().any(is_about_tls) {
-        return Err("a parameter about TLS that is not known here");
+        return Err("unknown TLS parameter");
     }
     for (name, effect) in others.iter().filter_map(|(name, value)| protection(name, value)) {
         tracing::warn!(
@@ -53,12 +53,7 @@ pub(super) fn only_known(mut url: Url, known: &[&str]) -> Result<Url, &'static s
     }
     if !others.is_empty() {
         let (scheme, ignored) = (url.scheme(), others.len());
-        tracing::warn!(
-            scheme,
-            ignored,
-            ?known,
-            "parameters of a URL are not known here, and ignored"
-        );
+        tracing::warn!(scheme, ignored, ?known, "ignoring unknown URL parameters");
         url.set_query(None);
         if !kept.is_empty() {
             url.query_pairs_mut().extend_pairs(kept);

@@ -37,10 +37,10 @@ use crate::{
 };
 
 /// Why the ensemble is not available.
-const NO_SESSION: &str = "no session answers: a majority of its servers has to run";
+const NO_SESSION: &str = "no session is connected; ZooKeeper needs a majority to be up";
 /// Why the ensemble refuses us access.
-const NOT_LET_IN: &str = "it does not let us in (authentication failed): see to the name and \
-     password, as in user:password@host:port";
+const NOT_LET_IN: &str =
+    "authentication failed. Check the user name and password, as in user:password@host:port";
 /// The node to probe. It exists, unless it is a chroot that has been deleted.
 const PROBE_NODE: &str = "/";
 
@@ -309,7 +309,7 @@ impl Supervisor {
                 let (backend, id) = (self.client_state.name(), session.session_id());
                 tracing::warn!(
                     backend, %id, %state,
-                    "a session has ended, and every lock held under it"
+                    "session ended; all its locks are lost"
                 );
                 return;
             }

@@ -118,7 +118,7 @@ impl ReleaseQueue {
             (error, _) => {
                 let Some(claims) = self.left.lock().count() else { return };
                 let (why, last) = (error.to_string(), error.into_inner().claim.name);
-                tracing::warn!(claims, %last, why, "locks were not released: their ttl frees them");
+                tracing::warn!(claims, %last, why, "release failed; locks will expire by TTL");
             }
         }
     }

@@ -31,7 +31,7 @@ impl fmt::Display for Owner {
                 write!(f, "{}…", token.chars().take(shown).collect::<String>())
             }
             Self::Session(id) => write!(f, "session {id}"),
-            Self::Nameless => f.write_str("no text"),
+            Self::Nameless => f.write_str("non-text value"),
         }
     }
 }

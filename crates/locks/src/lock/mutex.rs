@@ -156,7 +156,7 @@ impl Lock for ProcessMutex {
 #[async_trait]
 impl Holders for ProcessMutex {
     fn called(&self, name: &Name) -> String {
-        format!("{name} in the memory of this process")
+        format!("{name} in this process's memory")
     }
 
     async fn held(&self, names: &[Name]) -> Result<Vec<Option<Holder>>, BackendError> {

@@ -122,7 +122,7 @@ impl RedlockLock {
             if vote >= 0 {
                 return Ok((vote == 1, other));
             }
-            let cause = "it has lost its memory, and does not vote yet".into();
+            let cause = "the node may have lost its data, and cannot vote yet".into();
             Err(BackendError::Unavailable { backend: node.name(), cause })
         };
         let mut others: HashMap<String, usize> = HashMap::new();
@@ -172,7 +172,7 @@ impl RedlockLock {
             causes.push(error.to_string());
         }
         let answered = total - causes.len();
-        let cause = format!("{answered} of {total} nodes answered; {}", causes.join("; ")).into();
+        let cause = format!("{answered} of {total} nodes responded; {}", causes.join("; ")).into();
         if is_unknown {
             BackendError::Unknown { backend, cause }
         } else {

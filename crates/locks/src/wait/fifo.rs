@@ -128,7 +128,7 @@ impl<K: Clone + Eq + Hash, W, T> Drop for Place<K, W, T> {
 }
 
 /// The turn at the head of a queue. Dropping it passes it to the next waiter.
-#[must_use = "a turn that is dropped is over"]
+#[must_use = "dropping a turn ends it"]
 pub struct FifoPermit<K: Clone + Eq + Hash, W, T> {
     shared: Arc<Shared<K, W, T>>,
     key: K,

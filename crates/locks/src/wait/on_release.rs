@@ -45,7 +45,9 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
         match retry_options.gone.run_until_cancelled(subscribe).await {
             None => return tried,
             Some(Ok(Ok(Some(subscription)))) => break subscription,
-            Some(Ok(Err(error))) => tracing::debug!(%name, %error, "no wake-ups"),
+            Some(Ok(Err(error))) => {
+                tracing::debug!(%name, %error, "subscribe failed");
+            }
             Some(_) => {}
         }
         let pause = time::sleep_until(deadline.min(Instant::now() + interval));

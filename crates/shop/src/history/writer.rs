@@ -186,7 +186,7 @@ impl RecorderTask {
     async fn is_put_off(&self, notes: &[PendingRecord], stock: &dyn Stock) -> bool {
         let Err(error) = stock.record(notes).await else { return false };
         if error.is_transient() {
-            tracing::debug!(%error, "the history could not be recorded");
+            tracing::debug!(%error, "could not write the history");
             self.failing.send_replace(true);
             return true;
         }
@@ -201,7 +201,7 @@ impl RecorderTask {
                 %error,
                 records = notes.len(),
                 unlogged = (unlogged > 0).then_some(unlogged),
-                "the store refused records, which are missing in the history until a reset"
+                "the store rejected history records; the history is incomplete until the next reset"
             );
         }
         false

@@ -184,7 +184,7 @@ impl Queue {
             if let Some(entry) = &entry {
                 self.tickets.leave(&item.product, entry).await.ok();
             }
-            let cause = "nobody waits for the answer any more".into();
+            let cause = "the client is no longer waiting".into();
             let gone = BackendError::Unknown { backend: "redis", cause };
             return Err(failed(outage.map_or(gone, BackendError::into_unknown)));
         }
@@ -230,7 +230,7 @@ impl Queue {
             Ok(IdempotencyState::Answered(answer)) => return Ok(answer),
             Ok(IdempotencyState::First | IdempotencyState::UnderWay) => BackendError::Unknown {
                 backend: "redis",
-                cause: "it has forgotten the sale".into(),
+                cause: "the store has lost the sale".into(),
             },
             Err(error) => error.into_unknown(),
         };

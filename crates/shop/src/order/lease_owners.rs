@@ -91,7 +91,7 @@ impl LeaseOwners {
 }
 
 /// Keeps a lease among those of in-flight orders.
-#[must_use = "whoever has a lease does so until this is dropped"]
+#[must_use = "dropping this unregisters the lease's owner"]
 #[derive(Debug)]
 pub struct LeaseOwnerGuard {
     owners: LeaseOwners,

@@ -84,8 +84,8 @@ impl PurchaseLog {
             };
         }
         match failure {
-            Some(_) => line!(warn, "a purchase failed"),
-            None => line!(info, "a purchase was slow"),
+            Some(_) => line!(warn, "purchase failed"),
+            None => line!(info, "slow purchase"),
         }
     }
 }

@@ -69,22 +69,22 @@ pub enum Failure {
     #[error("product {0} is not on sale")]
     Absent(Product),
     /// Another buyer has changed the stock since it was read.
-    #[error("the stock was changed by others between read and write")]
+    #[error("write conflict: the stock changed between read and write")]
     Conflict,
     /// A renewed lease was lost before the write.
-    #[error("the lease was lost: the work was cancelled and nothing was written")]
+    #[error("the lease was lost, so the work was cancelled and nothing was written")]
     Lost,
     /// The store rejected the write as stale.
     #[error(
-        "stale write rejected: there is a newer holder, or a purchase under another lock has sold \
-         the product since the stock was read"
+        "stale write rejected: the lock has a newer holder, or another strategy sold the product \
+         after the stock was read"
     )]
     Fenced,
     /// The store had seen a higher fencing token before the purchase read anything.
     #[error(
-        "stale fencing token: the store has seen a higher one; if every purchase is rejected, the \
-         lock service has restarted its count, or an earlier version of Locklab has sold under \
-         another lock: reset the product"
+        "stale fencing token: the store has seen a higher one. If every purchase is rejected, \
+         reset the product. That happens when the lock service restarts its counter, or an older \
+         Locklab version sold the product under another lock"
     )]
     #[doc(alias = "Fenced")]
     Barred,
@@ -92,21 +92,19 @@ pub enum Failure {
     #[error("the product was reset during the purchase")]
     Reset,
     /// The consumer of the queue could not serve the order, because the store refused it.
-    #[error(
-        "the store refused it when it was served; the log of the server that served it says why"
-    )]
+    #[error("the store rejected the queued order. See the log of the instance that processed it")]
     Refused,
     /// The queue, which has this length, did not admit the order.
     #[error(
-        "the queue is too long ({0} ahead): --queue-max is reached, or {0} × `delay` exceeds \
-         `wait`; retry later, or with a longer `wait`"
+        "the queue is too long ({0} ahead): it has reached --queue-max, or {0} × `delay` exceeds \
+         `wait`. Retry later, or with a longer `wait`"
     )]
     QueueFull(u64),
     /// The idempotency key was used before, for a different order.
-    #[error("the Idempotency-Key was used before, for another order: {0}")]
+    #[error("this Idempotency-Key was already used for a different order: {0}")]
     KeyReused(String),
     /// Another request with the same idempotency key is still in flight.
-    #[error("the order with this Idempotency-Key is still being carried out")]
+    #[error("a request with this Idempotency-Key is still in progress")]
     KeyInUse,
 }
 

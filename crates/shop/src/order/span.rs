@@ -87,9 +87,9 @@ impl Unanswered {
 impl Drop for Unanswered {
     fn drop(&mut self) {
         if thread::panicking() {
-            fail(&"panic", "the purchase broke; the log says why");
+            fail(&"panic", "the purchase panicked; see the log");
         } else {
-            fail(&"cancelled", "the server broke the purchase off");
+            fail(&"cancelled", "the server cancelled the purchase");
         }
     }
 }

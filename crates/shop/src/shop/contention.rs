@@ -145,7 +145,7 @@ impl Places {
 }
 
 /// A buyer who waits for a lock.
-#[must_use = "whoever waits does so until this is dropped"]
+#[must_use = "dropping this unregisters the waiter"]
 pub struct Waiting<'a> {
     places: &'a Places,
     product: &'a Product,
@@ -179,7 +179,7 @@ impl Drop for Waiting<'_> {
 }
 
 /// A buyer in critical sections.
-#[must_use = "whoever is inside is so until this is dropped"]
+#[must_use = "dropping this leaves the critical section"]
 pub struct Inside<'a> {
     places: &'a Places,
     items: &'a [Item],

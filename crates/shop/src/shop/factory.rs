@@ -51,10 +51,7 @@ impl Dependencies<'_> {
         let metrics = (id.row().family == Family::Lock).then(|| self.lease_metrics(id));
         let lock = |lock| match &metrics {
             Some(metrics) => StrategyImpl::Lock(self.lock_manager(id, lock, Arc::clone(metrics))),
-            None => StrategyImpl::Absent(format!(
-                "{} is listed as one that needs no lock",
-                id.row().name
-            )),
+            None => StrategyImpl::Absent(format!("{} is listed as lock-free", id.row().name)),
         };
         match id {
             StrategyId::None => lock(Arc::new(NoLock)),

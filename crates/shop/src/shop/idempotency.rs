@@ -74,7 +74,7 @@ impl Shop {
             if let Some(key) = &order.key
                 && let Err(error) = end(stock, key, &mut receipt, &order.patience).await
             {
-                tracing::debug!(%error, "the answer could not be kept");
+                tracing::debug!(%error, "could not store the idempotent response");
                 receipt.fail(failed_at(Step::Write)(error));
             }
             receipt.duration = started.elapsed();

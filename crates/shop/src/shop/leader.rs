@@ -79,7 +79,7 @@ impl Shop {
             match ended {
                 Err(error) if !error.is_transient() => return Err(error),
                 Err(error) => {
-                    tracing::debug!(%error, "a candidate starts again");
+                    tracing::debug!(%error, "retrying leader election");
                     unwanted.run_until_cancelled(time::sleep(PAUSE)).await;
                 }
                 Ok(()) => {}

@@ -46,27 +46,27 @@ pub struct HeldLock {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum HolderKind {
-    /// An order that this server is carrying out.
+    /// An order in progress on this instance.
     Order,
-    /// The consumer of this server, which serves the queue of the product.
+    /// This instance's consumer of the product's queue.
     Consumer,
-    /// A claim of this server whose lease is just being granted or ended.
+    /// A lease that this instance is acquiring or releasing.
     Claim,
-    /// An order of this server that has ended and left the lock behind: it crashed, or its release
-    /// was not answered.
+    /// A finished order on this instance that left its lock behind: it crashed, or its release got
+    /// no reply.
     LeftBehind,
-    /// A client that this server does not know: another server, or another program.
+    /// An unknown client: another instance, or another program.
     Foreign,
 }
 
-/// Locks of which it is not known whether somebody holds them.
+/// Locks whose holders could not be read.
 #[derive(Debug, Clone, Serialize, ToSchema)]
 #[schema(as = UnseenReply)]
 pub struct Unseen {
     /// The strategies that use these locks.
     #[schema(value_type = Vec<String>)]
     pub strategies: Vec<StrategyId>,
-    /// Why this is not known, and of which products, if it is known of others.
+    /// The reason, and the affected products if only some are affected.
     pub reason: String,
 }
 
@@ -196,7 +196,7 @@ impl Group<'_> {
         let unseen = untold.into_iter().map(|(mut reason, of)| {
             if of.len() < products.len() {
                 let names: Vec<&str> = of.iter().map(Product::as_str).collect();
-                reason = format!("{reason} (only those of {})", names.join(", "));
+                reason = format!("{reason} (only for {})", names.join(", "));
             }
             Unseen { strategies: self.strategies.clone(), reason }
         });
@@ -223,7 +223,7 @@ impl Group<'_> {
                     continue;
                 }
                 Ok(Err(error)) => error.to_string(),
-                Err(_) => format!("there was no answer within {} s", PATIENCE.as_secs()),
+                Err(_) => format!("timed out after {} s", PATIENCE.as_secs()),
             };
             untold.entry(reason).or_default().extend_from_slice(part);
         }

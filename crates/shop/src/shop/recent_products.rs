@@ -104,7 +104,7 @@ impl Shop {
             let mut know_all = true;
             for (_, stock) in self.stocks.all() {
                 if let Err(error) = stock.keep(&wanted).await {
-                    tracing::debug!(%error, "what is wanted could not be kept");
+                    tracing::debug!(%error, "could not extend the expiry of recent products");
                     know_all = false;
                 }
             }

@@ -160,8 +160,8 @@ impl Shop {
                                 %error,
                                 %product,
                                 lock = id.row().name,
-                                "a reset could not end the leases of this lock: its next buyers \
-                                 may wait until they expire"
+                                "reset could not revoke this lock's leases; requests may wait \
+                                 until they expire"
                             );
                         }
                         Err(error) => uncleared = Some(error),
@@ -216,8 +216,8 @@ async fn warn_if_spared(id: StrategyId, lock: &dyn Lock, product: &Product, owne
         lock = id.row().name,
         key = lock.holders().map(|holders| holders.called(product)),
         holder = %owner,
-        "the lock is still held after a reset, which spares holders that may belong to another \
-         shop or product: wait for the lease to end, or delete the key or end the session at the \
-         lock service"
+        "the lock is still held after the reset, because its holder may belong to another \
+         deployment or product. Wait for the lease to expire, or delete the key or end the session \
+         at the lock service"
     );
 }

@@ -53,7 +53,7 @@ impl Shop {
                 recorder.note(0, EventKind::Released { since_ns, until_ns: None, how });
                 self.metrics.ended_by_force.increment(1);
                 let (order_id, lock) = (order_id.as_str(), holding.strategy.row().name);
-                tracing::warn!(%product, order_id, lock, "a lease was ended by force");
+                tracing::warn!(%product, order_id, lock, "lease revoked");
             }
             Ok(Some(release))
         })

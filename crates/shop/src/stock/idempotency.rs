@@ -23,7 +23,7 @@ pub const ANSWER_TTL: Duration = Duration::from_secs(3_600);
 /// The longest idempotency key, in bytes.
 pub const KEY_MAX: usize = 128;
 /// What an idempotency key may look like, in words for error messages.
-pub const KEY_VALID: &str = "1 to 128 visible ASCII characters, which may be in double quotes";
+pub const KEY_VALID: &str = "1 to 128 visible ASCII characters, optionally in double quotes";
 
 /// The name that a client gives to one purchase, and repeats whenever it sends that purchase again.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]

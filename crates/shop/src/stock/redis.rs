@@ -389,5 +389,5 @@ pub fn number(text: &str) -> Result<i64, BackendError> {
     let digits = text.strip_prefix('-').unwrap_or(text);
     let is_plain = text == "0" || digits.starts_with(|first: char| ('1'..='9').contains(&first));
     let parsed = text.parse().ok().filter(|_| is_plain);
-    parsed.ok_or_else(|| refused(format!("the stock is no number: {text:?}")))
+    parsed.ok_or_else(|| refused(format!("the stock is not a number: {text:?}")))
 }

@@ -103,7 +103,7 @@ async fn a_shop_is_identified_by_its_stock_and_not_by_an_address() {
             assert_eq!(outcome(&twin, lock, "p").await, "busy", "another shop");
         }
         let log = log(there).await;
-        assert!(log.contains("still held after a reset") && log.contains("lock:p"), "{log}");
+        assert!(log.contains("still held after the reset") && log.contains("lock:p"), "{log}");
         // A reset that broke off has left the product closed.
         let generation: String = farm.redis.send(&["HGET", "ledger:p", "generation"]).await;
         let close = ["HSET", "ledger:p", "generation", "", "closed", &generation];

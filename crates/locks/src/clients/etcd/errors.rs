@@ -104,20 +104,20 @@ pub(super) fn server_status(error: &Error, keys: &str) -> Option<ServerStatus> {
     let own = said(error);
     if says(error, "permission denied") {
         let why = format!(
-            "its user may not use the keys below {keys} ({own}): grant that to a role of his with \
-             `etcdctl role grant-permission ROLE --prefix=true readwrite {keys}`"
+            "the user cannot access keys under {keys} ({own}). Grant access to one of its roles \
+             with `etcdctl role grant-permission ROLE --prefix=true readwrite {keys}`"
         );
         return Some(ServerStatus::Refusing(why.into()));
     }
     let why = if says(error, "database space exceeded") {
         format!(
-            "it takes no writes, for its space is used up ({own}): compact and defragment it, and \
-             then run `etcdctl alarm disarm`"
+            "the storage quota is exceeded, so writes are rejected ({own}). Compact and defragment \
+             etcd, then run `etcdctl alarm disarm`"
         )
     } else if says(error, "corrupt cluster") {
         format!(
-            "it does nothing, for the data of a member is not that of the others ({own}): `etcdctl \
-             alarm list` names the member, which has to be replaced"
+            "requests are rejected because a member's data is corrupt ({own}). Find the member \
+             with `etcdctl alarm list`, and replace it"
         )
     } else {
         return None;

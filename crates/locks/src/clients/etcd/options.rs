@@ -31,12 +31,12 @@ pub struct EtcdOptions {
 pub enum InvalidEndpoint {
     /// The text is not an endpoint. The error does not repeat it, because it may hold a password.
     #[error(
-        "expected http://host:port of each member, or http://user:password@host:port; https:// for \
-         TLS"
+        "expected http://host:port or http://user:password@host:port for each member (https:// for \
+         TLS)"
     )]
     Malformed,
     /// An endpoint asks for TLS, but the files of TLS cannot be used.
-    #[error("it asks for TLS, but {0}")]
+    #[error("invalid TLS configuration: {0}")]
     Tls(#[from] InvalidFiles),
 }
 
@@ -60,8 +60,9 @@ impl Login {
             Self::Named(user, password) => Ok(Some((user.clone(), password.clone()))),
             Self::Written(path) => {
                 let shown = path.display();
-                let text = fs::read_to_string(path)
-                    .map_err(|error| format!("its user's file {shown} cannot be read: {error}"))?;
+                let text = fs::read_to_string(path).map_err(|error| {
+                    format!("cannot read the credentials file {shown}: {error}")
+                })?;
                 let named = text.trim_end().split_once(':').filter(|(user, _)| !user.is_empty());
                 let (user, password) =
                     named.ok_or_else(|| format!("expected user:password in the file {shown}"))?;

@@ -165,12 +165,12 @@ impl Supervisor {
             return Ok(other);
         }
         let Some(said) = silence else {
-            return Err(ServerStatus::Away("no member answers in time".into()));
+            return Err(ServerStatus::Away("all members timed out".into()));
         };
         Err(match tls::trouble(&self.doors).await {
             Some(why) => ServerStatus::Unfit(why.into()),
             None => ServerStatus::Away(
-                format!("no member with a leader answers, and one says: {said}").into(),
+                format!("no reachable member has a leader; one reported: {said}").into(),
             ),
         })
     }
@@ -205,9 +205,9 @@ impl Supervisor {
                 ServerStatus::Unfit(same_cluster::WHY.into())
             }
             Ok(status) => status.unwrap_or(ServerStatus::Fit),
-            Err(_) => {
-                ServerStatus::Away("no member could write in time: a majority has to run".into())
-            }
+            Err(_) => ServerStatus::Away(
+                "writes timed out on all members; etcd needs a majority to be up".into(),
+            ),
         }
     }
 
@@ -216,7 +216,7 @@ impl Supervisor {
         let user = self.login.read().map_err(|why| ServerStatus::Refusing(why.into()))?;
         let Some((user, password)) = user else {
             let why = format!(
-                "it has users, and none was named ({said}): name one and his password, as in \
+                "authentication is required ({said}). Add a user and password, as in \
                  http://user:password@host:port"
             );
             return Err(ServerStatus::Refusing(why.into()));
@@ -224,8 +224,9 @@ impl Supervisor {
         match client.update_user(Some((user.clone(), password))).await {
             Err(error) if errors::is_answer(&error) && !errors::has_no_users(&error) => {
                 let own = errors::said(&error);
-                let why =
-                    format!("it does not let {user} in ({own}): see to the name and password");
+                let why = format!(
+                    "authentication failed for {user} ({own}). Check the user name and password"
+                );
                 Err(ServerStatus::Refusing(why.into()))
             }
             Err(error) if !errors::has_no_users(&error) => {
@@ -241,7 +242,7 @@ impl Supervisor {
             && before != after
         {
             let backend = self.client_state.name();
-            tracing::warn!(backend, before, after, "another member is used");
+            tracing::warn!(backend, before, after, "switched to another member");
         }
         let is_new = (member, term) != (before.member, before.term);
         let may_come = matches!(status, ServerStatus::Away(_));

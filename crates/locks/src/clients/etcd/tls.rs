@@ -68,7 +68,7 @@ impl Door {
         let stream = TcpStream::connect((&*self.host, self.port)).await.ok()?;
         let Some(config) = &self.tls else {
             let is_wanted = tls::is_spoken(stream).await;
-            return is_wanted.then(|| "it wants TLS: name it with https://".to_owned());
+            return is_wanted.then(|| "the server requires TLS. Use https://".to_owned());
         };
         let server = ServerName::try_from(self.host.clone()).ok()?;
         let error = match TlsConnector::from(Arc::clone(config)).connect(server, stream).await {

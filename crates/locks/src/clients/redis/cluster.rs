@@ -260,7 +260,7 @@ impl Cluster {
     fn status(&self) -> ServerStatus {
         let missing = self.owners.read().iter().filter(|owner| owner.is_none()).count();
         if missing > 0 {
-            return ServerStatus::Away(format!("{missing} of its slots have no primary").into());
+            return ServerStatus::Away(format!("{missing} hash slots have no primary").into());
         }
         let primaries = self.primaries();
         let mut standings = primaries.iter().map(|node| node.client.health().status());
@@ -303,7 +303,7 @@ impl Connect for Cluster {
 
     fn named(&self) -> Option<String> {
         let named = self.named.lock();
-        named.as_ref().map(|(host, port)| format!("its nodes name {host}:{port}"))
+        named.as_ref().map(|(host, port)| format!("the cluster announces {host}:{port}"))
     }
 
     async fn moved(&self) {

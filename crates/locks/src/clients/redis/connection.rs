@@ -141,12 +141,12 @@ impl RedisClient {
         if self.health.is_up() && !is_full {
             // The supervisor finds out whether the server answers at all.
             self.client_state.suspect.notify_one();
-            return self.client_state.unavailable("it did not answer in time");
+            return self.client_state.unavailable("request timed out");
         }
         if self.health.is_up() {
             self.client_state.metrics.pool_timeouts.increment(1);
             // The backend is well, and only our own pool is busy.
-            let cause = "every connection of the pool is busy".into();
+            let cause = "the connection pool is exhausted".into();
             return BackendError::Unavailable { backend: self.name(), cause };
         }
         self.client_state.unavailable(&*self.client_state.reason())

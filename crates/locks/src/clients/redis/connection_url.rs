@@ -43,7 +43,7 @@ pub enum InvalidUrl {
     )]
     Malformed(&'static str),
     /// The URL asks for TLS, but the files of TLS cannot be used.
-    #[error("it asks for TLS, but {0}")]
+    #[error("invalid TLS configuration: {0}")]
     Tls(#[from] InvalidFiles),
 }
 
@@ -73,7 +73,7 @@ impl Address {
             let (hosts, path, server) = Self::of_several(rest, SENTINEL_PORT)?;
             let (service, database) = path.split_once('/').unwrap_or((&path, ""));
             if service.is_empty() || service.contains('#') {
-                return Err(Malformed("one service has to follow the hosts of the Sentinels"));
+                return Err(Malformed("one service name must follow the Sentinel hosts"));
             }
             let sentinels = Some((hosts, service.to_owned()));
             return Ok(Self { sentinels, ..server.with_database(database)? });
@@ -88,7 +88,7 @@ impl Address {
     /// Adds the number of a database that follows several hosts, if there is one.
     fn with_database(mut self, number: &str) -> Result<Self, InvalidUrl> {
         if !number.is_empty() {
-            let number = number.parse().map_err(|_| Malformed("its database is no number"))?;
+            let number = number.parse().map_err(|_| Malformed("the database is not a number"))?;
             self.greeting = self.greeting.set_db(number);
         }
         Ok(self)
@@ -111,7 +111,7 @@ impl Address {
             Some((host, url.port().unwrap_or(port)))
         };
         let hosts: Option<Vec<_>> = hosts.split(',').map(host).collect();
-        let hosts = hosts.ok_or(Malformed("one of its hosts cannot be read"))?;
+        let hosts = hosts.ok_or(Malformed("invalid host"))?;
         let (tls, others): (Vec<&str>, Vec<&str>) = query
             .split('&')
             .filter(|parameter| !parameter.is_empty())
@@ -124,35 +124,35 @@ impl Address {
     }
 
     fn of_server(text: &str) -> Result<Self, InvalidUrl> {
-        let url = Url::parse(text).map_err(|_| Malformed("it is no URL at all"))?;
+        let url = Url::parse(text).map_err(|_| Malformed("invalid URL syntax"))?;
         let known: &[&str] = match url.scheme() {
             "redis" | "rediss" | "valkey" | "valkeys" => {
                 &["db", "protocol", SENTINEL_USER, SENTINEL_PASSWORD]
             }
             "unix" | "redis+unix" | "valkey+unix" => &["db", "user", "pass", "protocol"],
-            _ => return Err(Malformed("its scheme is another one")),
+            _ => return Err(Malformed("unsupported scheme")),
         };
         let url = only_known(url, known).map_err(Malformed)?;
         let protocol = url.query_pairs().find(|(name, _)| name == "protocol");
         if protocol.is_some_and(|(_, it)| !["2", "resp2", "3", "resp3"].contains(&&*it)) {
-            return Err(Malformed("the protocol is neither resp2 nor resp3"));
+            return Err(Malformed("the protocol must be resp2 or resp3"));
         }
         if !matches!((url.fragment(), is_secure(&url)), (None, _) | (Some(INSECURE), true)) {
-            return Err(Malformed("nothing but #insecure may follow #, and only with TLS"));
+            return Err(Malformed("the only valid fragment is #insecure, and it requires TLS"));
         }
         let mut plain = url.clone();
         if is_secure(&url) {
             // redis-rs is given an encrypted stream, and need not know of TLS.
-            plain.set_scheme("redis").map_err(|()| Malformed("its scheme is another one"))?;
+            plain.set_scheme("redis").map_err(|()| Malformed("unsupported scheme"))?;
         }
         let info = plain
             .into_connection_info()
-            .map_err(|_| Malformed("its host, user, password or database cannot be read"))?;
+            .map_err(|_| Malformed("invalid host, user, password or database"))?;
         let (server, mut greeting) = (info.addr().clone(), info.redis_settings().clone());
         // Other clients take the database from this parameter as well, where redis-rs would use
         // database 0.
         if let Some((_, db)) = url.query_pairs().find(|(name, _)| name == "db") {
-            greeting = greeting.set_db(db.parse().map_err(|_| Malformed("db is no number"))?);
+            greeting = greeting.set_db(db.parse().map_err(|_| Malformed("db is not a number"))?);
         }
         let at_sentinels = url.query_pairs().find(|(name, _)| name == SENTINEL_PASSWORD);
         let at_sentinels = at_sentinels.map(|(_, password)| {
@@ -199,13 +199,15 @@ impl Address {
         let host = match &self.server {
             ConnectionAddr::Tcp(host, port) => (host.clone(), *port),
             ConnectionAddr::Unix(path) => return Ok(Arc::new(Socket(path.clone()))),
-            _ => return Err(Malformed("its scheme is another one")),
+            _ => return Err(Malformed("unsupported scheme")),
         };
         if tls.is_some() && ServerName::try_from(&*host.0).is_err() {
-            return Err(Malformed("its host is no name that a certificate can have"));
+            return Err(Malformed("the host is not a valid TLS server name"));
         }
         if tls.is_none() && *files != TlsFiles::default() {
-            tracing::warn!("files of TLS are named, but nothing is encrypted: say rediss://");
+            tracing::warn!(
+                "TLS files are configured, but the connection is not encrypted. Use rediss://"
+            );
         }
         Ok(Arc::new(Tcp { host, tls }))
     }

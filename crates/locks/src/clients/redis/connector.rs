@@ -42,7 +42,7 @@ const SILENCE_MAX: Duration = Duration::from_secs(30);
 /// How long it may take to find out whether a server wants TLS.
 const LOOK_TIMEOUT: Duration = Duration::from_millis(500);
 /// What is said of a server that was silent for too long.
-const LATE: &str = "no answer in time";
+const LATE: &str = "request timed out";
 /// How many commands may wait until they are written together, and how many bytes one write may
 /// have: with less, those of a hundred tasks would not leave in the same write; see
 /// [`CoalescingStream`].
@@ -95,7 +95,7 @@ impl Tcp {
     async fn stream(&self) -> io::Result<TcpStream> {
         let mut addresses = net::lookup_host(&self.host).await?.peekable();
         if addresses.peek().is_none() {
-            return Err(io::Error::other("the host has no address"));
+            return Err(io::Error::other("the host name resolves to no address"));
         }
         // Use the first address that accepts: the others may be unreachable.
         let first = select_ok(addresses.map(|address| Box::pin(TcpStream::connect(address))));
@@ -122,10 +122,10 @@ impl Connect for Tcp {
     async fn connect(&self) -> io::Result<Box<dyn Stream>> {
         let Some(tls) = &self.tls else { return Ok(Box::new(self.stream().await?)) };
         let server = ServerName::try_from(self.host.0.clone())
-            .map_err(|_| io::Error::other("no certificate can be for this host"))?;
+            .map_err(|_| io::Error::other("the host is not a valid TLS server name"))?;
         let (config, stream) = (tls.config().await?, self.stream().await?);
         let handshake = TlsConnector::from(config).connect(server, stream);
-        let late = |_| io::Error::other("it is silent: perhaps it does not speak TLS at this port");
+        let late = |_| io::Error::other("the TLS handshake timed out; this port may not use TLS");
         Ok(Box::new(time::timeout(tls.handshake, handshake).await.map_err(late)??))
     }
 }

@@ -16,52 +16,52 @@ pub(super) enum ServerErrorClass {
 use ServerErrorClass::{Elsewhere, NotNow, TurnedAway};
 
 /// Why the node of a cluster cannot be used by itself, and what to do.
-pub(super) const CLUSTER: &str = "it is the node of a Redis Cluster: name the cluster with \
-                                  redis+cluster://, and with ?tls at the end if it wants TLS";
-const AT_ANOTHER: &str =
-    "another node has it, or is being given it; a cluster is named with redis+cluster://";
+pub(super) const CLUSTER: &str =
+    "this is a Redis Cluster node. Use redis+cluster://, and append ?tls if it requires TLS";
+const AT_ANOTHER: &str = "the key is on another cluster node, or is migrating to one. Connect to a \
+    cluster with redis+cluster://";
 
 /// What to do if a key is not at its old node any more, and not yet at the new one.
-const MOVING: &str = "its slot is being moved, and will be there soon";
+const MOVING: &str = "the hash slot is migrating. Retry shortly";
 /// What a server says to EXEC, before version 6.0.6, if it has become a replica meanwhile.
 const READONLY_SINCE: &str =
     "ERR transaction contains write commands but instance is now a read-only";
 /// Some managed servers spread their keys over shards behind one address.
-const SHARDED: &str = "it keeps its keys in several shards, and a sale changes several keys at \
-                       once: name a database with one shard";
-const DISABLED: &str = "have its owner enable it (rename-command), or name another";
+const SHARDED: &str = "the database is sharded, but a sale updates several keys atomically. Use a \
+    single-shard database";
+const DISABLED: &str = "enable the command (rename-command), or use another server";
 
 /// How such replies begin, what they mean, and what to do. Behind `ERR`, the words may come after
 /// others, and each version quotes in another way.
 const REPLIES: [(&str, ServerErrorClass, &str); 27] = [
-    ("READONLY", Elsewhere, "name its primary"),
-    ("MASTERDOWN", Elsewhere, "name its primary"),
-    (READONLY_SINCE, Elsewhere, "name its primary"),
+    ("READONLY", Elsewhere, "connect to the primary"),
+    ("MASTERDOWN", Elsewhere, "connect to the primary"),
+    (READONLY_SINCE, Elsewhere, "connect to the primary"),
     ("MOVED", Elsewhere, AT_ANOTHER),
     ("ASK", Elsewhere, AT_ANOTHER),
-    ("ERR select is not allowed in cluster mode", Elsewhere, "name its database 0"),
-    ("ERR this instance has cluster support disabled", Elsewhere, "name it with redis://"),
-    ("CLUSTERDOWN", NotNow, "wait until each slot has a primary, or repair the cluster"),
+    ("ERR select is not allowed in cluster mode", Elsewhere, "use database 0"),
+    ("ERR this instance has cluster support disabled", Elsewhere, "use redis://"),
+    ("CLUSTERDOWN", NotNow, "wait until every slot has a primary, or repair the cluster"),
     ("TRYAGAIN", NotNow, MOVING),
     // A key expired after the node had looked whether it has all keys of the script.
     ("ERR script attempted to access a non local key in a cluster node", NotNow, MOVING),
     ("CROSSSLOT", Elsewhere, SHARDED),
-    ("LOADING", NotNow, "it will be ready by itself"),
-    ("BUSY", NotNow, "wait for the script, or end it with SCRIPT KILL"),
-    ("MISCONF", NotNow, "see its log, and make room on its disk"),
-    ("OOM", NotNow, "free some memory, or raise maxmemory"),
-    ("NOREPLICAS", NotNow, "start its replicas, or lower min-replicas-to-write"),
-    ("NOAUTH", TurnedAway, "name its password in the URL"),
-    ("WRONGPASS", TurnedAway, "correct its user and password in the URL, or create the user there"),
+    ("LOADING", NotNow, "wait for Redis to finish loading"),
+    ("BUSY", NotNow, "wait for the script, or stop it with SCRIPT KILL"),
+    ("MISCONF", NotNow, "check the Redis log, and free disk space"),
+    ("OOM", NotNow, "free memory, or raise maxmemory"),
+    ("NOREPLICAS", NotNow, "start the replicas, or lower min-replicas-to-write"),
+    ("NOAUTH", TurnedAway, "add the password to the URL"),
+    ("WRONGPASS", TurnedAway, "correct the user and password in the URL, or create the user"),
     ("ERR invalid password", TurnedAway, "correct the password in the URL"),
-    ("NOPERM", TurnedAway, "allow it with ACL SETUSER"),
+    ("NOPERM", TurnedAway, "grant the permission with ACL SETUSER"),
     // The rest of such a reply says what this user may not do.
-    ("ERR the user executing the script", TurnedAway, "allow it with ACL SETUSER"),
-    ("ERR acl failure in script", TurnedAway, "allow it with ACL SETUSER"),
+    ("ERR the user executing the script", TurnedAway, "grant the permission with ACL SETUSER"),
+    ("ERR acl failure in script", TurnedAway, "grant the permission with ACL SETUSER"),
     ("ERR unknown command", TurnedAway, DISABLED),
     ("ERR unknown subcommand", TurnedAway, DISABLED),
-    ("ERR db index is out of range", TurnedAway, "name a database that it has"),
-    ("DENIED", TurnedAway, "give it a password, or switch its protected-mode off"),
+    ("ERR db index is out of range", TurnedAway, "use a database number that exists"),
+    ("DENIED", TurnedAway, "set a password on the server, or turn off protected-mode"),
     ("ERR max number of clients", TurnedAway, "close some connections, or raise maxclients"),
 ];
 
@@ -164,6 +164,6 @@ mod tests {
     fn the_rest_of_a_page_is_left_out() {
         let reply = "DENIED Redis is running in protected mode because it is. In this mode …";
         let (_, words) = of_reply(reply).unwrap();
-        assert!(words.contains("because it is.\": give it a password"), "{words}");
+        assert!(words.contains("because it is.\": set a password"), "{words}");
     }
 }

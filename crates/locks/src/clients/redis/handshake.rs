@@ -18,7 +18,7 @@ const WORDS_MAX: usize = 80;
 /// A server that expects TLS begins its answer with these two bytes.
 const TLS_ALERT: [u8; 2] = [0x15, 0x03];
 pub(super) const WANTS_TLS: &str =
-    "it wants TLS: name it with rediss://, or with ?tls at the end of a URL with several hosts";
+    "the server requires TLS. Use rediss://, or append ?tls to a URL with several hosts";
 
 /// Why there is no connection.
 #[derive(Debug, Clone, thiserror::Error)]
@@ -113,7 +113,7 @@ pub(super) async fn greet(
             }
             // With a password, any other error means that the password was not accepted.
             _ if who.password().is_some() => {
-                let why = format!("{words:?}: correct user and password in the URL");
+                let why = format!("{words:?}: correct the user and password in the URL");
                 return Err(ConnectError::Refused(why.into()));
             }
             // The server answers us. What else it lets us do is asked later.
@@ -141,7 +141,9 @@ async fn select(
     Err(match errors::of_reply(words) {
         Some((ServerErrorClass::NotNow, why)) => ConnectError::Unfit(why.into()),
         Some((_, why)) => ConnectError::Refused(why.into()),
-        None => ConnectError::Refused(format!("{words:?}: name a database that it has").into()),
+        None => {
+            ConnectError::Refused(format!("{words:?}: use a database number that exists").into())
+        }
     })
 }
 
@@ -163,7 +165,7 @@ async fn ask(
     let first = stream.fill_buf().await?;
     match first {
         [] => {
-            let why = "it closes the connection without an answer: it may be no Redis";
+            let why = "the server closed the connection without replying, and may not be Redis";
             return Err(ConnectError::Away(why.into()));
         }
         [b'+' | b'-' | b'$', ..] => {}
@@ -190,7 +192,7 @@ fn stranger(said: &[u8]) -> String {
     // A shorter line is only a number.
     let line = lines.find(|line| line.trim().len() > 4).unwrap_or_default();
     let words: String = line.trim().chars().take(WORDS_MAX).collect();
-    format!("it is no Redis (it says {words:?}): name another")
+    format!("the server is not Redis (it replied {words:?}). Check the host and port")
 }
 
 #[cfg(test)]

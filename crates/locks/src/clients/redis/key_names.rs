@@ -22,7 +22,7 @@ impl fmt::Display for Prefix {
 /// The text is not a valid prefix. Braces would decide where a cluster puts a key, and an ACL would
 /// read `*`, `?` and brackets as patterns.
 #[derive(Debug, thiserror::Error)]
-#[error("expected at most {PREFIX_MAX} of the characters A-Z a-z 0-9 _ . : / -, such as shop:")]
+#[error("expected at most {PREFIX_MAX} characters from A-Z a-z 0-9 _ . : / -, such as shop:")]
 pub struct InvalidPrefix;
 
 impl FromStr for Prefix {

@@ -25,7 +25,7 @@ use crate::clients::{
 };
 
 /// Why a connection is not used any more that leads to another server than the shared one.
-pub(super) const MOVED: &str = "its address leads to another server by now";
+pub(super) const MOVED: &str = "the address now points to a different server";
 
 /// The idle timeout. A burst opens hundreds of connections, and `maxclients` is shared with the
 /// server's other clients.
@@ -136,7 +136,7 @@ impl ConnectionManager {
         let count = match &*refusal {
             None => {
                 let backend = self.client_state.name();
-                tracing::warn!(backend, reason = %why, "it lets no further connections in");
+                tracing::warn!(backend, reason = %why, "backend rejects new connections");
                 1
             }
             Some(before) if now < before.ends => return,

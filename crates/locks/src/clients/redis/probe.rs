@@ -20,18 +20,18 @@ const VERSION_MIN: u32 = 5;
 
 /// The memory usage above which a Redis with an eviction policy counts as unhealthy.
 const EVICTS_FROM: f64 = 0.9;
-const EVICTS: &str = "it evicts keys when it is full, and soon is, and an evicted lock is a broken \
-                      lock: set maxmemory-policy noeviction, or raise maxmemory";
+const EVICTS: &str = "memory is almost full, and eviction could delete a held lock. Set \
+    maxmemory-policy noeviction, or raise maxmemory";
 
 /// What a KeyDB is that takes writes of its own while it replicates those of another server.
 const ACTIVE: &str = "active-replica";
-const BOTH_GRANT: &str = "it takes writes beside its primary (active-replica), so both could grant \
-                          the same lock: set active-replica no, and name the primary";
+const BOTH_GRANT: &str = "this replica accepts writes (active-replica), so it and its primary \
+    could grant the same lock. Set active-replica no, and connect to the primary";
 
 /// What all databases say of themselves that other regions write to as well (Active-Active).
 const REGIONAL: [&str; 2] = ["crdt_config_version", "crdt_replid"];
-const REGIONS_GRANT: &str = "it is an Active-Active database, and each of its regions could grant \
-                             the same lock: name a database of one region";
+const REGIONS_GRANT: &str = "this is an Active-Active database, so each region could grant the \
+    same lock. Use a single-region database";
 
 /// A no-op write, rejected whenever a real write would be. KEYS: a key that is never set and,
 /// outside a cluster, a second one in another slot.
@@ -109,8 +109,8 @@ fn short_of_replicas(known: Option<&Replication>, wanted: u32) -> Option<String>
     let online = known?.replicas;
     (online < wanted).then(|| {
         format!(
-            "it has {online} replicas, and {wanted} have to confirm each write: start more, or ask \
-             for fewer"
+            "too few replicas: {online} online, but {wanted} must acknowledge each write. Start \
+             more, or require fewer"
         )
     })
 }
@@ -146,7 +146,11 @@ fn unfit(info: &InfoDict, part: &Role) -> Option<String> {
     // Valkey calls the field server_mode, since its version 8.
     let mode = [says("redis_mode"), says("server_mode")].concat();
     if mode == "sentinel" {
-        return Some("it is a Sentinel, which keeps no data: name the primary itself".to_owned());
+        return Some(
+            "this is a Sentinel, which stores no data. Connect to the primary, or use \
+            redis+sentinel://"
+                .to_owned(),
+        );
     }
     let is_alone = matches!(part, Role::Alone);
     if is_alone && (mode == "cluster" || says("cluster_enabled") == "1") {
@@ -156,8 +160,7 @@ fn unfit(info: &InfoDict, part: &Role) -> Option<String> {
     let major = version.split('.').next().and_then(|major| major.parse::<u32>().ok());
     if major.is_some_and(|major| major < VERSION_MIN) {
         return Some(format!(
-            "it is Redis {version}, and the oldest that works is {VERSION_MIN}.0: update it, or \
-             name another"
+            "Redis {version} is not supported. Use Redis {VERSION_MIN}.0 or later"
         ));
     }
     if says("role") == ACTIVE {
@@ -172,8 +175,8 @@ fn unfit(info: &InfoDict, part: &Role) -> Option<String> {
             _ => "its primary".to_owned(),
         };
         return Some(match is_alone {
-            true => format!("it is a replica, and takes no writes of ours: name {primary}"),
-            false => format!("it is a replica now, and its slots are at {primary}"),
+            true => format!("this is a read-only replica. Connect to {primary}"),
+            false => format!("this node is now a replica, and its slots are served by {primary}"),
         });
     }
     None
@@ -192,7 +195,7 @@ fn refusal(error: &RedisError, part: &Role) -> (ServerStatus, bool) {
     match errors::of_error(error) {
         Some((ServerErrorClass::Elsewhere, why)) => (ServerStatus::Unfit(why.into()), false),
         Some((ServerErrorClass::NotNow, why)) => {
-            (ServerStatus::Unfit(format!("it takes no writes now, {why}").into()), true)
+            (ServerStatus::Unfit(format!("writes are rejected with {why}").into()), true)
         }
         Some((ServerErrorClass::TurnedAway, why)) => (ServerStatus::Refusing(why.into()), false),
         // The error is about this command only, so the server will answer others.
@@ -257,6 +260,6 @@ mod tests {
         let said = |about: &str| unfit(&InfoDict::new(about), &Role::Alone);
         assert_eq!(said("role:master\nredis_version:7.4.0"), None);
         let regional = said("role:master\ncrdt_config_version:1").unwrap();
-        assert!(regional.contains("database of one region"), "{regional}");
+        assert!(regional.contains("single-region database"), "{regional}");
     }
 }

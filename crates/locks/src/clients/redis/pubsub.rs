@@ -129,7 +129,7 @@ impl Listener {
             refusals = 0;
             if was_live {
                 pause = PAUSE_MIN;
-                tracing::debug!(%error, "redis: the connection for wake-ups was lost");
+                tracing::debug!(%error, "redis pub/sub connection lost");
             } else {
                 self.tell(&error);
             }
@@ -141,7 +141,7 @@ impl Listener {
     /// Tells waiters that there will be no wake-ups, and logs that if it is new.
     fn tell(&self, error: &ConnectError) {
         if self.table.failure.set(Some(error.to_string())).is_none() {
-            tracing::warn!(%error, "redis sends no wake-ups: waiters ask again and again");
+            tracing::warn!(%error, "redis pub/sub is unavailable; waiters fall back to polling");
         }
     }
 
@@ -217,7 +217,7 @@ impl Listener {
     fn deny(&self, channels: &[Arc<str>], why: &Arc<str>) {
         for channel in channels {
             if self.table.deny(channel, Arc::clone(why)) {
-                tracing::warn!(%channel, %why, "redis denies a channel: its waiters ask again");
+                tracing::warn!(%channel, %why, "redis denied a channel; its waiters will poll");
             }
         }
     }

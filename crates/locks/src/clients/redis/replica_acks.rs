@@ -128,7 +128,9 @@ impl DedicatedConnection<'_> {
             return Ok(());
         }
         let ms = timeout.as_millis();
-        let cause = format!("{confirmed} of {replicas} have confirmed it after {ms} ms").into();
-        Err(BackendError::Unknown { backend: "a replica of redis", cause })
+        let cause =
+            format!("{confirmed} of {replicas} replicas acknowledged the write within {ms} ms")
+                .into();
+        Err(BackendError::Unknown { backend: "a Redis replica", cause })
     }
 }

@@ -121,13 +121,16 @@ impl Sentinels {
             // A refusal says what to do.
             Some(why) => io::Error::other(why),
             None if has_answered => {
-                let why = format!("no Sentinel knows the service {:?}: name another", self.service);
+                let why = format!(
+                    "no Sentinel monitors the service {:?}. Check the service name",
+                    self.service
+                );
                 io::Error::other(why)
             }
             None if self.want_tls().await => {
                 io::Error::other(ConnectError::Refused(WANTS_TLS.into()))
             }
-            None => io::Error::new(io::ErrorKind::TimedOut, "no Sentinel answers"),
+            None => io::Error::new(io::ErrorKind::TimedOut, "no Sentinel is reachable"),
         })
     }
 
@@ -170,7 +173,7 @@ impl Connect for Sentinels {
 
     fn named(&self) -> Option<String> {
         let named = self.named.lock();
-        named.as_ref().map(|(host, port)| format!("its Sentinels name {host}:{port}"))
+        named.as_ref().map(|(host, port)| format!("the Sentinels announce {host}:{port}"))
     }
 
     async fn moved(&self) {

@@ -140,8 +140,8 @@ impl Supervisor {
             tracing::warn!(
                 backend,
                 policy,
-                "this Redis may evict keys, and an evicted lock is a broken lock: set \
-                 maxmemory-policy noeviction"
+                "this Redis may evict keys, which could delete a held lock. Set maxmemory-policy \
+                 noeviction"
             );
         }
         let status = self.note(found).await;

@@ -46,7 +46,7 @@ const POSTGRES: Known = Known {
         "options",
     ],
     modes: &["disable", "allow", "prefer", "require", "verify-ca", "verify-full"],
-    other_mode: "its sslmode is none of disable, allow, prefer, require, verify-ca, verify-full",
+    other_mode: "sslmode must be one of disable, allow, prefer, require, verify-ca, verify-full",
 };
 
 const MYSQL: Known = Known {
@@ -66,7 +66,7 @@ const MYSQL: Known = Known {
         "time-zone",
     ],
     modes: &["disabled", "preferred", "required", "verify_ca", "verify_identity"],
-    other_mode: "its ssl-mode is none of DISABLED, PREFERRED, REQUIRED, VERIFY_CA, VERIFY_IDENTITY",
+    other_mode: "ssl-mode must be one of DISABLED, PREFERRED, REQUIRED, VERIFY_CA, VERIFY_IDENTITY",
 };
 
 /// The parameters that name a CA, in URLs of both databases.
@@ -102,7 +102,7 @@ impl Target {
         };
         let (url, binds) = known.read(text).map_err(invalid)?;
         // An error of sqlx repeats what it is about.
-        let unread = |_| invalid("its user, password or a parameter cannot be read");
+        let unread = |_| invalid("invalid user, password or parameter");
         // sqlx logs every statement, and warns of slow ones. Here, these only wait for a lock,
         // which is normal.
         Ok(match dialect {
@@ -163,12 +163,15 @@ impl Known {
         let place = text.split_once("://").map_or(text, |(_, rest)| rest);
         let place = place.split(['/', '?']).next().unwrap_or_default();
         if place.rsplit('@').next().is_some_and(|hosts| hosts.contains(',')) {
-            return Err("several hosts: name a proxy, or one name that follows the primary");
+            return Err(
+                "multiple hosts are not supported: use a proxy, or a DNS name that follows the \
+                 primary",
+            );
         }
-        let url = Url::parse(text).map_err(|_| "it is no URL at all")?;
+        let url = Url::parse(text).map_err(|_| "invalid URL syntax")?;
         let binds = value(&url, &["channel_binding"]).is_some_and(|it| it == "require");
         if !self.schemes.contains(&url.scheme()) {
-            return Err("another scheme");
+            return Err("unsupported scheme");
         }
         let url = only_known(url, self.parameters)?;
         let has_both = value(&url, &["hostaddr"]).is_some() && url.host_str().is_some();
@@ -176,7 +179,7 @@ impl Known {
             Some(mode) if !self.modes.contains(&mode.as_str()) => Err(self.other_mode),
             // sqlx would look for the address in the certificate.
             Some(mode) if has_both && mode.starts_with("verify") => {
-                Err("hostaddr, though the certificate is to be for the host: leave hostaddr out")
+                Err("hostaddr cannot be combined with certificate verification: remove hostaddr")
             }
             _ => Ok((url, binds)),
         }
@@ -305,9 +308,9 @@ mod tests {
             assert_eq!(host, "::1", "{url}");
         }
         let several = parse("postgres://u:p@h1:1,h2:2/d").unwrap_err().to_string();
-        assert!(several.contains("several hosts"), "{several}");
+        assert!(several.contains("multiple hosts"), "{several}");
         let both = parse("postgres://h/d?hostaddr=::1&sslmode=verify-full").unwrap_err();
-        assert!(both.to_string().contains("leave hostaddr out"), "{both}");
+        assert!(both.to_string().contains("remove hostaddr"), "{both}");
     }
 
     #[test]

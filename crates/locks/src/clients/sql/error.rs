@@ -134,7 +134,7 @@ fn has_lost_server(error: &sqlx::Error, code: &str) -> bool {
 
 /// What to do when the server has no room. `words` are its own.
 fn no_room(words: impl std::fmt::Display) -> Arc<str> {
-    format!("{words}: make room, and it goes on by itself").into()
+    format!("{words}: free disk space or memory. Locklab recovers automatically").into()
 }
 
 /// What the supervisor was doing when the error came.
@@ -156,9 +156,9 @@ pub(super) fn login_failure(error: &sqlx::Error, target: &Target) -> ServerStatu
     // MySQL regards a socket as secure and expects the password in clear text there, while sqlx
     // asks for an RSA key. The server takes that request for a wrong password.
     if target.may_use_mysql_socket_without_tls() && has_code(error, &["1045"]) {
-        let remedy = "check the user and the password in its URL. If they are right: a first login \
-                      with caching_sha2_password over a Unix socket needs TLS in this client, so \
-                      set ssl-mode=REQUIRED, or remove socket= to use TCP";
+        let remedy = "check the user and password in the URL. If they are correct, set \
+            ssl-mode=REQUIRED, or remove socket= to use TCP. This client needs TLS for a first \
+            caching_sha2_password login over a Unix socket";
         return ServerStatus::Refusing(format!("{}: {remedy}", words(error)).into());
     }
     let is_tls = tls::explain(error).is_some() || matches!(error, sqlx::Error::Tls(_));
@@ -180,11 +180,12 @@ pub(super) fn server_status(error: &sqlx::Error, phase: Phase) -> ServerStatus {
         return match (tls::explain(error), error) {
             (Some(why), _) => ServerStatus::Refusing(with_names_of_databases(&why).into()),
             (None, sqlx::Error::Tls(_)) => {
-                let remedy = "have it speak TLS, or ask for none (sslmode, ssl-mode)";
+                let remedy =
+                    "enable TLS on the server, or disable it in the URL (sslmode, ssl-mode)";
                 ServerStatus::Refusing(format!("{words}: {remedy}").into())
             }
             _ if words.contains("authentication plugin") => {
-                let remedy = "give its user a password of a kind that every client knows";
+                let remedy = "switch the user to a standard password authentication plugin";
                 ServerStatus::Refusing(format!("{words}: {remedy}").into())
             }
             _ => ServerStatus::Away(words.into()),
@@ -193,45 +194,49 @@ pub(super) fn server_status(error: &sqlx::Error, phase: Phase) -> ServerStatus {
     let is = |codes: &[&str]| codes.contains(&code.as_str());
     let said = |remedy: &str| format!("{words}: {remedy}").into();
     if is(FULL) {
-        return ServerStatus::Refusing(said("allow more connections, or have fewer in the pools"));
+        return ServerStatus::Refusing(said(
+            "raise the server's connection limit, or use smaller pools",
+        ));
     }
     if is(NO_ROOM) {
         return ServerStatus::Unfit(no_room(words));
     }
     if is(READ_ONLY) {
         return ServerStatus::Unfit(said(
-            "it takes no sales; name the primary, or let this one write",
+            "the server is read-only. Connect to the primary, or enable writes",
         ));
     }
     if is(UNRECORDED) {
-        return ServerStatus::Unfit(said("set binlog_format to ROW or MIXED there"));
+        return ServerStatus::Unfit(said("set binlog_format to ROW or MIXED on the server"));
     }
     if is(NOT_READY) {
-        return ServerStatus::Unfit(said("it goes on when it is part of its Galera cluster again"));
+        return ServerStatus::Unfit(said("wait for the node to rejoin its Galera cluster"));
     }
     if is(CONTENDED) {
         return ServerStatus::Unfit(said(
-            "somebody has locked its tables, and it goes on when they are free",
+            "another session has locked the tables. Locklab recovers when they are unlocked",
         ));
     }
     match code.as_str() {
-        "3D000" | "1049" => ServerStatus::Refusing(said("create the database, or name another")),
-        "28000" if words.contains("pg_hba.conf") => {
-            ServerStatus::Refusing(said("let this machine in there, or see sslmode in its URL"))
+        "3D000" | "1049" => {
+            ServerStatus::Refusing(said("create the database, or use an existing one"))
         }
+        "28000" if words.contains("pg_hba.conf") => ServerStatus::Refusing(said(
+            "allow this host in pg_hba.conf, or check sslmode in the URL",
+        )),
         "28P01" | "28000" | "1045" | "1698" => {
-            ServerStatus::Refusing(said("look at the user and the password in its URL"))
+            ServerStatus::Refusing(said("check the user and password in the URL"))
         }
         // MySQL also answers so for some users that do not exist.
         "1524" => ServerStatus::Refusing(said(
-            "check the user in its URL; after an upgrade to MySQL 8.4 or later, run ALTER USER … \
+            "check the user in the URL. After an upgrade to MySQL 8.4 or later, run ALTER USER … \
              IDENTIFIED WITH caching_sha2_password BY '…'",
         )),
         // Only a pooler answers with this code.
         "08P01" if phase == Phase::Login => ServerStatus::Refusing(words.into()),
         "08P01" => {
-            let remedy =
-                "the pooler has to reach its server, and to lend a session for a whole transaction";
+            let remedy = "check that the pooler can reach the server, and uses session or \
+                transaction pooling";
             ServerStatus::Unfit(said(remedy))
         }
         _ if is(ENDING) || is(MISSING) || is(VICTIM) => ServerStatus::Away(words.into()),

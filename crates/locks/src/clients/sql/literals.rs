@@ -53,13 +53,13 @@ pub(super) fn filled(sql: &str, values: &[Value<'_>]) -> Result<String, sqlx::Er
     let mut values = values.iter();
     for (number, part) in sql.split('?').enumerate() {
         if number > 0 {
-            let value = values.next().ok_or_else(|| unfit("a statement lacks a value"))?;
+            let value = values.next().ok_or_else(|| unfit("too few values for the statement"))?;
             write(value, &mut filled)?;
         }
         filled.push_str(part);
     }
     match values.next() {
-        Some(_) => Err(unfit("a statement has a value too many")),
+        Some(_) => Err(unfit("too many values for the statement")),
         None => Ok(filled),
     }
 }
@@ -83,7 +83,7 @@ fn write(value: &Value<'_>, sql: &mut String) -> Result<(), sqlx::Error> {
         Value::Text(None) => sql.push_str("CAST(NULL AS TEXT)"),
         // A zero byte would end the message.
         Value::Text(Some(text)) if text.contains('\0') => {
-            return Err(unfit("Postgres takes no text with a zero byte"));
+            return Err(unfit("PostgreSQL text cannot contain a NUL byte"));
         }
         Value::Text(Some(text)) => {
             sql.push_str("CAST(E'");

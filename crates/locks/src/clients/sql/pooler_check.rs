@@ -16,9 +16,8 @@ use super::{
 use crate::clients::status::ServerStatus;
 
 /// Why session locks cannot be used, and what to do.
-const SHARED: &str = "it is behind a pooler that gives sessions to others between transactions, \
-                      and the locks with them: name the server itself, or a pooler that keeps a \
-                      session for each client";
+const SHARED: &str = "it is behind a transaction pooler, which would leak session locks to other \
+    clients. Connect directly, or use session pooling";
 
 /// The channel on which one connection notifies another.
 const CHANNEL: &str = "locklab";

@@ -93,7 +93,8 @@ impl Tables {
         match self.lack(connection, settings, timeout).await? {
             None => Ok(()),
             Some(lack) => Err(ServerStatus::Refusing(
-                format!("{lack}, which Locklab had made: restore it, or drop the table").into(),
+                format!("{lack}, although Locklab created it. Restore it, or drop the table")
+                    .into(),
             )),
         }
     }
@@ -116,8 +117,8 @@ impl Tables {
         };
         let rows = match found {
             Err(error) if has_code(&error, &[FORGETS_CHECKS]) => {
-                let reason = "it is too old to keep a CHECK: MySQL does from 8.0.16 on, MariaDB \
-                              from 10.2.22";
+                let reason = "this version ignores CHECK constraints. Use MySQL 8.0.16, MariaDB \
+                    10.2.22 or later";
                 return Err(ServerStatus::Unfit(reason.into()));
             }
             found => found.map_err(|error| server_status(&error, Phase::Look))?,
@@ -147,18 +148,20 @@ impl Tables {
                 |(name, kind, _): &&Row| remedy(kind).1.replace("TABLE", &format!("TABLE {name}"));
             let remedies: Vec<String> = others.iter().map(each).collect();
             let reason = format!(
-                "its table {name} is {kind}, and {harm}. Run {} and reset what is on sale",
+                "table {name} is {kind}, and {harm}. Run {} and reset your products",
                 remedies.join(" ")
             );
             return Err(ServerStatus::Unfit(reason.into()));
         }
         let lacks = |table: &&Table| find(table.name).is_none_or(|(.., keys)| *keys < table.keys);
         let table = self.tables.iter().find(lacks).map(|table| match find(table.name) {
-            None => format!("its table {} is missing", table.name),
-            Some(_) => format!("its table {} lacks a unique key", table.name),
+            None => format!("table {} is missing", table.name),
+            Some(_) => format!("table {} lacks a unique key", table.name),
         });
         let check = self.checks.iter().find(|name| find(name).is_none());
-        Ok(table.or_else(|| check.map(|name| format!("its tables lack the enforced CHECK {name}"))))
+        Ok(table.or_else(|| {
+            check.map(|name| format!("the CHECK constraint {name} is missing or not enforced"))
+        }))
     }
 
     /// A statement for every kind of change, which changes no row.
@@ -203,12 +206,13 @@ fn remedy(kind: &str) -> (&'static str, &'static str) {
     match kind {
         "unlogged" => ("would be empty after a crash", "ALTER TABLE SET LOGGED;"),
         "under row-level security" => {
-            ("may hide what is in it from this user", "ALTER TABLE DISABLE ROW LEVEL SECURITY;")
+            ("may hide rows from this user", "ALTER TABLE DISABLE ROW LEVEL SECURITY;")
         }
-        "no lasting table" => ("keeps nothing", "ALTER TABLE RENAME TO another_name;"),
-        "a view" => ("keeps nothing", "RENAME TABLE TO another_name;"),
-        _ => {
-            ("knows no transactions, so that what failed would stay", "ALTER TABLE ENGINE=InnoDB;")
-        }
+        "no lasting table" => ("does not persist data", "ALTER TABLE RENAME TO another_name;"),
+        "a view" => ("does not persist data", "RENAME TABLE TO another_name;"),
+        _ => (
+            "has no transactions, so failed writes would not roll back",
+            "ALTER TABLE ENGINE=InnoDB;",
+        ),
     }
 }

@@ -9,13 +9,12 @@ use super::{
 use crate::clients::status::ServerStatus;
 
 /// Why an old primary cannot be used, and what to do.
-const READ_ONLY: &str = "its read_only is on: it takes no sales; name the primary, or let this one \
-                         write";
+const READ_ONLY: &str =
+    "the server is read-only (read_only is on). Connect to the primary, or enable writes";
 
 /// Why a server of a group cannot grant locks, which are in the memory of one server.
-const WHY: &str = "other servers of its cluster take writes as well (Galera, or a replication \
-                   group with several primaries), so each could grant the same lock: name a \
-                   server that alone takes writes";
+const WHY: &str = "the cluster has several primaries (Galera, or multi-primary group replication), \
+    so each could grant the same lock. Use a single-primary server";
 
 /// Has a row if this server takes no writes, is a node of Galera, or is in a replication group with
 /// several primaries. Most servers lack one of these variables, and to read one that is missing is

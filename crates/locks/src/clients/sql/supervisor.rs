@@ -56,7 +56,7 @@ impl Supervisor {
     }
 
     async fn check_server(&mut self) -> Result<Connection, ServerStatus> {
-        let late = |_| ServerStatus::Away("it did not answer in time".into());
+        let late = |_| ServerStatus::Away("request timed out".into());
         let mut kept = self.connection.take();
         if let Some(connection) = &mut kept {
             let answer = time::timeout(self.timeout, connection.ping()).await.map_err(late)?;

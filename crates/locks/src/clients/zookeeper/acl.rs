@@ -14,8 +14,8 @@ pub const OURS: &[Acl] = &[
     Acl::new_const(Permission::READ, "world", "anyone"),
 ];
 /// Why the ensemble refuses us access.
-pub const NO_RIGHT: &str = "its user may not create nodes below /locklab (not authorized): grant \
-     him that with `setAcl /locklab`, or name another one, as in user:password@host:port";
+pub const NO_RIGHT: &str = "the user cannot create nodes under /locklab (not authorized). Grant \
+    access with `setAcl /locklab`, or use another user, as in user:password@host:port";
 
 /// Whether a node exists, by what ZooKeeper has answered to that question. Since 3.8.4 and 3.9.2,
 /// it refuses to answer those who may not read the node, but only if the node exists.

@@ -11,10 +11,7 @@ const TLS: &str = "tls://";
 /// The text does not say where an ensemble is. The error does not repeat it, because it may hold a
 /// password.
 #[derive(Debug, thiserror::Error)]
-#[error(
-    "expected host:port of each server, separated by commas, before them perhaps tls:// and \
-     user:password@, and at the end perhaps /root"
-)]
+#[error("expected comma-separated servers: [tls://][user:password@]host:port,host:port[/root]")]
 pub struct InvalidHosts;
 
 /// The servers of an ensemble, with the credentials and the chroot path.

@@ -74,7 +74,7 @@ impl EnsembleConnector {
         let session = how(connector).connect(self.servers().await?).await?;
         let Some(root) = options.hosts.root.as_deref() else { return Ok(session) };
         self.make_root(&session).await?;
-        session.chroot(root).map_err(|_| Error::BadArguments(&"the root is not a path"))
+        session.chroot(root).map_err(|_| Error::BadArguments(&"the root is not a valid path"))
     }
 
     /// Makes the node that the hosts name, if they name one, unless it exists. Below a node that

@@ -22,9 +22,9 @@ const FIRST_LOOK: Duration = Duration::from_secs(1);
 /// What a server says that belongs to no ensemble.
 const ALONE: &str = "Mode: standalone";
 /// Why such servers cannot be used, and what to do.
-const WHY: &str = "several servers were named, and one of them runs alone (`Mode: standalone`), so \
-     that it could grant the same lock as the others: name that one only, or the servers of one \
-     ensemble";
+const WHY: &str = "one of the listed servers is not part of an ensemble (`Mode: standalone`), so \
+    it could grant the same lock as the others. List only that server, or the servers of one \
+    ensemble";
 
 impl EnsembleConnector {
     /// What servers are that answer, and that let us create locks.

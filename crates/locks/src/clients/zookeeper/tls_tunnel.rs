@@ -46,7 +46,7 @@ impl Tunnel {
         trouble: &Trouble,
     ) -> io::Result<Self> {
         if !cfg!(target_os = "linux") {
-            let why = "TLS to ZooKeeper needs Linux: name servers without tls://";
+            let why = "TLS for ZooKeeper requires Linux. Remove tls:// from the hosts";
             *trouble.lock() = Some(why.to_owned());
             return Err(io::Error::new(io::ErrorKind::Unsupported, why));
         }

@@ -18,8 +18,9 @@ pub fn unless_foreign<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
 pub fn ours<T>(found: Option<Option<T>>, name: &Name) -> Result<Option<T>, BackendError> {
     if matches!(found, Some(None)) {
         let cause = format!(
-            "the node {} belongs to another user (not authorized): name the same user wherever \
-             this lock is used, as in user:password@host:port, or have that user delete the node",
+            "the node {} belongs to another user (not authorized). Use the same user on all \
+             clients of this lock, as in user:password@host:port, or have that user delete the \
+             node",
             parent(name)
         );
         return Err(BackendError::Refused { backend: "zookeeper", cause: cause.into() });

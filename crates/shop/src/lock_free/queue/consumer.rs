@@ -177,7 +177,7 @@ impl Consumers {
                 Err(error) => Err(error),
             };
             if let Err(error) = ended {
-                self.tell(product, &error, "the queue is not served");
+                self.tell(product, &error, "queue consumer failed");
                 unwanted.run_until_cancelled(time::sleep(PAUSE)).await;
             }
         }
@@ -258,11 +258,11 @@ impl Consumers {
                 // A write may still land. A newer token must bar it before the next ticket.
                 Err(error) if error.is_unknown() => return Err(error),
                 Err(error) if error.is_transient() => {
-                    self.tell(product, &error, "a ticket was not served");
+                    self.tell(product, &error, "could not process a queued order");
                     time::sleep(PAUSE).await;
                 }
                 Err(error) => {
-                    self.tell(product, &error, "a ticket was refused");
+                    self.tell(product, &error, "the store rejected a queued order");
                     self.conclude(&head.ticket, Outcome::Error, ItemResult::default()).await?;
                     done = Some(head);
                 }
@@ -270,7 +270,7 @@ impl Consumers {
             if let (Some(_), Err(error)) = (&before, &following) {
                 // The answered ticket may still be queued, and its buyer may delete the answer
                 // once it is fetched again. A new fencing token prevents that: see `ACKNOWLEDGE`.
-                self.tell(product, error, "an answered ticket was not removed");
+                self.tell(product, error, "could not remove a completed order from the queue");
                 break;
             }
             // If this says nothing, Redis is asked again.

@@ -258,7 +258,7 @@ impl Tickets {
                 return Ok(Some(Head { entry, ticket, ends }));
             }
             // Another program wrote this entry. It is removed, so that it does not block the queue.
-            tracing::warn!(%product, "an entry of the queue was removed that is no ticket");
+            tracing::warn!(%product, "removed an invalid queue entry");
             self.leave(product, &entry).await?;
         }
     }

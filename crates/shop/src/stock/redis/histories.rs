@@ -72,7 +72,7 @@ impl RedisStock {
                 Err(error) => return Err(error),
             }
         }
-        let cause = "the product is reset again and again".into();
+        let cause = "the product keeps being reset".into();
         Err(BackendError::Contended { backend: "redis", cause })
     }
 

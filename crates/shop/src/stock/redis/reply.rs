@@ -74,7 +74,7 @@ impl Reply {
                 let answer = serde_json::from_str(&answer);
                 WriteOutcome::Repeated(answer.map_err(|error| error.to_string())?)
             }
-            word => return Err(format!("{word:?} is no reply").into()),
+            word => return Err(format!("unexpected reply {word:?}").into()),
         })
     }
 }

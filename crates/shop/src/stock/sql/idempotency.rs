@@ -148,7 +148,7 @@ impl SqlStock {
         let client = Arc::clone(&self.client);
         tokio::spawn(async move {
             if let Err(error) = clear(&client, &mut cleared).await {
-                tracing::debug!(%error, "expired answers could not be deleted");
+                tracing::debug!(%error, "could not delete expired idempotency keys");
             }
             cleared.at = Some(Instant::now());
         });

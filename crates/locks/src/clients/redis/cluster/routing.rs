@@ -127,7 +127,9 @@ impl Route<'_> {
                 (Some(node), _) => Ok(node),
                 (None, Some(slot)) => self.front.primary(self.cluster, slot),
                 (None, None) => {
-                    let none = || self.front.client_state.unavailable("its slot is not known");
+                    let none = || {
+                        self.front.client_state.unavailable("the command's hash slot is unknown")
+                    };
                     self.node.clone().ok_or_else(none)
                 }
             };

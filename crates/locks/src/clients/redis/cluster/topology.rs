@@ -75,7 +75,7 @@ pub(in crate::clients::redis) async fn latest(
     timeout: Duration,
 ) -> Result<Answer, ConnectError> {
     let (mut latest, mut until) = (None::<Answer>, Instant::now() + (timeout / 2).max(TIMEOUT));
-    let mut failure = ConnectError::Away("no node tells of its slots in time".into());
+    let mut failure = ConnectError::Away("all nodes timed out on CLUSTER SLOTS".into());
     while let Ok(Some(answer)) = time::timeout_at(until, asked.next()).await {
         match answer {
             Ok(answer) => {
