@@ -34,7 +34,7 @@ fn types(history: &[Value]) -> Vec<&str> {
 }
 
 fn overlaps(audit: &Value) -> [u64; 3] {
-    ["grants", "stale holder", "effects"].map(|kind| audit["overlaps"][kind].as_u64().unwrap())
+    ["grants", "beliefs", "effects"].map(|kind| audit["overlaps"][kind].as_u64().unwrap())
 }
 
 /// Recording what others did is no change of the stock: nobody's transaction fails of it.
