@@ -85,7 +85,7 @@ fn routes() -> OpenApiRouter<Arc<App>> {
 
 #[derive(OpenApi)]
 #[openapi(
-    info(title = "Locklab", description = "A shop that shows which distributed locks hold."),
+    info(title = "Locklab", description = "A test bed for distributed locks: sells limited stock and detects overselling."),
     // The router adds those that the attributes of routes name.
     components(schemas(
         api::history::EventReply,
@@ -234,7 +234,7 @@ async fn admit(app: &Arc<App>, routes: &Routes, request: Request) -> Response {
     let has_effects = middleware::security::EFFECTIVE.contains(&request.uri().path());
     let mut response = match app.guard.admit(&request) {
         Ok(()) if is_extra && !PROBES.contains(&request.uri().path()) => {
-            Problem::overload("too many requests are under way; try again").into_response()
+            Problem::overload("too many open connections; retry later").into_response()
         }
         Ok(()) => {
             let answer = AssertUnwindSafe(handle(app, routes, request)).catch_unwind();
@@ -243,7 +243,7 @@ async fn admit(app: &Arc<App>, routes: &Routes, request: Request) -> Response {
                 None => answer.await,
             };
             answer.unwrap_or_else(|_| {
-                Problem::internal("the server failed; the log says why").into_response()
+                Problem::internal("internal error; see the server log").into_response()
             })
         }
         Err(problem) => problem.into_response(),
@@ -279,7 +279,7 @@ async fn no_such_route(request: Request) -> Problem {
 }
 
 async fn no_such_method(request: Request) -> Problem {
-    Problem::method_not_allowed(format!("{} is not allowed; see Allow", request.method()))
+    Problem::method_not_allowed(format!("{} is not allowed; see the Allow header", request.method()))
 }
 
 #[cfg(test)]

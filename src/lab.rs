@@ -99,7 +99,7 @@ impl HttpLab {
         let (requests_done, deadline) = finished.await;
         drawing.abort();
         if !requests_done {
-            tracing::warn!("connections were cut whose requests had not ended");
+            tracing::warn!("closed connections with unfinished requests");
         }
         deadline
     }
@@ -131,7 +131,7 @@ impl HttpLab {
         // wait for a database, and for those before it.
         let resets = time::timeout(inner.release_timeout(), app.purchases.wait()).await;
         if resets.is_err() {
-            tracing::warn!("a reset was broken off: its product stays closed until the next one");
+            tracing::warn!("reset aborted; its product is unavailable until the next reset");
         }
         // This is the last reference, because all races have ended.
         let Some(lab) = Arc::into_inner(inner) else { return false };

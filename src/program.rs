@@ -53,7 +53,7 @@ pub fn run() -> ExitCode {
     let runtime = match runtime {
         Ok(runtime) => runtime,
         Err(error) => {
-            writeln!(io::stderr(), "locklab: {error}; see what this user may do here").ok();
+            writeln!(io::stderr(), "locklab: {error}; check this user's limits").ok();
             return EXIT_FAILURE.into();
         }
     };
@@ -83,8 +83,8 @@ fn may_start_threads() -> io::Result<()> {
         })
     })
     .map_err(|error| {
-        let limits = "ulimit -u, TasksMax of systemd, or the limit of pids of a container";
-        io::Error::other(format!("{error}: no more threads can be started ({limits})"))
+        let limits = "ulimit -u, systemd's TasksMax, or the container's pids limit";
+        io::Error::other(format!("{error}: cannot start more threads ({limits})"))
     })
 }
 
@@ -151,7 +151,7 @@ async fn show(
         signals.first.cancelled().await;
         // On a terminal, the cursor may stand behind the progress.
         let begin = if io::stderr().is_terminal() { "\n" } else { "" };
-        let told = "it stops, and shows what it has found; another signal ends it at once";
+        let told = "stopping with partial results; a second signal exits immediately";
         writeln!(io::stderr(), "{begin}locklab: {told}").ok();
         time::sleep(SUMS_UP).await;
     };

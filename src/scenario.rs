@@ -20,8 +20,8 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
     if u64::from(config.history) < BUYERS_MAX {
         let (kept, needed) = (config.history, BUYERS_MAX);
         lab.races().refuse(format!(
-            "a race is judged by its records, of which this server keeps {kept} for a product; \
-             start it with --history {needed} or more"
+            "races are audited from the history, and this server keeps only {kept} records per \
+             product; restart it with --history {needed} or more"
         ));
         return;
     }
@@ -31,7 +31,7 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
             locklab_scenarios::carry_out(&lab.inner, config, &race.command, &race.watched, &stop);
         let report = AssertUnwindSafe(shown).catch_unwind().await;
         let report = report.unwrap_or_else(|_| {
-            Err(ScenarioError::NotMeasured("it broke; the log says why".to_owned()))
+            Err(ScenarioError::NotMeasured("the race failed; see the server log".to_owned()))
         });
         race.end(report.map_err(|error| error.to_string())).await;
     }

@@ -58,14 +58,14 @@ impl Signals {
             let Some(signal) = signals.recv().await else { return };
             number.store(signal as u8, Ordering::Relaxed);
             first.cancel();
-            tracing::info!(%signal, "stopping; another signal ends it at once");
+            tracing::info!(%signal, "shutting down; a second signal exits immediately");
             let echo = async { while signals.recv().await.is_some() {} };
             time::timeout(ECHO, echo).await.ok();
             let Some(signal) = signals.recv().await else { return };
             if is_patient.load(Ordering::Relaxed) {
                 return;
             }
-            tracing::warn!(%signal, "ended before everything was finished");
+            tracing::warn!(%signal, "exiting before shutdown completed");
             locklab_embedded::end_all().await;
             process::exit(code(signal as u8).into());
         });

@@ -70,15 +70,15 @@ pub enum TelemetryError {
     Log(#[from] ParseError),
     /// The log filter is a single word, and no level.
     #[error(
-        "--log (LOCKLAB_LOG): {0} is no level; expected error, warn, info, debug, trace, or a \
-         filter such as info,locklab=debug"
+        "--log (LOCKLAB_LOG): {0} is not a log level; expected error, warn, info, debug, trace, or \
+         a filter such as info,locklab=debug"
     )]
     Level(String),
     /// The address of the collector is not valid. The message does not repeat it, because it may
     /// contain a password.
     #[error(
-        "--otlp-endpoint (LOCKLAB_OTLP_ENDPOINT): expected http://host:port; for TLS, run a \
-         collector beside locklab"
+        "--otlp-endpoint (LOCKLAB_OTLP_ENDPOINT): expected http://host:port; for TLS, run a local \
+         collector"
     )]
     Endpoint,
     /// The exporter could not be built.
@@ -128,7 +128,7 @@ impl Telemetry {
         let closed =
             tokio::task::spawn_blocking(move || spans.shutdown_with_timeout(EXPORT_TIMEOUT));
         if let Ok(Err(error)) = closed.await {
-            tracing::warn!(%error, "the last spans were not sent");
+            tracing::warn!(%error, "failed to export the remaining spans");
         }
     }
 }
@@ -299,7 +299,7 @@ impl Collector {
                 host = self.host,
                 port = self.port,
                 %reason,
-                "the collector of --otlp-endpoint takes no spans: they are lost until it does"
+                "cannot export to --otlp-endpoint; dropping spans until it recovers"
             );
         }
     }
@@ -319,11 +319,11 @@ impl HttpClient for Collector {
         let sent = self.runtime.spawn(async move {
             time::timeout(EXPORT_TIMEOUT, http_client::send(address, request)).await
         });
-        let late = || format!("no answer within {} s", EXPORT_TIMEOUT.as_secs());
+        let late = || format!("no response within {} s", EXPORT_TIMEOUT.as_secs());
         let sent = sent.await?.unwrap_or_else(|_| Err(late().into()));
         match &sent {
             Ok(reply) if reply.status().is_success() => {}
-            Ok(reply) => self.tell(&format_args!("it answers {}", reply.status())),
+            Ok(reply) => self.tell(&format_args!("HTTP status {}", reply.status())),
             Err(error) => self.tell(error),
         }
         sent

@@ -38,18 +38,18 @@ pub struct Member {
 /// does not consume the peak values since the last scrape.
 pub const FOR_PAGE: &str = "/metrics?for=page";
 
-/// What a server process does.
+/// The state of a server process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = Does)]
 pub enum ProcessState {
-    /// It takes purchases.
+    /// Accepting requests.
     Serves,
-    /// It was started, and does not listen yet.
+    /// Starting, and not yet listening.
     Starts,
-    /// A signal has stopped it. Its clients wait until it is continued.
+    /// Paused by a signal. Its clients hang until it resumes.
     StandsStill,
-    /// It has ended, and will be started again.
+    /// Exited, and about to be restarted.
     HasEnded,
 }
 
@@ -109,7 +109,7 @@ impl Fleet {
 
 /// What is said of the metric that tells the metrics of some servers from those of all.
 const UP: &str = "\
-# HELP locklab_server_up Whether the server has sent its metrics in time; if not, they are missing.
+# HELP locklab_server_up Whether the process answered in time. If 0, its metrics are omitted.
 # TYPE locklab_server_up gauge
 ";
 

@@ -66,12 +66,12 @@ impl Races {
         let host = self.host.lock().clone().map_err(Problem::refused)?;
         let mut kept = self.kept.lock();
         if let Some(race) = kept.front().filter(|race| race.ended().is_none()) {
-            let detail = format!("the race /races/{} is under way; wait for its end", race.id);
+            let detail = format!("/races/{} is still running; retry when it ends", race.id);
             return Err(Problem::race_under_way(detail));
         }
         let race = Arc::new(Race::new(wanted));
         host.try_send(Arc::clone(&race))
-            .map_err(|_| Problem::draining("the server is stopping"))?;
+            .map_err(|_| Problem::draining("the server is shutting down"))?;
         kept.push_front(Arc::clone(&race));
         kept.truncate(KEPT_MAX);
         let mut bytes = 0;
@@ -90,7 +90,7 @@ impl Races {
         let race = self.kept.lock().iter().find(|race| race.id == id).cloned();
         race.ok_or_else(|| {
             Problem::unknown_race(format!(
-                "no race here has this name; the last {KEPT_MAX} are kept until the server stops"
+                "race not found; only the last {KEPT_MAX} are kept, until the server restarts"
             ))
         })
     }

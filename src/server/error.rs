@@ -14,7 +14,8 @@ pub enum ServerError {
     Telemetry(#[from] TelemetryError),
     /// The address is in use, or does not belong to this machine.
     #[error(
-        "cannot listen on {address}: {source}; name another with --listen, or port 0 for a free one"
+        "cannot listen on {address}: {source}; choose another address with --listen (port 0 picks \
+         a free port)"
     )]
     Listen {
         /// The address on which the server should listen.
@@ -27,12 +28,12 @@ pub enum ServerError {
     Lab(#[from] LabError),
     /// Several servers should share the port, which works on Linux only.
     #[error(
-        "--servers needs Linux, which shares connections out among the processes on a port; start \
-         several locklabs on ports of their own, with one --redis-url"
+        "--servers requires Linux, which balances connections across processes on one port; \
+         instead, run several instances on separate ports with the same --redis-url"
     )]
     OnlyOnLinux,
     /// One of several server processes ended before it served.
-    #[error("server {number} did not start ({status}); it says why above")]
+    #[error("server {number} did not start ({status}); see its error above")]
     Member {
         /// Its number.
         number: u16,
@@ -41,12 +42,12 @@ pub enum ServerError {
     },
     /// When the server was told to stop, purchases or resets took too long, and were cancelled.
     #[error(
-        "what had not ended in time was broken off: /audit says what became of purchases, and a \
-         product whose reset broke off needs another one; --drain-timeout gives them longer"
+        "shutdown aborted unfinished requests. Check /audit for their purchases, and repeat any \
+         aborted reset. To allow more time, raise --drain-timeout"
     )]
     Abandoned,
     /// The operating system refused something else.
-    #[error("{0}; see what this user may do here (id, ulimit -a)")]
+    #[error("{0}; check this user's permissions and limits (id, ulimit -a)")]
     System(#[from] io::Error),
 }
 

@@ -74,11 +74,11 @@ pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
     for (backend, place) in &lab.servers {
         let name = <&str>::from(backend);
         let embedded = lab.embedded_version(*backend);
-        let note = embedded.map(|version| format!(" (embedded {version}; ends with this process)"));
+        let note = embedded.map(|version| format!(" (embedded {version}; stops with Locklab)"));
         banner += &format!("  {name:<9} {place}{}\n", note.unwrap_or_default());
         if config.counts_anew(*backend) {
-            let advice = format!("reset products that were sold under {name} before");
-            banner += &format!("            its fencing tokens begin anew: {advice}\n");
+            let advice = format!("reset products previously sold with lock={name}");
+            banner += &format!("            fencing tokens have restarted: {advice}\n");
         }
     }
     for Member { number, address, pid, .. } in lab.fleet().members() {
@@ -87,7 +87,7 @@ pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
         banner += &format!("  server {number:<2} http://{address}{pid}\n");
     }
     if let Some(address) = lab.fleet().supervisor().map(http_client::connect_address) {
-        banner += &format!("  all       http://{address}/live shows each of them\n");
+        banner += &format!("  all       http://{address}/live shows all processes\n");
     }
     // Errors are ignored: they only mean that nobody reads this output.
     writeln!(io::stdout(), "{banner}  try       curl '{url}/purchase?lock=safe'").ok();

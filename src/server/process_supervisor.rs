@@ -152,11 +152,11 @@ impl Post<'_> {
             }
             let (server, pid) = (self.number, process.pid.as_raw());
             let how = ended.map_or_else(|error| error.to_string(), |status| status.to_string());
-            tracing::error!(server, pid, how, "a server has ended; it is started again");
+            tracing::error!(server, pid, how, "server process exited; restarting it");
             let again = stop.run_until_cancelled(self.start_again(&mut pause));
             let Some(next) = again.await else { return true };
             process = next;
-            tracing::info!(server, pid = process.pid.as_raw(), "the server serves again");
+            tracing::info!(server, pid = process.pid.as_raw(), "server process restarted");
         }
     }
 
@@ -169,7 +169,7 @@ impl Post<'_> {
             self.restarts = self.restarts.saturating_add(1);
             match self.start().await {
                 Ok(process) => return process,
-                Err(error) => tracing::error!(%error, "trying again in {} ms", pause.as_millis()),
+                Err(error) => tracing::error!(%error, "restart failed; retrying in {} ms", pause.as_millis()),
             }
         }
     }

@@ -20,15 +20,14 @@ pub struct AnomalyArgs {
 /// A way in which locks of SQL databases fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum AnomalyName {
-    /// Postgres: a connection pooler keeps the session of a client that has gone, and so its lock
+    /// PostgreSQL: a connection pooler keeps a disconnected client's session, and its advisory lock
     StrandedAdvisoryLock,
-    /// MySQL: the connection that holds a lock of GET_LOCK is killed, and its client goes on
-    /// working
+    /// MySQL: the connection that holds a GET_LOCK lock is killed, and its client keeps working
     LostGetLock,
-    /// A count with SKIP LOCKED leaves out rows that others have locked
+    /// A count with SKIP LOCKED omits rows that other transactions have locked
     SkipLockedMiscount,
-    /// MySQL: after the wait for a locked row, a plain read still gives the old data
+    /// MySQL: after waiting for a row lock, a plain SELECT still returns stale data
     StaleSnapshot,
-    /// Postgres: a transaction gets its snapshot before it gets the lock, and reads old data
+    /// PostgreSQL: a transaction takes its snapshot before the advisory lock, and reads stale data
     LateAdvisoryLock,
 }

@@ -10,16 +10,16 @@ use super::{
 /// Who buys in `locklab charge`.
 #[derive(Debug, Clone, Args)]
 pub struct ChargeArgs {
-    /// How many buyers come; of ten, one vanishes, one pays too late, and one has a card that is
-    /// refused
+    /// Number of clients. Of every ten, one disappears, one pays too late, and one has its card
+    /// declined
     #[arg(long, default_value_t = 40, value_parser = clap::value_parser!(u32).range(10..=500))]
     pub concurrency: u32,
 
-    /// Units on sale
+    /// Initial stock
     #[arg(long, default_value_t = 10, value_parser = units)]
     pub stock: u64,
 
-    /// Random seed for who comes when; if omitted, one is picked and printed
+    /// Random seed for the arrival order; if omitted, one is chosen and printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 

@@ -26,43 +26,43 @@ const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
 /// The hold times, the lock and the risk from which a ttl is chosen.
 #[derive(Debug, Clone, Args)]
 pub struct ChooseTtlArgs {
-    /// Hold times from your own system: one duration per line, CSV (Grafana, JMeter, a
-    /// spreadsheet), k6's CSV or JSON output, or Locklab's /history; - reads standard input;
-    /// without this flag, hold times are measured here
+    /// File of lock hold times from your own system, or - for standard input. Accepts one duration
+    /// per line, CSV (Grafana, JMeter, a spreadsheet), k6's CSV or JSON output, and Locklab's
+    /// /history. If omitted, hold times are measured with simulated work
     #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
     pub holds: Option<PathBuf>,
 
-    /// The acceptable share of purchases that take longer than the ttl
+    /// Acceptable fraction of purchases that outlast the TTL
     #[arg(long, default_value_t = 0.001, value_parser = risk)]
     pub risk: f64,
 
-    /// The lock; its leases must end by their ttl, without renewal
+    /// Strategy to test; its lock must have a fixed TTL, without renewal
     #[arg(long, default_value = "safe", value_parser = expiring())]
     pub lock: StrategyId,
 
-    /// How many purchases are made to measure hold times
+    /// Number of purchases to measure hold times from
     #[arg(long, default_value_t = 3_000,
           value_parser = clap::value_parser!(u32).range(20..=1_000_000))]
     pub samples: u32,
 
-    /// The median of the random work times, at most 2s (a bare number is in ms)
+    /// p50 of the simulated work, at most 2s (a bare number is in ms)
     #[arg(long, default_value = "10ms", value_name = "WORK", value_parser = work)]
     pub work_p50: Duration,
 
-    /// The 99th percentile of the random work times, at most 2s (a bare number is in ms); no work
-    /// takes longer than ten times this value
+    /// p99 of the simulated work, at most 2s (a bare number is in ms). Work is capped at ten times
+    /// this value
     #[arg(long, default_value = "60ms", value_name = "WORK", value_parser = work)]
     pub work_p99: Duration,
 
-    /// How many buyers buy at once while hold times are measured, each its own product
+    /// Concurrent clients while hold times are measured, each on its own product
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=64))]
     pub concurrency: u32,
 
-    /// How many units are sold to test each ttl
+    /// Number of purchases to test each TTL with
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(20..=10_000))]
     pub purchases: u32,
 
-    /// Random seed for the work; if omitted, one is picked and printed
+    /// Random seed for the simulated work; if omitted, one is chosen and printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -129,5 +129,5 @@ fn work(text: &str) -> Result<Duration, String> {
 
 fn risk(text: &str) -> Result<f64, &'static str> {
     let risk = text.parse().ok().filter(|risk| RISKS.contains(risk));
-    risk.ok_or("expected a number from 0.000003 to 0.5, such as 0.001 for one of a thousand")
+    risk.ok_or("expected a number from 0.000003 to 0.5, such as 0.001 for 1 in 1,000")
 }

@@ -26,46 +26,45 @@ pub struct CompareArgs {
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
-    /// What buyers who do not get the lock do: the policies to measure with each strategy,
-    /// separated by commas [default: none,fixed,jitter,notify,fifo]
+    /// Retry policies to measure with each strategy, separated by commas [default:
+    /// none,fixed,jitter,notify,fifo]
     #[arg(long, value_delimiter = ',', value_parser = policy(), default_value = POLICIES,
           hide_default_value = true)]
     pub retry: Vec<RetryPolicy>,
 
-    /// How many buyers want one product; each buys again as soon as it has an answer
+    /// Concurrent clients on one product; each sends its next request as soon as it has a response
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// How long each combination is measured in each run (a bare number is in ms)
+    /// Measurement time for each strategy and retry policy, per run (a bare number is in ms)
     #[arg(long, default_value = "500ms", value_parser = measured)]
     pub duration: Duration,
 
-    /// How long the work between read and write takes (a bare number is in µs)
+    /// Simulated work between reading and writing the stock (a bare number is in µs)
     #[arg(long, default_value = "1ms", value_parser = work_in_micros)]
     pub delay: Duration,
 
-    /// How long a lease lasts (a bare number is in ms)
+    /// Lock TTL (a bare number is in ms)
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// The delay from which retry policies start (a bare number is in ms)
+    /// Initial backoff of the retry policies (a bare number is in ms)
     #[arg(long, default_value = "5ms", value_parser = positive_duration)]
     pub base: Duration,
 
-    /// The longest delay between two tries of a buyer (a bare number is in ms)
+    /// Maximum backoff between retries (a bare number is in ms)
     #[arg(long, default_value = "100ms", value_parser = positive_duration)]
     pub cap: Duration,
 
-    /// How many operating system processes the buyers are spread over
+    /// Number of OS processes to spread the clients over
     #[arg(long, default_value_t = 1, value_parser = processes())]
     pub processes: u32,
 
-    /// How often each combination is measured
+    /// Number of runs for each strategy and retry policy
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
-    /// Random seed for the order of combinations and for delays; if omitted, one is picked and
-    /// printed
+    /// Random seed for the measurement order and for jitter; if omitted, one is chosen and printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 

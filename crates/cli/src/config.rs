@@ -21,9 +21,9 @@ use locklab_locks::{clients::redis::Prefix, duration, name::Name};
 use locklab_shop::strategy::server::Backend;
 
 /// The heading, in the help, of flags about the servers that Locklab uses.
-pub(super) const SERVERS: &str = "Servers";
+pub(super) const SERVERS: &str = "Backends";
 /// The heading, in the help, of flags that only `locklab serve` needs.
-pub(super) const SERVING: &str = "Serving";
+pub(super) const SERVING: &str = "HTTP server";
 /// The heading, in the help, of flags about logs and traces.
 pub(super) const LOGS: &str = "Logs and traces";
 
@@ -32,51 +32,52 @@ pub(super) const LOGS: &str = "Logs and traces";
 #[command(next_help_heading = SERVERS)]
 #[non_exhaustive]
 pub struct Config {
-    /// Where to listen: an IP address and a port; port 0 takes a free one
+    /// IP address and port to listen on; port 0 picks a free port
     #[arg(long, env = "LOCKLAB_LISTEN", default_value = "127.0.0.1:8080", help_heading = SERVING,
           value_parser = address)]
     pub listen: SocketAddr,
 
-    /// How many server processes share the port, each with an address of its own, too (on Linux)
+    /// Number of server processes that share the port (Linux only); each also gets its own port
     #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub servers: u16,
 
-    /// How many threads each server process sells with; one sends all that is ready to a backend
-    /// in one piece, and more of them sell less until all cores are needed
+    /// Worker threads per process. One is usually fastest, because it pipelines backend commands;
+    /// more help only when all cores are needed
     #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub workers: u16,
 
-    /// The Redis that holds stock and locks: redis://[user:password@]host:port[/db], rediss:// for
-    /// TLS, unix:///path/to/socket, or redis+cluster://[user:password@]host:port,host:port for a
-    /// cluster; if it is missing or empty, a private Redis is started
+    /// Redis for stock and locks: redis://[user:password@]host:port[/db], rediss:// for TLS,
+    /// unix:///path/to/socket, or redis+cluster://[user:password@]host:port,host:port for a
+    /// cluster. If unset or empty, an embedded Redis is started
     #[arg(long, env = "REDIS_URL", hide_env_values = true)]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub redis_url: Option<Secret>,
 
-    /// The prefix of all keys and channels, in Redis and on every node of Redlock, such as shop:;
-    /// several locklabs with different prefixes can use one server without affecting each other
+    /// Prefix for all keys and channels in Redis and on the Redlock nodes, such as "shop:".
+    /// Deployments with different prefixes can share a server
     #[arg(long, env = "LOCKLAB_REDIS_PREFIX", default_value = "", hide_default_value = true)]
     pub redis_prefix: Prefix,
 
-    /// What the names of locks begin with in etcd, ZooKeeper and MySQL, such as shop: if another
-    /// shop uses the same servers and must not wait for the buyers of this one
+    /// Prefix for lock names in etcd, ZooKeeper and MySQL, such as "shop". Deployments with
+    /// different prefixes do not block each other
     #[arg(long, env = "LOCKLAB_LOCK_PREFIX", hide_short_help = true)]
     pub lock_prefix: Option<Name>,
 
-    /// The nodes of Redlock: three to nine independent Redis servers, separated by commas
+    /// Redlock nodes: three to nine independent Redis servers, separated by commas
     #[arg(long, env = "REDLOCK_URLS", hide_env_values = true, value_delimiter = ',')]
     pub redlock_urls: Vec<Secret>,
 
-    /// The longest wait for a node of Redlock, to connect and to answer (a bare number is in ms)
+    /// Connect and response timeout for each Redlock node (a bare number is in ms)
     #[arg(long, env = "LOCKLAB_REDLOCK_TIMEOUT", default_value = "50ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redlock_timeout: Duration,
 
-    /// How long a node of Redlock does not vote after it has lost its memory, and the longest ttl;
-    /// with 0, it votes at once, and two buyers may hold one lock (a bare number is in ms)
+    /// How long a Redlock node is excluded from voting after it loses its data; also the maximum
+    /// TTL (a bare number is in ms). With 0, it votes immediately, and two clients may hold the
+    /// same lock
     #[arg(long, env = "LOCKLAB_REDLOCK_RESTART_DELAY", default_value = "60s",
           hide_short_help = true, value_parser = duration::parse_flag)]
     pub redlock_restart_delay: Duration,
@@ -93,39 +94,39 @@ pub struct Config {
     #[arg(skip)]
     pub redlock_new: bool,
 
-    /// The members of an etcd cluster, http://[user:password@]host:port, separated by commas
+    /// etcd endpoints, separated by commas: http://[user:password@]host:port
     #[arg(long, env = "ETCD_ENDPOINTS", hide_env_values = true, value_delimiter = ',')]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub etcd_endpoints: Vec<Secret>,
 
-    /// A file with user:password for etcd, read again at each login; without it, put user and
-    /// password into the URLs
+    /// File that contains user:password for etcd, re-read at each login. An alternative to
+    /// credentials in the URLs
     #[arg(long, env = "LOCKLAB_ETCD_USER_FILE", hide_short_help = true)]
     #[doc(hidden)]
     pub etcd_user_file: Option<String>,
 
-    /// The longest wait for etcd, to connect and to answer (a bare number is in ms); a write waits
-    /// for the disks of most members, and for a new leader if the old one is gone
+    /// Connect and response timeout for etcd (a bare number is in ms). Allow for a disk write on a
+    /// quorum of members, and for a leader election
     #[arg(long, env = "LOCKLAB_ETCD_TIMEOUT", default_value = "5s", hide_short_help = true,
           value_parser = positive_duration)]
     pub etcd_timeout: Duration,
 
-    /// The servers of a ZooKeeper ensemble, separated by commas:
-    /// [user:password@]host:port,host:port[/root]; all locks are below the node /root
+    /// ZooKeeper ensemble: [user:password@]host:port,host:port[/root]. All locks are created under
+    /// /root
     #[arg(long, env = "ZOOKEEPER_HOSTS", hide_env_values = true)]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub zookeeper_hosts: Option<Secret>,
 
-    /// The longest wait for ZooKeeper, to connect and to answer (a bare number is in ms); a write
-    /// waits for the disks of most servers
+    /// Connect and response timeout for ZooKeeper (a bare number is in ms). Allow for a disk write
+    /// on a quorum of servers
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub zookeeper_timeout: Duration,
 
-    /// How long ZooKeeper keeps a session and its locks after the death of a locklab (a bare number
-    /// is in ms); ZooKeeper may decide on another time; a lease lasts for two thirds of it at most
+    /// ZooKeeper session timeout: how long a crashed instance keeps its locks (a bare number is in
+    /// ms). The server may negotiate a different value. The TTL is capped at two thirds of it
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_SESSION_TIMEOUT", default_value = "6s",
           hide_short_help = true, value_parser = positive_duration)]
     pub zookeeper_session_timeout: Duration,
@@ -142,70 +143,71 @@ pub struct Config {
     #[command(flatten)]
     pub databases: DatabaseArgs,
 
-    /// Private servers to start where no URL names others, separated by commas; empty means none
+    /// Embedded servers to start for backends that have no URL, separated by commas; empty means
+    /// none
     #[arg(long, env = "LOCKLAB_EMBED", value_delimiter = ',')]
     embed: Vec<Embed>,
 
-    /// The longest wait for Redis, to connect and to answer (a bare number is in ms)
+    /// Connect and response timeout for Redis (a bare number is in ms)
     #[arg(long, env = "LOCKLAB_COMMAND_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub command_timeout: Duration,
 
-    /// Units of the product "default" to put on sale at the start, unless it is on sale already
+    /// Initial stock of the product "default", unless it already exists
     #[arg(long, env = "LOCKLAB_STOCK", default_value_t = 100, help_heading = SERVING,
           value_parser = units_from_0)]
     pub stock: u64,
 
-    /// The most purchases in progress at once; further ones are answered with 503
+    /// Maximum concurrent purchases; further requests get a 503
     #[arg(long, env = "LOCKLAB_MAX_IN_FLIGHT", default_value_t = 4_096, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub max_in_flight: u32,
 
-    /// Records of purchases to keep of each product, for a hundred products; 0 records nothing
+    /// Purchase records to keep per product, for up to 100 products; 0 disables the history
     #[arg(long, env = "LOCKLAB_HISTORY", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub history: u32,
 
-    /// How long Redis keeps a product that nobody wants to buy (a bare number is in ms), unless its
-    /// reset says that; Postgres and MySQL keep products until you delete them; answers to an
-    /// Idempotency-Key are kept for this time in every store, but for an hour at most
+    /// Idle expiry of products in Redis (a bare number is in ms); /reset?keep= overrides it.
+    /// Products in PostgreSQL and MySQL never expire. Idempotency keys expire after this time in
+    /// every store, and after an hour at most
     #[arg(long, env = "LOCKLAB_KEEP", default_value = FOR_EVER, help_heading = SERVING,
           value_parser = keep)]
     pub keep: Duration,
 
-    /// The most purchases that wait in the queue of a product; further ones are answered with 429,
-    /// and so are those whose turn would come after their `wait`
+    /// Maximum queue length per product. A request gets a 429 if the queue is full, or if its turn
+    /// would come after its `wait`
     #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub queue_max: u32,
 
-    /// After a signal to stop, how long to go on taking purchases, with /readyz at 503, so that
-    /// load balancers notice (a bare number is in ms)
+    /// How long to keep serving after a shutdown signal while /readyz returns 503, so that load
+    /// balancers can react (a bare number is in ms)
     #[arg(long, env = "LOCKLAB_DRAIN_DELAY", default_value = "0s", help_heading = SERVING,
           value_parser = duration::parse_flag)]
     pub drain_delay: Duration,
 
-    /// After --drain-delay, how long purchases may take to finish (a bare number is in ms)
+    /// How long in-flight purchases may take to finish after --drain-delay (a bare number is in ms)
     #[arg(long, env = "LOCKLAB_DRAIN_TIMEOUT", default_value = "10s", help_heading = SERVING,
           value_parser = duration::parse_flag)]
     pub drain_timeout: Duration,
 
-    /// Names of this server besides localhost, separated by commas, such as a proxy passes on;
-    /// others are refused if this is set, or if --listen is on loopback
+    /// Host names to accept besides localhost, separated by commas, such as your proxy's public
+    /// name. Other names are rejected if this is set, or if --listen is a loopback address
     #[arg(long, env = "LOCKLAB_ALLOWED_HOSTS", value_delimiter = ',', help_heading = SERVING,
           value_parser = host)]
     pub allowed_hosts: Vec<String>,
 
-    /// The bearer token that /reset, fault= and POST to /locks and /races need; empty means none
+    /// Bearer token required for /reset, fault=, and POST to /locks and /races; empty means none
     #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = SERVING)]
     pub admin_token: Option<Secret>,
 
-    /// What to log: error, warn, info, debug, trace, or a tracing filter; without this, servers log
-    /// info, and scenarios nothing
+    /// Log level (error, warn, info, debug, trace) or a tracing filter. By default, the server logs
+    /// at info, and scenarios log nothing
     #[arg(long, env = "LOCKLAB_LOG", help_heading = LOGS)]
     pub log: Option<String>,
 
-    /// The format of log lines
+    /// Log format
     #[arg(long, env = "LOCKLAB_LOG_FORMAT", default_value = "human", help_heading = LOGS)]
     pub log_format: LogFormat,
 
@@ -214,11 +216,11 @@ pub struct Config {
           value_parser = duration::parse_flag)]
     pub log_slow: Duration,
 
-    /// The collector of OpenTelemetry traces, which gets them as OTLP over HTTP: http://host:4318
+    /// OpenTelemetry collector to export traces to, as OTLP over HTTP: http://host:4318
     #[arg(long, env = "LOCKLAB_OTLP_ENDPOINT", hide_env_values = true, help_heading = LOGS)]
     pub otlp_endpoint: Option<Secret>,
 
-    /// The share of purchases to trace, from 0 to 1, unless their traceparent decides
+    /// Fraction of purchases to trace, from 0 to 1; a traceparent header takes precedence
     #[arg(long, env = "LOCKLAB_OTLP_SAMPLE", default_value_t = 1.0, help_heading = LOGS,
           value_parser = ratio)]
     pub otlp_sample: f64,
@@ -227,21 +229,21 @@ pub struct Config {
 /// The format of log lines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum LogFormat {
-    /// Text for people.
+    /// Human-readable text.
     Human,
     /// One JSON object per line.
     Json,
 }
 
 impl Config {
-    /// Whether private servers of this kind are to be started, unless a URL names others.
+    /// Whether to start embedded servers of this kind, unless a URL is given.
     #[must_use]
     pub fn embeds(&self, embed: Embed) -> bool {
         self.embed.contains(&Embed::All) || self.embed.contains(&embed)
     }
 
-    /// Whether the servers of this kind are private ones that count fencing tokens. These tokens
-    /// begin anew with each start, while a Redis that is not private remembers the highest.
+    /// Whether this backend is embedded while Redis is not. Its fencing tokens then restart with
+    /// each start, while Redis remembers the highest one.
     #[must_use]
     pub fn counts_anew(&self, backend: Backend) -> bool {
         let is_private = match backend {
@@ -252,8 +254,8 @@ impl Config {
         is_private && self.embeds(Embed::of(backend)) && self.redis_url.is_some()
     }
 
-    /// The kind of private Redis that holds the stock, unless a URL names another one. `None`:
-    /// several kinds are named.
+    /// The kind of embedded Redis that holds the stock, unless a URL is given. `None` if several
+    /// kinds were requested.
     #[must_use]
     pub fn embedded_redis(&self) -> Option<Embed> {
         let kinds = [Embed::Redis, Embed::Sentinel, Embed::Cluster];
@@ -262,7 +264,7 @@ impl Config {
         named.next().is_none().then_some(kind)
     }
 
-    /// Returns this configuration with `embed` as the private servers to start.
+    /// Returns this configuration with `embed` as the embedded servers to start.
     #[must_use]
     pub fn embedding(self, embed: Vec<Embed>) -> Self {
         Self { embed, ..self }
@@ -274,8 +276,8 @@ impl Config {
         Self { history: self.history.max(records), ..self }
     }
 
-    /// Forgets what was given as an empty text, such as `--postgres-url=`. It counts as missing,
-    /// because deployments pass flags that nobody has set as empty ones.
+    /// Treats empty values, such as `--postgres-url=`, as unset, because deployments pass unset
+    /// variables as empty flags.
     pub(super) fn forget_empty(&mut self) {
         for url in [
             &mut self.redis_url,

@@ -4,20 +4,19 @@ use clap::ValueEnum;
 
 use locklab_shop::strategy::server::Backend;
 
-/// A kind of private server, or all of them.
+/// A kind of embedded server, or all of them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Embed {
     /// No server: Docker Compose passes variables that nobody has set as empty ones.
     #[value(name = "", hide = true)]
     Nothing,
-    /// The Redis that holds the stock; it is started anyway if no URL names another one.
+    /// One Redis for the stock; started by default if there is no --redis-url.
     Redis,
-    /// The Redis that holds the stock, with two replicas, and three Sentinels which replace it when
-    /// it dies.
+    /// Redis for the stock, with two replicas and three Sentinels for failover.
     Sentinel,
-    /// A Redis Cluster of three primaries and three replicas, which holds the stock.
+    /// A Redis Cluster for the stock, with three primaries and three replicas.
     Cluster,
-    /// Five Redis servers, which are the nodes of Redlock.
+    /// Five Redis servers as Redlock nodes.
     Redlock,
     /// An etcd cluster of three members.
     Etcd,
@@ -27,7 +26,7 @@ pub enum Embed {
     Postgres,
     /// A MySQL or MariaDB server.
     Mysql,
-    /// All of these servers, but no replicas, Sentinels and Redis Cluster.
+    /// All of the above, except sentinel and cluster.
     All,
 }
 

@@ -12,7 +12,7 @@ pub struct FailoverArgs {
           default_values_t = FailoverPart::value_variants(), hide_default_value = true)]
     pub parts: Vec<FailoverPart>,
 
-    /// How often each part is run
+    /// Number of runs for each part
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
@@ -24,28 +24,28 @@ pub struct FailoverArgs {
 /// A part of the scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum FailoverPart {
-    /// The primary of Redis dies before its replicas have heard of a lock.
+    /// The Redis primary crashes before a lock is replicated.
     LostLock,
-    /// The primary dies so early, but a replica has to confirm a lock before anybody gets it.
+    /// The same crash, but a replica must acknowledge a lock before it is granted (WAIT).
     Wait,
-    /// The replica that has confirmed the lock dies as well, and the other one takes over.
+    /// The replica that acknowledged the lock crashes too, and the other one is promoted.
     WaitLost,
-    /// A lock is renewed at a primary that has never heard of it.
+    /// A holder renews its lock on a new primary that never received it.
     Watchdog,
-    /// The new primary issues fencing tokens that the old one has issued already.
+    /// The new primary reissues fencing tokens that the old one already issued.
     Fenced,
-    /// The primary lives, but is cut off from the others together with half of the buyers.
+    /// Split brain: the primary and half of the clients are partitioned from the rest.
     Split,
-    /// The primary of a Redis Cluster dies that has the lock.
+    /// The Redis Cluster primary that owns the lock crashes.
     Cluster,
-    /// A node of Redlock is replaced by its replica.
+    /// A Redlock node fails over to its replica.
     Redlock,
-    /// The leader of etcd dies, and that of ZooKeeper.
+    /// The etcd leader crashes, and so does the ZooKeeper leader.
     Quorum,
-    /// A Redis dies after it has confirmed a sale in one step, and no replica has heard of it.
+    /// Redis crashes after it confirms an atomic sale, before the sale is replicated.
     Atomic,
-    /// A Postgres dies after it has confirmed a sale, and its standby takes over.
+    /// PostgreSQL crashes after it commits a sale, and its standby is promoted.
     Postgres,
-    /// A Postgres dies while a buyer holds one of its locks.
+    /// PostgreSQL crashes while a client holds one of its locks.
     PostgresLock,
 }

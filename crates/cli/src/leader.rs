@@ -20,24 +20,23 @@ const ELECTING: [StrategyId; 4] =
 /// How leaders are elected in `locklab leader`, and what they do.
 #[derive(Debug, Clone, Args)]
 pub struct LeaderArgs {
-    /// The locks to elect leaders with, separated by commas [default: all]
+    /// Strategies to elect a leader with, separated by commas [default: all]
     #[arg(long, value_delimiter = ',', value_parser = electing())]
     lock: Vec<StrategyId>,
 
-    /// How many processes want to be the leader
+    /// Number of candidate processes
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(2..=20))]
     pub candidates: u8,
 
-    /// How often, with each lock, a leader is killed, stopped and told to resign
+    /// Rounds per strategy; in each, a leader is killed, paused and told to resign
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=20))]
     pub rounds: u8,
 
-    /// How long the lease of a leader lasts unless it is renewed, 100ms to 30s (a bare number is in
-    /// ms)
+    /// TTL of the leader's lease, from 100ms to 30s (a bare number is in ms)
     #[arg(long, default_value = "2s", value_parser = term)]
     pub ttl: Duration,
 
-    /// How long each piece of a leader's work takes, at most 20s (a bare number is in ms)
+    /// Duration of each of the leader's tasks, at most 20s (a bare number is in ms)
     #[arg(long, default_value = "200ms", value_parser = piece)]
     pub work: Duration,
 

@@ -65,16 +65,15 @@ pub const EXIT_USAGE: u8 = 64;
 pub const EXIT_FAILURE: u8 = 1;
 
 /// The end of the help of every scenario, and of the help that lists all commands.
-const EXIT_CODES: &str = "Exit codes: 0 all checks passed; 1 a check failed, whatever the locks \
-                          did; 2 something could not be measured; 64 invalid usage; 128 + N \
-                          stopped by signal N";
+const EXIT_CODES: &str = "\
+    Exit codes: 0 all checks passed (an expected oversell passes); 1 a check failed;\n\
+    2 something was not measured; 64 invalid usage; 128 + N stopped by signal N";
 
 /// The text below the list of commands.
 const AFTER: &str =
-    "Without a command, locklab serves: `locklab serve --help` lists all its flags.";
+    "`locklab COMMAND --help` lists the flags of a command, such as `serve`.";
 
-/// Sells one scarce item over HTTP under whichever distributed lock you name, and tells the truth
-/// about what happened.
+/// A test bed for distributed locks: sells limited stock and detects overselling.
 #[derive(Debug, Parser)]
 #[command(name = "locklab", version, max_term_width = 100)]
 #[command(after_help = format!("{AFTER}\n\n{EXIT_CODES}"))]
@@ -139,25 +138,24 @@ impl Cli {
 /// A command of the program.
 #[derive(Debug, Clone, Subcommand)]
 pub enum Command {
-    /// Serve over HTTP (the default)
+    /// Start the HTTP server (the default command)
     Serve,
-    /// One of several server processes behind one port, which `serve` starts
+    /// One of the server processes that `serve --servers` starts
     #[command(hide = true)]
     Member(MemberArgs),
-    /// Ask the running server whether it is ready
+    /// Check whether a running server is ready
     Healthcheck,
     /// A scenario, which shows how locks behave.
     #[command(flatten)]
     Scenario(Scenario),
-    /// Print a script that completes commands and flags in your shell
+    /// Print a shell completion script
     ///
-    /// For the current session of bash: source <(locklab completions bash). For all sessions, write
-    /// the script to the place where your shell looks for completions:
-    /// ~/.local/share/bash-completion/completions/locklab for bash,
-    /// ~/.config/fish/completions/locklab.fish for fish, a file named _locklab in a folder of
-    /// $fpath for zsh.
+    /// For the current bash session: source <(locklab completions bash). To install it permanently,
+    /// save the script as ~/.local/share/bash-completion/completions/locklab for bash, as
+    /// ~/.config/fish/completions/locklab.fish for fish, or as _locklab in a directory on $fpath
+    /// for zsh.
     Completions(CompletionsArgs),
-    /// Print the manual page, or write one for each command
+    /// Print the man page, or write one for each command
     ///
     /// To read it: locklab man | man -l -
     Man(ManArgs),

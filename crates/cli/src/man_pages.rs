@@ -15,15 +15,15 @@ use super::{
 /// The shell for which `locklab completions` prints a script.
 #[derive(Debug, Clone, Args)]
 pub struct CompletionsArgs {
-    /// The shell that uses the script
+    /// The shell to generate the script for
     shell: Shell,
 }
 
 /// The place to which `locklab man` writes.
 #[derive(Debug, Clone, Args)]
 pub struct ManArgs {
-    /// Write a page for each command into this folder, which is created if it is missing; without
-    /// this flag, the page of locklab is printed
+    /// Write a man page for each command to this directory, creating it if needed. If omitted, the
+    /// main page is printed
     #[arg(long, value_name = "DIR")]
     dir: Option<PathBuf>,
 }
@@ -55,7 +55,7 @@ impl ManArgs {
         let written = fs::create_dir_all(folder);
         let written = written.and_then(|()| clap_mangen::generate_to(pages, folder));
         written.map(|()| page).map_err(|error| {
-            let text = format!("--dir {}: {error}; name a folder to write to", folder.display());
+            let text = format!("--dir {}: {error}; specify a writable directory", folder.display());
             io::Error::new(error.kind(), text)
         })
     }
@@ -70,11 +70,10 @@ fn pages(command_line: &Command) -> Command {
 }
 
 /// Says where the flags of the configuration are explained.
-const ELSEWHERE: &str = "`locklab serve --help` lists the flags and the environment variables \
-                         that name your own servers, such as --redis-url and REDIS_URL. Without \
-                         them, private ones are started.";
+const ELSEWHERE: &str = "Embedded servers are started by default. To use your own, see `locklab \
+                         serve --help` for flags and variables such as --redis-url and REDIS_URL.";
 /// Says why some scenarios use none of these flags.
-const PRIVATE: &str = "All servers are private ones, because they are broken on purpose.";
+const PRIVATE: &str = "This command injects faults into its servers, so it uses only embedded ones.";
 
 /// Gives every subcommand the flags of the configuration. The help of `serve` explains them. The
 /// help of other subcommands hides them, so that it shows only what the subcommand is about.
@@ -94,7 +93,7 @@ pub fn with_inherited_flags(command: Command) -> Command {
         let told = |arg: Arg| match arg.get_id().as_str() {
             _ if name == "serve" => arg,
             "listen" if name == "healthcheck" => {
-                arg.help("Where the server listens: an IP address and a port")
+                arg.help("IP address and port of the server to check")
             }
             _ => untold(arg),
         };

@@ -12,31 +12,31 @@ use locklab_shop::strategy::StrategyId;
 /// Which faults `locklab nemesis` causes, and who buys meanwhile.
 #[derive(Debug, Clone, Args)]
 pub struct NemesisArgs {
-    /// For how long faults are caused (a bare number is in ms); the last fault is always repaired
+    /// How long to inject faults (a bare number is in ms); the last fault is always healed
     #[arg(long = "for", value_name = "DURATION", default_value = "120s",
           value_parser = positive_duration)]
     pub duration: Duration,
 
-    /// Random seed for the order, the length and the victims of faults; if omitted, one is picked
-    /// and printed
+    /// Random seed for the order, duration and targets of faults; if omitted, one is chosen and
+    /// printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
-    /// How many buyers each strategy has; they buy again and again, from either of two servers
+    /// Clients per strategy; each sends requests in a loop, to either of two instances
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(2..=100))]
     pub buyers: u32,
 
-    /// The most purchases per second, by all buyers together [default: no limit]
+    /// Maximum purchases per second, across all clients [default: no limit]
     #[arg(long, value_name = "PER SECOND",
           value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub rate: Option<u32>,
 
-    /// The strategies to sell under, separated by commas [default: all]
+    /// Strategies to test, separated by commas [default: all]
     #[arg(long, value_delimiter = ',', value_parser = strategy(),
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
-    /// The faults to cause, separated by commas; each happens at least once, even if that takes
+    /// Faults to inject, separated by commas. Each is injected at least once, even if that takes
     /// longer than --for [default: all]
     #[arg(long = "fault", value_name = "FAULT", value_delimiter = ',')]
     faults: Vec<FaultName>,
@@ -64,77 +64,77 @@ impl NemesisArgs {
 /// A fault, and the server that it hits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum FaultName {
-    /// One locklab is stopped for several ttls: SIGSTOP
+    /// One Locklab instance is paused for several TTLs (SIGSTOP)
     LocklabStop,
-    /// A locklab is killed, and another one is started
+    /// One Locklab instance is killed and replaced
     LocklabKill,
-    /// All locklabs are killed at once
+    /// All Locklab instances are killed at once
     LocklabsKill,
-    /// The Redis with the stock is stopped: SIGSTOP
+    /// The Redis that holds the stock is paused (SIGSTOP)
     RedisStop,
-    /// Nothing passes between the locklabs and Redis; data on its way arrives later
+    /// Redis is partitioned from Locklab; in-flight data arrives after the partition heals
     RedisCut,
-    /// Redis carries out commands, but its replies do not arrive in time
+    /// Redis executes commands, but its replies time out
     RedisReplies,
-    /// One in five segments to and from Redis is lost, and sent again by TCP
+    /// 20% packet loss to and from Redis; TCP retransmits
     RedisLoss,
-    /// Redis is killed, and has lost all data when it is started again
+    /// Redis is killed, and restarts with no data
     RedisKill,
-    /// Redis closes every connection, again and again: CLIENT KILL
+    /// Redis repeatedly closes all connections (CLIENT KILL)
     RedisClients,
-    /// Redis makes all clients wait: CLIENT PAUSE
+    /// Redis blocks all clients (CLIENT PAUSE)
     RedisPause,
-    /// Redis does nothing for a while, as during a slow command: DEBUG SLEEP
+    /// Redis stalls, as during a slow command (DEBUG SLEEP)
     RedisSleep,
-    /// Redis forgets its scripts: SCRIPT FLUSH
+    /// Redis loses its script cache (SCRIPT FLUSH)
     RedisScripts,
-    /// Redis deletes all data: FLUSHALL
+    /// Redis deletes all data (FLUSHALL)
     RedisFlush,
-    /// Redis has no memory left: maxmemory
+    /// Redis runs out of memory (maxmemory)
     RedisFull,
-    /// Redis becomes a replica of a primary that does not exist: REPLICAOF
+    /// Redis becomes a replica of a nonexistent primary (REPLICAOF)
     RedisReplica,
-    /// Redis refuses writes from everybody: ACL SETUSER
+    /// Redis denies write permission to all clients (ACL SETUSER)
     RedisRights,
-    /// The wall clock of Redis is set ahead by a minute, so that every lease ends at once
+    /// The Redis clock jumps forward by a minute, so all locks expire at once
     RedisClock,
-    /// A replica that has not heard the last sales takes the place of Redis: SENTINEL FAILOVER
+    /// Redis fails over to a replica that lacks the latest sales (SENTINEL FAILOVER)
     RedisFailover,
-    /// Two of five nodes of Redlock are killed, and lose their votes
+    /// Two of five Redlock nodes are killed, and lose their locks
     RedlockKill,
-    /// Three of five nodes of Redlock cannot be reached
+    /// Three of five Redlock nodes are unreachable
     RedlockCut,
-    /// One member of etcd is stopped: SIGSTOP
+    /// One etcd member is paused (SIGSTOP)
     EtcdStop,
-    /// The locklabs can reach no member of etcd
+    /// All etcd members are partitioned from Locklab
     EtcdCut,
-    /// One in five segments between the locklabs and etcd is lost, and sent again by TCP
+    /// 20% packet loss to and from etcd; TCP retransmits
     EtcdLoss,
-    /// etcd has no space left, and takes nothing new: the alarm NOSPACE
+    /// etcd runs out of space, and rejects new writes (NOSPACE alarm)
     EtcdFull,
-    /// One server of ZooKeeper is stopped: SIGSTOP
+    /// One ZooKeeper server is paused (SIGSTOP)
     ZookeeperStop,
-    /// The locklabs can reach no server of ZooKeeper
+    /// All ZooKeeper servers are partitioned from Locklab
     ZookeeperCut,
-    /// One in five segments between the locklabs and ZooKeeper is lost, and sent again by TCP
+    /// 20% packet loss to and from ZooKeeper; TCP retransmits
     ZookeeperLoss,
-    /// All processes of Postgres are stopped: SIGSTOP
+    /// All PostgreSQL processes are paused (SIGSTOP)
     PostgresStop,
-    /// Nothing passes between the locklabs and Postgres
+    /// PostgreSQL is partitioned from Locklab
     PostgresCut,
-    /// One in five segments to and from Postgres is lost, and sent again by TCP
+    /// 20% packet loss to and from PostgreSQL; TCP retransmits
     PostgresLoss,
-    /// Postgres ends every session, again and again: pg_terminate_backend
+    /// PostgreSQL repeatedly terminates all sessions (pg_terminate_backend)
     PostgresSessions,
-    /// A process of Postgres is killed, so that Postgres restarts and recovers from its log
+    /// A PostgreSQL process is killed, which forces a restart and crash recovery
     PostgresCrash,
-    /// MySQL is stopped: SIGSTOP
+    /// MySQL is paused (SIGSTOP)
     MysqlStop,
-    /// Nothing passes between the locklabs and MySQL
+    /// MySQL is partitioned from Locklab
     MysqlCut,
-    /// One in five segments to and from MySQL is lost, and sent again by TCP
+    /// 20% packet loss to and from MySQL; TCP retransmits
     MysqlLoss,
-    /// MySQL ends every session, again and again: KILL
+    /// MySQL repeatedly terminates all sessions (KILL)
     MysqlSessions,
 }
 

@@ -8,15 +8,15 @@ use clap::Args;
 #[derive(Debug, Clone, Default, Args)]
 #[command(next_help_heading = "Report")]
 pub struct OutputArgs {
-    /// Print the report as JSON, with everything that was recorded
+    /// Print the report as JSON, including all recorded events
     #[arg(long)]
     pub json: bool,
 
-    /// Also write the report to this file, as an HTML page with pictures
+    /// Also write the report to this file, as HTML with charts
     #[arg(long, value_name = "FILE")]
     pub html: Option<PathBuf>,
 
-    /// Print only what each lock did, which checks passed, and the seed
+    /// Print only each strategy's result, the checks and the seed
     #[arg(long, conflicts_with = "json")]
     pub quiet: bool,
 }

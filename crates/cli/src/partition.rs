@@ -21,35 +21,34 @@ pub struct PartitionArgs {
           default_values_t = PartName::value_variants(), hide_default_value = true)]
     pub parts: Vec<PartName>,
 
-    /// How servers fail in minority, majority, etcd-member and zookeeper-server: ways separated by
-    /// commas [default: every way]
+    /// Failure modes for the parts minority, majority, etcd-member and zookeeper-server, separated
+    /// by commas [default: all]
     #[arg(long = "how", value_name = "HOW", value_enum, value_delimiter = ',',
           default_values_t = How::value_variants(), hide_default_value = true)]
     pub hows: Vec<How>,
 
-    /// How nodes of Redlock are cut off: in their own network namespaces, which needs root and the
-    /// program ip, or by a proxy; auto uses namespaces if they are permitted
+    /// How to partition Redlock nodes. Network namespaces need root and the `ip` command
     #[arg(long, default_value = "auto")]
     pub via: Via,
 
-    /// How many units are on sale while nodes fail and come back
+    /// Units to sell while nodes fail and recover
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u64).range(12..=10_000))]
     pub purchases: u64,
 
-    /// How many buyers buy at once
+    /// Concurrent clients
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=64))]
     pub concurrency: u32,
 
-    /// How long a lease lasts, at most 30s (a bare number is in ms)
+    /// Lock TTL, at most 30s (a bare number is in ms)
     #[arg(long, default_value = "3s", value_parser = short_ttl)]
     pub ttl: Duration,
 
-    /// How long a node does not vote after it has lost its memory: from the ttl to 30s, or 0, which
-    /// lets it vote at once (a bare number is in ms)
+    /// How long a node is excluded from voting after it loses its data: from the TTL to 30s, or 0
+    /// to vote immediately (a bare number is in ms)
     #[arg(long, default_value = "3s", value_parser = short_delay)]
     pub restart_delay: Duration,
 
-    /// How often each part is run
+    /// Number of runs for each part
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
@@ -83,40 +82,40 @@ fn short(time: Duration) -> Result<Duration, String> {
 /// A part of the scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum PartName {
-    /// Two of five nodes of Redlock fail, and purchases go on. For comparison, three fail, and
-    /// nothing is sold.
+    /// Two of five Redlock nodes fail, and sales continue. As a control, three fail, and nothing is
+    /// sold.
     Minority,
-    /// Three of five nodes of Redlock fail, and come back.
+    /// Three of five Redlock nodes fail, then recover.
     Majority,
-    /// A node that voted for the holder crashes, and loses its memory.
+    /// A node that granted the lock crashes, and restarts with no data.
     Restart,
-    /// A Locklab server is stopped just before its buyers write.
+    /// A Locklab instance is paused just before it writes.
     Pause,
-    /// A write is held back on its way to Redis until its lease has ended.
+    /// A write to Redis is delayed in the network until its lock has expired.
     Ghost,
-    /// The clock of a node jumps forward by more than the ttl.
+    /// A node's clock jumps forward by more than the TTL.
     Clock,
-    /// Members of etcd fail: the one that is used, the leader, and a majority.
+    /// etcd members fail: the connected one, the leader, and a majority.
     EtcdMember,
-    /// Servers of ZooKeeper fail: the one that is used, the leader, and a majority.
+    /// ZooKeeper servers fail: the connected one, the leader, and a majority.
     ZookeeperServer,
 }
 
 /// How a server fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum How {
-    /// The server hangs: SIGSTOP.
+    /// The server is paused (SIGSTOP).
     Stop,
-    /// The server crashes: SIGKILL. A node of Redlock comes back without its memory.
+    /// The server crashes (SIGKILL). A Redlock node restarts with no data.
     Kill,
-    /// The server runs, but nothing reaches it.
+    /// The server keeps running, but is partitioned from the network.
     Cut,
 }
 
 /// What cuts off the nodes of Redlock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Via {
-    /// Namespaces if they are permitted, otherwise a proxy.
+    /// Network namespaces if permitted, otherwise a proxy.
     Auto,
     /// A network namespace for each node.
     Namespaces,

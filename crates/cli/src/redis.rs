@@ -9,23 +9,23 @@ use locklab_locks::clients;
 /// How commands reach Redis, and how many replicas are waited for.
 #[derive(Debug, Clone, Args)]
 pub struct RedisArgs {
-    /// How commands to Redis share connections; pooled exists only to show unfair queueing
+    /// Redis connection mode; pooled exists only to demonstrate unfair queueing
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 
-    /// How many connections to Redis there are with --redis-mode pooled
+    /// Redis connection pool size, with --redis-mode pooled
     #[arg(long, env = "LOCKLAB_REDIS_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub redis_pool_size: u32,
 
-    /// How many replicas of Redis have to confirm a lock or a sale before a buyer hears of it; this
-    /// makes it rarer that a failover forgets one, and does not rule it out
+    /// Redis replicas that must acknowledge a lock or a sale before it is confirmed (WAIT). This
+    /// makes data loss in a failover less likely, but does not prevent it
     #[arg(long, env = "LOCKLAB_REDIS_REPLICAS_ACKED", default_value_t = 0, value_name = "N",
           hide_short_help = true, value_parser = clap::value_parser!(u32).range(0..=100))]
     pub redis_replicas_acked: u32,
 
-    /// The longest wait for these replicas (a bare number is in ms); after it, the lock is given
-    /// back, and nobody is told that a unit was sold
+    /// Timeout for replica acknowledgements (a bare number is in ms). After it, the lock is
+    /// released, and no sale is confirmed to the client
     #[arg(long, env = "LOCKLAB_REDIS_ACK_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redis_ack_timeout: Duration,
@@ -36,7 +36,7 @@ pub struct RedisArgs {
 pub enum RedisMode {
     /// All commands are pipelined over one connection.
     Multiplexed,
-    /// Each command takes a connection out of a bb8 pool, which shows unfair queueing.
+    /// Each command takes a connection from a bb8 pool, which demonstrates unfair queueing.
     Pooled,
 }
 

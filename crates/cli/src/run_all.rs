@@ -9,12 +9,12 @@ use super::{parsers::processes, race::RunArgs};
 /// How `locklab run-all` runs its scenarios, and where it writes their results.
 #[derive(Debug, Clone, Args)]
 pub struct RunAllArgs {
-    /// Write the result of every purchase in the races for one unit into this folder, as JSON; with
-    /// several runs, the name of each file begins with the run
+    /// Write every purchase result of the oversell races to this directory, as JSON. With several
+    /// runs, file names are prefixed with the run
     #[arg(long, value_name = "FOLDER")]
     pub output: Option<PathBuf>,
 
-    /// How many operating system processes the buyers are spread over
+    /// Number of OS processes to spread the clients over
     #[arg(long, default_value_t = 1, value_parser = processes())]
     pub processes: u32,
 

@@ -59,7 +59,7 @@ pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
     let ignored = ignored.map(|flag| {
         let why = match flag {
             "otlp_endpoint" => "sends no traces",
-            _ => "chooses its private servers itself",
+            _ => "chooses its own embedded servers",
         };
         format!("--{} has no effect: locklab {name} {why}", flag.replace('_', "-"))
     });
@@ -73,43 +73,41 @@ pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
 /// A scenario, or a process that a scenario starts. `scenario::run` needs an arm for each variant.
 #[derive(Debug, Clone, Subcommand)]
 pub enum Scenario {
-    /// Find out which lock fits your case, if any: asks, and tries out what fits
+    /// Recommend a lock for your use case, if you need one
     Advise(AdviseArgs),
-    /// See how much is sold when buyers race for the last units, and whether that was too much
+    /// Race concurrent clients for limited stock, and count oversells
     Oversell(OversellArgs),
-    /// See what a holder does that stood still until its lease had ended
+    /// Pause a lock holder past its TTL
     Pause(PauseArgs),
-    /// See how long others wait when a holder dies, or works for longer than its lease lasts
+    /// Kill a lock holder or let it outlive its TTL, and time recovery
     Crash(CrashArgs),
-    /// See buyers block each other who take the same locks in opposite orders
+    /// Acquire locks in opposite orders, and cause a deadlock
     Deadlock(DeadlockArgs),
-    /// Take a unit before it is paid for, and give it back if the buyer cannot pay, or vanishes
+    /// Reserve stock, charge, and release it if the payment fails
     Charge(ChargeArgs),
-    /// Compare what buyers who do not get the lock can do
+    /// Compare retry policies under contention
     Retry(RetryArgs),
-    /// Measure what every strategy costs at the same load, with several retry policies
+    /// Measure the throughput and latency of every strategy
     Compare(CompareArgs),
-    /// Recommend a ttl for your work, from how long locks are held
+    /// Recommend a TTL from measured lock hold times
     ///
-    /// Hold times come from your own system (--holds FILE), or are measured here. They lack what
-    /// happens too rarely to be in a sample: pauses for garbage collection, SIGSTOP, a network that
-    /// hangs. So a ttl makes violations rare, and only fencing makes them harmless.
+    /// Hold times come from your own system (--holds FILE), or from simulated work. A sample misses
+    /// rare events, such as GC pauses, SIGSTOP and network stalls. A good TTL makes early expiry
+    /// rare; only fencing tokens make it harmless.
     ChooseTtl(ChooseTtlArgs),
-    /// Kill the primary of a replicated server while a buyer holds a lock
+    /// Kill a replicated server's primary while a lock is held
     Failover(FailoverArgs),
-    /// Stop, kill and cut off servers of Redlock, etcd and ZooKeeper while purchases run
+    /// Pause, kill and partition Redlock, etcd and ZooKeeper nodes
     Partition(PartitionArgs),
-    /// Have processes elect a leader, which is killed, stopped and told to resign
+    /// Elect a leader, then kill it, pause it and make it resign
     Leader(LeaderArgs),
-    /// Show mistakes with locks of PostgreSQL and MySQL, each beside the right way
+    /// Show PostgreSQL and MySQL locking mistakes, and their fixes
     Anomaly(AnomalyArgs),
-    /// Sell under every strategy from several private servers, cause one fault after the other, and
-    /// compare what buyers were told with the ledger
+    /// Inject faults under load, and check results against the ledger
     Nemesis(NemesisArgs),
-    /// Run oversell, deadlock, crash and retry, with the figures of the PHP "Distributed Locking
-    /// Deep Dive Lab"
+    /// Run oversell, deadlock, crash and retry with preset parameters
     RunAll(RunAllArgs),
-    /// The process of some buyers, which a scenario starts
+    /// A client process that a scenario starts
     #[command(hide = true)]
     Buyers,
 }

@@ -9,15 +9,15 @@ use super::parsers::address;
 /// The flags of a server process that shares its port with others.
 #[derive(Debug, Clone, Args)]
 pub struct MemberArgs {
-    /// Its number among the servers, which is in each line of its log
+    /// The process number, which appears in each log line
     #[arg(long)]
     pub number: u16,
 
-    /// Its own address, where nobody else listens
+    /// The address that only this process listens on
     #[arg(long, value_parser = address)]
     pub own: SocketAddr,
 
-    /// Where the process answers that has started it
+    /// The supervisor's address
     #[arg(long, value_parser = address)]
     pub supervisor: SocketAddr,
 }

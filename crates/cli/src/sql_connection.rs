@@ -11,32 +11,30 @@ use super::{
 /// The URLs of SQL databases, and how Locklab connects to them.
 #[derive(Debug, Clone, Args)]
 pub struct DatabaseArgs {
-    /// The Postgres in which some strategies keep stock and locks:
-    /// postgres://[user[:password]@]host[:port]/database; its tables are named locklab_…
+    /// PostgreSQL for stock and locks: postgres://[user[:password]@]host[:port]/database. Table
+    /// names begin with locklab_
     #[arg(long, env = "POSTGRES_URL", hide_env_values = true)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub postgres_url: Option<Secret>,
 
-    /// How many connections to Postgres there are for purchases; sessions that hold locks have as
-    /// many again
+    /// PostgreSQL connection pool size; sessions that hold locks use a second pool of the same size
     #[arg(long, env = "LOCKLAB_POSTGRES_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub postgres_pool_size: u32,
 
-    /// The MySQL or MariaDB in which some strategies keep stock and locks:
-    /// mysql://[user[:password]@]host[:port]/database; its tables are named locklab_…
+    /// MySQL or MariaDB for stock and locks: mysql://[user[:password]@]host[:port]/database. Table
+    /// names begin with locklab_
     #[arg(long, env = "MYSQL_URL", hide_env_values = true)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub mysql_url: Option<Secret>,
 
-    /// How many connections to MySQL there are for purchases; sessions that hold locks have as many
-    /// again
+    /// MySQL connection pool size; sessions that hold locks use a second pool of the same size
     #[arg(long, env = "LOCKLAB_MYSQL_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub mysql_pool_size: u32,
 
-    /// The longest wait for Postgres or MySQL, to connect and to answer, without waits for locks (a
-    /// bare number is in ms); a commit waits for the disk
+    /// Connect and response timeout for PostgreSQL and MySQL, excluding lock waits (a bare number
+    /// is in ms). Allow for a commit's disk write
     #[arg(long, env = "LOCKLAB_SQL_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub sql_timeout: Duration,

@@ -7,42 +7,41 @@ use locklab_locks::clients::tls::TlsFiles;
 /// Certificates and keys for connections with TLS.
 #[derive(Debug, Clone, Args)]
 pub struct TlsArgs {
-    /// The CA that signed the certificates of Redis and of the nodes of Redlock, if their URLs
-    /// begin with rediss://: a file in PEM; without it, all CAs that this system trusts
+    /// CA certificate (PEM) to verify Redis and Redlock nodes, for rediss:// URLs. By default, the
+    /// system's trusted CAs
     #[arg(long, env = "REDIS_TLS_CA", hide_short_help = true, value_name = "FILE")]
     redis_tls_ca: Option<String>,
 
-    /// The certificate of this locklab, if Redis demands one: a file in PEM
+    /// Client certificate (PEM), if Redis requires mutual TLS
     #[arg(long, env = "REDIS_TLS_CERT", hide_short_help = true, value_name = "FILE")]
     redis_tls_cert: Option<String>,
 
-    /// The key of --redis-tls-cert, if it is in another file
+    /// Private key for --redis-tls-cert, if it is in a separate file
     #[arg(long, env = "REDIS_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     redis_tls_key: Option<String>,
 
-    /// The CA that signed the certificates of etcd's members, if their URLs begin with https://: a
-    /// file in PEM; without it, all CAs that this system trusts
+    /// CA certificate (PEM) to verify etcd, for https:// URLs. By default, the system's trusted CAs
     #[arg(long, env = "ETCD_TLS_CA", hide_short_help = true, value_name = "FILE")]
     etcd_tls_ca: Option<String>,
 
-    /// The certificate of this locklab, if etcd demands one: a file in PEM
+    /// Client certificate (PEM), if etcd requires mutual TLS
     #[arg(long, env = "ETCD_TLS_CERT", hide_short_help = true, value_name = "FILE")]
     etcd_tls_cert: Option<String>,
 
-    /// The key of --etcd-tls-cert, if it is in another file
+    /// Private key for --etcd-tls-cert, if it is in a separate file
     #[arg(long, env = "ETCD_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     etcd_tls_key: Option<String>,
 
-    /// The CA that signed the certificates of ZooKeeper's servers, if their hosts begin with
-    /// tls://: a file in PEM; without it, all CAs that this system trusts
+    /// CA certificate (PEM) to verify ZooKeeper, for tls:// hosts. By default, the system's trusted
+    /// CAs
     #[arg(long, env = "ZOOKEEPER_TLS_CA", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_ca: Option<String>,
 
-    /// The certificate of this locklab, if ZooKeeper demands one: a file in PEM
+    /// Client certificate (PEM), if ZooKeeper requires mutual TLS
     #[arg(long, env = "ZOOKEEPER_TLS_CERT", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_cert: Option<String>,
 
-    /// The key of --zookeeper-tls-cert, if it is in another file
+    /// Private key for --zookeeper-tls-cert, if it is in a separate file
     #[arg(long, env = "ZOOKEEPER_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_key: Option<String>,
 }

@@ -48,24 +48,24 @@ const EDN: &str = "application/edn";
 parameters!(HistoryParameters: STORE_OF, FORMAT);
 parameters!(HistoryQueryParameters: NAMED, STORE_OF, FORMAT);
 
-/// One event of a purchase. Each event has a line of its own.
+/// One event of a purchase, on its own line.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ToSchema)]
 pub struct EventReply<'a> {
-    /// The name of the clock that the times are from.
+    /// The clock that the timestamps come from.
     clock: &'a str,
     /// What happened, and when.
     #[serde(flatten)]
     event: &'a Event,
-    /// The id of the order.
+    /// The order ID.
     order_id: &'a str,
-    /// The id of the server process that recorded the event.
+    /// The ID of the server process that recorded the event.
     server: &'a str,
     /// The name of the strategy.
     lock: &'a str,
-    /// The load test, if its client named one.
+    /// The load test's `X-Run-Id`, if the client sent one.
     #[serde(skip_serializing_if = "Option::is_none")]
     run_id: Option<&'a str>,
-    /// How the clock compared to that of the store; absent if that is not known.
+    /// The offset of this clock from the store's clock; absent if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     store_clock: Option<StoreClock>,
 }
@@ -82,7 +82,7 @@ impl IntoResponses for HistoryReply {
         };
         let line = ContentBuilder::new().schema(Some(Ref::from_schema_name("EventReply"))).build();
         let found = ResponseBuilder::new()
-            .description("The recorded events that are still kept, in the order of time")
+            .description("The retained events, in chronological order")
             .content(JSON_LINES, line)
             .content(EDN, text("One operation per line, for Jepsen's checkers"));
         let problems = describe_responses::<()>(&[], &[400, 404, 500, 503]);
@@ -91,7 +91,7 @@ impl IntoResponses for HistoryReply {
     }
 }
 
-/// Lists what was recorded of a product's purchases.
+/// Returns the recorded events of a product's purchases.
 #[utoipa::path(
     get,
     path = "/history/{product}",
@@ -108,7 +108,7 @@ pub async fn history(
     read_history(&app, look(path, &uri, HistoryParameters::ALL)?, extensions.get()).await
 }
 
-/// Lists the recorded events of the product that the query names.
+/// Returns the recorded events of the product given in the query string.
 #[utoipa::path(
     get,
     path = "/history",
@@ -143,7 +143,7 @@ async fn read_history(
 fn unsent(app: &App, client: Option<&Client>, text: String) -> Result<Body, Problem> {
     let pieces = text.len().div_ceil(PIECE);
     let Some(quota) = app.unsent.take(client.map(|client| client.address), pieces) else {
-        return Err(Problem::overload("too many histories are read slowly; try again"));
+        return Err(Problem::overload("too many unread history responses; retry later"));
     };
     let text = Bytes::from(text);
     let piece = move |place: usize| {

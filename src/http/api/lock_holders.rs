@@ -28,59 +28,57 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// The locks that are held now.
+/// The locks that are currently held.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LocksReply {
-    /// The locks that somebody holds, sorted by product.
+    /// The held locks, sorted by product.
     locks: Vec<LockReply>,
-    /// How many products were asked about. If the request names none, these are the products that
-    /// buyers of this server wanted last, or that were put on sale here, 100 at most.
+    /// The number of products checked. Without `product`, these are the products most recently
+    /// requested or reset on this instance, up to 100.
     products: usize,
-    /// The locks of which it is not known whether somebody holds them.
+    /// The locks whose state could not be determined.
     unseen: Vec<Unseen>,
 }
 
-/// A lock that somebody holds.
+/// A held lock.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LockReply {
     /// The product that the lock protects.
     product_id: String,
-    /// The name of the lock at its lock service.
+    /// The lock's name in its backend.
     name: String,
-    /// The strategies that share the lock: it keeps out the buyers of all of them.
+    /// The strategies that share this lock, and so exclude each other.
     #[schema(value_type = Vec<String>)]
     strategies: Vec<StrategyId>,
-    /// What kind of holder the lock has.
+    /// The kind of holder.
     holder: HolderKind,
-    /// The strategy under which the lock is held; null if this server does not know it.
+    /// The strategy that acquired the lock; null if unknown to this instance.
     lock: Option<&'static str>,
-    /// The order that holds the lock, or that left it behind; null if this server knows no such
-    /// order.
+    /// The order that holds or abandoned the lock; null if unknown to this instance.
     order_id: Option<String>,
-    /// The first characters of the holder's token, or the number of its database session.
+    /// A prefix of the holder's token, or its database session ID.
     token: String,
-    /// How long the holder has had the lock, in milliseconds; null if this is not known.
+    /// How long the lock has been held, in milliseconds; null if unknown.
     held_ms: Option<u64>,
-    /// What ends the lease if the holder does not release it.
+    /// What frees the lock if the holder does not release it.
     ends: EndsKind,
-    /// How long the lease lasts if nobody renews it, in milliseconds; null if no ttl ends it.
+    /// The remaining TTL, in milliseconds; null if the lock has no TTL.
     left_ms: Option<u64>,
-    /// How many buyers of this server wait for the lock.
+    /// The number of requests on this instance that are waiting for the lock.
     waiting: u32,
-    /// How many clients wait in the queue of the lock service, at this server or elsewhere; null if
-    /// this is not known.
+    /// The number of waiters in the backend's queue, across all instances; null if unknown.
     queue: Option<u64>,
 }
 
-/// What ends a lease.
+/// What frees a lock that is not released.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum EndsKind {
-    /// The lease ends when its ttl is over.
+    /// The lock expires after its TTL.
     Ttl,
-    /// The lease ends with the connection, the session or the process that holds it.
+    /// The lock is freed when the holder's connection, session or process ends.
     Connection,
-    /// Nothing ends the lease, because it has no ttl.
+    /// The lock has no TTL, and never expires.
     Never,
 }
 
@@ -123,7 +121,7 @@ impl From<&LockSnapshot> for LocksReply {
 
 parameters!(LocksParameters: ONLY);
 
-/// Shows who holds which locks, as the lock services report it.
+/// Lists the current lock holders, as reported by the backends.
 #[utoipa::path(
     get,
     path = "/locks",
@@ -131,7 +129,7 @@ parameters!(LocksParameters: ONLY);
     params(LocksParameters),
     responses((
         status = 200,
-        description = "The locks that are held now; clients that accept HTML get a page",
+        description = "The held locks; clients that accept HTML get a page",
         content((LocksReply = "application/json"), (String = "text/html")),
     ))
 )]
@@ -158,19 +156,21 @@ pub async fn locks(
 
 parameters!(EndParameters: PRODUCT, HOLDER);
 
-/// Confirms that a lease was ended by force.
+/// Confirms that a lease was revoked.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct EndReply {
     /// Always `ended`.
     status: &'static str,
     /// The product.
     product_id: String,
-    /// The order that had the lease.
+    /// The order that held the lease.
     order_id: String,
 }
 
-/// Ends the lease that an order has, or has left behind. If the holder is still at work, it is not
-/// told, just as when a ttl ends its lease. The history records that the lease was ended by force.
+/// Revokes the lease that an order holds or has abandoned.
+///
+/// As with a TTL expiry, a holder that is still working is not notified. The history records the
+/// revocation.
 #[utoipa::path(
     post,
     path = "/locks",
@@ -184,14 +184,14 @@ pub struct EndReply {
         ),
     ),
     responses(
-        (status = 200, description = "The lease has ended, and its holder was not told",
+        (status = 200, description = "The lease was revoked; its holder was not notified",
          body = EndReply),
-        (status = 303, description = "The lease has ended; Location is the page about the locks"),
-        (status = 400, description = "A parameter is not valid; nothing was changed"),
-        (status = 404, description = "The order has no lease of this product now"),
+        (status = 303, description = "The lease was revoked; redirects to the locks page"),
+        (status = 400, description = "Invalid parameter; nothing was changed"),
+        (status = 404, description = "The order holds no lease on this product"),
         (status = 415, description = "The body is neither JSON nor a form"),
-        (status = 500, description = "The lock service refused the command, or the server failed"),
-        (status = 503, description = "The lock service does not answer"),
+        (status = 500, description = "The backend rejected the command, or an internal error"),
+        (status = 503, description = "The backend is not responding"),
     ),
     security((), ("admin" = []))
 )]
@@ -229,11 +229,11 @@ async fn end_by_force(
     let mut fields = Fields::of_admin(token, &parts, body, EndParameters::ALL, given).await?;
     let product = fields.take(&PRODUCT)?.unwrap_or_default();
     let Some(OrderId(order_id)) = fields.take(&HOLDER)? else {
-        let detail = "parameter \"order_id\" is missing: /locks names the orders that hold leases";
+        let detail = "parameter \"order_id\" is missing; GET /locks lists the current holders";
         return Err(Problem::invalid(HOLDER.name, detail, OrderId::valid()));
     };
     if app.shop.end_by_force(&product, &order_id).await? != Some(ReleaseOutcome::Released) {
-        let detail = format!("order {order_id} has no lease of {product} now");
+        let detail = format!("order {order_id} holds no lease on {product}");
         return Err(Problem::unknown_lease(detail));
     }
     Ok(EndReply { status: "ended", product_id: product.to_string(), order_id })

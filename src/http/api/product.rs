@@ -37,8 +37,8 @@ use locklab_shop::{
 };
 
 /// What became of a product whose lock could not be freed.
-const LOCK_LEFT: &str = "the product was reset all the same, and other strategies can sell it; \
-     whoever had this lock before may keep it until the lease ends";
+const LOCK_LEFT: &str = "the product was still reset, and other strategies can sell it, but the \
+                         previous holder may keep this lock until it expires";
 
 parameters!(ResetParameters: PRODUCT, STOCK, STORE_OF, KEEP);
 
@@ -49,7 +49,7 @@ pub struct ResetReply {
     status: &'static str,
     /// The product.
     product_id: String,
-    /// Units on sale.
+    /// The new stock.
     stock: u64,
 }
 
@@ -102,7 +102,7 @@ pub async fn reset(
     Ok(Json(ResetReply { status: "ok", product_id: product.to_string(), stock }))
 }
 
-/// Resets a product by GET, for URLs that people paste into a browser.
+/// Resets a product with GET, so that a pasted URL works.
 #[utoipa::path(
     get,
     path = "/reset",
@@ -123,13 +123,13 @@ pub async fn reset_by_url(
 pub struct StockReply {
     /// The product.
     product_id: String,
-    /// The store that keeps these numbers.
+    /// The store that holds these counts.
     store: Store,
     #[serde(flatten)]
     tally: Tally,
-    /// Units sold beyond those that were on sale.
+    /// Units sold beyond the initial stock.
     oversold: i64,
-    /// Units that were sold and that the stock still has, because a write overwrote their sale.
+    /// Units that were sold but are still in stock, because another write overwrote the decrement.
     lost_updates: i64,
 }
 
@@ -140,7 +140,7 @@ impl IntoResponses for StockReply {
     }
 }
 
-/// Says how many units of a product are left, and how many were sold.
+/// Returns a product's remaining stock and units sold.
 #[utoipa::path(
     get,
     path = "/stock/{product}",
@@ -156,7 +156,7 @@ pub async fn stock(
     read_stock(&app, look(path, &uri, LookParameters::ALL)?).await
 }
 
-/// Returns the stock and the sales of the product that the query names.
+/// Returns the stock and sales of the product given in the query string.
 #[utoipa::path(
     get,
     path = "/stock",
@@ -184,12 +184,12 @@ async fn read_stock(
     Ok(Json(StockReply { product_id, store, tally, oversold, lost_updates }))
 }
 
-/// The verdict over the sales of a product.
+/// The audit result for a product.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AuditReply {
     /// The product.
     product_id: String,
-    /// The store that keeps the numbers and the history of the product.
+    /// The store that holds the product's ledger and history.
     store: Store,
     #[serde(flatten)]
     audit: Audit,
@@ -197,12 +197,12 @@ pub struct AuditReply {
 
 impl IntoResponses for AuditReply {
     fn responses() -> Responses {
-        let found = [(200, "The verdict over the sales of the product")];
+        let found = [(200, "The audit result")];
         describe_responses::<Self>(&found, &[400, 404, 500, 503])
     }
 }
 
-/// Judges the sales of a product, by its numbers and its history.
+/// Audits a product's sales against its ledger and history.
 #[utoipa::path(
     get,
     path = "/audit/{product}",
@@ -218,7 +218,7 @@ pub async fn audit(
     read_audit(&app, look(path, &uri, LookParameters::ALL)?).await
 }
 
-/// Audits the sales of the product that the query names.
+/// Audits the sales of the product given in the query string.
 #[utoipa::path(
     get,
     path = "/audit",

@@ -36,7 +36,7 @@ use locklab_shop::{
 };
 
 /// Advice to clients, for when one of several stores does not answer.
-pub const ONE_STORE: &str = "to use only one store, name one of its strategies with lock=";
+pub const ONE_STORE: &str = "to use only one store, set lock= to one of its strategies";
 
 /// The concurrency limit for reading histories. Other requests wait, because 100,000 records take
 /// half a second of CPU time, which purchases need.
@@ -70,7 +70,7 @@ pub type InPath = Result<Path<String>, PathRejection>;
 /// The product or a parameter is not valid.
 pub fn look(path: InPath, uri: &Uri, known: Parameters) -> Result<(Product, Fields<'_>), Problem> {
     let product = path.ok().and_then(|Path(name)| Product::parse(&name)).ok_or_else(|| {
-        let detail = "the path has no valid name of a product";
+        let detail = "invalid product name in the path";
         Problem::invalid(PRODUCT.name, detail, Product::valid())
     })?;
     Ok((product, Fields::query(uri.query(), known)?))
@@ -128,7 +128,7 @@ pub async fn examine<T: Send + 'static>(
 ) -> Result<T, Problem> {
     let place = time::timeout(READERS_WAIT, Arc::clone(&app.readers).acquire_owned());
     let Ok(Ok(place)) = place.await else {
-        return Err(Problem::overload("too many requests read histories now; try again"));
+        return Err(Problem::overload("too many concurrent history reads; retry later"));
     };
     let store = find_store(app, product, store_of).await?;
     let evidence = app.shop.evidence(product, store).await?;

@@ -92,18 +92,17 @@ impl IntoParams for PurchaseHeaders {
         let key = header(
             IDEMPOTENCY_KEY,
             format!(
-                "The client's name for this purchase. A later request with the same key gets the \
-                 first answer, and sells nothing more. The answer is kept until the product is \
-                 reset, for an hour at most; answers with the status 429 or 5xx are not kept. Each \
-                 product has its own keys in each store, so send a purchase again with the same \
-                 `lock`. A cart uses the keys of the product whose name sorts first. Valid: \
-                 {KEY_VALID}."
+                "Makes retries safe: a later request with the same key returns the original \
+                 result, and sells nothing. Results are kept until the product is reset, for an \
+                 hour at most. Responses with status 429 or 5xx are not kept. Keys are scoped to a \
+                 product and a store, so retry with the same `lock`. A cart uses the scope of the \
+                 product whose name sorts first. Valid: {KEY_VALID}."
             ),
             ObjectBuilder::new().max_length(Some(KEY_MAX + 2)),
         );
         let run_id = header(
             RUN_ID,
-            format!("Names the load test in logs, traces and the history. Valid: {RUN_ID_VALID}."),
+            format!("Tags the load test in logs, traces and the history. Valid: {RUN_ID_VALID}."),
             ObjectBuilder::new().pattern(Some(RUN_ID_PATTERN)),
         );
         vec![key, run_id]
@@ -112,7 +111,7 @@ impl IntoParams for PurchaseHeaders {
 
 /// Buys units of a product.
 ///
-/// The status is 200 if the purchase was decided, even if nothing was sold. With `strict=true`, the
+/// A completed purchase attempt returns 200, even if nothing was sold. With `strict=true`, the
 /// status depends on the outcome.
 #[utoipa::path(
     post,
@@ -130,16 +129,16 @@ pub async fn purchase(
     let begun = begin(&app, request).await?;
     begun.purchase.await.unwrap_or_else(|error| {
         if error.is_cancelled() {
-            return Err(Problem::draining("the server stopped before the purchase was done"));
+            return Err(Problem::draining("the server shut down during the purchase"));
         }
         let lock = begun.strategy.row().name;
-        tracing::error!(%error, lock, product = %begun.product, "a purchase broke");
+        tracing::error!(%error, lock, product = %begun.product, "purchase task panicked");
         app.shop.metrics().strategies[begun.strategy].purchases[Outcome::Error].increment(1);
-        Err(Problem::internal("the purchase failed; the log says why"))
+        Err(Problem::internal("the purchase failed; see the server log"))
     })
 }
 
-/// Buys units of a product by GET, for URLs that people paste into a browser.
+/// Buys units of a product with GET, so that a pasted URL works.
 #[utoipa::path(
     get,
     path = "/purchase",
@@ -174,12 +173,12 @@ async fn begin(app: &Arc<App>, request: Request<Body>) -> Result<Begun, Problem>
     let name: Option<IdempotencyKey> = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
     if app.draining.is_cancelled() {
         app.http.shed[Shed::Draining].increment(1);
-        return Err(Problem::draining("the server is stopping; try another server"));
+        return Err(Problem::draining("the server is shutting down; try another instance"));
     }
     let address = parts.extensions.get::<Client>().map(|client| client.address);
     let Some(place) = app.limiter.take(address) else {
         app.http.shed[Shed::Overload].increment(1);
-        return Err(Problem::overload("too many purchases are in flight; try again"));
+        return Err(Problem::overload("too many purchases in flight; retry later"));
     };
     let (method, parent) = (parts.method.as_str(), span::parent(&HeaderExtractor(headers)));
     let span = span::purchase(&wanted.order, method, parent);

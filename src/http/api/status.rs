@@ -39,11 +39,11 @@ use locklab_shop::{
 /// Every strategy.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StrategiesReply {
-    /// The strategies, in the order in which pages show them.
+    /// The strategies, in display order.
     strategies: Vec<StrategyReply>,
 }
 
-/// What a strategy does, and whether it can be used now.
+/// A strategy's description and current availability.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StrategyReply {
     /// The name of the strategy, which is the value of `lock=`.
@@ -52,15 +52,15 @@ pub struct StrategyReply {
     summary: &'static str,
     /// The kind of store that the strategy sells from.
     store: Store,
-    /// What the test suite demands of the strategy.
+    /// The strategy's guarantee, which the test suite verifies.
     expected: String,
-    /// Whether the strategy can be used now.
+    /// Whether the strategy is currently available.
     available: bool,
-    /// Why the strategy cannot be used, and what to do about it; null if it can be used.
+    /// Why the strategy is unavailable, and how to fix that; null if it is available.
     reason: Option<String>,
-    /// Whether the strategy can sell several products in one purchase, either all of them or none.
+    /// Whether the strategy can sell several products atomically in one purchase.
     sells_carts: bool,
-    /// Whether a purchase may ask for its leases to be extended, with `extensions`.
+    /// Whether the strategy supports the `extensions` parameter.
     extends_leases: bool,
     /// The steps of a purchase, in order.
     steps: &'static [Step],
@@ -99,23 +99,23 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
     Json(StrategiesReply { strategies: strategies.collect() }).into_response()
 }
 
-/// Says that the server is alive or ready.
+/// The result of a liveness or readiness probe.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct HealthReply {
     /// `alive` or `ready`.
     status: &'static str,
-    /// What the last probe of each backend found.
+    /// The result of each backend's last health check.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     backends: Vec<BackendStatus>,
 }
 
 impl IntoResponses for HealthReply {
     fn responses() -> Responses {
-        describe_responses::<Self>(&[(200, "The server can sell")], &[503])
+        describe_responses::<Self>(&[(200, "The server is ready")], &[503])
     }
 }
 
-/// Says that the process is alive, without asking any backend.
+/// Liveness probe. Does not contact any backend.
 #[utoipa::path(
     get,
     path = "/livez",
@@ -126,11 +126,11 @@ pub async fn livez() -> Json<HealthReply> {
     Json(HealthReply { status: "alive", backends: Vec::new() })
 }
 
-/// Says whether purchases can be carried out, by what the last probe of the backends found.
+/// Readiness probe, based on the backends' last health check.
 #[utoipa::path(get, path = "/readyz", tag = "about", responses(HealthReply))]
 pub async fn readyz(State(app): State<Arc<App>>) -> Result<Json<HealthReply>, Problem> {
     if app.leaving.is_cancelled() {
-        return Err(Problem::draining("the server is stopping"));
+        return Err(Problem::draining("the server is shutting down"));
     }
     let mut backends = app.backends.found();
     // Without Redis, most strategies cannot sell, and the default strategy is one of them. Without
@@ -143,7 +143,7 @@ pub async fn readyz(State(app): State<Arc<App>>) -> Result<Json<HealthReply>, Pr
     Ok(Json(HealthReply { status: "ready", backends }))
 }
 
-/// Returns all metrics as Prometheus text.
+/// Returns all metrics in the Prometheus text format.
 #[utoipa::path(
     get,
     path = "/metrics",
@@ -164,7 +164,7 @@ pub async fn metrics(
     let is_supervisor = app.fleet.supervisor().is_some();
     let others = app.fleet.metrics(if is_look { FOR_PAGE } else { "/metrics" }).await;
     if is_supervisor && others.is_empty() {
-        return Err(Problem::silent("/servers says what each of them does"));
+        return Err(Problem::silent("no server process responded; see /servers for their state"));
     }
     let render = move || {
         if is_supervisor {
@@ -197,25 +197,25 @@ pub async fn openapi() -> Response {
 /// The server processes behind this port.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ServersReply {
-    /// The servers, by their numbers.
+    /// The server processes, ordered by number.
     servers: Vec<ServerReply>,
-    /// Where the process answers that has started them, also while one of them stands still; null
-    /// if there is only this server.
+    /// The supervisor's address, which responds even while a server process is paused; null if
+    /// there is only one process.
     supervisor: Option<String>,
 }
 
 /// A server process.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ServerReply {
-    /// Its number, from 1.
+    /// The process number, starting at 1.
     server: u16,
-    /// Where this server alone answers.
+    /// The address that only this process listens on.
     address: String,
-    /// The process, to which signals can be sent; null while there is none.
+    /// The process ID, for sending signals; null while the process is down.
     process_id: Option<i32>,
-    /// What it does.
+    /// The process state.
     does: ProcessState,
-    /// How often it was started again.
+    /// The number of restarts.
     restarts: u32,
 }
 
@@ -223,7 +223,7 @@ impl ServersReply {
     /// The servers, with their addresses as the client of this request reaches them.
     fn of(app: &App, request: &Request) -> Result<Self, Problem> {
         let host = security::host(request)?;
-        let host = host.ok_or_else(|| Problem::malformed_request("there is no Host header"))?;
+        let host = host.ok_or_else(|| Problem::malformed_request("missing Host header"))?;
         let Some(supervisor) = app.fleet.supervisor() else {
             let process_id = std::process::id().try_into().ok();
             let (address, does) = (host.to_string(), ProcessState::Serves);
@@ -264,8 +264,7 @@ pub struct TargetsReply {
     targets: Vec<String>,
 }
 
-/// Tells Prometheus where the metrics of each server process are. It is what `http_sd_configs`
-/// reads.
+/// Lists each server process as a scrape target, for Prometheus `http_sd_configs`.
 #[utoipa::path(
     get,
     path = "/targets",

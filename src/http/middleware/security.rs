@@ -77,17 +77,17 @@ impl Guard {
             && !FOR_ANY_NAME.contains(&request.uri().path())
         {
             return Err(Problem::refused(format!(
-                "{} is not a name of this server; --allowed-hosts would make it one",
+                "host {} is not allowed; add it to --allowed-hosts",
                 host.host()
             )));
         }
         let is_effective = !request.method().is_safe() || EFFECTIVE.contains(&request.uri().path());
         if is_effective && is_for_another_site(request.headers(), host.as_ref()) {
-            let detail = "a page of another site had this request sent; type or paste the URL";
+            let detail = "cross-site request rejected; type or paste the URL instead";
             return Err(Problem::refused(detail));
         }
         if is_effective && is_ahead(request.headers()) {
-            let detail = "a browser loads this ahead, and nobody has asked for it yet";
+            let detail = "browser prefetch rejected, because it has side effects";
             return Err(Problem::refused(detail));
         }
         Ok(())
@@ -129,14 +129,14 @@ pub(in crate::http) fn host(request: &Request) -> Result<Option<Authority>, Prob
     let (first, second) = (named.next(), named.next());
     let is_needed = request.version() == Version::HTTP_11 && request.uri().authority().is_none();
     match first {
-        None if is_needed => Err(Problem::malformed_request("there is no Host header")),
+        None if is_needed => Err(Problem::malformed_request("missing Host header")),
         None => Ok(request.uri().authority().cloned()),
         Some(_) if second.is_some() => {
-            Err(Problem::malformed_request("there are several Host headers"))
+            Err(Problem::malformed_request("multiple Host headers"))
         }
         Some(host) => Authority::try_from(host.as_bytes())
             .map(Some)
-            .map_err(|_| Problem::malformed_request("the Host header names no host")),
+            .map_err(|_| Problem::malformed_request("invalid Host header")),
     }
 }
 
@@ -181,7 +181,7 @@ pub fn require_admin(expected: Option<&str>, headers: &HeaderMap) -> Result<(), 
     if scheme.eq_ignore_ascii_case(b"Bearer ") && bool::from(given.ct_eq(expected.as_bytes())) {
         return Ok(());
     }
-    Err(Problem::unauthorized("this server wants Authorization: Bearer with its admin token"))
+    Err(Problem::unauthorized("send the admin token as Authorization: Bearer TOKEN"))
 }
 
 #[cfg(test)]

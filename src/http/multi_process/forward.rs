@@ -53,9 +53,9 @@ pub fn is_of_all(method: &Method, uri: &Uri) -> bool {
 /// pages end here.
 pub async fn pass(supervisor: SocketAddr, stop: &CancellationToken, request: Request) -> Response {
     let reply = time::timeout(PATIENCE, send(supervisor, request)).await;
-    let reply = reply.unwrap_or_else(|_| Err("it takes too long".into()));
+    let reply = reply.unwrap_or_else(|_| Err("timed out".into()));
     let reply = reply.unwrap_or_else(|error| {
-        let detail = format!("the process that answers for all servers does not: {error}");
+        let detail = format!("the supervisor is not responding: {error}");
         let mut reply = Problem::draining(detail).into_response();
         // The supervisor adds these headers to its own replies.
         security::protect(&mut reply);
@@ -89,7 +89,7 @@ pub async fn ask_each(fleet: &Fleet, request: Request) -> Response {
         }
     };
     let mut asked: FuturesUnordered<_> = fleet.members().into_iter().map(ask).collect();
-    let detail = "the server that may know of it does not answer; /servers says what each does";
+    let detail = "the process that may hold the lease is not responding; see /servers";
     let (mut failed, mut unknown) = (None, None);
     while let Some(reply) = asked.next().await {
         match reply {

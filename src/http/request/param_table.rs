@@ -85,90 +85,88 @@ pub const PRODUCT: Parameter<Product> =
 pub const ONLY: Parameter<Product> = Parameter::new(
     "product",
     None,
-    "The only product whose locks are shown. Without it, the products are those that were last \
-     wanted or put on sale at this server.",
+    "Shows only this product's locks. By default, the products most recently requested or reset on \
+     this instance.",
 );
 pub const NAMED: Parameter<Product> = Parameter::new(
     "product",
     None,
-    "The name of the product. Unlike a path, a query can also name the products `.` and `..`.",
+    "The name of the product. Unlike a path, a query string can also specify the products `.` and \
+     `..`.",
 );
 pub const HOLDER: Parameter<OrderId> =
-    Parameter::new("order_id", None, "The id of the order that has the lease; `/locks` shows it.");
+    Parameter::new("order_id", None, "The ID of the order that holds the lease; see `/locks`.");
 pub const QUANTITY: Parameter<Quantity> =
-    Parameter::new("quantity", Some("1"), "How many units to buy.");
+    Parameter::new("quantity", Some("1"), "The number of units to buy.");
 pub const LOCK: Parameter<StrategyId> =
     Parameter::new("lock", Some("safe"), "The strategy. `/strategies` describes all of them.")
         .alias("lock_strategy");
 pub const STORE_OF: Parameter<StrategyId> = Parameter::new(
     "lock",
     None,
-    "A strategy. The request uses the store that this strategy sells from. Without it, a reset \
-     changes every store, and other requests read the store that the product was sold from.",
+    "Selects the store that this strategy sells from. By default, a reset applies to every store, \
+     and reads use the store that sold the product.",
 )
 .alias("lock_strategy");
 pub const DELAY: Parameter<Delay> = Parameter::new(
     "delay",
     Some("1ms"),
-    "How long the work between reading and writing the stock takes, at least. The timer has steps \
-     of 1 ms. A number without a unit is in µs.",
+    "Minimum duration of the simulated work between reading and writing the stock. The timer \
+     resolution is 1 ms. A number without a unit is in µs.",
 );
 pub const TTL: Parameter<Ttl> = Parameter::new(
     "ttl",
     Some("5s"),
-    "How long a lease lasts unless it is renewed. If a database session holds the lock: how long \
-     the database may be silent before the holder takes the lock for lost. A number without a unit \
-     is in ms.",
+    "The lock's TTL. For a lock held by a database session, how long the database may be \
+     unresponsive before the holder treats the lock as lost. A number without a unit is in ms.",
 );
 pub const EXTENSIONS: Parameter<Extensions> = Parameter::new(
     "extensions",
     Some("0"),
-    "How often a lease of `redlock` may be extended. During the work, it is extended every third \
-     of its ttl.",
+    "Maximum extensions of a `redlock` lease. During the work, it is extended every third of its \
+     TTL.",
 );
 pub const RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     Some("none"),
-    "What the buyer does if another buyer holds the lock, or has changed the stock first.",
+    "Retry policy when the lock is held, or after a version conflict.",
 );
 pub const MAX_RETRIES: Parameter<Retries> =
-    Parameter::new("max_retries", Some("15"), "How often the buyer tries again, at most.");
+    Parameter::new("max_retries", Some("15"), "The maximum number of retries.");
 pub const WAIT: Parameter<Wait> = Parameter::new(
     "wait",
     Some("10s"),
-    "How long the buyer goes on trying. When this time is over, there is one last try. Under row \
-     locks and `queue`, it is the longest time that the buyer waits. A number without a unit is in \
-     ms.",
+    "Timeout for acquiring the lock, with one final attempt at the deadline. For row locks and \
+     `queue`, the maximum time to block. A number without a unit is in ms.",
 );
 pub const BASE: Parameter<Wait> = Parameter::new(
     "base",
     Some("100ms"),
-    "The delay from which `retry` computes the delays between tries. A number without a unit is in \
-     ms.",
+    "The initial backoff of the retry policy. A number without a unit is in ms.",
 );
 pub const CAP: Parameter<Wait> = Parameter::new(
     "cap",
     Some("2s"),
-    "The longest delay between two tries. A number without a unit is in ms.",
+    "The maximum backoff between retries. A number without a unit is in ms.",
 );
 pub const FAULT: Parameter<Fault> = Parameter::new(
     "fault",
     None,
-    "A fault to inject, and the step of the purchase at which it happens. There may be several.",
+    "A fault to inject at a step of the purchase, such as `pause:2s@before-write`. May be \
+     repeated.",
 )
 .up_to(FAULTS_MAX);
 pub const ITEMS: Parameter<Item> = Parameter::new(
     "items",
     None,
-    "The items of a cart, instead of `product` and `quantity`. Either all of them are sold, or \
-     none. In a query string, each item is a JSON object.",
+    "The items of a cart, instead of `product` and `quantity`. They are sold atomically. In a \
+     query string, each item is a JSON object.",
 )
 .up_to(ITEMS_MAX);
 pub const ORDER: Parameter<LockOrder> = Parameter::new(
     "order",
     Some("sorted"),
-    "The order in which the locks of the items are taken: by the names of the products, or as \
-     given in the request.",
+    "The lock order for a cart: sorted by product name, or as given in the request.",
 );
 pub const STRICT: Parameter<bool> = Parameter::new(
     "strict",
@@ -182,45 +180,44 @@ pub const FORMAT: Parameter<Format> = Parameter::new(
     "`jsonl`: one JSON object per event. `edn`: one operation per line, for Jepsen's checkers.",
 );
 pub const VIEW: Parameter<View> =
-    Parameter::new("page", Some("live"), "The page whose changes are sent.");
+    Parameter::new("page", Some("live"), "The page to stream updates for.");
 pub const STOCK: Parameter<Units> =
-    Parameter::new("stock", Some("1"), "How many units to put on sale.");
+    Parameter::new("stock", Some("1"), "The new stock.");
 pub const KEEP: Parameter<Kept> = Parameter::new(
     "keep",
     None,
-    "How long Redis keeps the product after its last purchase, or `forever`. The default is the \
-     server's `--keep`. Products in SQL databases never expire. A number without a unit is in ms.",
+    "Idle expiry of the product in Redis, or `forever`. The default is the server's `--keep`. \
+     Products in SQL databases never expire. A number without a unit is in ms.",
 );
 pub const LESSON: Parameter<Lesson> =
-    Parameter::new("lesson", Some("no-lock"), "What the race shows.");
+    Parameter::new("lesson", Some("no-lock"), "The preset race to run.");
 pub const RACING: Parameter<StrategyId> =
-    Parameter::new("lock", None, "The strategies. There is a race under each of them in turn.")
+    Parameter::new("lock", None, "The strategies to race, one after another.")
         .up_to(LOCKS_MAX);
 pub const BUYERS: Parameter<Buyers> =
-    Parameter::new("buyers", None, "How many buyers come, all at the same instant.");
+    Parameter::new("buyers", None, "The number of concurrent clients.");
 pub const RACED_FOR: Parameter<OnSale> =
-    Parameter::new("stock", None, "How many units are on sale.");
+    Parameter::new("stock", None, "The initial stock.");
 pub const WORK: Parameter<Brief> = Parameter::new(
     "work",
     None,
-    "How long the work between reading and writing the stock takes. A number without a unit is in \
-     ms.",
+    "Duration of the simulated work between reading and writing the stock. A number without a unit \
+     is in ms.",
 );
 pub const RACE_TTL: Parameter<Brief> = Parameter::new(
     "ttl",
     None,
-    "How long a lease lasts unless it is renewed. A number without a unit is in ms.",
+    "The lock's TTL. A number without a unit is in ms.",
 );
 pub const RACE_RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     None,
-    "What a buyer does if another buyer holds the lock, or has changed the stock first.",
+    "Retry policy when the lock is held, or after a version conflict.",
 );
 pub const SEED: Parameter<Seed> = Parameter::new(
     "seed",
     None,
-    "The seed of the random numbers, on which the order of the buyers and their delays depend. \
-     Without it, the server chooses one.",
+    "Random seed for the order of clients and for jitter. By default, the server chooses one.",
 );
 
 impl AnyParameter {
@@ -244,10 +241,10 @@ impl AnyParameter {
     }
 }
 
-pub const BODY: &str = "The parameters can be in the query string, in the body, or in both. If \
-                        both have the same parameter, the value in the body is ignored. A member \
-                        that is `null` counts as absent, except `quantity` in a purchase without \
-                        `items`. Numbers and booleans are also accepted as strings.";
+pub const BODY: &str = "Parameters can be in the query string, the body, or both. The query string \
+                        takes precedence. A `null` member counts as absent, except `quantity` in a \
+                        purchase without `items`. Numbers and booleans are also accepted as \
+                        strings.";
 
 pub type Parameters = &'static [&'static AnyParameter];
 
@@ -290,7 +287,7 @@ pub fn describe_query(parameters: Parameters) -> Vec<path::Parameter> {
         let about = if name == parameter.name {
             parameter.about.to_owned()
         } else {
-            format!("Another name of `{}`. Use only one of the two.", parameter.name)
+            format!("Alias of `{}`. Use only one of the two.", parameter.name)
         };
         ParameterBuilder::new()
             .name(name)

@@ -197,7 +197,7 @@ impl Input for OrderId {
     }
 
     fn valid() -> Valid {
-        "32 hexadecimal digits in lower case".into()
+        "32 lowercase hexadecimal digits".into()
     }
 
     fn schema() -> ObjectBuilder {
@@ -250,7 +250,7 @@ impl Input for Item {
 
     fn valid() -> Valid {
         let (product, quantity) = (Product::valid(), Quantity::valid());
-        let quantity = format!("{quantity}; 1 if it is missing");
+        let quantity = format!("{quantity}; default 1");
         format!("an object with \"product_id\" ({product}) and \"quantity\" ({quantity})").into()
     }
 

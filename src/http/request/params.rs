@@ -76,7 +76,7 @@ impl<'a> Fields<'a> {
     /// changed.
     pub async fn read(parts: &'a Parts, body: Body, known: Parameters) -> Result<Self, Problem> {
         if parts.method == Method::HEAD {
-            let detail = "HEAD is not allowed, for GET has effects";
+            let detail = "HEAD is not allowed, because GET on this route has side effects";
             return Err(Problem::method_not_allowed(detail));
         }
         let (mut members, mut nulls) = (Named::new(), Vec::new());
@@ -355,7 +355,7 @@ pub async fn read_bytes(body: Body) -> Result<Vec<u8>, Problem> {
     let (announced, mut read) = (body.size_hint().lower(), 0);
     let collected = time::timeout(BODY_TIMEOUT, collect(body, &mut read)).await;
     if announced.max(read) > BODY_MAX as u64 {
-        return Err(Problem::body_too_large(format!("a body has at most {BODY_MAX} bytes")));
+        return Err(Problem::body_too_large(format!("the body exceeds {BODY_MAX} bytes")));
     }
     collected.unwrap_or_else(|_| {
         let seconds = BODY_TIMEOUT.as_secs();
@@ -368,7 +368,7 @@ async fn collect(mut body: Body, read: &mut u64) -> Result<Vec<u8>, Problem> {
     let mut bytes = Vec::new();
     while let Some(frame) = body.frame().await {
         let frame = frame
-            .map_err(|error| Problem::malformed_body(format!("the body broke off: {error}")))?;
+            .map_err(|error| Problem::malformed_body(format!("the body is incomplete: {error}")))?;
         let Some(data) = frame.data_ref() else { continue };
         *read += data.len() as u64;
         if *read <= BODY_MAX as u64 {

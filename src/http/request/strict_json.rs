@@ -50,7 +50,7 @@ impl<'de> Visitor<'de> for Reader {
         let mut members = Map::new();
         while let Some((name, Distinct(value))) = object.next_entry()? {
             if members.insert(name, value).is_some() {
-                return Err(A::Error::custom("an object has a member twice"));
+                return Err(A::Error::custom("duplicate key in an object"));
             }
         }
         Ok(Value::Object(members))

@@ -25,7 +25,7 @@ const PROBLEM_JSON: &str = "application/problem+json";
 /// When clients should try again, in seconds. A backend that was down may be back by then.
 const RETRY_AFTER: HeaderValue = HeaderValue::from_static("1");
 
-/// What would have been valid.
+/// The valid values.
 #[derive(Debug, Clone, Serialize, ToSchema)]
 #[serde(untagged)]
 pub enum Valid {
@@ -62,35 +62,35 @@ impl<T: Into<String>> From<T> for Valid {
     }
 }
 
-/// An error reply.
+/// An error response, as RFC 9457 problem details.
 #[must_use]
 #[derive(Debug, Clone, Default, Serialize, ToSchema)]
 pub struct Problem {
-    /// The kind of problem, for programs to compare.
+    /// The problem type: a stable identifier for clients to match on.
     #[schema(example = "urn:locklab:problem:invalid-parameter")]
     r#type: &'static str,
-    /// The kind of problem, in words.
+    /// A short summary of the problem type.
     pub title: &'static str,
     /// The HTTP status.
     status: u16,
     /// What is wrong with this request.
     pub detail: String,
-    /// The parameter that is not valid.
+    /// The invalid parameter.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     parameter: Option<String>,
-    /// What would have been valid.
+    /// The valid values, parameters or routes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     valid: Option<Valid>,
-    /// How the purchase ended, if it began.
+    /// The outcome of the purchase, if it started.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     outcome: Option<Outcome>,
-    /// The request that puts the product on sale that is missing.
+    /// The request that creates the missing product.
     #[serde(skip)]
     pub remedy: Option<String>,
-    /// Whether the problem stays for as long as this server runs.
+    /// Whether the error is permanent for this server process.
     #[serde(skip)]
     is_lasting: bool,
 }
@@ -113,31 +113,31 @@ macro_rules! kinds {
 
 impl Problem {
     kinds! {
-        invalid_parameter, BAD_REQUEST, "invalid-parameter", "A parameter is not valid";
+        invalid_parameter, BAD_REQUEST, "invalid-parameter", "Invalid parameter";
         malformed_body, BAD_REQUEST, "malformed-body", "The body is not a JSON object";
-        malformed_request, BAD_REQUEST, "malformed-request", "The request must name one host";
-        refused, FORBIDDEN, "refused", "The server refuses this request";
-        unauthorized, UNAUTHORIZED, "unauthorized", "The admin token is needed";
-        unknown_route, NOT_FOUND, "unknown-route", "There is no such route";
-        unknown_race, NOT_FOUND, "unknown-race", "There is no such race";
-        unknown_product, NOT_FOUND, "unknown-product", "The product is not on sale";
-        unknown_lease, NOT_FOUND, "unknown-lease", "There is no such lease";
+        malformed_request, BAD_REQUEST, "malformed-request", "Missing or invalid Host header";
+        refused, FORBIDDEN, "refused", "Request rejected";
+        unauthorized, UNAUTHORIZED, "unauthorized", "Admin token required";
+        unknown_route, NOT_FOUND, "unknown-route", "Route not found";
+        unknown_race, NOT_FOUND, "unknown-race", "Race not found";
+        unknown_product, NOT_FOUND, "unknown-product", "Product not found";
+        unknown_lease, NOT_FOUND, "unknown-lease", "Lease not found";
         method_not_allowed, METHOD_NOT_ALLOWED, "method-not-allowed",
-            "The route has no such method";
-        slow_body, REQUEST_TIMEOUT, "slow-body", "The body did not arrive in time";
+            "Method not allowed";
+        slow_body, REQUEST_TIMEOUT, "slow-body", "Request body timed out";
         body_too_large, PAYLOAD_TOO_LARGE, "body-too-large", "The body is too large";
         media_type, UNSUPPORTED_MEDIA_TYPE, "unsupported-media-type", "The body is not JSON";
-        race_under_way, CONFLICT, "race-under-way", "Another race is under way";
-        key_in_use, CONFLICT, "idempotency-key-in-use", "The purchase is still being carried out";
+        race_under_way, CONFLICT, "race-under-way", "Another race is running";
+        key_in_use, CONFLICT, "idempotency-key-in-use", "The purchase is still in progress";
         key_reused, UNPROCESSABLE_ENTITY, "idempotency-key-reused",
             "The Idempotency-Key was used for another purchase";
-        queue_full, TOO_MANY_REQUESTS, "queue-full", "Too many buyers wait for the product";
-        unavailable, SERVICE_UNAVAILABLE, "unavailable", "A backend cannot be used";
-        silent, SERVICE_UNAVAILABLE, "silent-servers", "A server behind this port does not answer";
+        queue_full, TOO_MANY_REQUESTS, "queue-full", "The product's queue is full";
+        unavailable, SERVICE_UNAVAILABLE, "unavailable", "Backend unavailable";
+        silent, SERVICE_UNAVAILABLE, "silent-servers", "A server process is not responding";
         overload, SERVICE_UNAVAILABLE, "overload", "The server is overloaded";
-        draining, SERVICE_UNAVAILABLE, "draining", "The server is stopping";
-        crashed, INTERNAL_SERVER_ERROR, "crashed", "A fault crashed the purchase";
-        internal, INTERNAL_SERVER_ERROR, "internal", "The server failed";
+        draining, SERVICE_UNAVAILABLE, "draining", "The server is shutting down";
+        crashed, INTERNAL_SERVER_ERROR, "crashed", "Crashed by an injected fault";
+        internal, INTERNAL_SERVER_ERROR, "internal", "Internal error";
     }
 
     pub fn status(&self) -> StatusCode {
@@ -172,10 +172,10 @@ impl Problem {
     /// strategy, a reset would also change what other stores have of the product.
     pub fn absent(product: &Product, strategy: Option<StrategyId>) -> Self {
         let lock = strategy.map(|strategy| strategy.row().name);
-        let under = lock.map(|lock| format!(" under {lock}")).unwrap_or_default();
+        let under = lock.map(|lock| format!(" under `{lock}`")).unwrap_or_default();
         let lock = lock.map(|lock| format!("&lock={lock}")).unwrap_or_default();
         let reset = format!("reset?product={product}&stock=1{lock}");
-        let detail = format!("product {product} is not on sale{under}; to sell it, POST /{reset}");
+        let detail = format!("product {product} not found{under}; to create it, POST /{reset}");
         Self { remedy: Some(reset), ..Self::unknown_product(detail) }
     }
 
@@ -191,7 +191,7 @@ impl Problem {
                 Self::crashed(error.to_string())
             }
             (_, Some(failure)) => Self::internal(failure.to_string()),
-            (_, None) => Self::internal("the purchase failed without a reason"),
+            (_, None) => Self::internal("the purchase failed for an unknown reason"),
         };
         problem.outcome = Some(outcome);
         problem
@@ -291,18 +291,20 @@ pub fn describe_problems(operation: &mut openapi::path::Operation) {
 
 fn about(status: u16) -> &'static str {
     match status {
-        400 => "A parameter, the body or the Host header is not valid; nothing was changed",
-        403 => "The request is for another host or from another site's page; nothing was changed",
-        401 => "The admin token is needed",
-        404 => "The product is not on sale",
-        409 => "A purchase with this Idempotency-Key is still being carried out",
+        400 => "Invalid parameter, body or Host header; nothing was changed",
+        403 => "Host not allowed, or a cross-site request; nothing was changed",
+        401 => "Admin token required",
+        404 => "Product not found",
+        409 => "A purchase with this Idempotency-Key is still in progress",
         429 => "The queue is full, or its length × delay exceeds wait; see Retry-After",
         422 => "The Idempotency-Key was used for another purchase",
-        408 => "The body did not arrive in time",
+        408 => "Request body timed out",
         413 => "The body is too large",
         415 => "The body is not JSON",
-        500 => "A backend refused a command, the server failed, or a fault crashed the purchase",
-        _ => "A backend cannot be used, or the server is stopping or overloaded; see Retry-After",
+        500 => "A backend rejected a command, an injected fault crashed the purchase, or an \
+                internal error",
+        _ => "A backend is unavailable, or the server is shutting down or overloaded; see \
+              Retry-After",
     }
 }
 

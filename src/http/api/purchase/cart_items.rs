@@ -23,7 +23,7 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
         return Ok((vec![Item { product, quantity }], false));
     }
     if let Some(beside) = [&PRODUCT.any, &QUANTITY.any].into_iter().find(|it| fields.has(it)) {
-        let detail = format!("parameter {:?} is given beside \"items\"", beside.name);
+        let detail = format!("parameter {:?} cannot be combined with \"items\"", beside.name);
         return Err(Problem::invalid(beside.name, detail, "either items, or product and quantity"));
     }
     let mut items: Vec<Item> = Vec::new();
@@ -63,11 +63,11 @@ pub fn join(items: &[Item], strategy: StrategyId, backends: &Backends) -> Result
     if backends.can_join(strategy.row(), items) {
         return Ok(());
     }
-    let valid = "products whose names are alike up to a colon, such as shoes:red and shoes:blue, \
+    let valid = "products with the same prefix before a colon, such as shoes:red and shoes:blue, \
                  or a strategy that sells from a database";
     let detail = format!(
-        "items: they are in different slots of the Redis Cluster, which cannot sell them in one \
-         step; expected {valid}"
+        "items: Redis Cluster cannot sell products in different hash slots atomically; expected \
+         {valid}"
     );
     Err(Problem::invalid(ITEMS.name, detail, valid))
 }

@@ -26,7 +26,7 @@ pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Durat
         }
         _ if is_voted_on && validity(ttl).is_zero() => {
             let valid = format!("at least 3 ms under {}", strategy.row().name);
-            let detail = format!("ttl: expected {valid}, whose nodes may have clocks that drift");
+            let detail = format!("ttl: expected {valid}, to allow for clock drift");
             Err(Problem::invalid(TTL.name, detail, valid))
         }
         _ => Ok(ttl),

@@ -18,70 +18,70 @@ use locklab_shop::{
 /// The id of this process. The operating system is asked once, and not for each reply.
 static PROCESS_ID: LazyLock<u32> = LazyLock::new(std::process::id);
 
-/// How a purchase ended. The first seven members are the same as in the PHP lab.
+/// The result of a purchase.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct PurchaseReply {
     /// Whether the units were sold.
     success: bool,
-    /// The id of the process that served the purchase.
+    /// The ID of the process that served the request.
     process_id: u32,
-    /// Whether the lock was granted; true for strategies that need none.
+    /// Whether the lock was acquired. Always true for strategies that use no lock, such as `none`
+    /// and `atomic`.
     lock_acquired: bool,
-    /// The stock that was read; −1 if it was not read, and for a cart, which has numbers for each
-    /// item.
+    /// The stock as read; −1 if it was not read, and for a cart (see `items`).
     stock_before: i64,
     /// The stock after the purchase; −1 if it was never read, and for a cart.
     stock_after: i64,
-    /// How long the whole purchase took, with the release of the lock.
+    /// Total time in milliseconds, including the lock release.
     duration_ms: f64,
-    /// Why nothing was sold; null if something was.
+    /// Why nothing was sold; null on success.
     error: Option<String>,
-    /// How the purchase ended.
+    /// The outcome of the purchase.
     outcome: Outcome,
     /// The name of the strategy.
     lock: &'static str,
-    /// The id of the order; null if nothing was sold.
+    /// The order ID; null if nothing was sold.
     order_id: Option<String>,
-    /// Tries after the first: to get the lock, or to sell if the strategy has no lock.
+    /// Retries of the lock acquisition, or of the sale if the strategy uses no lock.
     retries: u32,
-    /// How long the buyer waited for the lock, until it was granted or the buyer gave up.
+    /// Time spent waiting for the lock, in milliseconds, whether or not it was acquired.
     wait_ms: f64,
-    /// Time from the grant of the lock to the end of its release; 0 if no lock was held.
+    /// Time from acquiring the lock until its release completed, in milliseconds; 0 if no lock was
+    /// held.
     hold_ms: f64,
     /// The fencing token of the lease; null for strategies that issue none, and for a cart.
     fencing_token: Option<u64>,
-    /// Whether a lease ended before the purchase was done with it; null in the repeated answer to
-    /// an earlier request, which does not include this.
+    /// Whether a lock expired before the purchase finished; null in an idempotent replay.
     ttl_violated: Option<bool>,
-    /// How the nodes answered at the last try, if several nodes grant the lock together.
+    /// The nodes' votes in the last attempt, for a quorum lock such as `redlock`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     votes: Option<Votes>,
-    /// Why the purchase was carried out without its lock. Only a strategy that is also protected in
-    /// another way does this.
+    /// Why the purchase continued without its lock. Only strategies with a second safeguard do
+    /// this.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     degraded: Option<String>,
-    /// How often leases were extended, if the request asked for extensions.
+    /// The number of lease extensions, if the request allowed any.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     extensions: Option<u32>,
-    /// How durations without a unit were understood, such as `{"delay":"100us"}`.
+    /// The units assumed for durations given without one, such as `{"delay":"100us"}`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub understood: Option<BTreeMap<&'static str, String>>,
-    /// The items of a cart, in the order in which their locks were taken.
+    /// The items of a cart, in lock order.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     items: Option<Vec<ItemReply>>,
 }
 
-/// What happened to one item of a cart.
+/// The result for one item of a cart.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ItemReply {
     /// The product.
     product_id: String,
-    /// How many units the buyer wants.
+    /// The number of units requested.
     quantity: u32,
     /// The stock that was read; −1 if it was not read.
     stock_before: i64,
@@ -94,7 +94,7 @@ pub struct ItemReply {
 impl IntoResponses for PurchaseReply {
     fn responses() -> Responses {
         let decided = [
-            (200, "The purchase was decided"),
+            (200, "The attempt completed; see `outcome`"),
             (409, "With strict: sold_out or conflict"),
             (412, "With strict: fenced or lost"),
             (423, "With strict: busy"),
