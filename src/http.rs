@@ -85,7 +85,11 @@ fn routes() -> OpenApiRouter<Arc<App>> {
 
 #[derive(OpenApi)]
 #[openapi(
-    info(title = "Locklab", description = "A test bed for distributed locks: sells limited stock and detects overselling."),
+    info(
+        title = "Locklab",
+        description = "A test bed for distributed locks: sells limited stock and detects \
+                       overselling.",
+    ),
     // The router adds those that the attributes of routes name.
     components(schemas(
         api::history::EventReply,
@@ -274,12 +278,28 @@ fn handle(app: &Arc<App>, routes: &Routes, request: Request) -> impl Future<Outp
 }
 
 async fn no_such_route(request: Request) -> Problem {
-    let (path, routes) = (request::params::shorten(request.uri().path()), ROUTES.join(" "));
-    Problem::unknown_route(format!("no route {path}; there are {routes}"))
+    let path = request::params::shorten(request.uri().path());
+    Problem::no_route(&path, closest_route(&path).as_deref(), &ROUTES)
+}
+
+/// The path that a client most likely meant. Corrects the first segment that resembles a route, and
+/// drops a prefix such as `/v1` and a trailing slash.
+fn closest_route(path: &str) -> Option<String> {
+    let names: Vec<&str> = ROUTES.iter().filter_map(|route| route.split('/').nth(1)).collect();
+    let mut segments = path.split('/').filter(|segment| !segment.is_empty());
+    let name = segments.find_map(|segment| locklab_cli::suggest(segment, &names))?;
+    let corrected = segments.fold(format!("/{name}"), |start, segment| start + "/" + segment);
+    if known_route(&corrected).is_some() {
+        return Some(corrected);
+    }
+    ROUTES.iter().find(|route| route.split('/').nth(1) == Some(name)).cloned()
 }
 
 async fn no_such_method(request: Request) -> Problem {
-    Problem::method_not_allowed(format!("{} is not allowed; see the Allow header", request.method()))
+    Problem::method_not_allowed(format!(
+        "{} is not allowed; see the Allow header",
+        request.method()
+    ))
 }
 
 #[cfg(test)]

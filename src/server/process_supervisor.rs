@@ -169,7 +169,9 @@ impl Post<'_> {
             self.restarts = self.restarts.saturating_add(1);
             match self.start().await {
                 Ok(process) => return process,
-                Err(error) => tracing::error!(%error, "restart failed; retrying in {} ms", pause.as_millis()),
+                Err(error) => {
+                    tracing::error!(%error, "restart failed; retrying in {} ms", pause.as_millis())
+                }
             }
         }
     }

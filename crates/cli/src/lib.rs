@@ -6,6 +6,7 @@ mod advise;
 mod anomaly;
 mod charge;
 mod choose_ttl;
+mod command_groups;
 mod compare;
 mod config;
 mod embed;
@@ -24,6 +25,7 @@ mod scenarios;
 mod secret;
 mod server_process;
 mod sql_connection;
+mod suggestion;
 mod tls;
 
 use std::io::{self, Write};
@@ -56,6 +58,8 @@ pub use self::scenarios::Scenario;
 pub use self::secret::Secret;
 pub use self::server_process::MemberArgs;
 pub use self::sql_connection::DatabaseArgs;
+#[doc(hidden)]
+pub use self::suggestion::suggest;
 pub use self::tls::TlsArgs;
 
 /// The exit code for invalid usage or configuration: `EX_USAGE` of sysexits.h.
@@ -70,8 +74,7 @@ const EXIT_CODES: &str = "\
     2 something was not measured; 64 invalid usage; 128 + N stopped by signal N";
 
 /// The text below the list of commands.
-const AFTER: &str =
-    "`locklab COMMAND --help` lists the flags of a command, such as `serve`.";
+const AFTER: &str = "`locklab COMMAND --help` lists the flags of a command, such as `serve`.";
 
 /// A test bed for distributed locks: sells limited stock and detects overselling.
 #[derive(Debug, Parser)]
@@ -110,7 +113,10 @@ impl Cli {
                 Self::command_line_with(extra).mut_arg(flag, |flag| flag.env(None::<&'static str>));
             matches = command.try_get_matches_from_mut(environment::arguments());
         }
-        let matches = matches.map_err(|error| environment::name_variable(error, &mut command))?;
+        let matches = matches.map_err(|error| {
+            let error = suggestion::add_to_error(error, &command);
+            environment::name_variable(error, &mut command)
+        })?;
         for flag in scenarios::without_effect(&matches) {
             writeln!(io::stderr(), "locklab: {flag}").ok();
         }
@@ -131,6 +137,7 @@ impl Cli {
     #[must_use]
     pub fn command_line_with(extra: &[clap::Command]) -> clap::Command {
         let command = Self::command().subcommands(extra).mut_subcommands(HoldsFormat::augment);
+        let command = command_groups::with_grouped_help(command);
         man_pages::with_inherited_flags(command.mut_args(|flag| flag.global(true)))
     }
 }

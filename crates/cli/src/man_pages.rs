@@ -73,7 +73,8 @@ fn pages(command_line: &Command) -> Command {
 const ELSEWHERE: &str = "Embedded servers are started by default. To use your own, see `locklab \
                          serve --help` for flags and variables such as --redis-url and REDIS_URL.";
 /// Says why some scenarios use none of these flags.
-const PRIVATE: &str = "This command injects faults into its servers, so it uses only embedded ones.";
+const PRIVATE: &str =
+    "This command injects faults into its servers, so it uses only embedded ones.";
 
 /// Gives every subcommand the flags of the configuration. The help of `serve` explains them. The
 /// help of other subcommands hides them, so that it shows only what the subcommand is about.

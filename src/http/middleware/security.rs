@@ -131,9 +131,7 @@ pub(in crate::http) fn host(request: &Request) -> Result<Option<Authority>, Prob
     match first {
         None if is_needed => Err(Problem::malformed_request("missing Host header")),
         None => Ok(request.uri().authority().cloned()),
-        Some(_) if second.is_some() => {
-            Err(Problem::malformed_request("multiple Host headers"))
-        }
+        Some(_) if second.is_some() => Err(Problem::malformed_request("multiple Host headers")),
         Some(host) => Authority::try_from(host.as_bytes())
             .map(Some)
             .map_err(|_| Problem::malformed_request("invalid Host header")),

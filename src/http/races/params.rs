@@ -41,7 +41,8 @@ impl RaceRequest {
         if let Some(strange) = RaceParameters::ALL.iter().find(is_strange) {
             let takes = RaceParameters::ALL.iter().map(|it| it.name).filter(|it| lesson.takes(it));
             let valid = takes.collect::<Vec<_>>().join(", ");
-            let detail = format!("lesson {name} does not take {:?}; it takes {valid}", strange.name);
+            let detail =
+                format!("lesson {name} does not take {:?}; it takes {valid}", strange.name);
             return Err(Problem::invalid(strange.name, detail, valid));
         }
         let mut locks = Vec::new();

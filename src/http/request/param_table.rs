@@ -73,7 +73,7 @@ impl<T: Input> Parameter<T> {
         self
     }
 
-    /// Adds a second name, which the parameter had in the PHP lab.
+    /// Adds a second accepted name, kept for compatibility.
     const fn alias(mut self, alias: &'static str) -> Self {
         self.any.alias = Some(alias);
         self
@@ -181,8 +181,7 @@ pub const FORMAT: Parameter<Format> = Parameter::new(
 );
 pub const VIEW: Parameter<View> =
     Parameter::new("page", Some("live"), "The page to stream updates for.");
-pub const STOCK: Parameter<Units> =
-    Parameter::new("stock", Some("1"), "The new stock.");
+pub const STOCK: Parameter<Units> = Parameter::new("stock", Some("1"), "The new stock.");
 pub const KEEP: Parameter<Kept> = Parameter::new(
     "keep",
     None,
@@ -192,23 +191,18 @@ pub const KEEP: Parameter<Kept> = Parameter::new(
 pub const LESSON: Parameter<Lesson> =
     Parameter::new("lesson", Some("no-lock"), "The preset race to run.");
 pub const RACING: Parameter<StrategyId> =
-    Parameter::new("lock", None, "The strategies to race, one after another.")
-        .up_to(LOCKS_MAX);
+    Parameter::new("lock", None, "The strategies to race, one after another.").up_to(LOCKS_MAX);
 pub const BUYERS: Parameter<Buyers> =
     Parameter::new("buyers", None, "The number of concurrent clients.");
-pub const RACED_FOR: Parameter<OnSale> =
-    Parameter::new("stock", None, "The initial stock.");
+pub const RACED_FOR: Parameter<OnSale> = Parameter::new("stock", None, "The initial stock.");
 pub const WORK: Parameter<Brief> = Parameter::new(
     "work",
     None,
     "Duration of the simulated work between reading and writing the stock. A number without a unit \
      is in ms.",
 );
-pub const RACE_TTL: Parameter<Brief> = Parameter::new(
-    "ttl",
-    None,
-    "The lock's TTL. A number without a unit is in ms.",
-);
+pub const RACE_TTL: Parameter<Brief> =
+    Parameter::new("ttl", None, "The lock's TTL. A number without a unit is in ms.");
 pub const RACE_RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     None,

@@ -203,11 +203,9 @@ fn insert<'a>(
 ) -> Result<(), Problem> {
     let Some(parameter) = known.iter().find(|it| it.names().any(|it| it == name)) else {
         let name = shorten(name);
-        let names: Vec<&str> = known.iter().flat_map(|it| it.names()).collect();
-        let valid = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
-        let names = Valid::OneOf(names.into_iter().map(str::to_owned).collect());
-        let meant = meant(&names, &name);
-        let detail = format!("unknown parameter {name:?}{meant}; valid: {valid}");
+        let names =
+            Valid::OneOf(known.iter().flat_map(|it| it.names()).map(str::to_owned).collect());
+        let detail = format!("unknown parameter {name:?}{}", names.suggestion(&name));
         return Err(Problem::invalid(&name, detail, names));
     };
     // Typed clients send every field, and `null` for those that are not set.
@@ -247,19 +245,20 @@ fn invalid(name: &str, field: &Field, valid: Valid) -> Problem {
         Field::Text(text) => format!("{:?}", shorten(text)),
         Field::Json(value) => shorten(&value.to_string()),
     };
-    let meant = meant(&valid, given.trim_matches('"'));
-    let detail = format!("parameter {name:?}: expected {valid}; got {given}{meant}");
+    let detail = match &valid {
+        Valid::Words(words) => format!("parameter {name:?}: expected {words}; got {given}"),
+        // The list follows in the `valid` member.
+        Valid::OneOf(_) => {
+            let suggestion = valid.suggestion(given.trim_matches('"'));
+            format!("parameter {name:?}: invalid value {given}{suggestion}")
+        }
+    };
     Problem::invalid(name, detail, valid)
 }
 
 /// Reads the names and values of a form, or of a query.
 pub fn pairs(text: &[u8]) -> Given {
     form_urlencoded::parse(text).into_owned().collect()
-}
-
-/// A "did you mean" suffix for an error message.
-fn meant(valid: &Valid, given: &str) -> String {
-    valid.like(given).map(|it| format!(" (did you mean {it:?}?)")).unwrap_or_default()
 }
 
 /// Cuts the text of a client, so that replies and logs do not repeat kilobytes of it.

@@ -36,15 +36,16 @@ pub enum Valid {
 }
 
 impl Valid {
-    /// The closest valid value, for a "did you mean" hint.
-    pub fn like(&self, given: &str) -> Option<&str> {
-        /// How alike two words have to be: this is what the command line uses, too.
-        const ALIKE: f64 = 0.7;
-        let Self::OneOf(valid) = self else { return None };
-        let all = valid.iter().map(|it| (strsim::jaro(given, it), it.as_str()));
-        let alike = all.filter(|(alike, _)| *alike > ALIKE);
-        alike.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, valid)| valid)
+    /// The "did you mean" suffix for an error message; empty if no valid value is close.
+    pub fn suggestion(&self, given: &str) -> String {
+        let Self::OneOf(valid) = self else { return String::new() };
+        let valid: Vec<&str> = valid.iter().map(String::as_str).collect();
+        did_you_mean(locklab_cli::suggest(given, &valid))
     }
+}
+
+fn did_you_mean(suggestion: Option<&str>) -> String {
+    suggestion.map(|it| format!("; did you mean {it:?}?")).unwrap_or_default()
 }
 
 impl fmt::Display for Valid {
@@ -148,8 +149,25 @@ impl Problem {
     pub fn refusal(&self) -> String {
         match self.status() {
             StatusCode::UNAUTHORIZED => "That is not the admin token of this server.".to_owned(),
+            _ => self.detail_for_page(),
+        }
+    }
+
+    /// The detail and the list of valid values. JSON has the list only in `valid`, but a page shows
+    /// only the detail.
+    fn detail_for_page(&self) -> String {
+        match &self.valid {
+            Some(Valid::OneOf(valid)) if !valid.is_empty() => {
+                format!("{} (valid: {})", self.detail, valid.join(", "))
+            }
             _ => self.detail.clone(),
         }
+    }
+
+    /// The 404 for a path that matches none of `routes`.
+    pub fn no_route(path: &str, suggestion: Option<&str>, routes: &[String]) -> Self {
+        let detail = format!("no route {path}{}", did_you_mean(suggestion));
+        Self { valid: Some(Valid::OneOf(routes.to_vec())), ..Self::unknown_route(detail) }
     }
 
     /// Makes the problem of a parameter that is not valid. `valid` says what would have been.
@@ -230,8 +248,9 @@ impl IntoResponse for Problem {
             }
             _ => {}
         }
-        // For people, it is shown as a page.
-        response.extensions_mut().insert(self);
+        // Browsers get it as a page.
+        let detail = self.detail_for_page();
+        response.extensions_mut().insert(Self { detail, ..self });
         response
     }
 }
@@ -301,10 +320,8 @@ fn about(status: u16) -> &'static str {
         408 => "Request body timed out",
         413 => "The body is too large",
         415 => "The body is not JSON",
-        500 => "A backend rejected a command, an injected fault crashed the purchase, or an \
-                internal error",
-        _ => "A backend is unavailable, or the server is shutting down or overloaded; see \
-              Retry-After",
+        500 => "A backend rejected a command, an injected crash, or an internal error",
+        _ => "A backend is down, or the server is overloaded or shutting down; see Retry-After",
     }
 }
 

@@ -7,3 +7,4 @@ mod lock_holders;
 mod openapi;
 mod overload;
 mod security;
+mod suggestions;

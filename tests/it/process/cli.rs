@@ -19,16 +19,16 @@ use crate::support::{
 #[test]
 fn invalid_usage_is_exit_code_64() {
     for (arguments, told) in [
-        (&["leader", "--lock", "fence"][..], "a similar value exists: 'fenced'"),
-        (&["leadr"], "a similar subcommand exists: 'leader'"),
-        (&["leader", "--candidate", "3"], "a similar argument exists: '--candidates'"),
+        (&["leader", "--lock", "fence"][..], "did you mean 'fenced'?"),
+        (&["leadr"], "did you mean 'leader'?"),
+        (&["leader", "--candidate", "3"], "did you mean '--candidates'?"),
         (&["--embed", "oracle"], "postgres, mysql, all]"),
         (&["--embed", "sentinel,cluster"], "only one of redis, sentinel and cluster"),
         (&["--allowed-hosts", "a.example:80"], "expected a name without scheme and port"),
         (&["--listen", "localhost"], "expected an IP address and a port, such as 127.0.0.1:8080"),
         (&["--log", "=nonsense="], "expected error, warn, info, debug, trace, or a filter such as"),
-        (&["--log", "warning"], "warning is no level; expected error, warn, info"),
-        (&["oversell", "--log", "warning"], "warning is no level"),
+        (&["--log", "warning"], "warning is not a log level; expected error, warn, info"),
+        (&["oversell", "--log", "warning"], "warning is not a log level"),
         (&["--redlock-urls", "redis://127.0.0.1:1"], "expected 3 to 9 URLs, got 1"),
         (
             &["--redlock-urls", "redis://[::1]:1,redis://[::1]:1,redis+cluster://[::1]:1"],
@@ -173,7 +173,7 @@ async fn address_in_use_is_reported() {
     let output = run(&["--listen", &address]);
     assert_eq!(output.status.code(), Some(1));
     let shown = text(&output.stderr);
-    assert!(shown.contains(&address) && shown.contains("name another with --listen"), "{shown}");
+    assert!(shown.contains(&address) && shown.contains("another address with --listen"), "{shown}");
 }
 
 #[tokio::test]
@@ -205,16 +205,64 @@ async fn empty_flag_counts_as_unset() {
     assert!(server.reason_against("etcd").await.contains("--embed etcd"));
 }
 
-/// The subcommands that help names.
+#[test]
+fn typos_and_guesses_get_a_suggestion_before_the_list() {
+    for (arguments, meant) in [
+        (&["oversell", "--lock=redis"][..], "safe"),
+        (&["oversell", "--lock=none,save"], "safe"),
+        (&["compare", "--lock", "pg"], "postgres-row"),
+        (&["leader", "--lock=redis"], "fenced"),
+        (&["retry", "--retry=backoff"], "exponential"),
+        (&["--embed=zk"], "zookeeper"),
+        (&["oversell", "--strategy=safe"], "--lock"),
+        (&["oversell", "--clients", "5"], "--concurrency"),
+        (&["oversell", "--redis-ur=x"], "--redis-url"),
+        (&["--port=80"], "--listen"),
+        (&["bench"], "compare"),
+    ] {
+        let said = refused(arguments);
+        let tip = said.lines().find(|line| line.contains("tip:")).unwrap_or_default();
+        assert!(tip.ends_with(&format!("did you mean '{meant}'?")), "{arguments:?}: {said}");
+    }
+    let said = refused(&["oversell", "--lock=redis"]);
+    assert_eq!(said.matches("layered").count(), 1, "{said}");
+    assert!(said.find("did you mean") < said.find("layered"), "{said}");
+}
+
+/// The visible subcommands.
 fn subcommands() -> Vec<String> {
-    let help = text(&run(&["-h"]).stdout);
-    let list = help.lines().skip_while(|line| *line != "Commands:").skip(1);
-    let list = list.take_while(|line| !line.is_empty());
-    let names = list.filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
-    let names: Vec<String> = names.filter(|name| !name.is_empty()).map(str::to_owned).collect();
-    assert!(names.iter().any(|name| name == "leader"), "{help}");
-    assert!(!names.iter().any(|name| name == "candidate"), "{help}");
-    names.into_iter().filter(|name| name != "help").collect()
+    let command_line = locklab::program::command_line();
+    let visible = command_line.get_subcommands().filter(|it| !it.is_hide_set());
+    visible.map(|it| it.get_name().to_owned()).collect()
+}
+
+#[test]
+fn help_lists_every_command_in_one_group_on_one_line() {
+    for flag in ["-h", "--help"] {
+        let help = text(&run(&[flag]).stdout);
+        assert!(help.lines().all(|line| line.chars().count() <= 80), "{help}");
+        let (mut headings, mut listed) = (Vec::new(), Vec::new());
+        for (heading, lines) in help.split("\n\n").filter_map(|group| group.split_once(":\n")) {
+            headings.push(heading);
+            if heading == "Options" {
+                continue;
+            }
+            for line in lines.lines() {
+                let (name, summary) = line.trim().split_once("  ").expect(line);
+                assert!(summary.trim().starts_with(char::is_uppercase), "{line}");
+                let is_utility = ["completions", "man", "help"].contains(&name);
+                assert_eq!(heading == "Other", is_utility, "{name} is under {heading}");
+                listed.push(name.to_owned());
+            }
+        }
+        let groups = ["Run the server", "Choose and check a lock", "See locks fail", "Measure"];
+        assert_eq!(headings, [&groups[..], &["Other", "Options"][..]].concat(), "{help}");
+        let mut expected = subcommands();
+        expected.push("help".to_owned());
+        expected.sort();
+        listed.sort();
+        assert_eq!(listed, expected, "{help}");
+    }
 }
 
 /// The flags that a help names, in its order.
@@ -244,7 +292,7 @@ fn help_shows_only_its_commands_flags() {
     }
     let own = text(&command(&["healthcheck", "-h"]).output().unwrap().stdout);
     assert_eq!(flags(&own), ["help", "listen"], "{own}");
-    assert!(own.contains("Where the server listens"), "{own}");
+    assert!(own.contains("port of the server to check"), "{own}");
     let accepted = run(&["--log-format", "json", "healthcheck", "--stock", "1"]);
     assert_eq!(accepted.status.code(), Some(1), "{}", text(&accepted.stderr));
 }
@@ -333,14 +381,14 @@ fn manual_pages_name_every_subcommand_and_every_flag() {
     for flag in flags(&text(&run(&["serve", "--help"]).stdout)) {
         assert!(page.contains(&format!("--{flag}")), "--{flag}");
     }
-    for told in ["LOCKLAB_ETCD_TIMEOUT", "The longest wait for etcd", "Exit codes: 0"] {
+    for told in ["LOCKLAB_ETCD_TIMEOUT", "response timeout for etcd", "Exit codes: 0"] {
         assert!(page.contains(told), "{told}: {page}");
     }
     assert_eq!(fs::read_dir(&pages).unwrap().count(), subcommands.len() + 1, "and no more");
     assert!(!page.contains("candidate("), "{page}");
     let taken = run(&["man", "--dir", pages.join("locklab.1").to_str().unwrap()]);
     assert_eq!(taken.status.code(), Some(1));
-    assert!(text(&taken.stderr).contains("name a folder to write to"), "{}", text(&taken.stderr));
+    assert!(text(&taken.stderr).contains("a writable directory"), "{}", text(&taken.stderr));
     // Not every machine has one; what it would be given has been looked at.
     let groff = Command::new("groff")
         .args(["-k", "-man", "-Tutf8", "-ww"])
@@ -350,6 +398,6 @@ fn manual_pages_name_every_subcommand_and_every_flag() {
         assert!(rendered.stderr.is_empty(), "{}", text(&rendered.stderr));
         // It fills its lines with blanks.
         let words = text(&rendered.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words.contains("Where to listen"), "{words}");
+        assert!(words.contains("port to listen on"), "{words}");
     }
 }
