@@ -22,7 +22,7 @@ pub const EXAMPLES: [(&str, &str); 4] = [
     ("sh", include_str!("../workers/worker.sh")),
 ];
 
-/// Test your own Redis lock code, in any language, by fault injection
+/// Test your own Redis lock, in any language, by fault injection
 ///
 /// COMMAND is a worker: a small program that connects to REDIS_URL (or REDIS_HOST, REDIS_PORT and
 /// REDIS_PASSWORD) and acquires your lock once. While it holds the lock, it calls GET

@@ -73,7 +73,7 @@ pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
 /// A scenario, or a process that a scenario starts. `scenario::run` needs an arm for each variant.
 #[derive(Debug, Clone, Subcommand)]
 pub enum Scenario {
-    /// Recommend a lock for your use case, if you need one
+    /// Recommend a lock, or an alternative, for your use case
     Advise(AdviseArgs),
     /// Race concurrent clients for limited stock, and count oversells
     Oversell(OversellArgs),

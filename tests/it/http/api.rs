@@ -120,7 +120,7 @@ async fn unknown_routes_methods_and_products() {
     let server = Server::start(&[]);
     let reply = server.get("/purchases").await.with_status(404);
     assert_eq!(reply.header("content-type"), "application/problem+json");
-    assert!(reply.json["detail"].as_str().unwrap().contains("/purchase "), "{}", reply.text);
+    assert!(reply.json["detail"].as_str().unwrap().contains("\"/purchase\""), "{}", reply.text);
     let reply = server.exchange(server.request(Method::DELETE, "/purchase")).await.with_status(405);
     assert_eq!(reply.header("content-type"), "application/problem+json");
     assert_eq!(reply.header("allow"), "GET, POST");

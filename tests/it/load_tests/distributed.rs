@@ -80,7 +80,7 @@ async fn run_without_contention_across_machines_is_reported() {
     let [[half, _], _] = MACHINES;
     for (script, options, code, words) in [
         ("oversell-test.js", &[half][..], ABORTED, "set PRODUCT"),
-        ("oversell-test.js", &["PRODUCT=nothing"], ABORTED, "not on sale"),
+        ("oversell-test.js", &["PRODUCT=nothing"], ABORTED, "product nothing not found"),
         ("oversell-test.js", &["START_AT=1000000000"], ABORTED, "set a later time"),
         ("smoke-test.js", &["LOCKS=safe", "PRODUCT=sale"], ABORTED, "runs on one machine"),
         ("soak-test.js", &[half], ABORTED, "runs on one machine"),

@@ -206,7 +206,7 @@ async fn collector_outage_does_not_flood_the_log() {
     let (of_the_library, ours): (Vec<Value>, Vec<Value>) =
         lines.partition(|line| line["target"].as_str().unwrap().starts_with("opentelemetry"));
     assert_eq!(of_the_library, Vec::<Value>::new());
-    let told = |line: &&Value| line["message"].as_str().unwrap().contains("takes no spans");
+    let told = |line: &&Value| line["message"].as_str().unwrap().contains("dropping spans");
     let told: Vec<&Value> = ours.iter().filter(told).collect();
     assert!(!told.is_empty() && told.len() < 3, "{log}");
     assert_eq!((&told[0]["host"], &told[0]["port"]), (&"127.0.0.1".into(), &9.into()));

@@ -96,7 +96,7 @@ async fn killed_server_is_restarted() {
     assert_eq!(after[1]["address"], before[1]["address"]);
     assert!(server.stopped().await.success());
     let told = told.join().unwrap();
-    let line = told.lines().find(|line| line.contains("a server has ended")).expect(&told);
+    let line = told.lines().find(|line| line.contains("server process exited")).expect(&told);
     let names = ["server=2", &format!("pid={killed}"), "SIGKILL"];
     assert!(names.iter().all(|name| line.contains(name)), "{line}");
 }

@@ -91,7 +91,7 @@ async fn cut_short(scenario: &[&str], told: &'static str) -> String {
         signal::kill(Pid::from_raw(child.id().try_into().unwrap()), Signal::SIGINT).unwrap();
         // Who hears nothing signals again, and gets no report.
         let last: Vec<String> = said.collect();
-        let is_told = last.iter().any(|line| line.contains("another signal ends it at once"));
+        let is_told = last.iter().any(|line| line.contains("a second signal exits immediately"));
         assert!(is_told, "{last:?}");
         child.wait_with_output().unwrap()
     });
@@ -209,7 +209,8 @@ async fn readiness_fails_before_the_drain() {
     until("it is not ready", async || ready().await == StatusCode::SERVICE_UNAVAILABLE).await;
     let address = server.url.trim_start_matches("http://");
     until("whoever looks at the health of a container reads why", async || {
-        text(&run(&["healthcheck", "--listen", address]).stderr).contains("the server is stopping")
+        text(&run(&["healthcheck", "--listen", address]).stderr)
+            .contains("the server is shutting down")
     })
     .await;
     time::sleep(Duration::from_millis(200)).await;

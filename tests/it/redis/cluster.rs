@@ -177,7 +177,7 @@ async fn cross_slot_cart_is_rejected() {
         let name = strategy.name;
         server.reset_each(&[apart, together].concat(), 5).await;
         let reply = buy(&server, &apart, name).await.with_status(400);
-        assert!(reply.json["valid"].as_str().unwrap().contains("alike up to a colon"));
+        assert!(reply.json["valid"].as_str().unwrap().contains("same prefix before a colon"));
         buy(&server, &together, name).await.ended("sold");
         let each = apart.iter().chain(&together).map(|product| sold(&server, product));
         let each = join_all(each).await;

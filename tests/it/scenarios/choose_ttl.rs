@@ -213,7 +213,7 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--holds", "/nowhere/holds"], "", "/nowhere/holds"),
         (&["--holds", "-", "--samples", "500"], "1\n", "cannot be used with"),
         (&["--lock", "fenced"], "", "[possible values: naive, safe, redlock]"),
-        (&["--lock", "saef"], "", "a similar value exists: 'safe'"),
+        (&["--lock", "saef"], "", "did you mean 'safe'?"),
         (&["--risk", "0"], "", "such as 0.001"),
         (&["--risk", "0.000002"], "", "from 0.000003 to 0.5"),
         (&["--work-p50", "60ms", "--work-p99", "10ms"], "", "must be at least --work-p50"),

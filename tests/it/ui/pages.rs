@@ -119,10 +119,10 @@ async fn links_stay_below_the_path_of_a_proxy() {
 async fn browsers_get_html_error_pages() {
     let server = Server::start(&[]);
     for (path, status, words) in [
-        ("/races/0", 404, "are kept until the server stops"),
+        ("/races/0", 404, "are kept, until the server restarts"),
         ("/races/%ff", 404, "not valid UTF-8"),
         ("/docs/%ff", 404, "not valid UTF-8"),
-        ("/purchase?lock=no", 400, "expected one of none, mutex"),
+        ("/purchase?lock=no", 400, "(valid: none, mutex"),
         ("/nowhere", 404, "no route /nowhere"),
     ] {
         let request = server.request(Method::GET, path).header(ACCEPT, "text/html");

@@ -227,7 +227,7 @@ async fn invalid_race_form_shows_errors() {
 
     let started = post("lesson=pause&lock=safe&ttl=10s&admin_token=secret").await.with_status(303);
     let busy = post("admin_token=secret").await.with_status(409);
-    assert!(busy.text.contains("is under way"), "{}", busy.text);
+    assert!(busy.text.contains("is still running"), "{}", busy.text);
     let link = format!("<a href=\"./{}\">Watch", started.header("location"));
     assert!(busy.text.contains(&link), "{}", busy.text);
 }
