@@ -70,7 +70,7 @@ pub const EXIT_FAILURE: u8 = 1;
 
 /// The end of the help of every scenario, and of the help that lists all commands.
 const EXIT_CODES: &str = "\
-    Exit codes: 0 all checks passed (an expected oversell passes); 1 a check failed;\n\
+    Exit codes: 0 all results as expected, even an oversell; 1 a check failed;\n\
     2 something was not measured; 64 invalid usage; 128 + N stopped by signal N";
 
 /// The text below the list of commands.
