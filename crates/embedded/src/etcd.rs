@@ -57,8 +57,8 @@ async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
                 ["--initial-cluster-token", token],
                 // The passwords are random, so they need no slow hash.
                 ["--bcrypt-cost", "4"],
-                // Every purchase leaves two revisions that nobody asks for any more. By default,
-                // they stay until there is no room for others.
+                // Every purchase leaves two obsolete revisions. By default, they stay until the
+                // quota is exhausted.
                 ["--auto-compaction-retention", "1m"],
             ];
             let command = [PROGRAM].into_iter().chain(arguments.into_iter().flatten());

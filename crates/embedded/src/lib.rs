@@ -51,7 +51,7 @@ const PORT_TAKEN: &str = "already in use";
 const SOCKET_PATH_MAX: usize = 100;
 /// The words by which a line of output tells of an error.
 const ERRORS: [&str; 2] = ["error", "exception"];
-/// How many lines of the output are told: of errors, and of the end.
+/// How many output lines are reported: of errors, and from the tail.
 const LINES: usize = 5;
 
 /// Why an embedded server could not be started.
@@ -218,7 +218,7 @@ impl Embedded {
         lines[lines.len().saturating_sub(LINES)..].join(" | ")
     }
 
-    /// Whether the server should be running: it has not been told to stop.
+    /// Whether the server should be running: no stop was requested.
     #[must_use]
     pub fn is_wanted(&self) -> bool {
         self.guard.is_wanted()

@@ -26,7 +26,7 @@ const MARIADB_INIT: &str = "mariadb-install-db --no-defaults \
 const MYSQL_INIT: &str = r#""$1" --no-defaults --initialize-insecure"#;
 /// A program that `mariadb-install-db` needs. Distributions package it with the clients.
 const MARIADB_HELPER: &str = "my_print_defaults";
-/// MariaDB and MySQL run as root only if told to. Their packages create this user.
+/// MariaDB and MySQL run as root only if configured to. Their packages create this user.
 const SYSTEM_USER: &str = "mysql";
 
 const MISSING: &str = "MySQL or MariaDB is not installed. Set --mysql-url (MYSQL_URL), or install \
@@ -70,7 +70,7 @@ wait $! && exec "$@"
 /// begin with `loose` if they do not know them.
 const SETTINGS: [&str; 9] = [
     "--bind-address=127.0.0.1",
-    // Otherwise MySQL opens a second port, which nobody needs.
+    // Otherwise MySQL opens a second, unused port.
     "--loose-mysqlx=0",
     "--skip-name-resolve",
     // Several Locklab processes, each with its pools, and the tests share one server.

@@ -52,9 +52,9 @@ const NO_USER: &str = "PostgreSQL cannot run as root, and there is no postgres u
 ///
 /// Until the server runs, its data need not survive a crash, so nothing waits for the disk. On
 /// TERM, the shell ends the running program, which then cleans up; if it were killed, it would
-/// leave shared memory behind. The user is created in single-user mode, when nobody can connect
-/// yet. It may replicate, but `ACCESS` lets nobody in for that unless there is to be a standby. The
-/// locale C is the only one that every system has.
+/// leave shared memory behind. The user is created in single-user mode, when no client can connect
+/// yet. It may replicate, but `ACCESS` denies replication connections unless there is to be a
+/// standby. The locale C is the only one that every system has.
 const START: &str = r#"
 cd "${0%/*}" && initdb=$1 && shift || exit
 trap 'kill $! && wait $!; exit 1' TERM
@@ -84,8 +84,8 @@ const SETTINGS: [&str; 7] = [
     "max_wal_size=256MB",
     // With the other types, a killed server leaves its shared memory behind.
     "dynamic_shared_memory_type=mmap",
-    // Clients are told of their errors. With these, and the statement of each, the log would grow
-    // for as long as buyers wait in vain for a row.
+    // Clients receive their errors. Logging each with its statement would grow the log for as long
+    // as row lock waits time out.
     "log_min_messages=log",
 ];
 

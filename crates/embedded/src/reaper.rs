@@ -159,7 +159,7 @@ impl Guard {
         drop(self.alive.lock().take());
     }
 
-    /// Whether the server should be running: it has not been told to stop.
+    /// Whether the server should be running: no stop was requested.
     pub(super) fn is_wanted(&self) -> bool {
         self.alive.lock().is_some()
     }
@@ -201,7 +201,7 @@ pub async fn end_all() {
 mod tests {
     use super::*;
 
-    /// The folder goes also if the script was not told in time that the server has ended.
+    /// The folder is removed even if the script learns too late that the server has exited.
     #[test]
     fn a_script_that_comes_too_late_is_no_failure() {
         let folder = tempfile::tempdir().unwrap();

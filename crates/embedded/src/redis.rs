@@ -96,8 +96,8 @@ pub async fn start() -> Result<Embedded, EmbeddedError> {
     on_free_ports(|| async { start_at(&RedisSpec::free()?).await }).await
 }
 
-/// Starts a Redis that is like the one at this place, on another free loopback port, and gives its
-/// place too. If somebody takes the port before the Redis listens there, it gets yet another.
+/// Starts a Redis with the same spec, on another free loopback port, and also returns its spec. If
+/// the port is taken before the Redis listens there, it tries another.
 ///
 /// # Errors
 /// No Redis is installed, or it did not start.

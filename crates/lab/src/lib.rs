@@ -225,8 +225,8 @@ async fn prepare(shop: &Shop, store: Store, stock: u64, has_sold: bool) -> bool 
 }
 
 /// Prepares a store whenever it comes back: it may have lost its data, or be another server. Also
-/// does so when a buyer finds nothing there: Redis expires products by its wall clock, which jumps
-/// when a machine resumes from suspend.
+/// does so when a request finds nothing there: Redis expires products by its wall clock, which
+/// jumps when a machine resumes from suspend.
 async fn prepare_again(
     backends: Arc<Backends>,
     shop: Arc<Shop>,

@@ -88,7 +88,7 @@ pub fn note_grant(recorder: &mut OrderRecorder, item: usize, lease: &Lease, sinc
     recorder.note(item, kind);
 }
 
-/// Records that the lease of an item was not released, but kept for the next buyer.
+/// Records that the lease of an item was not released, but kept for the next waiter.
 pub fn note_hand_over(recorder: &mut OrderRecorder, item: usize, lease: &Lease) {
     let until_ns = lease.deadline().map(|deadline| recorder.ns(deadline));
     let how = HANDED_OVER.to_owned();

@@ -18,7 +18,7 @@ use locklab_locks::{
     fault::Faults, lease::manager::LeaseOptions, token::OwnerToken, wait::RetryOptions,
 };
 
-/// What a buyer wants to buy, and how.
+/// A purchase request: the items and the strategy.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Order {
     /// The id of the order, and of its sale if there is one.

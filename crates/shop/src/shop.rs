@@ -79,7 +79,7 @@ pub struct Shop {
     claims: Claims,
     /// How long a store keeps an idle product.
     keep: Duration,
-    /// Told when a buyer wanted the default product, and its store did not have it.
+    /// Notified when a request finds the default product missing from its store.
     missed: Notify,
     recorder: Recorder,
     /// The lock of `fenced` with renewal, for leaders: they hold the lock for longer than a
@@ -306,7 +306,7 @@ impl Shop {
         }
     }
 
-    /// Waits until a buyer wants the default product, and its store does not have it.
+    /// Waits until a request finds the default product missing from its store.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.

@@ -13,7 +13,7 @@ pub use self::id::StrategyId;
 use self::server::{Backend, Store};
 use locklab_locks::{lock::redlock, step::Step};
 
-/// A named way to sell while many buyers come at once: one row of the table.
+/// A named concurrency control strategy: one row of the table.
 #[derive(Debug, Clone, Copy)]
 pub struct Strategy {
     /// The id of the strategy.
@@ -84,8 +84,8 @@ impl Strategy {
         self.family == Family::Lock && self.expected != Expected::Oversells
     }
 
-    /// Where the locks are that its buyers take. Of strategies that sell from the same store, only
-    /// those whose locks are in the same place keep each other's buyers out.
+    /// Where its locks are kept. Strategies that sell from the same store exclude each other only
+    /// if their locks are in the same place.
     #[must_use]
     pub fn lock_place(&self) -> &'static str {
         match self.expected {

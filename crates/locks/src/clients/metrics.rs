@@ -22,7 +22,7 @@ const BACKEND_SECONDS: Kind = Kind::Histogram(&[
     2.5, 5.0, 10.0, 30.0, 75.0,
 ]);
 
-/// Under row locks, buyers wait for a connection of the pool, and for as long as for any lock.
+/// Under row locks, requests wait for a pooled connection as long as for any lock.
 const POOL_SECONDS: Kind = Kind::Histogram(&[
     0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5,
     5.0, 10.0, 12.5, 15.0, 20.0, 30.0, 45.0, 60.0, 75.0,

@@ -12,7 +12,7 @@ use tokio::sync::Notify;
 pub(super) struct OrderedWatch<T>(Arc<Inner<T>>);
 
 struct Inner<T> {
-    /// The value, and how often others were told of a change.
+    /// The value, and the number of change notifications sent.
     shown: Mutex<(T, u64)>,
     changed: Notify,
 }

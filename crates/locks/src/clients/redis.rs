@@ -65,7 +65,7 @@ use crate::{
     error::BackendError,
 };
 
-/// The most connections for transactions. Whoever finds none free waits for one.
+/// Maximum connections for transactions. Callers wait when all are in use.
 const EXCLUSIVE_MAX: u32 = 1_024;
 
 /// What a server has answered.
@@ -85,7 +85,7 @@ pub struct RedisClient {
     exclusive: Pool<ConnectionManager>,
     acks: Acks,
     prefix: Prefix,
-    /// The key of a lock that nobody has. Whoever may lock may also try to write this key.
+    /// The key of an unused lock. Any user with permission to lock may try to write it.
     nobodys_lock: Arc<Mutex<String>>,
     subscriber: Subscriber,
     health: Health,

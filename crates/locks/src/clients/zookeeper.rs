@@ -174,7 +174,7 @@ impl ZooKeeperClient {
     pub async fn until_deleted(&self, session: &Client, path: &str) {
         // `exists` would leave a watch at a node that is gone already.
         let watch = async |session: &Client| match session.get_and_watch_data(path).await {
-            // Its owner lets nobody read the node. That says nothing about the ensemble.
+            // The node's ACL denies reads. That says nothing about the ensemble.
             Err(Error::NoAuth) => Ok(None),
             watched => watched.map(|(_, _, watcher)| Some(watcher)),
         };

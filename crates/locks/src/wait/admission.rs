@@ -76,7 +76,7 @@ impl Admission {
     ) -> Option<Permit> {
         names.sort_unstable();
         names.dedup();
-        // A caller never waits while it has a turn: that would block a name that nobody has locked.
+        // A caller never waits while it has a turn: that would block an unlocked name.
         loop {
             let mut turns = Vec::with_capacity(names.len());
             for name in &names {

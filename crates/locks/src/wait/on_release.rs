@@ -147,7 +147,7 @@ mod tests {
             Self { releases, watch, free_at, refusals: Mutex::new(0), is_silent: false }
         }
 
-        /// Frees the lock, and wakes one waiter or nobody.
+        /// Frees the lock, and wakes at most one waiter.
         fn free(&self, tell: bool) {
             *self.free_at.lock() = Some(Instant::now());
             if tell {

@@ -51,7 +51,7 @@ pub(super) fn short(order_id: &str) -> String {
     }
 }
 
-/// A buyer, as evidence shows it.
+/// Identifies a request in evidence.
 pub(super) fn who(Origin { order_id, server, lock, .. }: Origin<'_>) -> String {
     format!("order {} (server {server}, {lock})", short(order_id))
 }

@@ -21,7 +21,7 @@ use crate::{
 
 /// What the sales of a history add up to.
 pub(super) struct Effects {
-    /// Sales for which another buyer sold between the read and the write.
+    /// Sales for which another request sold between the read and the write.
     pub(super) interleaved: u64,
     /// Sales under an older fencing token than one before; `None` if no sale had a token.
     pub(super) regressions: Option<u64>,
@@ -126,7 +126,7 @@ fn sold_twice(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
     found
 }
 
-/// A buyer who was told that nothing was sold, while the ledger has the sale.
+/// A request that reported no sale, although the ledger has one.
 fn denied(trace: &Trace<'_>) -> Option<String> {
     let outcome: &str = trace.failure()?.into();
     let sale = trace.sales().next()?;
@@ -137,12 +137,12 @@ fn denied(trace: &Trace<'_>) -> Option<String> {
     ))
 }
 
-/// A sale for which another buyer sold between the read and the write.
+/// A sale for which another request sold between the read and the write.
 fn interleaved(traces: &Traces<'_>, sold: &OrderSale<'_, '_>) -> Option<String> {
     let OrderSale { trace, sale } = sold;
     let Read { at_ns: read_ns, sold: read, .. } = sale.read?;
     let before = first_unit(sale);
-    // If the order was written twice, its own first sale does not count as another buyer's.
+    // If the order was written twice, its own first sale does not count as another request's.
     let own = trace.sales().filter(|own| own.sold > read && own.sold <= before);
     let own: i64 = own.map(|own| own.quantity).sum();
     let between = before.saturating_sub(read).saturating_sub(own);

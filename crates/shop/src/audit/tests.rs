@@ -105,7 +105,8 @@ fn lost_update_without_a_lock_is_detected() {
     assert!(verdict.gaps.is_empty());
 }
 
-/// A holder sleeps until its lease has expired. The next buyer rightly gets in, and both write.
+/// A holder sleeps until its lease has expired. The next buyer is correctly granted the lock, and
+/// both write.
 #[test]
 fn expired_lease_is_a_stale_holder_not_a_double_grant() {
     let until = Some(10);
@@ -233,7 +234,7 @@ fn an_unknown_sale_is_neither_a_sale_nor_a_failure() {
     assert_eq!((verdict.unknown, verdict.gaps.len()), (1, 1));
 }
 
-/// The store has the sale, and the buyer was not told how the order ended: this counts as a sale.
+/// The store has the sale, and the client was not told how the order ended: this counts as a sale.
 #[test]
 fn recorded_sale_with_unknown_outcome_counts_as_sold() {
     let events = [invoke(0), read(1, 5, 0), written(2, 4, 1), unknown(3, Step::AfterWrite)];
@@ -276,7 +277,7 @@ fn known_outcome_overrides_unknown() {
     }
 }
 
-/// A buyer who was told of a sale has the units, even if the history no longer has the write.
+/// A client that was told of a sale has the units, even if the history no longer has the write.
 #[test]
 fn confirmed_sale_missing_from_the_ledger_is_lost() {
     let verdict = judged(&tally(5, 5, 0), &[record("a", "s", &[invoke(0), ok(9)])]);

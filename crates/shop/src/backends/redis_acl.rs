@@ -5,8 +5,8 @@ use locklab_locks::clients::redis::RequiredCommand;
 /// The command that only `optimistic` sends.
 pub const TO_WATCH: &str = "BLPOP";
 
-/// Commands without which most strategies can sell: that of `optimistic`, and the one by which a
-/// buyer finds out whether others wait at other servers.
+/// Commands without which most strategies can sell: the one for `optimistic`, and the one by which
+/// a request finds out whether others wait on other instances.
 pub const REDIS_WISHES: &[RequiredCommand] = &[(TO_WATCH, 2), ("PUBSUB NUMSUB", 1)];
 
 /// Every other command that a strategy sends to the Redis of the stock, directly or in a script,

@@ -90,7 +90,7 @@ pub fn edn(history: &[Record]) -> String {
     text
 }
 
-/// The purchase, as its buyer experienced it.
+/// The purchase, as its client observed it.
 fn purchase<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
     let (invoked, quantity) = trace.invoked()?;
     let ended = trace.ended().filter(|traced| traced.origin.clock == invoked.origin.clock);
@@ -150,7 +150,7 @@ fn unconfirmed_write<'a>(trace: &Trace<'a>, lane: &[TracedEvent<'a>]) -> Option<
     let lost = lane.iter().find(|traced| matches!(traced.event.kind, EventKind::Unknown { .. }));
     let ended = lost.map(|traced| (traced.event.at_ns, Completion::Info));
     let asked = read.stock.saturating_sub(quantity).to_string();
-    // A buyer who reads that there are too few units does not write.
+    // A request that reads that there are too few units does not write.
     (read.stock >= quantity).then(|| Operation {
         ended,
         asked,

@@ -46,7 +46,7 @@ enum Fate {
     /// The server dies during the write. True if the write took effect.
     Died(bool),
     ReleaseLost,
-    /// The buyer sleeps until its lease has expired, and its write is refused.
+    /// The buyer sleeps until its lease has expired, and its write is rejected.
     Slept,
 }
 

@@ -50,11 +50,11 @@ pub struct Traces<'a> {
 /// An order's outcome, as reported to the client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum End {
-    /// The units were sold to the buyer.
+    /// The units were sold to the client.
     Sold,
     /// Nothing was sold, for certain.
     Fail(Outcome),
-    /// The buyer was told that the outcome is unknown.
+    /// The client was told that the outcome is unknown.
     Unknown(Step),
     /// The history has no end: the order is still in flight, or its server has died.
     Open,
@@ -163,7 +163,7 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// The outcome that the buyer was told, if it was told that nothing was sold.
+    /// The outcome that the client was told, if it was told that nothing was sold.
     #[must_use]
     pub fn failure(&self) -> Option<Outcome> {
         self.events.iter().find_map(|traced| match traced.event.kind {
@@ -194,7 +194,7 @@ impl<'a> Trace<'a> {
         })
     }
 
-    /// Whether the store may have recorded a sale that was never confirmed: the buyer was not told
+    /// Whether the store may have recorded a sale that was never confirmed: the client was not told
     /// how the order ended, and the order had reached a step at which a sale can be sent.
     #[must_use]
     pub fn may_have_sold(&self) -> bool {

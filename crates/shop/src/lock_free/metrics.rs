@@ -40,7 +40,7 @@ impl SaleMetrics {
 
 /// Metrics of the queues, as this server sees them.
 pub struct QueueMetrics {
-    /// Buyers of this server that wait for a result.
+    /// Requests on this instance that wait for a result.
     pub waiting: Gauge,
     /// How often this server was elected as a consumer.
     pub elections: Counter,

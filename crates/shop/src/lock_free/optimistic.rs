@@ -177,7 +177,8 @@ async fn watch(
     order: &Order,
 ) -> Result<Result<Vec<Watched>, WriteOutcome>, BackendError> {
     let mut read = Pipeline::new();
-    // If the last buyer on this connection was dropped before its EXEC, its watch is still on.
+    // If the last request on this connection was dropped before its EXEC, its watch is still
+    // active.
     read.cmd("UNWATCH").ignore();
     let watch = read.cmd("WATCH").ignore();
     let answer = order.key.as_ref().map(|key| answer_key(redis, key));

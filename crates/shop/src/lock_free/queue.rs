@@ -133,7 +133,7 @@ impl Queue {
         let started = Instant::now();
         let deadline = started + order.patience.wait;
         let answered = self.redis.subscriber().subscribe(&self.tickets.channel(&key)).await;
-        // If the buyer cannot be notified, it polls for its result every [`LOOK_INTERVAL`].
+        // If the request cannot be notified, it polls for its result every [`LOOK_INTERVAL`].
         let answered = answered.unwrap_or_else(|_| Subscription::new(Arc::default(), ()));
         // This server becomes a candidate before it enqueues the ticket, so that the ticket has a
         // consumer.
@@ -175,7 +175,7 @@ impl Queue {
             }
         }
         receipt.wait = started.elapsed();
-        // If Redis does not work, the order was not held up by other buyers, and "busy" would be
+        // If Redis is failing, the order was not held up by other requests, and "busy" would be
         // wrong.
         let outage = self.redis.ensure_healthy(item.product.as_str()).err();
         if order.key.is_some() && (order.patience.gone.is_cancelled() || outage.is_some()) {
@@ -216,7 +216,7 @@ impl Queue {
     }
 
     /// The result, once as many replicas have it as [`RedisClient::acks`] says. The result of a
-    /// sale is there before that, and stays if the consumer has waited for the replicas in vain.
+    /// sale exists before that, and stays if the consumer timed out waiting for the replicas.
     async fn confirmed(
         &self,
         stock: &dyn Stock,

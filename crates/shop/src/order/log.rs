@@ -91,7 +91,7 @@ impl PurchaseLog {
 }
 
 impl LogRateLimit {
-    /// For what happens to many buyers at once, such as failures of their purchases.
+    /// For events that hit many requests at once, such as failed purchases.
     #[must_use]
     pub fn per_second() -> Self {
         Self::within(Duration::from_secs(1))

@@ -37,8 +37,8 @@ pub struct Receipt {
     pub renewals: u32,
     /// Tries after the first.
     pub retries: u32,
-    /// How long the buyer waited for the lock, until it got it or gave up. Under optimistic
-    /// strategies, the pauses between tries; under `queue`, all of the time in the queue.
+    /// How long the request waited for the lock, until it got it or gave up. Under optimistic
+    /// strategies, the delays between retries; under `queue`, all of the time in the queue.
     pub wait: Duration,
     /// How long the work between read and write took.
     pub work: Duration,
@@ -68,7 +68,7 @@ pub enum Failure {
     /// The product was never put on sale.
     #[error("product {0} is not on sale")]
     Absent(Product),
-    /// Another buyer has changed the stock since it was read.
+    /// Another request has changed the stock since it was read.
     #[error("write conflict: the stock changed between read and write")]
     Conflict,
     /// A renewed lease was lost before the write.
@@ -154,8 +154,8 @@ impl Receipt {
         self.failure = Some(failure);
     }
 
-    /// Why nothing was sold, in words for buyers. The texts for `sold_out` and `busy` are those of
-    /// the PHP lab, whose clients expect them.
+    /// Why nothing was sold, as a message for clients. The texts for `sold_out` and `busy` are
+    /// those of the PHP lab, whose clients expect them.
     #[must_use]
     pub fn error(&self) -> Option<String> {
         match self.outcome {
@@ -172,7 +172,7 @@ impl Receipt {
         matches!(&self.failure, Some(Failure::Backend { error, .. }) if error.is_crash())
     }
 
-    /// The work of the buyer: a pause of at least `delay`, in steps of the timer's millisecond.
+    /// Simulated work: a sleep of at least `delay`, in steps of the timer's millisecond.
     pub async fn work(delay: Duration) {
         if !delay.is_zero() {
             time::sleep(delay).await;

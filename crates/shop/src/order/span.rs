@@ -120,7 +120,7 @@ macro_rules! steps {
 steps! {
     /// The span of reading the stock.
     read;
-    /// The span of the buyer's work between read and write.
+    /// The span of the work between read and write.
     work;
     /// The span of writing, from sending the write to its reply.
     write;

@@ -37,14 +37,14 @@ use locklab_locks::{
     wait::{RetryOptions, RetryOutcome, RetryPolicy, Waitable, fifo::FifoPermit},
 };
 
-/// How long a server leaves a lock free, at most, so that a buyer at another server can get it.
+/// The longest time that a lock is left free for a request on another instance.
 const YIELD_MAX: Duration = Duration::from_millis(100);
-/// Pause between two looks at whether somebody has got the lock.
+/// How often to poll whether the lock has been acquired.
 const YIELD_STEP: Duration = Duration::from_millis(2);
 
 impl LockedPurchase<'_> {
-    /// Acquires the lock of every item, one after the other, all within the order's patience. If
-    /// one lock cannot be had, all are released, and the result is `None`.
+    /// Acquires the lock of every item, in turn, within the order's wait timeout. If one lock is
+    /// not acquired, all are released, and the result is `None`.
     pub async fn acquire_all(&mut self) -> Option<Vec<ItemLock>> {
         let Order { items, patience, ttl, .. } = self.order;
         let deadline = Instant::now() + patience.wait;
@@ -138,7 +138,7 @@ impl LockedPurchase<'_> {
         let waiting = shop.metrics.presence.wait(order.strategy, &order.items[item].product);
         let (mut turn, mut busy) = (None, None);
         let mut tried = RetryOutcome { result: Ok(None), retries: 0 };
-        // A cart that has a session must not wait behind a buyer that still needs one.
+        // A cart that has a session must not wait behind a request that still needs one.
         let has_session = group.is_some_and(|group| group.held.is_some());
         let is_in_line =
             patience.policy == RetryPolicy::Fifo && order.strategy.row().has_lock() && !has_session;
@@ -158,7 +158,7 @@ impl LockedPurchase<'_> {
             && let Err(error) = lock.time_left(&order.items[item].product).await
             && error.is_outage()
         {
-            // If the lock service does not answer, it was not other buyers who held this one up.
+            // If the lock service does not respond, the wait was not caused by contention.
             tried.result = Err(failed_at(Step::Acquire)(error));
         }
         if matches!(tried.result, Ok(None)) && turn.is_some() == is_in_line {
@@ -205,7 +205,7 @@ impl LockedPurchase<'_> {
         Some(ItemLock { leased, turn, holds })
     }
 
-    /// Waits in line until this buyer may compete for the lock. `None`: the patience ended first.
+    /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
     async fn turn(&self, item: usize, until: Instant) -> Option<BuyerTurn> {
         let Order { strategy, items, ttl, delay, patience, .. } = self.order;
         let needs_own = self.order.needs_own_leases();
@@ -268,7 +268,7 @@ impl LockedPurchase<'_> {
         manager.retry_until_acquired(product, patience, attempt).await
     }
 
-    /// Ends all leases in reverse order: hands each over to the next buyer in line, or releases it.
+    /// Ends all leases in reverse order: hands each over to the next waiter, or releases it.
     pub async fn release_all(&mut self, held: Vec<ItemLock>) {
         let has_crashed = self.receipt.has_crashed();
         for (item, ItemLock { leased, turn, holds }) in held.into_iter().enumerate().rev() {
@@ -280,7 +280,7 @@ impl LockedPurchase<'_> {
                 continue;
             }
             if self.receipt.outcome == Outcome::Unavailable {
-                // The backend has just failed, so the buyer leaves the lease to the release task.
+                // The backend has just failed, so the request leaves the lease to the release task.
                 let mut lease = leased.lease;
                 let since_ns = self.recorder.now();
                 lease.release_in_background(OrphanCause::BackendDown);
@@ -316,8 +316,8 @@ impl LockedPurchase<'_> {
                 },
                 turn => (leased, turn),
             };
-            // If the lock service has a queue, buyers at other servers are before this server's
-            // next buyer anyway.
+            // If the lock service has a queue, other instances' waiters are ahead of our next
+            // waiter anyway.
             let is_chain_over =
                 leased.hand_overs >= HAND_OVERS_MAX && !self.manager.lock().has_queue();
             let released = pin!(leased.lease.release());
@@ -326,7 +326,7 @@ impl LockedPurchase<'_> {
                 holds.end();
             }
             if let Some(turn) = turn {
-                // The turn is passed on only after the release: before, the next buyer would find
+                // The turn is passed on only after the release: before, the next waiter would find
                 // the lock taken.
                 let (lock, product) = (Arc::clone(self.manager.lock()), product.clone());
                 tokio::spawn(async move {
@@ -346,7 +346,7 @@ impl LockedPurchase<'_> {
         }
     }
 
-    /// Whether the next buyer can use the leases as if they were new: every command under them was
+    /// Whether the next waiter can use the leases as if they were new: every command under them was
     /// answered, and none has expired or belongs to another order.
     fn may_hand_over(&self) -> bool {
         let Receipt { outcome, repeated, violation, degraded, .. } = &*self.receipt;
@@ -355,9 +355,10 @@ impl LockedPurchase<'_> {
         is_clean && is_whole && !self.order.needs_own_leases() && !self.shares_session()
     }
 
-    /// Whether the product was not reset since the lease was asked for. Otherwise the next buyer,
-    /// who may have come after the reset, could sell nothing under it. A sale has just shown this.
-    /// Where no unit was left, the store is not asked: a whole line would wait for the answers.
+    /// Whether the product was not reset since the lease was requested. Otherwise the next waiter,
+    /// which may have come after the reset, could sell nothing under it. A sale has just shown
+    /// this. Where no unit was left, the store is not queried: the whole queue would wait for the
+    /// replies.
     async fn is_current_generation(&self, item: usize, leased: &TransferableLease) -> bool {
         let is_same = |now: Option<Generation>| now.as_ref() == Some(&leased.generation);
         self.receipt.outcome == Outcome::Sold
@@ -377,15 +378,15 @@ pub fn is_past_deadline(held: &[ItemLock]) -> bool {
     held.iter().any(|held| held.leased.lease.is_past_deadline())
 }
 
-/// If buyers at other servers wait for the lock, leaves it free until one of them has it, for
-/// [`YIELD_MAX`] at most. Otherwise the next buyer of this server would take the lock before the
-/// others hear that it is free.
+/// If requests on other instances wait for the lock, leaves it free until one of them has it, for
+/// [`YIELD_MAX`] at most. Otherwise the next request on this instance would take the lock before
+/// the others learn that it is free.
 async fn yield_to_others(lock: &dyn Waitable, product: &Product) {
     let deadline = Instant::now() + YIELD_MAX;
     let mut is_waited_for = lock.waiters(product).await.is_ok_and(|waiters| waiters > 0);
     while is_waited_for && Instant::now() < deadline {
         time::sleep(YIELD_STEP).await;
-        // Ends when somebody holds the lock, or the lock service cannot say.
+        // Resolves when the lock is held, or the lock service cannot tell.
         is_waited_for =
             lock.time_left(product).await.is_ok_and(|left| left == Some(Duration::ZERO));
     }

@@ -38,7 +38,7 @@ struct Places {
     peak: Gauge,
     overlaps: Counter,
     handoff: Histogram,
-    /// The most buyers in one critical section since the last scrape.
+    /// Peak number of requests in one critical section since the last scrape.
     most: AtomicU32,
 }
 
@@ -71,7 +71,7 @@ impl ContentionTracker {
         Self { strategies: EnumMap::from_fn(places) }
     }
 
-    /// Counts a buyer as waiting for a lock, until the result is dropped.
+    /// Counts a request as waiting for a lock, until the guard is dropped.
     pub fn wait<'a>(&'a self, strategy: StrategyId, product: &'a Product) -> Waiting<'a> {
         let places = &self.strategies[strategy];
         places.by_product.lock().entry(product.clone()).or_default().waiting += 1;
@@ -88,7 +88,7 @@ impl ContentionTracker {
         }
     }
 
-    /// Counts a buyer as inside the critical section of each item, until the result is dropped.
+    /// Counts a request as inside the critical section of each item, until the guard is dropped.
     pub fn enter<'a>(&'a self, strategy: StrategyId, items: &'a [Item]) -> Inside<'a> {
         let places = &self.strategies[strategy];
         let mut by_product = places.by_product.lock();
@@ -104,7 +104,7 @@ impl ContentionTracker {
         Inside { places, items }
     }
 
-    /// How many buyers of a product wait for its lock at this server, and how many are in its
+    /// How many requests of a product wait for its lock on this instance, and how many are in its
     /// critical section.
     #[must_use]
     pub fn at(&self, strategy: StrategyId, product: &Product) -> (u32, u32) {
@@ -112,7 +112,7 @@ impl ContentionTracker {
         by_product.get(product).map_or((0, 0), |here| (here.waiting, here.inside))
     }
 
-    /// The products that have a buyer at this server now.
+    /// The products with a request in flight on this instance.
     pub fn products(&self) -> BTreeSet<Product> {
         let mut products = BTreeSet::new();
         for places in self.strategies.values() {
@@ -144,7 +144,7 @@ impl Places {
     }
 }
 
-/// A buyer who waits for a lock.
+/// Guard for a request that is waiting for a lock.
 #[must_use = "dropping this unregisters the waiter"]
 pub struct Waiting<'a> {
     places: &'a Places,
@@ -153,7 +153,7 @@ pub struct Waiting<'a> {
 }
 
 impl Waiting<'_> {
-    /// The buyer was granted the lock, by the lock service or by the buyer before.
+    /// Records that the lock was granted, by the lock service or by a handover.
     pub fn granted(mut self) {
         self.is_granted = true;
     }
@@ -178,7 +178,7 @@ impl Drop for Waiting<'_> {
     }
 }
 
-/// A buyer in critical sections.
+/// Guard for a request inside its critical sections.
 #[must_use = "dropping this leaves the critical section"]
 pub struct Inside<'a> {
     places: &'a Places,

@@ -26,8 +26,8 @@ use locklab_locks::{error::BackendError, step::Step};
 
 /// Longer work is recorded before it begins, in case the process dies during it.
 const LONG_WORK: Duration = Duration::from_millis(20);
-/// How long a buyer waits for rows at least, unless it wants to wait for less: it may have got the
-/// lock when its time was over, with its last try.
+/// Minimum wait for row locks, unless the wait timeout is shorter: the request may have acquired
+/// the lock on its last attempt, at its deadline.
 const LAST_TRY: Duration = Duration::from_secs(1);
 
 impl LockedPurchase<'_> {
@@ -111,7 +111,7 @@ impl LockedPurchase<'_> {
         Ok(())
     }
 
-    /// How long the buyer still waits for others, after it has waited for the lock.
+    /// What is left of the wait timeout after waiting for the lock.
     fn patience_left(&self) -> Duration {
         let wait = self.order.patience.wait;
         match self.receipt.degraded {

@@ -8,8 +8,7 @@ use locklab_locks::{
     wait::fifo::{FifoPermit, FifoQueues},
 };
 
-/// How often one lease is handed over, at most. Then the lock is released, so that buyers at other
-/// servers get a turn.
+/// Maximum handovers per lease. Then the lock is released, so that other instances get a turn.
 pub const HAND_OVERS_MAX: u32 = 16;
 
 /// The FIFO queues of this server, one for each strategy and product.
@@ -19,22 +18,22 @@ pub type BuyerTurn = FifoPermit<(StrategyId, Product), Wants, TransferableLease>
 
 /// What the next waiter needs of a lease.
 pub struct Wants {
-    /// The ttl that the lock would grant this buyer.
+    /// The TTL that the lock would grant this request.
     pub ttl: Duration,
     /// How long its work takes.
     pub delay: Duration,
-    /// Whether this buyer cannot take over the lease of another one.
+    /// Whether this request cannot take over the lease of another one.
     pub needs_own: bool,
 }
 
-/// A lease that can be handed over to the next buyer.
+/// A lease that can be handed over to the next waiter.
 pub struct TransferableLease {
     /// The product's generation before the lease was requested.
     pub generation: Generation,
     /// The lease that is handed over. It stays in its box, because every future that it passes
     /// through has room for it, and copies it.
     pub lease: Box<Lease>,
-    /// When the lock service granted the lease to its first buyer.
+    /// When the lock service granted the lease to its first holder.
     pub granted: Instant,
     /// How often the lease was handed over so far.
     pub hand_overs: u32,
@@ -46,8 +45,8 @@ pub fn lines() -> BuyerLines {
     FifoQueues::new(suits)
 }
 
-/// Whether the next buyer can take over a lease: it is not lost, and enough of its time is left for
-/// the buyer's work and half of its ttl.
+/// Whether the next waiter can take over a lease: it is not lost, and enough of its time is left
+/// for the waiter's work and half of its TTL.
 fn suits(leased: &TransferableLease, wants: &Wants) -> bool {
     let TransferableLease { lease, granted, hand_overs, .. } = leased;
     // A lease that is not renewed must last for the work as well. A renewed lease must instead be
@@ -135,7 +134,7 @@ mod tests {
         assert!(!suits(&leased(Stub::Fixed, 0).await, &Wants { needs_own: true, ..WANTS }));
     }
 
-    /// The next buyer could do nothing with it, and would have to queue again.
+    /// The next waiter could do nothing with it, and would have to queue again.
     #[tokio::test(start_paused = true)]
     async fn a_lost_lease_is_not_handed_over() {
         let lost = leased(Stub::Lost, 0).await;

@@ -41,9 +41,9 @@ impl Shop {
     /// sell, the second gets its result, and sells nothing.
     ///
     /// # Cancellation
-    /// Dropping the future gives a lease that may be held to the release task, which ends it. A
-    /// write that has been sent is not recalled. Requests with the same key are told that the order
-    /// is in flight, until the longest time that it could have taken is over.
+    /// Dropping the future passes a lease that may be held to the release task, which releases it.
+    /// A write that has been sent is not recalled. Requests with the same key see the order as in
+    /// flight until its maximum duration has passed.
     pub fn purchase_idempotent<'a>(
         &'a self,
         order: &'a mut Order,

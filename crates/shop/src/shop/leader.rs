@@ -45,21 +45,20 @@ pub enum LeaderEvent {
     Fenced,
     /// The leader has lost its lease or could not sell, and stops leading.
     Deposed,
-    /// The leader has released its lease: it was told to stop, or the lease would soon not be
-    /// renewed any more.
+    /// The leader released its lease: it was stopped, or renewal was about to end.
     Resigned,
 }
 
 impl Shop {
-    /// Stands for election again and again, and leads when elected, until the order's
-    /// `patience.gone` is cancelled. One piece of work takes the order's delay, and sells the
-    /// order's first item. `told` hears of each step.
+    /// Campaigns in a loop, and leads when elected, until the order's `patience.gone` is cancelled.
+    /// One piece of work takes the order's delay, and sells the order's first item. `told` is
+    /// notified of each step.
     ///
     /// # Errors
-    /// The store or the lock service refused a command, and would refuse it again.
+    /// The store or the lock service rejected a command permanently.
     ///
     /// # Cancellation
-    /// Dropping the future gives the lease to the release task. A write that has been sent is not
+    /// Dropping the future passes the lease to the release task. A write that has been sent is not
     /// recalled.
     pub async fn lead(
         &self,

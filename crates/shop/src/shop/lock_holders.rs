@@ -28,7 +28,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 pub struct HeldLock {
     /// The product that is locked.
     pub product: Product,
-    /// The strategies whose buyers this lock keeps out.
+    /// The strategies that use this lock.
     pub strategies: Vec<StrategyId>,
     /// The name of the lock at its lock service.
     pub name: String,
@@ -38,7 +38,7 @@ pub struct HeldLock {
     pub kind: HolderKind,
     /// The lease of this server that holds the lock, if there is one.
     pub holding: Option<LeaseOwner>,
-    /// How many buyers of this server wait for the lock.
+    /// How many requests on this instance wait for the lock.
     pub waiting: u32,
 }
 
@@ -83,7 +83,7 @@ pub struct LockSnapshot {
     pub unseen: Vec<Unseen>,
 }
 
-/// Strategies that share their locks, and so keep out each other's buyers.
+/// Strategies that share their locks, and so exclude each other.
 struct Group<'a> {
     strategies: Vec<StrategyId>,
     manager: &'a Arc<LockManager>,
@@ -111,8 +111,8 @@ impl Shop {
             if let Some(look) = last.as_ref().filter(|look| look.asked >= asked) {
                 return Arc::clone(look);
             }
-            // Products with a buyer come first: `latest` hears of a product only when its buyer has
-            // gone.
+            // Products with a request in flight come first: `latest` lists one only after its
+            // request ends.
             let now = self.metrics.presence.products();
             let lately = self.latest.all().into_iter().map(|it| it.product);
             let lately = lately.filter(|product| !now.contains(product));
@@ -121,8 +121,8 @@ impl Shop {
         })
     }
 
-    /// Says who holds the locks of a product. One caller after the other is served, because lock
-    /// services may need a connection for this that buyers need as well.
+    /// Returns the holders of a product's locks. Calls are serialized, because lock services may
+    /// need a connection for this that purchases need as well.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.

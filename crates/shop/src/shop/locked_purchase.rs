@@ -41,9 +41,8 @@ impl LockedPurchase<'_> {
 pub struct ItemLock {
     /// The lease, which may be handed over.
     pub leased: TransferableLease,
-    /// The buyer's place at the head of the line. The next buyer is served when it is dropped.
+    /// The head of the FIFO queue. Dropping it admits the next waiter.
     pub turn: Option<BuyerTurn>,
-    /// Being known as the one who has it, since this order got it from the lock service or from the
-    /// buyer before.
+    /// Registers this order as the lease's owner, after a grant or a handover.
     pub holds: LeaseOwnerGuard,
 }

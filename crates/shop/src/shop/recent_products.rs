@@ -82,8 +82,7 @@ impl RecentProducts {
 }
 
 impl Shop {
-    /// The products that buyers of this server wanted last, or that were put on sale here, the
-    /// latest first.
+    /// The products most recently requested or reset on this instance, newest first.
     #[must_use]
     pub fn latest(&self) -> Vec<RecentProduct> {
         self.latest.all()

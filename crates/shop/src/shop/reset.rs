@@ -30,20 +30,19 @@ pub enum ResetError {
     /// reset succeeds.
     #[error(transparent)]
     Store(#[from] BackendError),
-    /// The product is on sale afresh. But whoever had the lock of the strategy may still have it,
-    /// because the lock service could not be told.
+    /// The stock was reset, but clearing the strategy's lock failed, so it may still be held.
     #[error(transparent)]
     Lock(BackendError),
 }
 
-/// How often a reset tries to open a product while buyers are in its way.
+/// Maximum attempts to reopen a product under contention.
 const TRIES_MAX: u32 = 3;
 
 /// How many mutexes the products share, so that the number of mutexes is bounded.
 const SHARED: usize = 64;
 
-/// Lets resets of a product take place one after the other. Otherwise, a second reset would take
-/// away the locks of buyers who come after the first.
+/// Serializes resets of a product. Otherwise, a second reset would revoke the locks of requests
+/// that arrived after the first.
 pub struct Resets([Arc<Mutex<()>>; SHARED]);
 
 /// The right to reset a product. The next reset of this product begins when it is dropped.
@@ -63,10 +62,10 @@ impl Resets {
 }
 
 impl Shop {
-    /// Waits until no other reset of this product is under way at this server.
+    /// Waits until no other reset of this product is running on this instance.
     ///
     /// # Cancellation
-    /// Safe: whoever no longer waits keeps nobody else waiting.
+    /// Safe: a cancelled waiter does not block the others.
     pub async fn reset_turn(&self, product: &Product) -> ResetTurn {
         Arc::clone(self.resets.of(product)).lock_owned().await
     }
@@ -90,13 +89,12 @@ impl Shop {
         })
     }
 
-    /// Puts `units` of a product on sale afresh, and ends all leases on it: in the store of
+    /// Resets a product's stock to `units`, and revokes all leases on it: in the store of
     /// `strategy`, or in every configured store if there is no `strategy`. Resets of one product
-    /// wait for each other at this server, but not for those at other servers. Each store resets
-    /// stock and ledger in one step, so it ends with the units of one reset and no sales of before.
-    /// Between two such resets, a buyer may lose its lock to another one; the second reset clears
-    /// what both have sold. With `keep`, Redis forgets the product when nobody has bought it for
-    /// that long.
+    /// are serialized on this instance, but not across instances. Each store resets stock and
+    /// ledger atomically, so it ends with the units of one reset and no earlier sales. Between two
+    /// such resets, a request may lose its lock to another one; the second reset clears what both
+    /// have sold. With `keep`, Redis expires the product after that long without a purchase.
     ///
     /// # Cancellation
     /// Dropping the future may leave the product closed, until a reset succeeds.
@@ -117,9 +115,9 @@ impl Shop {
         };
         let mut uncleared = None;
         for (store, stock) in stores {
-            // The product is closed while its leases are forgotten, so nobody can sell meanwhile.
-            // Whoever was granted a lease before the reset has read the old generation, and the
-            // store refuses that generation afterwards too.
+            // The product is closed while its leases are cleared, so nothing is sold meanwhile. A
+            // holder from before the reset has read the old generation, which the store rejects
+            // afterwards too.
             stock.close(product).await?;
             let is_closed = || -> BoxFuture<'_, Result<bool, BackendError>> {
                 Box::pin(async move {
@@ -145,11 +143,12 @@ impl Shop {
                     // spared too, because it can sell without its Redis lock.
                     let is_spared = strategy != Some(id)
                         || (id.row().backend != store.into() && lock.is_dispensable());
-                    // The leases that remain keep buyers waiting until they expire, but the store
-                    // refuses their writes. So the reset goes on: if the product stayed closed, one
-                    // lock service that is away would stop the sale under every other lock, too.
+                    // The leases that remain keep requests waiting until they expire, but the store
+                    // rejects their writes. So the reset continues: if the product stayed closed,
+                    // one lock service that is down would stop the sale under every other lock,
+                    // too.
                     match cleared {
-                        // A lock in the stock's Redis is freed whoever holds it.
+                        // A lock in the stock's Redis is freed regardless of its holder.
                         Ok(()) if id.row().backend == Backend::Redis => {}
                         Ok(()) => {
                             let owner = holder(&**lock, product).await;
@@ -177,7 +176,7 @@ impl Shop {
                     None => stock.reset(product, units).await,
                 };
                 match opened {
-                    // Nobody else would open the product again.
+                    // Nothing else would reopen the product.
                     Err(BackendError::Contended { .. } | BackendError::Undone { .. })
                         if tries < TRIES_MAX => {}
                     opened => {

@@ -118,8 +118,7 @@ async fn subtract(
             return Ok(WriteOutcome::Repeated(answer));
         }
     }
-    // The result has the stock after this sale, as the first buyer is told, and a repeated order
-    // must be told the same.
+    // The result has the stock after this sale, so that a replay matches the first response.
     let line = |(sale, sold): (&Sale<'_>, &Sold)| ItemResult {
         stock_after: Some(sold.stock),
         ..sale.line()

@@ -9,10 +9,10 @@ use locklab_locks::token::OwnerToken;
 /// What happened to one item of an order.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ItemResult {
-    /// The stock that the buyer read, if the order came that far.
+    /// The stock that the request read, if the order got that far.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stock_before: Option<i64>,
-    /// The stock after the buyer's write; or the stock that was read, if nothing was written.
+    /// The stock after the request's write; or the stock that was read, if nothing was written.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stock_after: Option<i64>,
     /// The fencing token of the lease, if the lock issued one.
@@ -32,14 +32,14 @@ impl ItemResult {
 /// because all of them are hexadecimal numbers.
 const FORGOTTEN: &str = "x";
 
-/// Names the time between two resets of a product.
+/// Identifies the period between two resets of a product.
 ///
-/// A purchase reads the generation before it asks for a lease, and names it again in its write. A
-/// reset forgets leases and changes the generation. So whoever had a lease before the reset cannot
-/// sell from the stock that came after it.
+/// A purchase reads the generation before it acquires a lease, and sends it with its write. A reset
+/// clears leases and changes the generation. So a holder from before the reset cannot sell from the
+/// stock that came after it.
 ///
 /// It is a random token, an `@`, and the mark of the server at which the product was reset. The
-/// mark is empty if that server does not say who it is.
+/// mark is empty if that server does not report its id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Generation(pub String);
 
@@ -50,8 +50,8 @@ impl Generation {
         Self(format!("{}@{server}", OwnerToken::random().as_str()))
     }
 
-    /// A new generation for a product that the server with this mark has forgotten. It counts as
-    /// one from elsewhere, because nobody knows what was sold before.
+    /// A new generation for a product that the server with this mark has lost. It counts as one
+    /// from elsewhere, because earlier sales are unknown.
     #[must_use]
     pub fn begun_again_at(server: &str) -> Self {
         Self::begun_at(&format!("{FORGOTTEN}{server}"))
@@ -69,7 +69,7 @@ impl Generation {
     }
 
     /// Whether the product was reset at another server than the one with this mark. If either did
-    /// not say who it is, nobody knows, and this is false.
+    /// not report its id, this is false.
     #[must_use]
     pub fn is_from_elsewhere(&self, server: &str) -> bool {
         let reset_at = self.0.split_once('@').map_or("", |(_, reset_at)| reset_at);
@@ -78,7 +78,7 @@ impl Generation {
     }
 }
 
-/// What a buyer reads of a product at one instant.
+/// A product's state, read atomically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StockSnapshot {
     /// The stock.
@@ -110,7 +110,7 @@ impl Sale<'_> {
         self.read - i64::from(self.quantity)
     }
 
-    /// What the buyer is told once this sale is written.
+    /// The item's result once this sale is written.
     #[must_use]
     pub fn line(&self) -> ItemResult {
         ItemResult {
@@ -128,7 +128,7 @@ pub struct Sold {
     pub generation: Generation,
     /// How many units were sold.
     pub quantity: u32,
-    /// The stock that the buyer had read; or that the write found, if it did not rely on a read.
+    /// The stock that the request had read; or that the write found, if it did not rely on a read.
     pub read: i64,
     /// The stock just before the write.
     pub found: i64,
@@ -147,7 +147,8 @@ impl Sold {
         self.sold.saturating_sub(self.initial).clamp(0, self.quantity.into()).unsigned_abs()
     }
 
-    /// Units that others sold after the buyer's read, and that this write put back into the stock.
+    /// Units that others sold after the request's read, and that this write put back into the
+    /// stock.
     #[must_use]
     pub fn lost_updates(&self) -> u64 {
         self.read.saturating_sub(self.found).max(0).unsigned_abs()

@@ -47,7 +47,7 @@ pub enum InvalidUrl {
     Tls(#[from] InvalidFiles),
 }
 
-/// Whether a text is the URL of a Redis. Connects to nobody.
+/// Whether a string is a Redis URL. Does not connect.
 #[cfg(fuzzing)]
 #[must_use]
 pub fn is_url(text: &str) -> bool {
@@ -58,7 +58,7 @@ pub(super) struct Address {
     url: Url,
     /// The Sentinels that know where the server is, and the name that they have for it.
     sentinels: Option<(Vec<Host>, String)>,
-    /// Who we are at the Sentinels, if that is somebody else than at the server.
+    /// The credentials for the Sentinels, if they differ from the server's.
     at_sentinels: Option<RedisConnectionInfo>,
     /// The nodes that are named of a cluster. If there are none, the Redis is no cluster.
     pub(super) nodes: Vec<Host>,
@@ -226,7 +226,7 @@ mod tests {
         let address = Address::parse(text).ok()?;
         let timeout = Duration::from_secs(1);
         assert!(address.connector(&TlsFiles::default(), timeout).is_ok(), "{text}");
-        // With #insecure, nobody reads the file of the CA.
+        // With #insecure, the CA file is not read.
         let nowhere = TlsFiles { cert: Some("/nowhere".into()), ..TlsFiles::default() };
         let read = address.encryption(&nowhere, timeout);
         assert_eq!(read.is_err(), is_secure(&address.url), "{text}");

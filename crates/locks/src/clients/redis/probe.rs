@@ -245,8 +245,8 @@ fn denied(error: RedisError) -> Result<Option<String>, ConnectError> {
         return Err(error.into());
     }
     let class = errors::of_error(&error).filter(|(what, _)| *what == ServerErrorClass::TurnedAway);
-    // A cluster that does not know ASKING sends nobody elsewhere, as a serverless one. It is the
-    // last command, so nothing else is missing.
+    // A cluster that lacks ASKING, such as a serverless one, never redirects. It is the last
+    // command, so nothing else is missing.
     let is_missed = |why: &String| !errors::plain(why).contains("unknown command 'asking'");
     Ok(class.map(|(_, why)| why).filter(is_missed))
 }

@@ -101,8 +101,8 @@ impl Supervisor {
         let interval = if is_refused { REFUSED_PAUSE_MAX } else { ADDRESS_INTERVAL };
         if has_moved || self.followed.elapsed() >= interval {
             self.followed = Instant::now();
-            // Once, as buyers may go on at an old primary meanwhile. If the address cannot be
-            // reached now, that is no reason to leave a server that answers.
+            // Once, as requests may keep using an old primary meanwhile. If the address cannot be
+            // reached now, that is no reason to leave a server that responds.
             let reached =
                 self.manager.pass(self.manager.connector.link(), Link::server).await.map(drop);
             if self.manager.has_moved.swap(false, Ordering::Relaxed) {

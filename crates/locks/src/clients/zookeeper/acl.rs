@@ -51,7 +51,7 @@ pub async fn may_create(session: &Client, acls: Acls<'_>) -> Result<(), Error> {
 mod tests {
     use super::*;
 
-    /// Locks need no more than the right to create nodes, so nobody else's nodes are read.
+    /// Locks need no more than the right to create nodes, so other users' nodes are not read.
     #[test]
     fn a_node_that_may_not_be_read_exists() {
         assert_eq!(is_there(Err(Error::NoAuth)), Ok(true));

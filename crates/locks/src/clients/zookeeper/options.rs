@@ -12,7 +12,7 @@ use super::{
 };
 use crate::clients::tls::TlsFiles;
 
-/// The longest session timeout: a server is told milliseconds, in 32 bits with a sign.
+/// The longest session timeout: it is sent as signed 32-bit milliseconds.
 const SESSION_MAX: Duration = Duration::from_millis(i32::MAX as u64);
 
 /// Hosts, credentials and timeouts of a ZooKeeper ensemble.

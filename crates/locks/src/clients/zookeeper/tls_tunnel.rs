@@ -113,7 +113,7 @@ impl End {
     async fn connect(&self) -> io::Result<tokio_rustls::client::TlsStream<TcpStream>> {
         let files = self.files.clone();
         // The files are read for each connection, so that renewed certificates are used. There may
-        // be hundreds, for which nobody else should wait.
+        // be hundreds, which must not block other tasks.
         let config = task::spawn_blocking(move || files.read(false)).await??;
         let far = TcpStream::connect(&self.server).await?;
         far.set_nodelay(true)?;
@@ -124,8 +124,8 @@ impl End {
     }
 }
 
-/// What is wrong with our own files, if that is why there is no connection. They could be used at
-/// the start, but somebody may have renewed them since.
+/// The problem with our TLS files, if that is why the connection failed. They were valid at
+/// startup, but may have been rotated since.
 fn unusable(error: &io::Error) -> Option<String> {
     error.get_ref()?.downcast_ref::<InvalidFiles>().map(ToString::to_string)
 }

@@ -193,7 +193,7 @@ proptest! {
         find(&shop, "lost sales", &[])?;
     }
 
-    /// Two buyers get the same units, and each is told that it has them.
+    /// Two clients get the same units, and each is told that it has them.
     #[test]
     fn units_sold_to_two_buyers_are_found(mut shop in shops(), at: Index) {
         let sold: Vec<Event> = events(&mut shop)
@@ -205,7 +205,7 @@ proptest! {
         let (order_id, events) = ("again".to_owned(), vec![at.get(&sold).clone()]);
         shop.lanes.push(Lane { order_id, server: 0, lock: "atomic", events });
         // The ledger counted these units once, so it lacks a sale; unless it has a sale that no
-        // buyer was told of.
+        // client was told of.
         find(&shop, "duplicate sale", &["lost sales"])?;
     }
 
@@ -235,7 +235,7 @@ proptest! {
         // There were more units from the start, so that nothing is oversold.
         let (initial, sold) = (counts.initial + units, counts.sold + units);
         shop.counts = Counts { initial, sold, ..counts };
-        // Other buyers may have sold between the read and the second write.
+        // Other requests may have sold between the read and the second write.
         find(&shop, "duplicate sale", &["stale read"])?;
     }
 
@@ -262,7 +262,7 @@ proptest! {
         prop_assert_eq!(verdict.lost_updates, if which == 1 { units } else { 0 });
     }
 
-    /// Counting an unknown sale as a failure is a common mistake. Telling the buyer so is a bug.
+    /// Counting an unknown sale as a failure is a common mistake. Telling the client so is a bug.
     #[test]
     fn a_buyer_who_was_told_a_failure_is_found(mut shop in shops(), at: Index) {
         let mut sold: Vec<&mut Event> =

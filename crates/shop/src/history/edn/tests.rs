@@ -194,7 +194,7 @@ fn a_purchase_from_beginning_to_end() {
     );
 }
 
-/// A lost reply is an `:info`, and a buyer who gave up is a `:fail`.
+/// A lost reply is an `:info`, and a request that gave up is a `:fail`.
 #[test]
 fn lost_reply_is_info_and_giving_up_is_fail() {
     let lost = vec![

@@ -46,20 +46,20 @@ use locklab_locks::{
 const CANDIDACY: Duration = Duration::from_secs(10);
 /// Pause after a backend has failed.
 const PAUSE: Duration = Duration::from_millis(100);
-/// How long the next ticket is known. Its buyer may leave, and should get nothing then.
+/// How long the next ticket is cached. Its request may be cancelled, and should get nothing then.
 const FRESH: Duration = Duration::from_millis(50);
-/// Pause before an empty queue is looked at again, while a buyer of this server waits.
+/// Poll interval of an empty queue, while a request on this instance waits.
 const IDLE: Duration = Duration::from_millis(5);
-/// How long a server stands for election after a buyer was turned away, to clear dead tickets.
+/// How long an instance campaigns after a request was rejected, to clear dead tickets.
 const LINGER: Duration = Duration::from_secs(5);
-/// How long the answer is kept that an order failed: the buyer looks every second.
+/// TTL of a failed order's result: the request polls every second.
 const FAILURE_TTL: Duration = Duration::from_secs(5);
 
 /// The longest work for one ticket, in ttls of the consumer's lease. That is a part of the ttls for
 /// which a lease is renewed, because the consumer serves others before.
 const WORK_TTLS_MAX: u64 = HOLD_TTLS_MAX as u64 / 4;
 
-/// The candidates of this server: one for each product that its buyers wait for.
+/// The candidates of this instance: one for each product that its requests wait for.
 pub struct Consumers {
     manager: LockManager,
     stock: RedisStock,
@@ -89,7 +89,7 @@ fn ttl_for(work: Duration) -> Duration {
 }
 
 impl Consumers {
-    /// Candidates for the queues in the Redis of these parts. There are none until a buyer waits.
+    /// Candidates for the queues in the Redis of these parts. There are none until a request waits.
     #[must_use]
     pub fn new(parts: &Dependencies<'_>, tickets: Tickets) -> Arc<Self> {
         let redis = &parts.backends.redis;
@@ -108,9 +108,8 @@ impl Consumers {
         })
     }
 
-    /// Counts a buyer as waiting, and stands for election, until the result is dropped. The
-    /// consumer's lease lasts as long as the longest `ttl` of these buyers, or longer if their work
-    /// needs that.
+    /// Counts a request as waiting, and campaigns, until the guard is dropped. The consumer's lease
+    /// lasts as long as the longest `ttl` of these requests, or longer if their work needs that.
     #[must_use]
     pub fn join(self: &Arc<Self>, product: &Product, ttl: Duration, work: Duration) -> Waiting {
         let ttl = ttl.max(ttl_for(work));
@@ -134,7 +133,7 @@ impl Consumers {
         self.tasks.wait().await;
     }
 
-    /// Stands for election, and serves when elected, until `unwanted`: no buyer here waits.
+    /// Campaigns, and serves when elected, until `unwanted`: no request here waits.
     async fn stand(&self, product: &Product, unwanted: &CancellationToken) {
         let patience = RetryOptions {
             policy: RetryPolicy::Notify,
@@ -162,7 +161,7 @@ impl Consumers {
                             }
                             Ok(())
                         }
-                        // A fault ended it as if its process had died: nobody releases its lease.
+                        // A fault ended it as if its process had died: its lease is not released.
                         Err(error) if error.is_crash() => {
                             lease.crash();
                             Ok(())
@@ -183,7 +182,7 @@ impl Consumers {
         }
     }
 
-    /// Logs what keeps buyers waiting. If it does not pass by itself, somebody has to see to it.
+    /// Logs an error that blocks requests. Unless it is transient, it needs an operator.
     fn tell(&self, product: &Product, error: &BackendError, what: &str) {
         if error.is_transient() {
             tracing::debug!(%product, %error, "{what}");
@@ -193,7 +192,7 @@ impl Consumers {
         }
     }
 
-    /// Serves tickets until no buyer here waits, `until` has come, or the lease is lost.
+    /// Serves tickets until no request here waits, `until` has come, or the lease is lost.
     async fn consume(
         &self,
         product: &Product,
@@ -224,7 +223,7 @@ impl Consumers {
                 break;
             }
             let Some(head) = head else {
-                // The buyer here has not enqueued its ticket yet, or has just got its answer.
+                // The request here has not enqueued its ticket yet, or has just got its answer.
                 if unwanted.run_until_cancelled(time::sleep(IDLE)).await.is_none() {
                     // Release at once: the next purchase may want the same lock without waiting.
                     break;
@@ -268,7 +267,7 @@ impl Consumers {
                 }
             }
             if let (Some(_), Err(error)) = (&before, &following) {
-                // The answered ticket may still be queued, and its buyer may delete the answer
+                // The answered ticket may still be queued, and its request may delete the answer
                 // once it is fetched again. A new fencing token prevents that: see `ACKNOWLEDGE`.
                 self.tell(product, error, "could not remove a completed order from the queue");
                 break;
@@ -299,7 +298,7 @@ impl Consumers {
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);
         let served = self.sell(product, lease, head, &faults, &mut recorder).await;
-        // Only after a crash does nobody end the lease.
+        // The lease is released unless the consumer crashed.
         if !served.as_ref().is_err_and(BackendError::is_crash) {
             note_hand_over(&mut recorder, 0, lease);
         }
@@ -317,7 +316,7 @@ impl Consumers {
         let Ticket { key, quantity, .. } = ticket;
         let fencing_token = lease.fencing_token();
         if !faults.is_empty() && self.tickets.answer(key).await?.is_some() {
-            // A fault does not strike for a buyer who has left.
+            // No fault is injected for a request that has left.
             return Ok(Served::Answered);
         }
         faults.inject(Step::Read).await?;
@@ -329,7 +328,7 @@ impl Consumers {
             self.stock.read(product)
         )?;
         if answer.is_some() {
-            // The buyer has given up, or the ticket was served before.
+            // The request has given up, or the ticket was served before.
             return Ok(Served::Answered);
         }
         let is_on_sale = generation.is_some_and(|it| !it.is_closed() && it == key.generation);
@@ -343,7 +342,7 @@ impl Consumers {
             return self.conclude(ticket, Outcome::SoldOut, line).await;
         }
         if Instant::now() + ticket.delay() >= *ends {
-            // The buyer will have left when the work is done. And the work would make the next
+            // The request will have left when the work is done. And the work would make the next
             // ticket as late as this one, and so on for ever.
             return self.conclude(ticket, Outcome::Busy, ItemResult::default()).await;
         }
@@ -357,7 +356,7 @@ impl Consumers {
         }
         faults.inject(Step::Write).await?;
         if Instant::now() >= *ends {
-            // The buyer's patience has ended, so it has been told "busy", or will be.
+            // The request has timed out, so its result is "busy", or will be.
             return self.conclude(ticket, Outcome::Busy, ItemResult::default()).await;
         }
         let since_ns = recorder.now();
@@ -424,23 +423,23 @@ impl Consumers {
     }
 }
 
-/// Stands for election as long as buyers of this server wait for a product.
+/// Campaigns as long as requests on this instance wait for a product.
 struct Candidate {
     waiting: usize,
     /// How long the lease of this server lasts without renewal, from the next election on.
     ttl: Duration,
-    /// Cancelled when no buyer waits any more.
+    /// Cancelled when no request waits any more.
     unwanted: CancellationToken,
 }
 
-/// A buyer of this server that waits for its ticket to be served, until this is dropped.
+/// Guard for a request on this instance that waits for its ticket to be served.
 pub struct Waiting {
     consumers: Arc<Consumers>,
     product: Product,
 }
 
 impl Waiting {
-    /// Stands for election for another [`LINGER`], if no other buyer here waits for the product.
+    /// Campaigns for another [`LINGER`], if no other request here waits for the product.
     pub fn linger(self) {
         let here = self.consumers.candidates.lock().get(&self.product).map(|it| it.waiting);
         if here == Some(1) {

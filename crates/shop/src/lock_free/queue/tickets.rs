@@ -25,10 +25,10 @@ use locklab_locks::{
     fault::{Fault, FaultMetrics, Faults},
 };
 
-/// KEYS: queue. ARGV: ticket, how many tickets may wait, how long the buyer waits and how long its
-/// work takes, in ms. Answers how many tickets wait before this one, and when this one expires;
-/// without that time if the ticket was turned away. The list itself expires with its last ticket,
-/// so a queue that nobody serves is forgotten.
+/// KEYS: queue. ARGV: ticket, how many tickets may wait, how long the request waits and how long
+/// its work takes, in ms. Returns how many tickets wait before this one, and when this one expires;
+/// without that time if the ticket was rejected. The list itself expires with its last ticket, so a
+/// queue without a consumer is removed.
 ///
 /// The last expired ticket goes when the new one is in. While a slot of a cluster is being moved,
 /// its old node takes no new keys, and an emptied list would be one.
@@ -57,10 +57,10 @@ static ENQUEUE: LazyLock<Script> = LazyLock::new(|| {
     )
 });
 
-/// KEYS: queue. ARGV: the entry that was answered, or '', the channel of its buyer, and the entry
+/// KEYS: queue. ARGV: the entry that was answered, or '', the channel of its request, and the entry
 /// that is being served, or ''. Removes the answered entry, and expired ones before the next.
-/// Answers the first entry that waits to be served, and for how long it is valid, in ms. An emptied
-/// list is not looked at again, for the reason that [`ENQUEUE`] has.
+/// Returns the first entry that waits to be served, and for how long it is valid, in ms. An emptied
+/// list is not read again, for the reason given at [`ENQUEUE`].
 static NEXT: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
@@ -104,7 +104,7 @@ static ACKNOWLEDGE: LazyLock<Script> = LazyLock::new(|| {
     )
 });
 
-/// The order of a buyer in the queue, with all that a consumer needs to serve it.
+/// A queued order, with all that a consumer needs to serve it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Ticket {
     /// The place of the answer.
@@ -145,7 +145,7 @@ pub struct Head {
     entry: Entry,
     /// The ticket to serve.
     pub ticket: Ticket,
-    /// When the buyer gives up: afterwards, the ticket must not be sold.
+    /// When the request gives up: afterwards, the ticket must not be sold.
     pub ends: Instant,
 }
 
@@ -188,7 +188,7 @@ impl Tickets {
         self.redis.key_beside(key.product.as_str(), "delivered:", key)
     }
 
-    /// The channel on which a buyer is notified that its ticket was answered.
+    /// The channel on which a request is notified that its ticket was answered.
     #[must_use]
     pub fn channel(&self, key: &IdempotencyRecord) -> String {
         self.redis.key("answered:", key).to_string()
@@ -227,8 +227,8 @@ impl Tickets {
         self.redis.command(Op::Next, &lrem).await
     }
 
-    /// Removes the answered ticket (`done`), notifies its buyer, and gives the next ticket, which
-    /// is not the one that is being `served`.
+    /// Removes the answered ticket (`done`), notifies its request, and returns the next ticket,
+    /// which is not the one that is being `served`.
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the answered ticket may still be in the queue. Then it is the
@@ -277,8 +277,8 @@ impl Tickets {
         there.filter(|text| text.starts_with('{')).map(|text| decode(&text)).transpose()
     }
 
-    /// Deletes the answer to a ticket that was enqueued exactly once, after its buyer has read it.
-    /// An answer without a fencing token stays: a consumer may still be working on its ticket.
+    /// Deletes the answer to a ticket that was enqueued exactly once, after its request has read
+    /// it. An answer without a fencing token stays: a consumer may still be working on its ticket.
     ///
     /// # Errors
     /// The answer may still be there, until it expires.

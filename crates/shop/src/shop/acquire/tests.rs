@@ -4,7 +4,7 @@ use async_trait::async_trait;
 
 use super::*;
 
-/// A lock that is free until a buyer at another server takes it.
+/// A lock that is free until a request on another instance takes it.
 struct Free {
     waiters: u64,
     taken: Instant,

@@ -103,7 +103,7 @@ impl IdempotencyStore for RedisStock {
         begin.arg(answer_key(&self.redis, key)).arg(self.answers(&key.product));
         begin.arg(mark(key)).arg(ttl.as_millis().max(1) as u64);
         begin.arg(key.name.as_str()).arg(ttl_ms(key));
-        // The buyer will hear of a sale whose own buyer may have heard of nothing.
+        // This replays a sale whose original request may have got no response.
         let is_answered = |there: &String| there.starts_with('{');
         let there = self.redis.acked_script(Op::Answer, &begin, is_answered).await?;
         Ok(match there.as_bytes().first() {

@@ -32,16 +32,16 @@ fn item(number: usize) -> usize {
 }
 
 impl Reply {
-    /// Whether the buyer will hear of a sale: of this one, or of an earlier one with the same key.
+    /// Whether the reply reports a sale: this one, or an earlier one with the same key.
     pub fn tells_of_sale(&self) -> bool {
         ["sold", "repeated"].contains(&self.word.as_str())
     }
 
-    /// Translates the reply. `wanted` has the units that were wanted of each item, and the stock
-    /// that the buyer had read of it, if it had read any.
+    /// Parses the reply. `wanted` has the requested units of each item, and the stock that the
+    /// request had read of it, if it had read any.
     ///
     /// # Errors
-    /// The reply cannot be understood.
+    /// The reply cannot be parsed.
     pub fn judge(
         mut self,
         wanted: impl Iterator<Item = (u32, Option<i64>)>,

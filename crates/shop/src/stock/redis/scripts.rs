@@ -244,10 +244,9 @@ pub static CLOSE: LazyLock<Script> = LazyLock::new(|| {
 });
 
 /// KEYS: stock, ledger, history, number of records, set of histories. ARGV: stock, generation
-/// without the mark of its server, 'always' or 'if absent', how long products are kept that nobody
-/// buys, in ms, where 0 is for ever, and perhaps how long this one is.
-/// The old keys are deleted first: once the script has freed memory, Redis lets it write even if
-/// its memory is full.
+/// without the mark of its server, 'always' or 'if absent', the idle expiry of products, in ms,
+/// where 0 is never, and optionally this product's own. The old keys are deleted first: once the
+/// script has freed memory, Redis lets it write even if its memory is full.
 ///
 /// The new generation keeps the first eight digits of the old one: the product's lineage.
 ///
@@ -256,7 +255,7 @@ pub static CLOSE: LazyLock<Script> = LazyLock::new(|| {
 ///
 /// In a cluster, the last key never exists. While a slot is being moved, its old node would let the
 /// script delete keys, and not set them again. But if one of them is missing from the beginning, it
-/// refuses the script as a whole (TRYAGAIN), and the script is sent again.
+/// rejects the script as a whole (TRYAGAIN), and the script is retried.
 pub static RESET: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
@@ -278,12 +277,12 @@ pub static RESET: LazyLock<Script> = LazyLock::new(|| {
     )
 });
 
-/// KEYS: ledger, stock, history and number of records of each product that somebody has bought.
-/// ARGV: how long products are kept that nobody buys, in ms, where 0 is for ever: then those are
-/// kept for a hundred years that earlier versions would have forgotten after a day.
+/// KEYS: ledger, stock, history and number of records of each purchased product. ARGV: the idle
+/// expiry of products, in ms, where 0 is never: then keys that earlier versions would expire after
+/// a day get a TTL of a hundred years.
 ///
-/// A key gets more time than it needs, and keeps that while it lasts: for `optimistic`, each change
-/// of its expiry is a change of the product.
+/// A key gets a longer TTL than it needs, and keeps that while it lasts: for `optimistic`, each
+/// change of its expiry is a change of the product.
 pub static PROLONG: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"

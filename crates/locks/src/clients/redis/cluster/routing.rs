@@ -234,9 +234,9 @@ enum Packet<'a> {
 }
 
 impl Packet<'_> {
-    /// Sends the packet. The last reply that this gives is that of the packet. `is_asking`: the
-    /// node does not have the slot yet, but the one that has it has sent us here. ASKING is about
-    /// the next command on the connection, so both leave together, and nobody else's comes between.
+    /// Sends the packet. The last reply returned is that of the packet. `is_asking`: the node does
+    /// not have the slot yet, but the one that has it has sent us here. ASKING applies to the next
+    /// command on the connection, so both are sent together, with no other command in between.
     async fn exchange(
         self,
         conn: &mut MultiplexedConnection,

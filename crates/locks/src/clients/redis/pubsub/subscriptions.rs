@@ -29,7 +29,7 @@ pub(super) struct Table {
     rows: Mutex<Rows>,
     /// The channels that Redis has denied us lately.
     denied: Mutex<HashMap<Arc<str>, Denial>>,
-    /// Wakes the task, because Redis has to be told of a channel.
+    /// Wakes the task to update its subscriptions in Redis.
     pub(super) changed: Notify,
     /// Why there is no connection. This changes each time that a connection could not be made.
     pub(super) failure: OrderedWatch<Option<String>>,
@@ -159,8 +159,8 @@ impl Table {
         }
     }
 
-    /// Notes that Redis has denied us a channel. Its subscribers are told so, and those who come
-    /// soon. Returns whether nothing else was denied lately.
+    /// Records that Redis denied access to a channel, and notifies its subscribers and those that
+    /// subscribe soon. Returns whether there was no other recent denial.
     pub(super) fn deny(&self, channel: &Arc<str>, why: Arc<str>) -> bool {
         let (mut denied, now) = (self.denied.lock(), Instant::now());
         denied.retain(|_, (_, until)| *until > now);
