@@ -25,7 +25,7 @@ const SILENT_MS: &str = "5000";
 const TOO_OLD: &str = "an embedded Redis Cluster needs Redis 7.0 or later. Upgrade Redis, or set \
     --redis-url (REDIS_URL) to an existing cluster";
 
-/// Starts the nodes on free loopback ports, and makes them a cluster. Gives the primaries first.
+/// Starts the nodes on free loopback ports, and makes them a cluster. Returns the primaries first.
 ///
 /// # Errors
 /// No Redis is installed, a node did not start, or it is too old.
@@ -43,7 +43,7 @@ pub async fn start() -> Result<SentinelGroup, EmbeddedError> {
     for (index, mut node) in nodes.into_iter().enumerate() {
         if let Some(followed) = index.checked_sub(PRIMARIES) {
             let follow = ["CLUSTER", "REPLICATE", &ids[followed]];
-            // A node is refused as long as it has not heard of the primary.
+            // A node is rejected until it has discovered the primary.
             node = node.answering(async |node| ask::<()>(node, &follow).await.is_ok()).await?;
             // A replica without the data could become the primary, and products would be gone.
             node = node.answering(has_data).await?;
@@ -72,7 +72,7 @@ async fn node(place: &RedisSpec) -> Result<Embedded, EmbeddedError> {
     redis::start_with(&place.beside()?, cluster.as_flattened()).await
 }
 
-/// Gives the primaries their slots, and has all nodes meet the first one. Gives the ids of the
+/// Assigns slots to the primaries, and has all nodes meet the first one. Returns the ids of the
 /// primaries.
 async fn introduce(nodes: &[Embedded]) -> io::Result<Vec<String>> {
     let (_, bus): (String, String) = ask(&nodes[0], &["CONFIG", "GET", "cluster-port"]).await?;
@@ -106,6 +106,6 @@ async fn is_ready(node: &Embedded) -> bool {
     let says = |field, value: &str| about.get::<String>(field).is_some_and(|it| it == value);
     says("cluster_state", "ok")
         && says("cluster_slots_ok", &SLOTS.to_string())
-        // A node that has just become a replica is a primary to those who have not heard of it.
+        // A node that has just become a replica is still a primary to nodes that lack the update.
         && nodes.matches("slave ").count() == NODES - PRIMARIES
 }

@@ -80,10 +80,10 @@ async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
 }
 
 /// Requires a login from clients of the cluster, because other users of this machine can reach its
-/// ports. Gives the `user:password` of a user who may do what locks need, and nothing else.
+/// ports. Returns the `user:password` of a user who may do what locks need, and nothing else.
 ///
 /// # Errors
-/// The cluster refused a command, or did not answer.
+/// The cluster rejected a command, or did not respond.
 pub async fn close(members: &[Embedded]) -> Result<String, EmbeddedError> {
     let (password, owner) = (OwnerToken::random(), OwnerToken::random());
     let close = async {
@@ -116,11 +116,11 @@ async fn admin(member: &Embedded) -> Result<Client, etcd_client::Error> {
     Client::connect([member.url()], member.root_password.get().map(login)).await
 }
 
-/// Raises the alarm that a member raises when its space is used up, or ends it. While it is raised,
-/// the cluster takes nothing new.
+/// Raises the alarm that a member raises when its space is used up, or clears it. While it is
+/// raised, the cluster accepts no new data.
 ///
 /// # Errors
-/// The member refused, or did not answer.
+/// The member rejected the command, or did not respond.
 pub async fn alarm(member: &Embedded, is_raised: bool) -> io::Result<()> {
     let action = if is_raised { AlarmAction::Activate } else { AlarmAction::Deactivate };
     let alarm = async {

@@ -45,7 +45,7 @@ const START_TIMEOUT: Duration = Duration::from_secs(180);
 const QUESTION: Duration = Duration::from_secs(1);
 /// How often a start is tried if another program takes the port that was just found free.
 const PORT_TRIES: u32 = 5;
-/// What every server says, among other words, if another program has its port.
+/// Part of every server's error message if another program has its port.
 const PORT_TAKEN: &str = "already in use";
 /// The longest path that operating systems accept for a socket, in bytes.
 const SOCKET_PATH_MAX: usize = 100;
@@ -57,7 +57,7 @@ const LINES: usize = 5;
 /// Why an embedded server could not be started.
 #[derive(Debug, thiserror::Error)]
 pub enum EmbeddedError {
-    /// No program for this kind of server is installed. Says how to install one.
+    /// No program for this kind of server is installed. Explains how to install one.
     #[error("{0}")]
     NotInstalled(&'static str),
     /// The operating system refused to start the program.
@@ -80,7 +80,7 @@ pub enum EmbeddedError {
     Silent {
         /// The program that was started.
         program: &'static str,
-        /// Whether it ended by itself, rather than taking too long.
+        /// Whether it exited on its own, rather than taking too long.
         has_ended: bool,
         /// The port on which it should have answered.
         port: u16,
@@ -138,7 +138,7 @@ impl Embedded {
         Self { version, ..self }
     }
 
-    /// Waits until `answers` says that the server answers. If it does not in time, ends the server.
+    /// Polls `answers` until the server responds. Stops the server on timeout.
     async fn answering(
         self,
         mut answers: impl AsyncFnMut(&Self) -> bool,
@@ -203,14 +203,14 @@ impl Embedded {
             // server itself, which then takes no new connections.
             signal::kill(self.server, Signal::SIGSTOP)?;
             for process in proc::children(self.server) {
-                // An error says that the process has ended by itself.
+                // An error says that the process has exited on its own.
                 signal::kill(process, signal).ok();
             }
         }
         signal::kill(self.server, signal)
     }
 
-    /// Waits until the server has ended. Gives the last lines of its output.
+    /// Waits until the server has exited. Returns the last lines of its output.
     pub async fn ended(&self) -> String {
         self.guard.ended().await;
         let log = self.log();
@@ -228,7 +228,7 @@ impl Embedded {
         std::fs::read_to_string(self.folder.path().join("log")).unwrap_or_default()
     }
 
-    /// Ends the server, and waits until it is gone, for 5 s at most.
+    /// Stops the server, and waits until it is gone, for 5 s at most.
     pub async fn stop(self) {
         self.guard.end();
         if time::timeout(STOP_TIMEOUT, self.ended()).await.is_err() {
@@ -238,7 +238,7 @@ impl Embedded {
 }
 
 /// The lines that say why a start has failed: the first errors, whether the port is taken, and the
-/// last lines. Some programs go on for long after an error: ZooKeeper with a stack trace, and the
+/// last lines. Some programs print much more after an error: ZooKeeper with a stack trace, and the
 /// one that fills the folder of MariaDB with a page of advice.
 fn reasons(log: &str) -> String {
     let lines: Vec<&str> = log.lines().filter(|line| !line.trim().is_empty()).collect();

@@ -158,10 +158,10 @@ async fn start_once(
     server.answering(async |server| is_ours(server, &socket).await).await
 }
 
-/// Ends every session of Locklab's user except its own.
+/// Terminates every session of Locklab's user except its own.
 ///
 /// # Errors
-/// The server refused, or did not answer.
+/// The server rejected the command, or did not respond.
 pub async fn end_sessions(server: &Embedded) -> io::Result<()> {
     let ended = async {
         let mut conn = MySqlConnection::connect(&server.url()).await?;
@@ -169,7 +169,7 @@ pub async fn end_sessions(server: &Embedded) -> io::Result<()> {
                       WHERE user = 'locklab' AND id <> connection_id()";
         let others: Vec<i64> = sqlx::query_scalar(others).fetch_all(&mut conn).await?;
         for id in others {
-            // An error says that the session has ended by itself.
+            // An error means that the session has already ended.
             conn.execute(AssertSqlSafe(format!("KILL {id}"))).await.ok();
         }
         Ok(())

@@ -113,7 +113,7 @@ pub async fn clients(pooler: &Embedded) -> io::Result<usize> {
 /// numbers: PgBouncer refuses that, because a shared session cannot keep such a setting.
 ///
 /// # Errors
-/// PgBouncer refused the connection, or did not answer.
+/// PgBouncer refused the connection, or did not respond.
 pub async fn connect(pooler: &Embedded, database: &str) -> sqlx::Result<PgConnection> {
     let client = PgConnectOptions::from_str(&pooler.url)?.database(database);
     let client = client.extra_float_digits(None);

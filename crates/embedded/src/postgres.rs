@@ -201,10 +201,10 @@ async fn launch_once(
     Ok(server)
 }
 
-/// Ends every session of Locklab's user except its own.
+/// Terminates every session of Locklab's user except its own.
 ///
 /// # Errors
-/// The server refused, or did not answer.
+/// The server rejected the command, or did not respond.
 pub async fn end_sessions(server: &Embedded) -> io::Result<()> {
     let ended = async {
         let mut conn = PgConnection::connect(&server.url()).await?;

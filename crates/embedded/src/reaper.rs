@@ -154,7 +154,7 @@ impl Guard {
         Ok(Self { alive, ended, server })
     }
 
-    /// Tells the guard to end the server.
+    /// Signals the guard to stop the server.
     pub(super) fn end(&self) {
         drop(self.alive.lock().take());
     }
@@ -208,7 +208,7 @@ mod tests {
         let too_late = r#"trap "" TERM; kill $server; false"#;
         let mut guard = clean_env::command("sh");
         guard.args(["-c", GUARD]).arg(folder.path()).args([too_late, "sleep", "60"]);
-        // The input ends at once, as if this process were gone.
+        // The input ends immediately, as if this process were gone.
         let ended = guard.stdin(Stdio::null()).stdout(Stdio::null()).status().unwrap();
         assert!(ended.success() && !folder.path().exists(), "{ended}");
     }

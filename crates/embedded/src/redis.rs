@@ -15,7 +15,7 @@ use super::{
 
 /// The programs that can serve as Redis.
 const PROGRAMS: [&str; 2] = ["redis-server", "valkey-server"];
-/// The most memory that an embedded Redis uses. Beyond it, Redis refuses writes: it must neither
+/// The most memory that an embedded Redis uses. Beyond it, Redis rejects writes: it must neither
 /// evict a lock nor use up the machine's memory.
 const MEMORY_MAX: &str = "512mb";
 
@@ -154,7 +154,7 @@ pub(super) async fn start_with(
     ];
     let socket = format!("{path}/{SOCKET}");
     let socket = (socket.len() <= SOCKET_PATH_MAX).then_some(["--unixsocket", &socket]);
-    // Since version 7.0, Redis refuses DEBUG unless a setting allows it.
+    // Since version 7.0, Redis rejects DEBUG unless a setting allows it.
     let is_setting_needed = *allows_debug && major_version(program).is_some_and(|it| it >= 7);
     let debug = is_setting_needed.then_some(["--enable-debug-command", "local"]);
     let settings = settings.display().to_string();
@@ -184,10 +184,10 @@ pub fn socket(server: &Embedded) -> String {
     }
 }
 
-/// Sends one command to a server, and gives its reply.
+/// Sends one command to a server, and returns its reply.
 ///
 /// # Errors
-/// The server refused the command, or did not answer.
+/// The server rejected the command, or did not respond.
 pub async fn ask<T: redis::FromRedisValue>(server: &Embedded, words: &[&str]) -> io::Result<T> {
     let told = async {
         let patient = AsyncConnectionConfig::new()

@@ -65,13 +65,13 @@ pub async fn has_data(replica: &Embedded) -> bool {
 /// Makes a server the replica of the one at this address, which may be that of a proxy.
 ///
 /// # Errors
-/// The server refused, or did not answer.
+/// The server rejected the command, or did not respond.
 pub async fn follow(replica: &Embedded, primary: SocketAddr) -> io::Result<()> {
     let (ip, port) = (primary.ip().to_string(), primary.port().to_string());
     ask(replica, &["REPLICAOF", &ip, &port]).await
 }
 
-/// Starts the Sentinels of a primary, whose replicas they learn from it. Gives only them.
+/// Starts the Sentinels of a primary, whose replicas they learn from it. Returns only them.
 ///
 /// # Errors
 /// No Redis is installed, or a Sentinel did not start.
@@ -95,7 +95,7 @@ pub async fn about(sentinel: &Embedded) -> io::Result<HashMap<String, String>> {
 /// Changes a setting of a Sentinel.
 ///
 /// # Errors
-/// The Sentinel refused, or did not answer.
+/// The Sentinel rejected the command, or did not respond.
 pub async fn set(sentinel: &Embedded, setting: &str, to: &str) -> io::Result<()> {
     ask(sentinel, &["SENTINEL", "SET", SERVICE, setting, to]).await
 }
@@ -103,7 +103,8 @@ pub async fn set(sentinel: &Embedded, setting: &str, to: &str) -> io::Result<()>
 /// Has a Sentinel make a replica the primary, although nothing is wrong with the present one.
 ///
 /// # Errors
-/// The Sentinel refused, as it does while a failover goes on, or did not answer.
+/// The Sentinel rejected the command, as it does while a failover is in progress, or did not
+/// respond.
 pub async fn fail_over(sentinel: &Embedded) -> io::Result<()> {
     ask(sentinel, &["SENTINEL", "FAILOVER", SERVICE]).await
 }

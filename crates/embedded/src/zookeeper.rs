@@ -119,10 +119,10 @@ async fn spawn(address: SocketAddr, id: usize, peers: &str) -> Result<Embedded, 
 }
 
 /// Lets only a user with a password change the ensemble, because other users of this machine can
-/// reach its ports. They can still connect, and see who wants which lock. Gives `user:password`.
+/// reach its ports. They can still connect, and see who wants which lock. Returns `user:password`.
 ///
 /// # Errors
-/// The ensemble refused a command, or did not answer.
+/// The ensemble rejected a command, or did not respond.
 pub async fn close(servers: &[Embedded]) -> Result<String, EmbeddedError> {
     let login = format!("locklab:{}", OwnerToken::random().as_str());
     let hosts: Vec<String> = servers.iter().map(|server| server.address.to_string()).collect();

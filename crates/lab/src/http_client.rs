@@ -23,7 +23,7 @@ use tokio::{
 /// The task that carries the bytes of a connection.
 type Driver = http1::Connection<TokioIo<TcpStream>, Full<Bytes>>;
 
-/// A connection that can be used for several requests, one after the other.
+/// A keep-alive connection for sequential requests.
 pub struct Connection {
     sender: SendRequest<Full<Bytes>>,
     /// `None` after the server has closed the connection.
@@ -83,7 +83,7 @@ pub async fn send(
     Connection::open(address).await?.send(request).await
 }
 
-/// Sends a request without a body. Gives the status and the body of the reply.
+/// Sends a request without a body. Returns the status and the body of the reply.
 ///
 /// # Errors
 /// The server does not respond, or its response is not HTTP.

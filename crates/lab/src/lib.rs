@@ -239,7 +239,7 @@ async fn prepare_again(
         if is_prepared {
             tokio::select! {
                 () = backends.until(store, false) => {}
-                // Not at once, because many may come.
+                // Debounced, because many misses may follow.
                 () = shop.until_missed() => time::sleep(OPEN_AGAIN).await,
             }
         }

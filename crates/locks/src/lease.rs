@@ -168,8 +168,8 @@ impl Lease {
         }
     }
 
-    /// The deadline of a lease that is not renewed. `None` if the lease is renewed, or does not end
-    /// by itself.
+    /// The deadline of a lease that is not renewed. `None` if the lease is renewed, or does not
+    /// expire.
     #[doc(hidden)]
     #[must_use]
     pub fn fixed_deadline(&self) -> Option<Instant> {

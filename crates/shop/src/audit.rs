@@ -99,14 +99,14 @@ pub struct Audit {
     pub verdict: Verdict,
 }
 
-/// Judges a product by its ledger and its history.
+/// Audits a product from its ledger and its history.
 ///
 /// `recorded` is how many records the history was given since the last reset. Records that were
 /// dropped since cause no findings.
 ///
 /// The tally must be at least as new as the history: a sale is in the ledger before it is in the
 /// history, so an older tally would lack sales that the history shows. Both must be of the same
-/// generation, because each reset starts the ledger afresh.
+/// generation, because each reset clears the ledger.
 #[must_use]
 pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
     let traces = Traces::new(history);

@@ -178,7 +178,7 @@ impl Backends {
         self.health(store).is_some_and(Health::is_up)
     }
 
-    /// Waits until a store is healthy, or, if `up` is false, until it is not. Waits for ever for a
+    /// Waits until a store is healthy, or, if `up` is false, until it is not. Waits forever for a
     /// store that is not configured.
     ///
     /// # Cancellation
@@ -190,7 +190,7 @@ impl Backends {
         }
     }
 
-    /// The longest ttl that the nodes of Redlock accept. `None`: there is no limit, or the strategy
+    /// The longest TTL that the nodes of Redlock accept. `None`: there is no limit, or the strategy
     /// does not use Redlock.
     #[must_use]
     pub fn ttl_max(&self, strategy: &Strategy) -> Option<Duration> {
@@ -206,8 +206,8 @@ impl Backends {
         strategy.store != Store::Redis || self.redis.can_join(names)
     }
 
-    /// The most orders that can hold locks at once on this server, under a strategy whose locks are
-    /// held by database sessions.
+    /// The most orders that can hold locks concurrently on this server, under a strategy whose
+    /// locks are held by database sessions.
     #[must_use]
     pub fn locks_max(&self, strategy: &Strategy) -> Option<u32> {
         Some(self.sessions(strategy)?.pool_size())

@@ -50,7 +50,7 @@ pub struct Order {
 
 impl Order {
     /// An order for one unit of a product, with the defaults of an HTTP request: 1 ms of work, a
-    /// ttl of 5 s, and no retries.
+    /// TTL of 5 s, and no retries.
     #[must_use]
     pub fn of(strategy: StrategyId, product: Product) -> Self {
         Self {

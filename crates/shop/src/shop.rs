@@ -151,11 +151,11 @@ impl Shop {
     }
 
     /// Executes an order. A failure is an outcome too: the receipt says how the order ended, and
-    /// how far it came.
+    /// how far it got.
     ///
     /// # Cancellation
-    /// Dropping the future gives a lease that may be held to the release task, which ends it. A
-    /// write that has been sent is not recalled.
+    /// Dropping the future passes a lease that may be held to the release task, which releases it.
+    /// A write that has been sent is not recalled.
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
         Box::pin(async move {
             let receipt = self.execute(order).await;
@@ -314,8 +314,8 @@ impl Shop {
         self.missed.notified().await;
     }
 
-    /// Ends what strategies do in the background, and sends what was recorded to the stores. To be
-    /// called when no more orders come.
+    /// Stops the strategies' background tasks, and flushes the history. Call it after the last
+    /// order.
     pub async fn close(&self) {
         for method in self.methods.values() {
             if let StrategyImpl::LockFree(seller) = method {
@@ -325,8 +325,8 @@ impl Shop {
         self.flush().await;
     }
 
-    /// Sends what was recorded until now to this store. Says whether the store has it: one that has
-    /// just failed over may not.
+    /// Flushes the history to this store. Returns whether the store has it: one that has just
+    /// failed over may not.
     pub async fn flush_to(&self, store: Store) -> bool {
         self.recorder.flush(store).await
     }

@@ -154,7 +154,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// without a request returns `Ok`.
     ///
     /// # Errors
-    /// The store could not keep its promise as it is set up. Says why.
+    /// The store cannot meet its guarantee as configured.
     fn fit(&self, _: &[Item]) -> Result<(), BackendError> {
         Ok(())
     }
@@ -173,8 +173,8 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     async fn read(&self, product: &Product) -> Result<Option<StockSnapshot>, BackendError>;
 
     /// Writes [`Sale::left`] as the new stock of each product, whatever the stock is by now, and
-    /// adds the sales to the ledgers: all in one atomic step. The store refuses if a sale has an
-    /// older fencing token than the newest that it has seen.
+    /// adds the sales to the ledgers: all in one atomic step. The store rejects the write if a sale
+    /// has an older fencing token than the newest that it has seen.
     ///
     /// With a `key`, the result is stored in the same step; if there is one already, nothing is
     /// written.
@@ -221,7 +221,8 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// Returns false if `token` itself is stale.
     ///
     /// After a reset, this does nothing: a holder from before the reset must not block clients that
-    /// buy without a fencing token now. Its own write names the old `generation`, and is refused.
+    /// buy without a fencing token now. Its own write carries the old `generation`, and is
+    /// rejected.
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the token may have been registered.
@@ -261,14 +262,14 @@ pub trait Stock: IdempotencyStore + Send + Sync {
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError>;
 
-    /// Stops the sale of a product until its next reset: the store refuses every write. Meanwhile
+    /// Stops the sale of a product until its next reset: the store rejects every write. Meanwhile
     /// leases can be cleared, and a second holder let in, without two holders selling.
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the sale may have been stopped.
     async fn close(&self, product: &Product) -> Result<(), BackendError>;
 
-    /// Puts `stock` units on sale afresh, under a new generation, and clears the ledger.
+    /// Resets the stock to `stock` units, under a new generation, and clears the ledger.
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the product may have been reset.
@@ -288,7 +289,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
         self.reset(product, stock).await
     }
 
-    /// Puts `stock` units on sale if the product is not on sale yet. Says whether it did.
+    /// Puts `stock` units on sale if the product is not on sale yet. Returns whether it did.
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the product may have been put on sale.

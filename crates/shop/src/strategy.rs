@@ -52,7 +52,7 @@ impl Strategy {
     }
 
     /// How long a lease is valid that was granted for `ttl`. Under Redlock that is less than the
-    /// ttl, because the clocks of several nodes may drift.
+    /// TTL, because the clocks of several nodes may drift.
     #[must_use]
     pub fn validity(&self, ttl: Duration) -> Duration {
         match self.backend {
@@ -120,12 +120,12 @@ pub enum Family {
 pub enum Expected {
     /// Oversells under any concurrency.
     Oversells,
-    /// Oversells when the work takes longer than the ttl. A crash in the middle of its acquire
-    /// leaves the product locked for ever.
+    /// Oversells when the work takes longer than the TTL. A crash in the middle of its acquire
+    /// leaves the product locked forever.
     OversellsOrSticks,
     /// Exact within one server process. Oversells with two.
     ExactOnOneServer,
-    /// Exact while the work takes less time than the ttl.
+    /// No oversell while the work takes less time than the TTL.
     ExactWithinTtl,
     /// Exact while the process runs, however long the work takes.
     ExactWhileRenewed,
@@ -133,7 +133,7 @@ pub enum Expected {
     ExactWhileConnected,
     /// Exact, because there is no lease that could expire.
     Exact,
-    /// Exact, also when a lease has expired, because the store refuses late writes.
+    /// No oversell, even when a lease has expired, because the store rejects stale writes.
     ExactAlways,
     /// Exact, also when the lock fails, because the layers behind it still hold.
     ExactInLayers,

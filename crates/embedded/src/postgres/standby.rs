@@ -54,7 +54,7 @@ pub async fn follow(primary: &Embedded, address: SocketAddr) -> Result<Embedded,
 /// Whether a standby has everything that its primary has written until now.
 ///
 /// # Errors
-/// One of them refused, or did not answer.
+/// One of them rejected the command, or did not respond.
 pub async fn has_all(standby: &Embedded, primary: &Embedded) -> io::Result<bool> {
     let asked = async {
         let mut primary = PgConnection::connect(&primary.url()).await?;
@@ -70,7 +70,7 @@ pub async fn has_all(standby: &Embedded, primary: &Embedded) -> io::Result<bool>
 /// Makes a standby the primary, and waits until it is.
 ///
 /// # Errors
-/// The server refused, or did not become the primary in time.
+/// The server rejected the command, or did not become the primary in time.
 pub async fn promote(standby: &Embedded) -> io::Result<()> {
     let (programs, account) = installed().map_err(io::Error::other)?;
     let data = standby.folder.path().join("home").join(DATA).display().to_string();

@@ -81,7 +81,7 @@ impl Circuit {
         }
     }
 
-    /// Closes the circuit at once, because the backend answers again.
+    /// Closes the circuit immediately, because the backend has recovered.
     pub fn close(&self) {
         self.change(&mut self.state.lock(), State::Closed);
     }

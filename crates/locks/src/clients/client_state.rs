@@ -195,7 +195,7 @@ impl ClientState {
 
 #[cfg(feature = "sql")]
 impl ClientState {
-    /// Notes that the backend had no room for a change, and what it said.
+    /// Records that the backend rejected a write because it is full, and its message.
     pub(super) fn remember_full(&self, reason: Arc<str>) {
         *self.full.lock() = Some((time::Instant::now(), reason));
     }
@@ -219,8 +219,8 @@ impl ClientState {
         self.unavailable(cause)
     }
 
-    /// Waits for a reply, at most for `timeout`, and records what has become of the command.
-    /// `classify` says what an error of the client's library means.
+    /// Waits for a reply, at most for `timeout`, and records the outcome. `classify` maps the
+    /// client library's errors.
     pub(super) async fn observe<T, E>(
         &self,
         op: super::metrics::Op,
@@ -244,7 +244,8 @@ mod tests {
     use super::*;
     use crate::clients::metrics::{BackendKind, Op};
 
-    /// A backend that refuses a command, or has locked the row, is well: others may go on.
+    /// A backend that rejects a command, or has locked the row, is healthy: other commands may
+    /// proceed.
     #[tokio::test(start_paused = true)]
     async fn only_outages_open_the_circuit() {
         let client_state =

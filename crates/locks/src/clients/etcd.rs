@@ -46,7 +46,7 @@ use crate::{
     error::BackendError,
 };
 
-/// Why no member can be reached over TLS where nothing says which CAs are trusted.
+/// Why no member can be reached over TLS when no trusted CA is configured.
 const NO_CA: &str =
     "no trusted CA certificates found. Install ca-certificates, or specify a CA (tls-ca)";
 /// How long a command may go unanswered before it triggers a health probe.
@@ -168,7 +168,7 @@ impl EtcdClient {
         tokio::select! {
             told = watches.until_deleted(key, after) => {
                 if told.is_none() {
-                    // The watch would fail again at once.
+                    // The watch would fail again immediately.
                     time::sleep(RECONNECT_INTERVAL).await;
                 }
             }
@@ -193,7 +193,7 @@ impl EtcdClient {
     /// another member.
     ///
     /// # Errors
-    /// See [`BackendError`]: not sent, reply lost, or refused.
+    /// See [`BackendError`]: not sent, reply lost, or rejected.
     pub async fn command<T, F: Future<Output = Result<T, Error>>>(
         &self,
         op: Op,
@@ -208,7 +208,7 @@ impl EtcdClient {
     /// Sends one command about a lease. `None`: there is no such lease any more.
     ///
     /// # Errors
-    /// See [`BackendError`]: not sent, reply lost, or refused.
+    /// See [`BackendError`]: not sent, reply lost, or rejected.
     pub async fn command_or_not_found<T, F: Future<Output = Result<T, Error>>>(
         &self,
         op: Op,
@@ -281,7 +281,7 @@ impl EtcdClient {
         }
         Err(match errors::server_status(error, supervisor::KEYS) {
             Some(status) => {
-                // The supervisor finds out whether other commands would be refused as well.
+                // The supervisor finds out whether other commands would be rejected as well.
                 self.client_state.is_doubted.store(true, Ordering::Relaxed);
                 self.client_state.suspect.notify_one();
                 let why = status.reason().map(ToString::to_string);
@@ -334,7 +334,7 @@ mod tests {
     use super::*;
     use crate::clients::{metrics::BackendKind, tls::TlsFiles};
 
-    /// A candidate for an election gives up for good if a command would be refused again.
+    /// An election candidate gives up for good on a permanent error.
     #[tokio::test]
     async fn overload_is_a_transient_error() {
         let options = EtcdOptions {

@@ -210,7 +210,7 @@ impl RedisClient {
     /// Sends one command.
     ///
     /// # Errors
-    /// See [`BackendError`]: not sent, reply lost, or refused.
+    /// See [`BackendError`]: not sent, reply lost, or rejected.
     pub async fn command<T: FromRedisValue>(&self, op: Op, cmd: &Cmd) -> Result<T, BackendError> {
         self.read(self.send(op, Request::Command(cmd)).await)
     }
@@ -218,7 +218,7 @@ impl RedisClient {
     /// Sends several commands in one round trip.
     ///
     /// # Errors
-    /// See [`BackendError`]: not sent, reply lost, or refused.
+    /// See [`BackendError`]: not sent, reply lost, or rejected.
     pub async fn pipeline<T: FromRedisValue>(
         &self,
         op: Op,
@@ -231,7 +231,7 @@ impl RedisClient {
     /// restart or a failover.
     ///
     /// # Errors
-    /// See [`BackendError`]: not sent, reply lost, or refused.
+    /// See [`BackendError`]: not sent, reply lost, or rejected.
     pub async fn script<T: FromRedisValue>(
         &self,
         op: Op,
@@ -266,20 +266,20 @@ impl RedisClient {
     fn settle(&self, op: Op, started: Instant, reply: RedisResult<Value>) -> Reply {
         let result = reply.map_err(|error| self.classify(error));
         self.client_state.metrics.request(op, started.elapsed(), result.is_ok());
-        // A server that says that it cannot has answered, and others may ask for what it can do.
+        // An error reply is still a response, and other commands may succeed.
         self.client_state.circuit.record(!result.as_ref().is_err_and(BackendError::is_unknown));
         result
     }
 
     /// Decides whether a request that has failed may have been carried out.
     fn classify(&self, error: RedisError) -> BackendError {
-        // A refusal within a transaction may look like no answer, or like one that makes no sense.
+        // A rejection within a transaction may look like a missing or malformed reply.
         let doubt_rights = || self.client_state.is_doubted.store(true, Ordering::Relaxed);
         if let Some((class, why)) = errors::of_error(&error) {
             if class == ServerErrorClass::TurnedAway {
                 doubt_rights();
             }
-            // The server cannot, whatever it is asked, so the supervisor looks at once.
+            // The server cannot serve any command, so the supervisor probes immediately.
             if self.health.is_up() {
                 self.client_state.suspect.notify_one();
             }

@@ -134,10 +134,10 @@ pub struct RedlockOptions {
     /// uses up little of the lease.
     pub timeout: Duration,
     /// How long a node that has lost its data is barred from voting. Must exceed the longest lease.
-    /// Zero lets it vote at once, which allows two holders.
+    /// Zero lets it vote immediately, which allows two holders.
     pub restart_delay: Duration,
     /// Whether only this process has ever used the nodes. They then hold no earlier locks, and vote
-    /// at once.
+    /// immediately.
     pub are_new: bool,
     /// What all keys and channels begin with, on every node.
     pub prefix: Prefix,
@@ -172,7 +172,7 @@ pub struct RedlockClient {
     restart_delay: Duration,
     /// The last probe result of each node.
     seen: watch::Receiver<Vec<Seen>>,
-    /// Votes that were granted, refused, and failed.
+    /// Votes that were granted, denied, and failed.
     votes: [Counter; 3],
 }
 
@@ -182,7 +182,7 @@ pub fn declare(registry: &Registry) {
     drop(votes(registry));
 }
 
-/// The counters of votes that were granted, refused, and failed.
+/// The counters of votes that were granted, denied, and failed.
 fn votes(registry: &Registry) -> [Counter; 3] {
     ["granted", "refused", "failed"].map(|vote| REDLOCK_VOTES.counter(registry, &[("vote", vote)]))
 }
@@ -278,7 +278,7 @@ impl RedlockClient {
         !self.restart_delay.is_zero()
     }
 
-    /// The longest ttl for which the mark protects a lock: a longer lease could outlast the time
+    /// The longest TTL for which the mark protects a lock: a longer lease could outlast the time
     /// for which a node does not vote. `None` if nodes vote without the mark.
     #[must_use]
     pub fn ttl_max(&self) -> Option<Duration> {
@@ -297,7 +297,7 @@ impl RedlockClient {
         count(&self.seen.borrow())
     }
 
-    /// Says in words how many nodes vote, and why the others do not.
+    /// Describes how many nodes vote, and why the others do not.
     #[must_use]
     pub fn describe(&self) -> String {
         let mut told = format!("{} of {} nodes can vote", self.voters(), self.clients.len());
@@ -320,7 +320,7 @@ impl RedlockClient {
         told
     }
 
-    /// Asks all nodes the same thing at once, and waits until each has answered or timed out.
+    /// Sends the same request to all nodes concurrently, and waits for each reply or timeout.
     pub async fn ask<T, F: Future<Output = Result<T, BackendError>>>(
         &self,
         ask: impl Fn(Arc<RedisClient>) -> F,
@@ -361,7 +361,7 @@ fn count(seen: &[Seen]) -> usize {
 /// Keeps track of which nodes vote.
 struct VoterMonitor {
     nodes: Vec<Node>,
-    /// How long a node without the mark does not vote; zero if it votes at once.
+    /// How long a node without the mark does not vote; zero if it votes immediately.
     delay: Duration,
     seen: watch::Sender<Vec<Seen>>,
     shown: Gauge,
@@ -394,8 +394,7 @@ impl VoterMonitor {
 }
 
 impl Node {
-    /// Finds out whether the node votes. Gives it the mark if it has waited for long enough, or is
-    /// new.
+    /// Checks whether the node votes. Sets its mark if it has waited for long enough, or is new.
     async fn look(&mut self, delay: Duration, is_new: bool) -> Seen {
         let due = match &self.seen_without {
             _ if is_new || delay.is_zero() => "any",

@@ -18,7 +18,7 @@ use tokio::{
 
 use crate::duration::TIME_MAX;
 
-/// Tells a waiter of the releases of a lock, until dropped.
+/// Notifies a waiter of the releases of a lock, until dropped.
 ///
 /// A release wakes one waiter of this process, the one that has waited longest: the others would
 /// only find the lock taken. So no wake-up may get lost: a waiter that was woken and does not try
@@ -26,7 +26,7 @@ use crate::duration::TIME_MAX;
 pub struct Subscription {
     releases: Arc<Notify>,
     watch: Arc<Watch>,
-    /// Ends the subscription when it is dropped.
+    /// Unsubscribes on drop.
     _membership: Box<dyn Any + Send + Sync>,
 }
 
@@ -106,7 +106,7 @@ impl Watch {
         due
     }
 
-    /// Notes how long the lease can last.
+    /// Records how long the lease can last.
     pub(crate) fn note(&self, lasts: Duration) {
         *self.seen.lock() = Some((Instant::now(), lasts));
         self.noted.notify_waiters();

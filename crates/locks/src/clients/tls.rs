@@ -38,7 +38,7 @@ pub struct TlsFiles {
     pub key: Option<PathBuf>,
 }
 
-/// The files of TLS cannot be used. Says which file, and why.
+/// The TLS files cannot be used. The message gives the file and the cause.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub struct InvalidFiles(pub(super) String);
@@ -201,7 +201,7 @@ pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
     Some(format!("{what} ({error})"))
 }
 
-/// Whether the other end of a new connection speaks TLS, even if it refuses us.
+/// Whether the other end of a new connection speaks TLS, even if it rejects us.
 #[cfg_attr(
     not(any(feature = "etcd", feature = "redis")),
     expect(dead_code, reason = "the other clients have libraries that say so")

@@ -38,7 +38,7 @@ use crate::{
 
 /// Why the ensemble is not available.
 const NO_SESSION: &str = "no session is connected; ZooKeeper needs a majority to be up";
-/// Why the ensemble refuses us access.
+/// Why the ensemble denies access.
 const NOT_LET_IN: &str =
     "authentication failed. Check the user name and password, as in user:password@host:port";
 /// The node to probe. It exists, unless it is a chroot that has been deleted.
@@ -117,7 +117,7 @@ impl ZooKeeperClient {
     /// No session could be opened in time.
     ///
     /// # Cancellation
-    /// If a session is opened for a future that was dropped, it ends by itself.
+    /// If a session is opened for a future that was dropped, it expires.
     pub async fn session_apart(&self) -> Result<Client, BackendError> {
         let opened = self.connector.open(Connector::with_detached);
         match time::timeout(self.connector.options.timeout, opened).await {
@@ -130,7 +130,7 @@ impl ZooKeeperClient {
     /// Sends one command about a node. `None`: there is no such node any more.
     ///
     /// # Errors
-    /// See [`BackendError`]: not sent, reply lost, or refused.
+    /// See [`BackendError`]: not sent, reply lost, or rejected.
     pub async fn command_or_not_found<T>(
         &self,
         op: Op,
@@ -154,7 +154,7 @@ impl ZooKeeperClient {
         match error {
             Error::NoNode => Ok(None),
             Error::NoAuth => {
-                // The supervisor finds out whether other commands would be refused as well.
+                // The supervisor finds out whether other commands would be rejected as well.
                 self.client_state.is_doubted.store(true, Ordering::Relaxed);
                 self.client_state.suspect.notify_one();
                 Err(self.client_state.unavailable(acl::NO_RIGHT))
@@ -181,7 +181,7 @@ impl ZooKeeperClient {
         match self.command_or_not_found(Op::Acquire, session, watch).await {
             Ok(Some(Some(watcher))) => drop(watcher.changed().await),
             Ok(None) => {}
-            // The watch would fail again at once.
+            // The watch would fail again immediately.
             Ok(Some(None)) | Err(_) => time::sleep(RECONNECT_INTERVAL).await,
         }
     }
@@ -264,8 +264,7 @@ impl Supervisor {
         }
     }
 
-    /// Asks a connected session whether it answers, and whether we may create locks, unless that is
-    /// known.
+    /// Checks that a session responds and, unless already known, that we may create locks.
     async fn ask(&self, session: &Client) -> ServerStatus {
         let is_doubted = self.client_state.is_doubted.swap(false, Ordering::Relaxed);
         let is_known = self.client_state.status.borrow().is_healthy() && !is_doubted;
@@ -346,7 +345,7 @@ mod tests {
     use super::*;
     use crate::clients::{metrics::BackendKind, tls::TlsFiles};
 
-    /// A candidate for an election gives up for good if a command would be refused again.
+    /// An election candidate gives up for good on a permanent error.
     #[tokio::test]
     async fn throttling_is_a_transient_error() {
         let options = ZooKeeperOptions {

@@ -140,7 +140,7 @@ impl ReleaseTask {
     /// claim, and returns.
     ///
     /// # Cancellation
-    /// Dropping the future leaves the claims that are still in the queue to their ttl.
+    /// Dropping the future leaves the claims that are still in the queue to expire.
     pub async fn run(mut self, closing: CancellationToken) {
         let tracker = TaskTracker::new();
         let sending = Arc::new(Semaphore::new(SENDING_MAX));
@@ -172,8 +172,8 @@ impl Orphan {
     async fn end(&self, sending: &Semaphore, closing: &CancellationToken) {
         if self.cause == OrphanCause::WriteUnknown {
             // The write may still land, and must not land while the next holder works. So the lease
-            // has to last for its full ttl. If this process ends before that, the lock service ends
-            // the lease in time.
+            // has to last for its full TTL. If this process ends before that, the lock service
+            // expires the lease.
             let ttl = time::sleep(self.claim.ttl);
             if closing.run_until_cancelled(ttl).await.is_none() {
                 return;

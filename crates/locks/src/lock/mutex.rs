@@ -70,7 +70,7 @@ impl Table {
         }
     }
 
-    /// Frees the lock if this claim is the holder, and says how its lease ended.
+    /// Frees the lock if this claim is the holder, and returns how its lease ended.
     fn end(&mut self, claim: &Claim) -> ReleaseOutcome {
         match self.holders.get(&claim.name) {
             Some(holder) if *holder == claim.token => {

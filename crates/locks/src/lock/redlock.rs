@@ -201,7 +201,7 @@ impl Lock for RedlockLock {
         let mut is_settled = true;
         if answers.iter().any(|vote| matches!(vote, Ok(true)) || is_unknown(vote)) {
             // Notify waiters only if the lock is free. Otherwise, a failed caller would wake
-            // itself, and use up its retries at once.
+            // itself, and use up its retries immediately.
             let forgotten = self.forget(claim, is_free).await;
             // A vote without a reply may be granted after the release. A node that never got the
             // request, or rejected it, has nothing to release.

@@ -80,7 +80,7 @@ static COMPARE_AND_DELETE: LazyLock<Script> = LazyLock::new(|| {
     )
 });
 
-/// Renews the lock if the claim holds it. KEYS: lock. ARGV: token, ttl in ms. Returns 1: renewed;
+/// Renews the lock if the claim holds it. KEYS: lock. ARGV: token, TTL in ms. Returns 1: renewed;
 /// 0: this claim is not the holder.
 static COMPARE_AND_EXPIRE: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
@@ -210,7 +210,7 @@ pub trait KeyLockVariant: Send + Sync + 'static {
         claim: &Claim,
     ) -> impl Future<Output = Result<Attempt, BackendError>> + Send {
         async move {
-            // Before sending: the ttl may start as soon as the command leaves.
+            // Before sending: the TTL may start as soon as the command is sent.
             let deadline = Instant::now() + claim.ttl;
             let mut set = short_command("SET");
             set.arg(lock_key(redis, name)).arg(claim.token.as_str());
@@ -220,7 +220,7 @@ pub trait KeyLockVariant: Send + Sync + 'static {
         }
     }
 
-    /// Deletes the lock if this claim holds it, and says who held it.
+    /// Deletes the lock if this claim holds it, and returns who held it.
     ///
     /// # Errors
     /// See [`Lock::release`].
@@ -242,7 +242,7 @@ pub trait KeyLockVariant: Send + Sync + 'static {
         }
     }
 
-    /// Ends a lease that the claim may or may not hold.
+    /// Releases a lease that the claim may or may not hold.
     ///
     /// # Errors
     /// See [`Lock::undo`].

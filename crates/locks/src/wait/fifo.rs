@@ -138,7 +138,7 @@ pub struct FifoPermit<K: Clone + Eq + Hash, W, T> {
 }
 
 impl<K: Clone + Eq + Hash, W, T> FifoPermit<K, W, T> {
-    /// Takes what the previous holder of the turn handed over. An item that is not taken goes on to
+    /// Takes what the previous holder of the turn handed over. An item that is not taken passes to
     /// the next waiter with the turn, or is dropped.
     pub fn take(&mut self) -> Option<T> {
         self.item.take()
@@ -178,8 +178,8 @@ impl<K: Clone + Eq + Hash, W, T: fmt::Debug> fmt::Debug for FifoPermit<K, W, T> 
 }
 
 impl<K: Clone + Eq + Hash, W, T> Shared<K, W, T> {
-    /// Gives the turn to the first live waiter, or removes the queue if there is none. An item that
-    /// cannot be delivered is returned, and the turn does not move.
+    /// Passes the turn to the first live waiter, or removes the queue if there is none. An item
+    /// that cannot be delivered is returned, and the turn does not move.
     fn call_next(self: &Arc<Self>, key: &K, mut item: Option<T>) -> Result<(), T> {
         loop {
             // Under the lock, no waker is called and nothing is dropped that belongs to others:

@@ -132,7 +132,7 @@ mod tests {
     struct Stub {
         releases: Arc<Notify>,
         watch: Arc<Watch>,
-        /// When the lock is free. `None`: it is held for ever.
+        /// When the lock is free. `None`: it is held forever.
         free_at: Mutex<Option<Instant>>,
         /// How many times subscribing fails.
         refusals: Mutex<u32>,
@@ -155,7 +155,7 @@ mod tests {
             }
         }
 
-        /// Takes the lock for ever, if it is free.
+        /// Takes the lock forever, if it is free.
         fn attempt(&self) -> future::Ready<Result<Option<Instant>, &'static str>> {
             let mut free_at = self.free_at.lock();
             let now = Instant::now();
@@ -244,7 +244,7 @@ mod tests {
         let wait = || Box::pin(on_release(&retry_options, &stub, &name, attempt));
         let (first, _, others) = select_all([wait(), wait(), wait()]).await;
         assert_eq!((first.result.unwrap().is_some(), tries.get()), (true, 3 * 2 + 1));
-        // The next one to watch sees that the lock is held, for ever.
+        // The next one to watch sees that the lock is held, forever.
         assert!(time::timeout(20 * SECOND, join_all(others)).await.is_err());
         assert_eq!(tries.get(), 3 * 2 + 1);
     }

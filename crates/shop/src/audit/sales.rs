@@ -68,7 +68,7 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     Effects { interleaved: count, regressions: fencing, unknown, unexplained }
 }
 
-/// Gives two numbers of units: those that the store confirmed although the ledger lacks them, and
+/// Returns two numbers of units: those that the store confirmed although the ledger lacks them, and
 /// those in the ledger that neither a confirmed sale nor an order with an unknown end explains.
 fn account(tally: &Tally, traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> (i64, i64) {
     let (mut confirmed, mut possible) = (0, 0);

@@ -133,7 +133,7 @@ fn expired_lease_is_a_stale_holder_not_a_double_grant() {
         31.000 ms, and order b (server t, safe) from 11.000 ms to 14.000 ms";
     assert!(verdict.evidence.iter().any(|it| it == line), "{:#?}", verdict.evidence);
 
-    // If the store refuses the late write, nothing is wrong.
+    // If the store rejects the late write, nothing is wrong.
     let mut fenced = sleeper.to_vec();
     fenced.splice(3.., [released(31, until, "expired"), fail(32, Outcome::Fenced)]);
     let history = [record("a", "s", &fenced), record("b", "t", &next)];

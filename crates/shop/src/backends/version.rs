@@ -106,7 +106,7 @@ async fn of_sql(client: &Arc<SqlClient>) -> Option<String> {
 fn named(dialect: Dialect, text: &str) -> Option<String> {
     let mut words = text.split_whitespace();
     match dialect {
-        // The text goes on with the platform and the compiler.
+        // The text continues with the platform and the compiler.
         Dialect::Postgres => Some(format!("{} {}", words.next()?, words.next()?)),
         Dialect::MySql => {
             let version = words.next()?;

@@ -10,7 +10,7 @@ use crate::{
     strategy::server::Store,
 };
 
-/// How many readings are taken in a row. The quickest one says most.
+/// How many readings are taken in a row. The fastest is the most precise.
 const READINGS: u32 = 3;
 /// Pause before the clock is read again.
 const INTERVAL: Duration = Duration::from_secs(2);
@@ -18,7 +18,7 @@ const INTERVAL: Duration = Duration::from_secs(2);
 /// by 0.05 %.
 const DRIFT_US: i64 = 2_000;
 /// How much wider than one reading the bounds may become, in µs, because of clock drift. A step of
-/// the store's clock would widen them at once.
+/// the store's clock would widen them immediately.
 const SLACK_US: i64 = 20_000;
 
 /// The estimated offset of a store's clock.
@@ -26,14 +26,14 @@ const SLACK_US: i64 = 20_000;
 pub struct Offset {
     /// When the clock was last read, by the machine's clock.
     read_ns: u64,
-    /// What the last reading alone says.
+    /// The bounds from the last reading alone.
     last: Option<StoreClock>,
     /// What all readings say since the clock was last set, as far as we know.
     held: Option<StoreClock>,
 }
 
 /// Polls a store's clock, even when idle, to detect clock steps. A store that is down is polled as
-/// soon as it recovers, because it may sell at once.
+/// soon as it recovers, because it may sell immediately.
 pub async fn watch(
     stock: &dyn Stock,
     (backends, store): (&Backends, Store),

@@ -113,7 +113,7 @@ fn purchase<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
     })
 }
 
-/// An acquire that was refused, or whose reply was lost.
+/// An acquire that was rejected, or whose reply was lost.
 fn refused_acquire<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
     let how = match trace.end() {
         End::Fail(Outcome::Busy) => Completion::Fail,

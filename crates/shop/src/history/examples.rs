@@ -13,7 +13,7 @@ pub fn granted(at_ns: u64, token: &str, until_ns: Option<u64>) -> Event {
     event(at_ns, EventKind::Granted { since_ns, token, fencing_token, until_ns, exclusive: true })
 }
 
-/// The end of a lease, of which its holder heard a nanosecond later.
+/// The end of a lease, which its holder observed a nanosecond later.
 pub fn released(since_ns: u64, until_ns: Option<u64>, how: &str) -> Event {
     event(since_ns + 1, EventKind::Released { since_ns, until_ns, how: how.to_owned() })
 }

@@ -122,8 +122,8 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
 
 impl HeldLease<'_> {
     /// Until when the lease was certainly valid, by what the lock service promised. If it does not
-    /// end by itself and its release was not recorded, that is the last read or write under it: a
-    /// process that dies may lose the lease before it records how its order ended.
+    /// expire and its release was not recorded, that is the last read or write under it: a process
+    /// that dies may lose the lease before it records how its order ended.
     #[must_use]
     pub fn stood_until(&self) -> u64 {
         let released = self.released.map(|released| released.since_ns);

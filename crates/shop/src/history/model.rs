@@ -71,7 +71,7 @@ pub struct Lane {
     pub events: Vec<Event>,
 }
 
-/// What the store says of the product. This is not the type `Tally`, because `history` may not
+/// The store's counts for the product. This is not the type `Tally`, because `history` may not
 /// import from `stock`.
 #[derive(Debug, Clone, Copy)]
 pub struct Counts {
@@ -239,7 +239,7 @@ impl SimulatedShop {
         end
     }
 
-    /// Reads the stock. Says whether there are enough units.
+    /// Reads the stock. Returns whether there are enough units.
     fn read(&mut self, buyer: &Buyer, seen: &mut Vec<Event>) -> bool {
         let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
         let Counts { stock, sold, .. } = self.counts;

@@ -42,7 +42,7 @@ impl<'a> Tries<'a> {
         Mutex::new(Self { receipt, recorder, started, spent, undone: None })
     }
 
-    /// Notes what was read of an item.
+    /// Records what was read of an item.
     pub fn saw(
         &mut self,
         item: usize,
@@ -56,7 +56,7 @@ impl<'a> Tries<'a> {
         self.receipt.lines[item].stock_before = Some(stock);
     }
 
-    /// Notes on the receipt how the purchase ended.
+    /// Records the outcome on the receipt.
     pub async fn end(self, order: &Order, tried: RetryOutcome<(WriteOutcome, u64), Failure>) {
         let Self { receipt, recorder, started, spent, undone } = self;
         receipt.retries = tried.retries;
@@ -75,7 +75,7 @@ impl<'a> Tries<'a> {
     }
 }
 
-/// Does the work between read and write. Gives the time at which the write begins.
+/// Does the work between read and write. Returns the time at which the write begins.
 pub async fn work(order: &Order, tries: &Mutex<Tries<'_>>) -> Result<u64, Failure> {
     let faults = &order.faults;
     faults.inject(Step::Work).await.map_err(failed_at(Step::Work))?;

@@ -146,15 +146,15 @@ impl Optimistic {
 fn exec(redis: &RedisClient, order: &Order, watched: &[Watched]) -> Result<Pipeline, BackendError> {
     let mut exec = redis::pipe();
     exec.atomic();
-    // If Redis refused MULTI, it would execute the commands after it one by one, without checking
-    // the watch. BLPOP prevents that: outside of a transaction it waits for ever, and within one it
-    // returns at once.
+    // If Redis rejected MULTI, it would execute the commands after it one by one, without checking
+    // the watch. BLPOP prevents that: outside of a transaction it waits forever, and within one it
+    // returns immediately.
     let place = order.items[0].product.as_str();
     exec.cmd("BLPOP").arg(redis.key_beside(place, "lock:", "")).arg(0).ignore();
     let mut lines = Vec::with_capacity(watched.len());
     for (item, watched) in order.items.iter().zip(watched) {
         let left = watched.seen.stock - i64::from(item.quantity);
-        // The watch makes sure that this comes to `left`. SET would make the stock last for ever.
+        // The watch makes sure that this comes to `left`. SET would make the stock last forever.
         exec.decr(stock_key(redis, &item.product), item.quantity).ignore();
         exec.hincr(ledger_key(redis, &item.product), "sold", item.quantity);
         lines.push(ItemResult {

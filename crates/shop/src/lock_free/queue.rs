@@ -205,7 +205,7 @@ impl Queue {
     }
 
     /// Deletes a delivered result in the background: the purchase is decided, and must not wait for
-    /// that. After a failure, the result expires by itself.
+    /// that. After a failure, the result expires.
     fn acknowledge(&self, ticket: Ticket, entry: Entry, answer: StoredResult) {
         let Ok(permit) = Arc::clone(&self.acknowledgements).try_acquire_owned() else { return };
         let tickets = self.tickets.clone();
@@ -238,7 +238,7 @@ impl Queue {
     }
 
     /// Enqueues the ticket. `None`: replies were lost, so the ticket may be in the queue or not.
-    /// Also says whether it is certain that there is no second copy of the ticket.
+    /// Also returns whether it is certain that there is no second copy of the ticket.
     async fn enqueue(
         &self,
         order: &Order,

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 static REVISION: OnceLock<&'static str> = OnceLock::new();
 
-/// Says which commit it is. Only the first one counts.
+/// Sets the commit id. Only the first call counts.
 pub fn tell(revision: &'static str) {
     REVISION.set(revision).ok();
 }

@@ -108,7 +108,7 @@ impl LeaseOwnerGuard {
         self.owners.0.lock().held.get(&self.id).is_some_and(|holding| holding.is_forced)
     }
 
-    /// Forgets the lease, because it has ended, or another order has it now.
+    /// Unregisters the lease, because it has ended or was handed over.
     pub fn end(mut self) {
         self.has_ended = true;
     }

@@ -91,7 +91,7 @@ pub enum Failure {
     /// The product was reset between read and write.
     #[error("the product was reset during the purchase")]
     Reset,
-    /// The consumer of the queue could not serve the order, because the store refused it.
+    /// The consumer of the queue could not serve the order, because the store rejected it.
     #[error("the store rejected the queued order. See the log of the instance that processed it")]
     Refused,
     /// The queue, which has this length, did not admit the order.

@@ -74,7 +74,7 @@ pub struct Unanswered;
 
 impl Unanswered {
     /// Records on the current span, which must be that of the purchase, the status of the reply.
-    /// Only a 5xx is an error of a server; `detail` says what went wrong then.
+    /// Only a 5xx is a server error; `detail` says what went wrong then.
     pub fn answer(self, status: u16, detail: &str) {
         mem::forget(self);
         Span::current().record("http.response.status_code", i64::from(status));

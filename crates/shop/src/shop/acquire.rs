@@ -117,7 +117,7 @@ impl LockedPurchase<'_> {
     }
 
     /// Whether all leases will last until the work is done. Waiting for the later locks has used up
-    /// time of the first lease. An order whose work takes longer than its ttl is let through: no
+    /// time of the first lease. An order whose work takes longer than its TTL is let through: no
     /// lease could last for it.
     fn will_last(&self, held: &[ItemLock]) -> bool {
         let Order { delay, ttl, .. } = *self.order;
@@ -126,7 +126,7 @@ impl LockedPurchase<'_> {
         !is_lost && ends(held).is_none_or(|ends| Instant::now() + work < ends)
     }
 
-    /// Acquires the lock of one item in the way that the order says, and gives up at `until`.
+    /// Acquires one item's lock with the order's retry policy, and gives up at `until`.
     async fn acquire(
         &mut self,
         item: usize,
@@ -209,13 +209,13 @@ impl LockedPurchase<'_> {
     async fn turn(&self, item: usize, until: Instant) -> Option<BuyerTurn> {
         let Order { strategy, items, ttl, delay, patience, .. } = self.order;
         let needs_own = self.order.needs_own_leases();
-        // The ttl that the lock would grant, which may be less than the order asks for.
+        // The TTL that the lock would grant, which may be less than the order asks for.
         let wants = Wants { ttl: self.manager.lock().lease_ttl(*ttl), delay: *delay, needs_own };
         let key = (*strategy, items[item].product.clone());
         self.shop.lines.turn(key, wants, until, &patience.gone).await
     }
 
-    /// Competes for the lock at the lock service. Gives the lease, and when it was asked for.
+    /// Competes for the lock at the lock service. Returns the lease, and when it was requested.
     ///
     /// `last` receives what the last attempt found, if the lock service can tell: the votes of its
     /// nodes, and what kept it busy if that was not the lock itself.

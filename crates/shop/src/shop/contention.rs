@@ -79,7 +79,7 @@ impl ContentionTracker {
         Waiting { places, product, is_granted: false }
     }
 
-    /// Notes that a holder begins to release a lock, or to hand it over.
+    /// Records that a holder starts to release or hand over a lock.
     pub fn free(&self, strategy: StrategyId, product: &Product) {
         if let Some(here) = self.strategies[strategy].by_product.lock().get_mut(product)
             && here.waiting > 0

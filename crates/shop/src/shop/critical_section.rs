@@ -122,9 +122,9 @@ impl LockedPurchase<'_> {
         }
     }
 
-    /// Has the store refuse all holders with older fencing tokens. This happens before the stock is
-    /// read, so that no older holder can change what was read. False if the store already refuses
-    /// this holder.
+    /// Makes the store reject all holders with older fencing tokens. This happens before the stock
+    /// is read, so that no older holder can change what was read. False if the store already
+    /// rejects this holder.
     async fn register_fencing_tokens(&mut self, held: &[ItemLock]) -> Result<bool, Failure> {
         let Order { items, faults, .. } = self.order;
         for (item, held) in held.iter().enumerate() {
@@ -146,8 +146,8 @@ impl LockedPurchase<'_> {
         Ok(true)
     }
 
-    /// Does the work, and says whether it was finished: it is cancelled when a renewed lease is
-    /// lost. If a lease that is not renewed expires, that is recorded, and the work goes on.
+    /// Does the work, and returns whether it was finished: it is cancelled when a renewed lease is
+    /// lost. If a lease that is not renewed expires, that is recorded, and the work continues.
     async fn work(&mut self, held: &[ItemLock]) -> bool {
         if self.order.delay.max(self.order.faults.longest_pause()) >= LONG_WORK {
             self.recorder.flush();

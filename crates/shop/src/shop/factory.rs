@@ -26,9 +26,9 @@ use locklab_locks::{
 pub enum StrategyImpl {
     /// A lock. The shop wraps the critical section in it.
     Lock(Arc<LockManager>),
-    /// A strategy without a lock, which sells by itself.
+    /// A lock-free strategy, which runs the whole purchase itself.
     LockFree(Arc<dyn LockFreeStrategy>),
-    /// The strategy cannot be used here. Says why, and what to do.
+    /// The strategy is unavailable. Holds the cause and the fix.
     Absent(String),
 }
 

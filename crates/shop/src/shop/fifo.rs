@@ -84,7 +84,7 @@ mod tests {
     /// Grants every lease.
     #[derive(PartialEq)]
     enum Stub {
-        /// For its ttl.
+        /// For its TTL.
         Fixed,
         /// Renewed for as long as it is held.
         Renewed,

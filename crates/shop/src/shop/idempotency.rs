@@ -191,7 +191,7 @@ async fn end(
     let is_forsaken = was_late && patience.gone.is_cancelled();
     let is_full = matches!(receipt.failure, Some(Failure::QueueFull(_)));
     if !receipt.outcome.is_decided() || is_forsaken || is_full {
-        // If the store is down, this fails too. Then the announcement expires by itself.
+        // If the store is down, this fails too. Then the in-flight marker expires.
         stock.abandon(key).await.ok();
         return Ok(());
     }

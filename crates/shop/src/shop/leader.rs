@@ -25,7 +25,7 @@ use locklab_locks::{
     token::OwnerToken,
 };
 
-/// Pause after a failure or a refusal, before the next candidacy.
+/// Delay before the next campaign after a failure or a rejection.
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// What happens to a candidate or leader.
@@ -41,7 +41,7 @@ pub enum LeaderEvent {
     Begun,
     /// The work is done, and its sale stands in the ledger.
     Done,
-    /// The store has refused the write, because it has seen a newer leader.
+    /// The store has rejected the write, because it has seen a newer leader.
     Fenced,
     /// The leader has lost its lease or could not sell, and stops leading.
     Deposed,
@@ -124,8 +124,8 @@ impl Shop {
                 .raise_bar_as(order.strategy, &order.items[0].product, generation, epoch)
                 .await?
         {
-            // The store has already seen a newer leader. It may go on refusing, as it does after
-            // the lock service has restarted its count.
+            // The store has already seen a newer leader. It may keep rejecting, as it does after
+            // the lock service has reset its counter.
             let _ = lease.release().await;
             order.patience.gone.run_until_cancelled(time::sleep(PAUSE)).await;
             return Ok(());
@@ -184,7 +184,7 @@ impl Shop {
         lease.write_begins();
         let written = stock.write_as(order.strategy, &piece.id, &[sale], None).await;
         if !written.as_ref().is_err_and(BackendError::is_unknown) {
-            // A write that was refused will not land, and the next leader need not wait for it.
+            // A write that was rejected will not land, and the next leader need not wait for it.
             lease.write_ended();
         }
         let outcome = match written? {

@@ -32,7 +32,7 @@ pub struct HeldLock {
     pub strategies: Vec<StrategyId>,
     /// The name of the lock at its lock service.
     pub name: String,
-    /// What the lock service says of the holder.
+    /// The holder, as reported by the lock service.
     pub holder: Holder,
     /// What kind of holder it is.
     pub kind: HolderKind,
@@ -204,7 +204,7 @@ impl Group<'_> {
     }
 
     /// Asks the lock service who holds the locks of these products. Returns those that are held,
-    /// and adds to `untold` those of which the service does not say whether they are.
+    /// and adds to `untold` those whose state the service does not report.
     async fn ask<'a>(
         &self,
         products: &'a [Product],
@@ -230,7 +230,7 @@ impl Group<'_> {
         seen
     }
 
-    /// Puts together what the lock service says of a holder and what this server knows.
+    /// Merges the lock service's report of a holder with what this instance knows.
     fn held(
         &self,
         shop: &Shop,

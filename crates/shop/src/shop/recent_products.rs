@@ -51,8 +51,8 @@ impl RecentProducts {
         }
     }
 
-    /// The last products, the latest first. There are [`NAMES_MAX`] at most, because a lock service
-    /// cannot be asked about more at once.
+    /// The recent products, newest first. There are [`NAMES_MAX`] at most, because a lock service
+    /// takes no more per query.
     #[must_use]
     pub fn all(&self) -> Vec<RecentProduct> {
         let lately = |(product, &Entry { at, strategy, .. }): (&Product, &Entry)| RecentProduct {

@@ -138,9 +138,9 @@ impl Shop {
                     let scoped = lock_scope::scoped(manager, id, &lineage);
                     let manager = scoped.as_deref().unwrap_or(manager);
                     let cleared = manager.evict(product, &is_closed).await;
-                    // Only the lock that was named has to be free afterwards. A database may sell
-                    // and yet refuse locks, for example behind a connection pooler. `layered` is
-                    // spared too, because it can sell without its Redis lock.
+                    // Only the lock that was specified has to be free afterwards. A database may
+                    // sell and yet reject locks, for example behind a connection pooler. `layered`
+                    // is spared too, because it can sell without its Redis lock.
                     let is_spared = strategy != Some(id)
                         || (id.row().backend != store.into() && lock.is_dispensable());
                     // The leases that remain keep requests waiting until they expire, but the store
@@ -198,7 +198,7 @@ impl Shop {
     }
 }
 
-/// The holder of a lock, if there is one and the lock service says so.
+/// The holder of a lock, if there is one and the lock service reports it.
 async fn holder(lock: &dyn Lock, product: &Product) -> Option<Owner> {
     let held = lock.holders()?.held(slice::from_ref(product)).await.ok()?;
     held.into_iter().flatten().next().map(|holder| holder.owner)

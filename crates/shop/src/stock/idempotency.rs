@@ -86,7 +86,7 @@ pub struct IdempotencyRecord {
     pub generation: Generation,
     /// The id of the request that executes the order.
     pub claim: OwnerToken,
-    /// What was ordered, as text. A key that was used for another order is refused.
+    /// What was ordered, as text. A key that was used for another order is rejected.
     pub order: String,
     /// The order id that the sale will have.
     pub order_id: OwnerToken,
@@ -121,7 +121,7 @@ impl fmt::Display for IdempotencyRecord {
 }
 
 impl IdempotencyRecord {
-    /// The result that says that these items were sold.
+    /// The stored result for a sale of these items.
     #[must_use]
     pub fn sold(&self, lines: Vec<ItemResult>) -> StoredResult {
         let (order, order_id) = (self.order.clone(), Some(self.order_id.as_str().to_owned()));
@@ -172,7 +172,7 @@ pub trait IdempotencyStore: Send + Sync {
     ) -> Result<StoredResult, BackendError>;
 
     /// Removes the in-flight marker of [`Self::begin`], because the order got no result: it may be
-    /// retried at once.
+    /// retried immediately.
     ///
     /// # Errors
     /// The store did not respond, or rejected the request. The marker then expires after the `ttl`

@@ -28,8 +28,8 @@ impl ItemResult {
     }
 }
 
-/// What comes before the mark of a server that has forgotten the product. No mark begins with this,
-/// because all of them are hexadecimal numbers.
+/// Prefix for the mark of a server that has lost the product. No mark begins with this, because all
+/// of them are hexadecimal numbers.
 const FORGOTTEN: &str = "x";
 
 /// Identifies the period between two resets of a product.

@@ -146,7 +146,7 @@ impl RedisStock {
         self.redis.acked_script(Op::RaiseBar, &raise, |is_raised| *is_raised).await
     }
 
-    /// How long a product is kept by default, in ms. 0: for ever.
+    /// The default idle expiry of a product, in ms. 0: never.
     fn keep_ms(&self) -> u64 {
         if self.keep == Duration::MAX { 0 } else { self.keep.as_millis().max(1) as u64 }
     }
@@ -385,7 +385,7 @@ fn tally(
 /// [`BackendError::Refused`]: the text is no integer. Any client of Redis can write to the key of
 /// the stock.
 pub fn number(text: &str) -> Result<i64, BackendError> {
-    // "007" is refused as well: Redis would not count with it.
+    // "007" is rejected as well: Redis cannot increment it.
     let digits = text.strip_prefix('-').unwrap_or(text);
     let is_plain = text == "0" || digits.starts_with(|first: char| ('1'..='9').contains(&first));
     let parsed = text.parse().ok().filter(|_| is_plain);

@@ -13,8 +13,8 @@ const NOT_FOUND: i32 = 5;
 /// Messages for an expired or missing auth token. The command can be retried after a login.
 const STRANGER: [&str; 3] =
     ["invalid auth token", "revision of auth store is old", "user name is empty"];
-/// The member cannot carry out commands yet, and the others may: it has just joined the cluster.
-/// etcd 3.6 says so with a code for refusals, and earlier versions with one for outages.
+/// The member cannot execute commands yet, and the others may: it has just joined the cluster. etcd
+/// 3.6 reports this with a rejection code, earlier versions with an outage code.
 const NEWCOMER: [&str; 2] = ["rpc not supported for learner", "not capable"];
 
 /// The server's own words, followed by the causes of the error.
@@ -75,7 +75,8 @@ pub(super) fn is_not_found(error: &Error) -> bool {
     code(error) == Some(NOT_FOUND) || matches!(error, Error::LeaseKeepAliveError(_))
 }
 
-/// Whether a lease was refused because it exists: an earlier try got it, and the answer was lost.
+/// Whether a lease was rejected because it exists: an earlier attempt got it, and the reply was
+/// lost.
 #[must_use]
 pub fn is_granted_already(error: &Error) -> bool {
     says(error, "lease already exists")
@@ -129,7 +130,7 @@ pub(super) fn server_status(error: &Error, keys: &str) -> Option<ServerStatus> {
 mod tests {
     use super::*;
 
-    /// A refusal with these words.
+    /// A rejection with this message.
     fn refusal(words: &str) -> Error {
         Error::GRpcStatus(io::Error::new(io::ErrorKind::InvalidInput, words).into())
     }

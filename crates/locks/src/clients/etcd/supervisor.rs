@@ -131,8 +131,8 @@ impl Supervisor {
         self.tell(before, is_used.then_some(member), term, status);
     }
 
-    /// The first member that answers, or the present one if it answers soon after. If none does,
-    /// says why.
+    /// The first member that responds, or the current one if it responds soon after. Fails if none
+    /// does.
     async fn choose(&self, present: Option<usize>) -> Result<(usize, Seen), ServerStatus> {
         let look = |(index, member): (usize, &Client)| {
             let member = member.clone();

@@ -44,7 +44,7 @@ impl Door {
         let tls = match url.scheme() {
             "https" => {
                 let mut config = files.read(false)?;
-                // With this protocol, a member that lets us in says so at once.
+                // With this protocol, a member that accepts us confirms that immediately.
                 Arc::make_mut(&mut config).alpn_protocols = vec![b"h2".to_vec()];
                 Some(config)
             }
@@ -73,7 +73,7 @@ impl Door {
         let server = ServerName::try_from(self.host.clone()).ok()?;
         let error = match TlsConnector::from(Arc::clone(config)).connect(server, stream).await {
             Err(error) => error,
-            // The member says only afterwards what it thinks of our certificate.
+            // The member accepts or rejects our certificate only after the handshake.
             Ok(mut stream) => stream.read_u8().await.err()?,
         };
         tls::explain(&error)

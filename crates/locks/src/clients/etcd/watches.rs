@@ -104,7 +104,7 @@ async fn serve(mut client: Client, mut wishes: UnboundedReceiver<Wish>) -> Optio
     }
 }
 
-/// Ends watches whose waiters have gone. `None`: the stream has failed.
+/// Cancels watches whose waiters have gone. `None`: the stream has failed.
 async fn end_abandoned(stream: &mut WatchStream, waiting: &mut Waiting) -> Option<()> {
     let abandoned = waiting.iter().filter(|(_, told)| told.is_closed()).map(|(id, _)| *id);
     let abandoned: Vec<i64> = abandoned.take(ENDED_AT_ONCE).collect();

@@ -38,7 +38,7 @@ use crate::clients::{metrics::BackendMetrics, status::ServerStatus, tls::Invalid
 const PATIENCE: Duration = Duration::from_millis(300);
 /// The periodic refresh interval of the slot map.
 const LEARN_INTERVAL: Duration = Duration::from_secs(5);
-/// The minimum interval between refreshes: many commands may fail at once.
+/// The minimum interval between refreshes: many commands may fail concurrently.
 const LEARN_PAUSE: Duration = Duration::from_millis(50);
 /// The commands that are sent to a cluster alone. ASKING is the last one, because not all clusters
 /// know it.
@@ -143,7 +143,7 @@ impl Cluster {
         Arc::clone(node)
     }
 
-    /// Notes that a slot has moved, and has the supervisor ask what else has.
+    /// Records that a slot has moved, and triggers a topology refresh.
     pub(super) fn follow(&self, slot: u16, host: Host) {
         let node = self.node(host, slot);
         if let Some(owner) = self.owners.write().get_mut(usize::from(slot)) {
@@ -207,8 +207,8 @@ impl Cluster {
         topology::ask(&self.connector(host), &host.0).await
     }
 
-    /// Notes where the slots are. Keeps the clients of primaries that have slots, and starts those
-    /// that are missing.
+    /// Records the slot map. Keeps the clients of primaries that have slots, and starts those that
+    /// are missing.
     fn adopt(&self, answer: Answer) {
         let mut owners = vec![None; usize::from(SLOTS)];
         let (mut primaries, mut known) = (BTreeMap::new(), Vec::new());

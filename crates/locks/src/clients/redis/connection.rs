@@ -194,7 +194,7 @@ pub struct DedicatedConnection<'a> {
 }
 
 impl DedicatedConnection<'_> {
-    /// Whether the last command was refused because another node of the cluster has its keys now.
+    /// Whether the last command was rejected because another node of the cluster has its keys now.
     /// Nothing was done then, and the next exclusive connection leads there.
     #[must_use]
     pub fn has_moved(&self) -> bool {
@@ -204,7 +204,7 @@ impl DedicatedConnection<'_> {
     /// Sends several commands in one round trip, on this connection.
     ///
     /// # Errors
-    /// See [`BackendError`]: not sent, reply lost, or refused.
+    /// See [`BackendError`]: not sent, reply lost, or rejected.
     pub async fn pipeline<T: FromRedisValue>(
         &mut self,
         op: Op,
@@ -212,7 +212,7 @@ impl DedicatedConnection<'_> {
     ) -> Result<T, BackendError> {
         let reply = self.send(op, Request::Pipeline(pipeline)).await;
         let result = self.read(reply);
-        // Before version 6.0.6, a Redis that refuses EXEC may leave the transaction open.
+        // Before version 6.0.6, a Redis that rejects EXEC may leave the transaction open.
         self.conn.in_doubt |= pipeline.is_transaction() && result.is_err();
         result
     }

@@ -47,7 +47,7 @@ const LATE: &str = "request timed out";
 /// have: with less, those of a hundred tasks would not leave in the same write; see
 /// [`CoalescingStream`].
 const TOGETHER_MAX: (usize, usize) = (1_024, 64 * 1_024);
-/// How long the TLS files are cached, because many connections may be opened at once.
+/// How long the TLS files are cached, because many connections may be opened concurrently.
 const FILES_TRUSTED: Duration = Duration::from_secs(1);
 
 /// How long it may take to reach a server and to greet it, which takes several round trips: at

@@ -9,13 +9,13 @@ pub(super) enum ServerErrorClass {
     Elsewhere,
     /// A transient error on the right server. Reads may still work.
     NotNow,
-    /// The server refuses us access.
+    /// The server denies access.
     TurnedAway,
 }
 
 use ServerErrorClass::{Elsewhere, NotNow, TurnedAway};
 
-/// Why the node of a cluster cannot be used by itself, and what to do.
+/// The error for a cluster node that is used as a standalone server.
 pub(super) const CLUSTER: &str =
     "this is a Redis Cluster node. Use redis+cluster://, and append ?tls if it requires TLS";
 const AT_ANOTHER: &str = "the key is on another cluster node, or is migrating to one. Connect to a \
@@ -23,7 +23,7 @@ const AT_ANOTHER: &str = "the key is on another cluster node, or is migrating to
 
 /// What to do if a key is not at its old node any more, and not yet at the new one.
 const MOVING: &str = "the hash slot is migrating. Retry shortly";
-/// What a server says to EXEC, before version 6.0.6, if it has become a replica meanwhile.
+/// The reply to EXEC, before version 6.0.6, of a server that became a replica meanwhile.
 const READONLY_SINCE: &str =
     "ERR transaction contains write commands but instance is now a read-only";
 /// Some managed servers spread their keys over shards behind one address.

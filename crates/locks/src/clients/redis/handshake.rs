@@ -13,7 +13,7 @@ use crate::clients::{status::ServerStatus, tls};
 
 /// The longest reply that is read while greeting, in bytes.
 const REPLY_MAX: u64 = 64 * 1_024;
-/// How much is quoted of what a server says that is no Redis, in characters.
+/// How many characters of a non-Redis server's reply are quoted.
 const WORDS_MAX: usize = 80;
 /// A server that expects TLS begins its answer with these two bytes.
 const TLS_ALERT: [u8; 2] = [0x15, 0x03];
@@ -49,7 +49,7 @@ impl ConnectError {
 
 impl From<io::Error> for ConnectError {
     fn from(error: io::Error) -> Self {
-        // What leads to a cluster asks its nodes first, and they may have refused us.
+        // A cluster connector queries its nodes first, and they may have denied access.
         let error = match error.downcast::<Self>() {
             Ok(why) => return why,
             Err(error) => error,
@@ -127,7 +127,7 @@ pub(super) async fn greet(
     Ok(Identity(InfoDict::new(&info).get::<String>("run_id").map(Into::into)))
 }
 
-/// Whether the server refuses only this command, and not us.
+/// Whether the server rejects only this command, not the login.
 fn is_about_the_command(words: &str) -> bool {
     ["NOPERM", "ERR unknown command"].iter().any(|begin| words.starts_with(begin))
 }
@@ -147,7 +147,7 @@ async fn select(
     })
 }
 
-/// The command whose reply says whether we are let in.
+/// The command whose reply shows whether authentication succeeded.
 fn login(username: Option<&str>, password: Option<&str>) -> Cmd {
     let Some(password) = password else { return redis::cmd("PING") };
     // Before version 6, there was only this user, and AUTH took no name.

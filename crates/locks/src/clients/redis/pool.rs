@@ -45,17 +45,17 @@ pub(super) struct ConnectionManager {
     pub(super) connector: Connector,
     pub(super) shared: OrderedWatch<Option<Link>>,
     pub(super) client_state: Arc<ClientState>,
-    /// Tells the supervisor that the address leads to another server than before.
+    /// Signals to the supervisor that the address now reaches a different server.
     pub(super) has_moved: Arc<AtomicBool>,
     refusal: Arc<Mutex<Option<Refusal>>>,
     /// The commands that only some callers send, and that this user may not send.
     pub(super) denied: Arc<Mutex<Vec<Denied>>>,
 }
 
-/// The server has let the shared connection in, and refuses further ones.
+/// The server accepted the shared connection, and refuses further ones.
 struct Refusal {
     why: Arc<str>,
-    /// How often the server has refused, counted once for each pause.
+    /// How often the server has refused, counted once per backoff delay.
     count: u32,
     /// When the server may be asked again.
     ends: Instant,
@@ -128,8 +128,7 @@ impl ConnectionManager {
         Ok(opened)
     }
 
-    /// Notes that the server has refused a connection. Those on their way at the same time count as
-    /// one.
+    /// Records that the server has refused a connection. Concurrent attempts count as one.
     fn note(&self, error: &ConnectError) {
         let (ConnectError::Refused(why), now) = (error, Instant::now()) else { return };
         let mut refusal = self.refusal.lock();
@@ -168,7 +167,7 @@ impl ManageConnection for ConnectionManager {
         self.admit(link.server())?;
         match redis::cmd("PING").query_async::<Value>(&mut link.connection).await {
             Err(error) if !errors::is_answer(&error) => Err(error.into()),
-            // Whatever the server says, it answers.
+            // Any reply shows that the server is alive.
             _ => Ok(()),
         }
     }

@@ -43,14 +43,13 @@ pub(super) struct ProbeResult {
     /// Whether this is the right server for commands. Those that write nothing may work even if it
     /// is unfit, and no other server has the data that they ask for.
     pub(super) is_ours: bool,
-    /// By which policy the server evicts keys when its memory is full. `None` if it refuses writes
-    /// instead, or does not say so.
+    /// The eviction policy. `None` if the server rejects writes when full, or does not report it.
     pub(super) policy: Option<String>,
     /// How many keys the server has evicted since it was started. `None` if it does not say so.
     pub(super) evicted: Option<u64>,
     /// How full the server's memory is, from 0 to 1. `None` if there is no known limit.
     pub(super) fullness: Option<f64>,
-    /// What it says of its replicas. `None` if it does not say so, or is not the primary.
+    /// The replication state. `None` if it is not reported, or this is not the primary.
     pub(super) replication: Option<Replication>,
 }
 
@@ -86,7 +85,7 @@ pub(super) async fn probe(
     ProbeResult { status, is_ours, policy, evicted, fullness, replication }
 }
 
-/// What a primary says of its replicas. Only those count that have all of its data.
+/// Parses a primary's replication state. Only fully synced replicas count.
 fn replication(info: &InfoDict) -> Option<Replication> {
     let all = info.get::<u32>("connected_slaves")?;
     let written = info.get::<u64>("master_repl_offset").unwrap_or_default();
@@ -120,9 +119,9 @@ fn fullness(info: &InfoDict) -> Option<f64> {
     Some(info.get::<u64>("used_memory")? as f64 / limit as f64)
 }
 
-/// What the server says of itself. A user who may not send INFO still gets the most important facts
-/// from HELLO, since version 6. What the server does not say is taken for good, until a write is
-/// refused.
+/// Queries the server's state. A user who may not send INFO still gets the most important facts
+/// from HELLO, since version 6. Anything unreported is assumed to be fine, until a write is
+/// rejected.
 async fn about(link: &mut redis::aio::MultiplexedConnection) -> InfoDict {
     match redis::cmd("INFO").query_async(link).await {
         Ok(info) => info,
@@ -182,7 +181,7 @@ fn unfit(info: &InfoDict, part: &Role) -> Option<String> {
     None
 }
 
-/// What it means that a write was refused, and whether this still is the right server for commands.
+/// Classifies a rejected write, and whether this is still the right server for commands.
 fn refusal(error: &RedisError, part: &Role) -> (ServerStatus, bool) {
     match (part, error.kind()) {
         // The slot of that key is being moved, or was just now. The node takes writes to others.
@@ -224,7 +223,7 @@ pub(super) async fn check_acl(
         return Ok(None);
     }
     let mut link = connector.link().await?;
-    // If the server refuses to begin a transaction, it would carry out all that follows.
+    // If the server rejects MULTI, it would execute all that follows.
     let mut begin = redis::pipe();
     begin.cmd("WATCH").arg(key).cmd("MULTI");
     if let Err(error) = begin.query_async::<Value>(&mut link.connection).await {

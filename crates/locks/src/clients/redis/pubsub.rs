@@ -138,15 +138,15 @@ impl Listener {
         }
     }
 
-    /// Tells waiters that there will be no wake-ups, and logs that if it is new.
+    /// Notifies waiters that there will be no wake-ups, and logs that on a change.
     fn tell(&self, error: &ConnectError) {
         if self.table.failure.set(Some(error.to_string())).is_none() {
             tracing::warn!(%error, "redis pub/sub is unavailable; waiters fall back to polling");
         }
     }
 
-    /// Makes the connection, and keeps it until it breaks. Notes in `was_live` that Redis has
-    /// answered a command on it.
+    /// Connects, and listens until the connection breaks. Sets `was_live` once Redis has answered a
+    /// command on it.
     async fn listen(&self, was_live: &mut bool) -> Result<Infallible, ConnectError> {
         let linked = self.manager.pass(self.manager.connector.pubsub(), |(_, server)| server);
         let (pubsub, server) = linked.await?;
@@ -182,7 +182,7 @@ impl Listener {
                 in_time(timeout, sink.unsubscribe(names(&unwanted)).map_err(refused)).await?;
             }
             if time::timeout(PROBE_INTERVAL, self.table.changed.notified()).await.is_err() {
-                // A half-open connection would be silent for ever.
+                // A half-open connection would be silent forever.
                 in_time(timeout, sink.ping::<redis::Value>().map_err(refused)).await?;
             }
             *was_live = true;
@@ -190,7 +190,7 @@ impl Listener {
     }
 
     /// Subscribes to channels. If Redis denies us one of them, it has subscribed us to none: then
-    /// each half is asked for by itself, until only the one is left out.
+    /// each half is retried separately, until only the denied one is left out.
     async fn ask(&self, sink: &mut PubSubSink, wanted: Vec<Arc<str>>) -> Result<(), ConnectError> {
         let mut left = vec![wanted];
         while let Some(mut channels) = left.pop() {

@@ -36,8 +36,8 @@ impl RedisClient {
         self.acks
     }
 
-    /// Sends a command that may write. If `has_written` says that it did, waits until as many
-    /// replicas have confirmed that as [`Acks`] says.
+    /// Sends a command that may write. If `has_written` says that it did, waits until the replicas
+    /// that [`Acks`] requires have acknowledged it.
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the reply was lost, or too few replicas have confirmed in time.
@@ -102,18 +102,18 @@ impl RedisClient {
 }
 
 impl DedicatedConnection<'_> {
-    /// Waits until as many replicas as [`Acks`] says have everything that was written on this
+    /// Waits until the replicas that [`Acks`] requires have everything that was written on this
     /// connection.
     ///
     /// # Errors
-    /// [`BackendError::Unknown`]: too few have confirmed in time, so a failover may forget it.
+    /// [`BackendError::Unknown`]: too few have confirmed in time, so a failover may lose it.
     pub async fn acked(&mut self) -> Result<(), BackendError> {
         let Acks { replicas, timeout } = self.client.acks;
         if replicas == 0 {
             return Ok(());
         }
         let mut wait = redis::cmd(WAIT.0);
-        // For Redis, 0 ms is for ever.
+        // For Redis, 0 ms means no timeout.
         wait.arg(replicas).arg(timeout.as_millis().max(1) as u64);
         let patience = self.client.manager.connector.timeout;
         // If this future is dropped, the connection is discarded.

@@ -16,8 +16,8 @@ const NO_SCRIPT: ErrorKind = ErrorKind::Server(ServerErrorKind::NoScript);
 #[derive(Clone, Copy)]
 pub(super) enum Request<'a> {
     Command(&'a Cmd),
-    /// In a cluster, the commands may be about several slots, unless they are a transaction. They
-    /// are sent one after the other there, because each may have to go elsewhere.
+    /// In a cluster, the commands may span several slots, unless they are a transaction. They are
+    /// sent sequentially there, because each may have to go to a different node.
     Pipeline(&'a Pipeline),
     Script(&'a ScriptCall<'a>),
 }
@@ -136,8 +136,8 @@ impl<'a> ScriptCall<'a> {
         reply
     }
 
-    /// Sends the script and the call in one write: a single server carries them out one right after
-    /// the other, and has no time to forget the script in between.
+    /// Sends the script and the call in one write: a single server executes them back to back, and
+    /// has no time to drop the script in between.
     ///
     /// A user who may not load scripts can still call one that another client has loaded. So the
     /// call's reply counts, even if the load failed.
@@ -189,7 +189,7 @@ mod tests {
         }
     }
 
-    /// A lock that was taken must not be reported as a command that was refused.
+    /// A lock that was taken must not be reported as a command that was rejected.
     #[tokio::test]
     async fn a_call_counts_although_its_script_could_not_be_loaded() {
         let script = Script::new("return 1");

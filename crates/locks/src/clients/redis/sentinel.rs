@@ -118,7 +118,7 @@ impl Sentinels {
             return Ok(latest);
         }
         Err(match refusal {
-            // A refusal says what to do.
+            // A rejection says what to do.
             Some(why) => io::Error::other(why),
             None if has_answered => {
                 let why = format!(
@@ -136,7 +136,7 @@ impl Sentinels {
 
     /// Waits until this Sentinel tells of a new primary.
     async fn told(&self, host: &Host) -> RedisResult<()> {
-        // Many Sentinels have no password, and refuse any.
+        // Many Sentinels have no password, and reject any.
         let mut messages = match self.subscribe(host, &RedisConnectionInfo::default()).await {
             Err(error) if error.code() == Some("NOAUTH") => {
                 self.subscribe(host, &self.greeting).await
@@ -181,8 +181,8 @@ impl Connect for Sentinels {
         let told = self.hosts.iter().map(|host| {
             Box::pin(async move {
                 while let Err(error) = self.told(host).await {
-                    // It would refuse us again, and note that each time. Without its news, a new
-                    // primary is found when the old one is gone, or after some seconds.
+                    // It would reject us again, and log that each time. Without its notifications,
+                    // a new primary is found when the old one is gone, or after some seconds.
                     let is_refused = errors::is_answer(&error);
                     time::sleep(if is_refused { REFUSED_PAUSE } else { PAUSE }).await;
                 }

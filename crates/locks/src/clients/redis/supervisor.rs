@@ -19,7 +19,7 @@ use crate::clients::{
 };
 
 /// How often to check whether the address still leads to the same server: the server that it led to
-/// before may go on answering for ever.
+/// before may keep responding forever.
 const ADDRESS_INTERVAL: Duration = Duration::from_secs(10);
 
 pub(super) struct Supervisor {
@@ -89,7 +89,7 @@ impl Supervisor {
         let found = self.probe_link(&link).await;
         if !found.is_ours {
             if let ServerStatus::Away(_) = found.status {
-                // Others would go on waiting for an answer, and what they have sent might still
+                // Others would keep waiting for a reply, and what they have sent might still
                 // arrive.
                 link.reset();
             }

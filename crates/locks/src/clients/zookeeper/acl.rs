@@ -13,12 +13,12 @@ pub const OURS: &[Acl] = &[
     Acl::new_const(Permission::ALL, "auth", ""),
     Acl::new_const(Permission::READ, "world", "anyone"),
 ];
-/// Why the ensemble refuses us access.
+/// Why the ensemble denies access.
 pub const NO_RIGHT: &str = "the user cannot create nodes under /locklab (not authorized). Grant \
     access with `setAcl /locklab`, or use another user, as in user:password@host:port";
 
-/// Whether a node exists, by what ZooKeeper has answered to that question. Since 3.8.4 and 3.9.2,
-/// it refuses to answer those who may not read the node, but only if the node exists.
+/// Whether a node exists, from the reply to `exists`. Since 3.8.4 and 3.9.2, it rejects that call
+/// without read permission, but only if the node exists.
 ///
 /// # Errors
 /// ZooKeeper did not say whether the node exists.

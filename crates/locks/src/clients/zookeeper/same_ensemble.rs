@@ -19,7 +19,7 @@ const LOOK: Duration = Duration::from_secs(5);
 /// The timeout of the check before a new session is used. Short, because one silent server delays
 /// every caller.
 const FIRST_LOOK: Duration = Duration::from_secs(1);
-/// What a server says that belongs to no ensemble.
+/// What a standalone server reports.
 const ALONE: &str = "Mode: standalone";
 /// Why such servers cannot be used, and what to do.
 const WHY: &str = "one of the listed servers is not part of an ensemble (`Mode: standalone`), so \
@@ -43,7 +43,8 @@ impl EnsembleConnector {
         }
     }
 
-    /// Asks the servers before a new session is used: they may have come up since they were asked.
+    /// Queries the servers before a new session is used: they may have come up since the last
+    /// check.
     pub(super) async fn look(&self) {
         if self.have_loner(FIRST_LOOK).await {
             self.are_separate.store(true, Ordering::Relaxed);

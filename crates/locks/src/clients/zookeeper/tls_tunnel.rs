@@ -97,7 +97,7 @@ impl End {
         match connected.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
             Ok(far) => {
                 *self.trouble.lock() = None;
-                // A server may refuse our certificate after we have accepted its own.
+                // A server may reject our certificate after we have accepted its own.
                 if let Err(error) = pass(near, far).await
                     && let Some(why) = tls::explain(&error)
                 {
@@ -169,7 +169,7 @@ mod tests {
 
     use super::*;
 
-    /// The client gives up a server that says nothing any more, not even that it has gone.
+    /// The client abandons a server that goes silent without closing the connection.
     #[tokio::test(start_paused = true)]
     async fn nothing_is_left_of_a_connection_that_its_client_has_closed() {
         let ((mut client, near), (far, mut server)) = (duplex(64), duplex(64));

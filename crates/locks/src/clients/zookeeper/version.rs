@@ -33,7 +33,7 @@ impl ZooKeeperClient {
     }
 }
 
-/// What a server says of itself.
+/// The server's reply to `srvr`.
 pub(super) async fn srvr(server: impl ToSocketAddrs) -> io::Result<String> {
     let mut stream = TcpStream::connect(server).await?;
     stream.write_all(b"srvr").await?;

@@ -30,12 +30,12 @@ pub fn is_of(claim: &Claim, found: &KeyValue) -> bool {
     found.key() == key(claim).as_bytes()
 }
 
-/// Asks for the oldest key below a prefix.
+/// Selects the oldest key below a prefix.
 pub fn oldest() -> GetOptions {
     GetOptions::new().with_prefix().with_sort(SortTarget::Create, SortOrder::Ascend).with_limit(1)
 }
 
-/// Asks for the newest key below a prefix that is older than a revision: a waiter waits for its
+/// Selects the newest key below a prefix that is older than a revision: a waiter waits for its
 /// deletion.
 pub fn newest_before(revision: i64) -> GetOptions {
     GetOptions::new()

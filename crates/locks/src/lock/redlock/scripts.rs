@@ -27,7 +27,7 @@ pub(super) static VOTE: LazyLock<Script> = LazyLock::new(|| {
     ))
 });
 
-/// Asks a node to extend a lease. KEYS: lock, mark. ARGV: token, ttl in ms, whether a node without
+/// Asks a node to extend a lease. KEYS: lock, mark. ARGV: token, TTL in ms, whether a node without
 /// the mark may vote. Returns two values, the second of which is always empty. 1: extended; 0: this
 /// node does not know the claim; -1: this node does not vote.
 pub(super) static EXTEND: LazyLock<Script> = LazyLock::new(|| {
@@ -41,8 +41,8 @@ pub(super) static EXTEND: LazyLock<Script> = LazyLock::new(|| {
 });
 
 /// Asks a node when its vote will be free. KEYS: lock, mark. ARGV: whether a node without the mark
-/// may vote. Returns what PTTL says of the lock. If this node does not vote, returns -1, which is
-/// what PTTL says of a key that lasts for ever.
+/// may vote. Returns the lock's PTTL. If this node does not vote, returns -1, the PTTL of a key
+/// without expiry.
 pub(super) static TIME_LEFT: LazyLock<Script> = LazyLock::new(|| {
     Script::new(&format!("return ({IS_OUT}) and -1 or redis.call('PTTL', KEYS[1])"))
 });

@@ -68,7 +68,7 @@ pub struct Consumers {
     metrics: QueueMetrics,
     oversells: Oversells,
     candidates: Mutex<HashMap<Product, Candidate>>,
-    /// Limits what is logged of queues and tickets that are refused.
+    /// Rate-limits the logging of rejected queues and tickets.
     refusals: LogRateLimit,
     tasks: TaskTracker,
     /// Cancelled when the server stops.
@@ -83,7 +83,7 @@ enum Served {
     Deposed,
 }
 
-/// The least ttl of a lease that is renewed until this work is done, in whole milliseconds.
+/// The minimum TTL of a lease that is renewed until this work is done, in whole milliseconds.
 fn ttl_for(work: Duration) -> Duration {
     Duration::from_millis(work.as_millis() as u64 / WORK_TTLS_MAX)
 }
@@ -202,7 +202,7 @@ impl Consumers {
     ) -> Result<(), BackendError> {
         self.metrics.elections.increment(1);
         let Some(fencing_token) = lease.fencing_token() else { return Ok(()) };
-        // From here on, the store refuses writes of all earlier consumers.
+        // From here on, the store rejects writes of all earlier consumers.
         let generation = self.stock.generation(product).await?;
         if let Some(generation) = &generation
             && !self
@@ -225,7 +225,8 @@ impl Consumers {
             let Some(head) = head else {
                 // The request here has not enqueued its ticket yet, or has just got its answer.
                 if unwanted.run_until_cancelled(time::sleep(IDLE)).await.is_none() {
-                    // Release at once: the next purchase may want the same lock without waiting.
+                    // Release immediately: the next purchase may want the same lock without
+                    // waiting.
                     break;
                 }
                 continue;
@@ -343,7 +344,7 @@ impl Consumers {
         }
         if Instant::now() + ticket.delay() >= *ends {
             // The request will have left when the work is done. And the work would make the next
-            // ticket as late as this one, and so on for ever.
+            // ticket as late as this one, and so on forever.
             return self.conclude(ticket, Outcome::Busy, ItemResult::default()).await;
         }
         faults.inject(Step::Work).await?;

@@ -13,7 +13,7 @@ use redis::Script;
 /// too.
 ///
 /// A reset deletes the results that the list names. Each call also removes up to two expired
-/// entries from the list, so that it does not grow for ever.
+/// entries from the list, so that it does not grow forever.
 pub static BEGIN: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"

@@ -17,7 +17,7 @@ use super::fencing;
 /// answer, and how long it is kept, in ms, if there is one; then the token issuer and the strategy.
 ///
 /// The new stock overwrites whatever is there, on purpose: keeping others out is the lock's task.
-/// INCRBY writes it, because SET would make the stock last for ever (KEEPTTL is new in Redis 6).
+/// INCRBY writes it, because SET would make the stock last forever (KEEPTTL is new in Redis 6).
 /// Only the ledger is exact. [`fencing`] says which writes are rejected. Units that a write puts
 /// back into the stock are added to `lost:{strategy}` in the ledger, for [`ATTRIBUTE`].
 pub static WRITE: LazyLock<Script> = LazyLock::new(|| {
@@ -192,8 +192,8 @@ pub static TAKE: LazyLock<Script> = LazyLock::new(|| {
     )
 });
 
-/// KEYS: stock, ledger. Answers both as of one instant. A transaction would do too, but Redis
-/// refuses transactions when its memory is full, even those that only read.
+/// KEYS: stock, ledger. Returns both atomically. A transaction would do too, but Redis rejects
+/// transactions when its memory is full, even those that only read.
 pub static LOOK: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         "return {redis.call('GET', KEYS[1]), redis.call('HMGET', KEYS[2], 'initial', 'sold')}",
@@ -304,15 +304,15 @@ pub static PROLONG: LazyLock<Script> = LazyLock::new(|| {
 /// is one here. ARGV: how many records a product may have; how many products may have a history;
 /// how long a history cannot be replaced, in s; then for each product its generation, or '' for
 /// any, how many records there are, how many of them follow, and these records. If the records of
-/// one product are refused, those of the others are added.
+/// one product are rejected, those of the others are added.
 ///
-/// Drops the oldest records of a product. If there are too many histories, answers those that were
-/// added to the longest time ago, for [`OUST`] to delete. While all histories are in use, another
-/// product gets none: otherwise products would keep deleting each other's history. After the clock
-/// was set back, histories seem to have been used later than now. They are noted as used now, or
-/// they would be in use until it has caught up. The second part of the answer has the generations
-/// of products without a place: for a while, only how many records they have needs to be sent. In a
-/// cluster, [`ADMIT`] has said so before. If both parts are empty, so is the answer.
+/// Drops the oldest records of a product. If there are too many histories, returns the least
+/// recently written, for [`OUST`] to delete. While all histories are in use, another product gets
+/// none: otherwise products would keep deleting each other's history. After the clock was set back,
+/// histories seem to have been used later than now. They are noted as used now, or they would be in
+/// use until it has caught up. The second part of the answer has the generations of products
+/// without a place: for a while, only how many records they have needs to be sent. In a cluster,
+/// [`ADMIT`] has said so before. If both parts are empty, so is the answer.
 pub const RECORD_CODE: &str = r"
         local products = math.floor(#KEYS / 3)
         local histories, now = KEYS[3 * products + 1], tonumber(redis.call('TIME')[1])

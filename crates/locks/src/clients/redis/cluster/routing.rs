@@ -260,7 +260,7 @@ impl Packet<'_> {
                     asking.add_command(command.clone());
                 }
                 asking.cmd("EXEC");
-                // All replies are read: EXEC does not say why a command before it was refused.
+                // All replies are read: EXEC does not say why a command before it was rejected.
                 conn.send_packed_commands(&asking, 0, asking.len()).await?
             }
         };

@@ -49,7 +49,7 @@ impl FromRedisValue for Range {
     }
 }
 
-/// Asks the node at the end of this way, which has the host `asked`.
+/// Queries the topology from the connected node, whose host is `asked`.
 pub(in crate::clients::redis) async fn ask(
     connector: &Connector,
     asked: &str,
@@ -84,7 +84,7 @@ pub(in crate::clients::redis) async fn latest(
                     latest = Some(answer);
                 }
             }
-            // A refusal says what to do.
+            // A rejection says what to do.
             Err(why) if !matches!(failure, ConnectError::Refused(_)) => failure = why,
             Err(_) => {}
         }
@@ -109,7 +109,7 @@ pub(in crate::clients::redis) enum Redirect {
 }
 
 impl Redirect {
-    /// What the last of these replies says. `asked` is the host that has answered.
+    /// Parses the last of these replies. `asked` is the host that sent it.
     pub(in crate::clients::redis) fn of(
         replies: &RedisResult<Vec<Value>>,
         asked: &Host,

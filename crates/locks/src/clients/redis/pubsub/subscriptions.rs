@@ -187,7 +187,7 @@ impl Table {
         }
     }
 
-    /// Notes that the connection was lost, and all subscriptions with it.
+    /// Records that the connection was lost, and all subscriptions with it.
     pub(super) fn lost(&self) {
         let mut guard = self.rows.lock();
         let rows = &mut *guard;
@@ -201,7 +201,7 @@ impl Table {
 }
 
 impl Row {
-    /// Forgets what Redis has answered, if it has, because it is asked again.
+    /// Clears Redis's reply, if any, because the subscription is being retried.
     fn forget(&self) {
         let is_answered = [Phase::Confirmed, Phase::Denied].contains(&*self.phase.read());
         if is_answered {
@@ -209,7 +209,7 @@ impl Row {
         }
     }
 
-    /// Notes that Redis has confirmed the subscription. If it was lost before, a message may have
+    /// Records that Redis has confirmed the subscription. If it was lost before, a message may have
     /// been missed.
     fn confirm(&self) {
         if self.enter(Phase::Confirmed) == Phase::Lost {
@@ -217,7 +217,7 @@ impl Row {
         }
     }
 
-    /// Tells the subscribers of a phase, and gives the one before.
+    /// Notifies the subscribers of a new phase, and returns the previous one.
     fn enter(&self, phase: Phase) -> Phase {
         self.watch.hears(phase == Phase::Confirmed);
         self.phase.set(phase)
