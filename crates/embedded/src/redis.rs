@@ -21,7 +21,7 @@ const MEMORY_MAX: &str = "512mb";
 
 /// The connect and response timeout. The library's default of 500 ms is too short on a busy
 /// machine.
-const PATIENCE: Option<Duration> = Some(Duration::from_secs(10));
+const CLIENT_TIMEOUT: Option<Duration> = Some(Duration::from_secs(10));
 
 /// The name of the configuration file.
 const CONFIG: &str = "redis.conf";
@@ -191,8 +191,8 @@ pub fn socket(server: &Embedded) -> String {
 pub async fn ask<T: redis::FromRedisValue>(server: &Embedded, words: &[&str]) -> io::Result<T> {
     let told = async {
         let patient = AsyncConnectionConfig::new()
-            .set_connection_timeout(PATIENCE)
-            .set_response_timeout(PATIENCE);
+            .set_connection_timeout(CLIENT_TIMEOUT)
+            .set_response_timeout(CLIENT_TIMEOUT);
         let client = redis::Client::open(server.url())?;
         let mut conn = client.get_multiplexed_async_connection_with_config(&patient).await?;
         redis::Cmd::new().arg(words).query_async(&mut conn).await

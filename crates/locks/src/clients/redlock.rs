@@ -96,7 +96,7 @@ const NEW: Duration = Duration::from_secs(3);
 /// How soon they are asked again.
 const RETRY_INTERVAL: Duration = Duration::from_millis(50);
 /// How often the nodes' voting status is probed.
-const LOOK_INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 definitions! {
     REDLOCK_VOTES: "locklab_redlock_votes_total", Kind::Counter,
@@ -377,7 +377,7 @@ impl VoterMonitor {
     /// Probes the nodes periodically until the [`RedlockClient`] is dropped.
     async fn keep(mut self) {
         while !self.seen.is_closed() {
-            time::sleep(LOOK_INTERVAL).await;
+            time::sleep(POLL_INTERVAL).await;
             self.look(false).await;
         }
     }

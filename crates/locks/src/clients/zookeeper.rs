@@ -39,7 +39,7 @@ use crate::{
 /// Why the ensemble is not available.
 const NO_SESSION: &str = "no session is connected; ZooKeeper needs a majority to be up";
 /// Why the ensemble denies access.
-const NOT_LET_IN: &str =
+const AUTH_FAILED: &str =
     "authentication failed. Check the user name and password, as in user:password@host:port";
 /// The node to probe. It exists, unless it is a chroot that has been deleted.
 const PROBE_NODE: &str = "/";
@@ -245,7 +245,7 @@ impl Supervisor {
                         self.attend(&session).await;
                         ServerStatus::Away(NO_SESSION.into())
                     }
-                    Err(Error::AuthFailed) => ServerStatus::Refusing(NOT_LET_IN.into()),
+                    Err(Error::AuthFailed) => ServerStatus::Refusing(AUTH_FAILED.into()),
                     Err(Error::NoAuth) => ServerStatus::Refusing(acl::NO_RIGHT.into()),
                     Err(error) => {
                         tracing::debug!(backend = self.client_state.name(), %error, "no session");

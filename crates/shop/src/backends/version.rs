@@ -15,7 +15,7 @@ use locklab_locks::clients::{
 };
 
 /// How long a server may take to answer: nothing important depends on it.
-const PATIENCE: Duration = Duration::from_secs(2);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
 /// The version of a server that did not answer.
 const UNKNOWN: &str = "unknown";
 /// The fields by which servers with the protocol of Redis name themselves. Valkey and Dragonfly
@@ -45,11 +45,11 @@ impl Backends {
         };
         let etcd = async {
             let Ok(client) = &self.etcd else { return Vec::new() };
-            client.versions(PATIENCE).await
+            client.versions(QUERY_TIMEOUT).await
         };
         let zookeeper = async {
             let Ok(client) = &self.zookeeper else { return Vec::new() };
-            client.versions(PATIENCE).await
+            client.versions(QUERY_TIMEOUT).await
         };
         let (redis, redlock, etcd, zookeeper, postgres, mysql) = tokio::join!(
             redis,
@@ -77,7 +77,7 @@ async fn of_redis(client: &RedisClient) -> Option<String> {
     ask.arg("server");
     // Boxed, because callers are deeply nested and would hit the compiler's recursion limit.
     let info = Box::pin(client.command::<redis::InfoDict>(Op::Info, &ask));
-    let info = time::timeout(PATIENCE, info).await;
+    let info = time::timeout(QUERY_TIMEOUT, info).await;
     let info = info.ok()?.ok()?;
     REDIS_NAMES
         .iter()
@@ -97,7 +97,7 @@ async fn of_sql(client: &Arc<SqlClient>) -> Option<String> {
         let mut session = client.session_soon().await?;
         session.rows::<(String,)>(Op::Read, "SELECT version()", &[]).await
     };
-    let rows = time::timeout(PATIENCE, ask).await.ok()?.ok()?;
+    let rows = time::timeout(QUERY_TIMEOUT, ask).await.ok()?.ok()?;
     let (text,) = rows.into_iter().next()?;
     named(client.dialect(), &text)
 }

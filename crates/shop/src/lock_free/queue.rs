@@ -65,7 +65,7 @@ use locklab_locks::{
 };
 
 /// How often a client polls for its result, in case the notification is lost.
-const LOOK_INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long the result of an order without an idempotency key is kept, unless it is acknowledged.
 const ANSWER_TTL: Duration = Duration::from_secs(120);
 /// How often the same ticket is sent when replies are lost. A ticket that is in the queue twice is
@@ -133,7 +133,7 @@ impl Queue {
         let started = Instant::now();
         let deadline = started + order.patience.wait;
         let answered = self.redis.subscriber().subscribe(&self.tickets.channel(&key)).await;
-        // If the request cannot be notified, it polls for its result every [`LOOK_INTERVAL`].
+        // If the request cannot be notified, it polls for its result every [`POLL_INTERVAL`].
         let answered = answered.unwrap_or_else(|_| Subscription::new(Arc::default(), ()));
         // This server becomes a candidate before it enqueues the ticket, so that the ticket has a
         // consumer.
@@ -159,7 +159,7 @@ impl Queue {
                     () = answered.notified() => {}
                     () = order.patience.gone.cancelled() => break,
                     () = time::sleep_until(deadline) => break,
-                    () = time::sleep(LOOK_INTERVAL) => {}
+                    () = time::sleep(POLL_INTERVAL) => {}
                 }
             }
             // The ticket may have been served, so an error leaves the outcome unknown.

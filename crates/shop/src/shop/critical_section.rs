@@ -28,7 +28,7 @@ use locklab_locks::{error::BackendError, step::Step};
 const LONG_WORK: Duration = Duration::from_millis(20);
 /// Minimum wait for row locks, unless the wait timeout is shorter: the request may have acquired
 /// the lock on its last attempt, at its deadline.
-const LAST_TRY: Duration = Duration::from_secs(1);
+const ROW_WAIT_MIN: Duration = Duration::from_secs(1);
 
 impl LockedPurchase<'_> {
     /// Executes the order, and records its outcome and progress on the receipt.
@@ -118,7 +118,7 @@ impl LockedPurchase<'_> {
             // A lock service that does not answer has used up time meant for waiting for other
             // clients.
             Some(_) => wait,
-            None => wait.saturating_sub(self.receipt.wait).max(wait.min(LAST_TRY)),
+            None => wait.saturating_sub(self.receipt.wait).max(wait.min(ROW_WAIT_MIN)),
         }
     }
 

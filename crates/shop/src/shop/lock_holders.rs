@@ -21,7 +21,7 @@ use locklab_locks::{
 };
 
 /// How long a lock service may take to answer.
-const PATIENCE: Duration = Duration::from_secs(1);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A lock that is currently held.
 #[derive(Debug, Clone)]
@@ -93,7 +93,7 @@ struct Group<'a> {
 }
 
 /// The products whose holders a lock service did not report, grouped by reason.
-type Untold = BTreeMap<String, Vec<Product>>;
+type Unreported = BTreeMap<String, Vec<Product>>;
 
 /// The latest snapshot of all lock services. Concurrent callers share one query.
 pub(super) type LastLook = Mutex<Option<Arc<LockSnapshot>>>;
@@ -172,7 +172,7 @@ impl Shop {
 impl Group<'_> {
     /// Returns who holds the locks of these products, and of which of them that is not known.
     async fn look(&self, shop: &Shop, products: &[Product]) -> (Vec<HeldLock>, Vec<Unseen>) {
-        let mut untold = Untold::new();
+        let mut untold = Unreported::new();
         let seen = self.ask(products, &mut untold).await;
         let owners = shop.recorder.lease_owners().all();
         let mut held: Vec<HeldLock> = seen
@@ -208,12 +208,12 @@ impl Group<'_> {
     async fn ask<'a>(
         &self,
         products: &'a [Product],
-        untold: &mut Untold,
+        untold: &mut Unreported,
     ) -> Vec<(&'a Product, Holder)> {
         let Some(holders) = self.manager.lock().holders() else { return Vec::new() };
         let together = if holders.fails_in_parts() { 1 } else { products.len().max(1) };
         let parts = products.chunks(together);
-        let asked = parts.clone().map(|part| time::timeout(PATIENCE, holders.held(part)));
+        let asked = parts.clone().map(|part| time::timeout(QUERY_TIMEOUT, holders.held(part)));
         let mut seen = Vec::new();
         for (part, answer) in parts.zip(join_all(asked).await) {
             let reason = match answer {
@@ -223,7 +223,7 @@ impl Group<'_> {
                     continue;
                 }
                 Ok(Err(error)) => error.to_string(),
-                Err(_) => format!("timed out after {} s", PATIENCE.as_secs()),
+                Err(_) => format!("timed out after {} s", QUERY_TIMEOUT.as_secs()),
             };
             untold.entry(reason).or_default().extend_from_slice(part);
         }

@@ -11,11 +11,11 @@ const REFUSALS: [i32; 10] = [3, 5, 6, 7, 8, 9, 11, 12, 15, 16];
 const NOT_FOUND: i32 = 5;
 
 /// Messages for an expired or missing auth token. The command can be retried after a login.
-const STRANGER: [&str; 3] =
+const AUTH_TOKEN_ERRORS: [&str; 3] =
     ["invalid auth token", "revision of auth store is old", "user name is empty"];
 /// The member cannot execute commands yet, and the others may: it has just joined the cluster. etcd
 /// 3.6 reports this with a rejection code, earlier versions with an outage code.
-const NEWCOMER: [&str; 2] = ["rpc not supported for learner", "not capable"];
+const NOT_READY_ERRORS: [&str; 2] = ["rpc not supported for learner", "not capable"];
 
 /// The server's own words, followed by the causes of the error.
 pub(super) fn said(error: &Error) -> String {
@@ -56,12 +56,12 @@ pub(super) fn is_answer(error: &Error) -> bool {
 
 /// Whether the member is not ready for commands, which other members may carry out.
 fn is_newcomer(error: &Error) -> bool {
-    NEWCOMER.iter().any(|words| says(error, words))
+    NOT_READY_ERRORS.iter().any(|words| says(error, words))
 }
 
 /// Whether the request was unauthenticated, and so was not executed.
 pub(super) fn is_stranger(error: &Error) -> bool {
-    STRANGER.iter().any(|words| says(error, words))
+    AUTH_TOKEN_ERRORS.iter().any(|words| says(error, words))
 }
 
 /// Whether authentication is disabled on the cluster.

@@ -10,16 +10,15 @@ use tokio::sync::{
     oneshot,
 };
 
-/// How many abandoned watches are ended when another one begins. With more than one, they cannot
-/// pile up.
-const ENDED_AT_ONCE: usize = 2;
+/// How many abandoned watches each new watch cancels. With more than one, they cannot pile up.
+const CANCEL_BATCH: usize = 2;
 
 /// A waiter's watch request.
-struct Wish {
+struct WatchRequest {
     key: String,
     /// Only a deletion after this revision counts.
     after: i64,
-    told: oneshot::Sender<()>,
+    notify: oneshot::Sender<()>,
 }
 
 /// The waiters, by watch id.
@@ -28,56 +27,56 @@ type Waiting = HashMap<i64, oneshot::Sender<()>>;
 pub(super) struct Watches {
     client: Client,
     /// The channel to the task that owns the stream. It stays short: each waiter has one request.
-    wishes: Mutex<UnboundedSender<Wish>>,
+    requests: Mutex<UnboundedSender<WatchRequest>>,
 }
 
 impl Watches {
     /// Creates the multiplexer for a member. The stream is opened on first use.
     pub(super) fn of(client: &Client) -> Self {
-        let (nobody, _) = mpsc::unbounded_channel();
-        Self { client: client.clone(), wishes: Mutex::new(nobody) }
+        let (closed, _) = mpsc::unbounded_channel();
+        Self { client: client.clone(), requests: Mutex::new(closed) }
     }
 
     /// Waits until a key is deleted after a revision. `None`: the watch ended before that.
     ///
     /// # Cancellation
-    /// Safe: the watch is ended when another one begins.
+    /// Safe: the watch is cancelled when another one begins.
     pub(super) async fn until_deleted(&self, key: &str, after: i64) -> Option<()> {
-        let (told, is_told) = oneshot::channel();
-        self.wish(Wish { key: key.to_owned(), after, told });
-        is_told.await.ok()
+        let (notify, deleted) = oneshot::channel();
+        self.submit(WatchRequest { key: key.to_owned(), after, notify });
+        deleted.await.ok()
     }
 
-    fn wish(&self, wish: Wish) {
-        let mut wishes = self.wishes.lock();
-        if let Err(SendError(wish)) = wishes.send(wish) {
+    fn submit(&self, request: WatchRequest) {
+        let mut requests = self.requests.lock();
+        if let Err(SendError(request)) = requests.send(request) {
             // There was no stream yet, or it has failed.
             let (sender, receiver) = mpsc::unbounded_channel();
-            sender.send(wish).ok();
+            sender.send(request).ok();
             tokio::spawn(serve(self.client.clone(), receiver));
-            *wishes = sender;
+            *requests = sender;
         }
     }
 }
 
 /// Opens a stream, and notifies waiters of deletions until it fails or the client is dropped.
 /// Remaining waiters then see their channel close.
-async fn serve(mut client: Client, mut wishes: UnboundedReceiver<Wish>) -> Option<()> {
-    let Wish { key, after, told } = wishes.recv().await?;
+async fn serve(mut client: Client, mut requests: UnboundedReceiver<WatchRequest>) -> Option<()> {
+    let WatchRequest { key, after, notify } = requests.recv().await?;
     let mut stream = client.watch(key, Some(deletion(after))).await.ok()?;
     // The member numbers the watches. Only one is asked for at a time: behind etcd's own proxy,
     // answers may overtake each other.
-    let (mut unnumbered, mut waiting) = (Some(told), Waiting::new());
+    let (mut unnumbered, mut waiting) = (Some(notify), Waiting::new());
     loop {
         tokio::select! {
-            wish = wishes.recv(), if unnumbered.is_none() => {
-                let Wish { key, after, told } = wish?;
-                if told.is_closed() {
+            request = requests.recv(), if unnumbered.is_none() => {
+                let WatchRequest { key, after, notify } = request?;
+                if notify.is_closed() {
                     continue;
                 }
-                end_abandoned(&mut stream, &mut waiting).await?;
+                cancel_abandoned(&mut stream, &mut waiting).await?;
                 stream.watch(key, Some(deletion(after))).await.ok()?;
-                unnumbered = Some(told);
+                unnumbered = Some(notify);
             }
             response = stream.message() => {
                 let response = response.ok()??;
@@ -91,12 +90,12 @@ async fn serve(mut client: Client, mut wishes: UnboundedReceiver<Wish>) -> Optio
                     continue;
                 }
                 if response.created() {
-                    waiting.extend(unnumbered.take().map(|told| (id, told)));
+                    waiting.extend(unnumbered.take().map(|notify| (id, notify)));
                 }
                 if !response.events().is_empty()
-                    && let Some(told) = waiting.remove(&id)
+                    && let Some(notify) = waiting.remove(&id)
                 {
-                    told.send(()).ok();
+                    notify.send(()).ok();
                     stream.cancel(id).await.ok()?;
                 }
             }
@@ -105,9 +104,9 @@ async fn serve(mut client: Client, mut wishes: UnboundedReceiver<Wish>) -> Optio
 }
 
 /// Cancels watches whose waiters have gone. `None`: the stream has failed.
-async fn end_abandoned(stream: &mut WatchStream, waiting: &mut Waiting) -> Option<()> {
-    let abandoned = waiting.iter().filter(|(_, told)| told.is_closed()).map(|(id, _)| *id);
-    let abandoned: Vec<i64> = abandoned.take(ENDED_AT_ONCE).collect();
+async fn cancel_abandoned(stream: &mut WatchStream, waiting: &mut Waiting) -> Option<()> {
+    let abandoned = waiting.iter().filter(|(_, notify)| notify.is_closed()).map(|(id, _)| *id);
+    let abandoned: Vec<i64> = abandoned.take(CANCEL_BATCH).collect();
     for id in abandoned {
         waiting.remove(&id);
         stream.cancel(id).await.ok()?;

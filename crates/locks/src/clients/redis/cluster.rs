@@ -35,11 +35,11 @@ use super::{
 use crate::clients::{metrics::BackendMetrics, status::ServerStatus, tls::InvalidFiles};
 
 /// How long new clients may take to reach their nodes, before the cluster is judged without them.
-const PATIENCE: Duration = Duration::from_millis(300);
+const NODE_READY_TIMEOUT: Duration = Duration::from_millis(300);
 /// The periodic refresh interval of the slot map.
-const LEARN_INTERVAL: Duration = Duration::from_secs(5);
+const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// The minimum interval between refreshes: many commands may fail concurrently.
-const LEARN_PAUSE: Duration = Duration::from_millis(50);
+const REFRESH_INTERVAL_MIN: Duration = Duration::from_millis(50);
 /// The commands that are sent to a cluster alone. ASKING is the last one, because not all clusters
 /// know it.
 pub(super) const RIGHTS: &[RequiredCommand] =
@@ -184,7 +184,7 @@ impl Cluster {
     async fn learn(&self) -> Result<(), ConnectError> {
         let known = {
             let nodes = self.nodes.lock();
-            if nodes.learned.is_some_and(|at| at.elapsed() < LEARN_PAUSE) {
+            if nodes.learned.is_some_and(|at| at.elapsed() < REFRESH_INTERVAL_MIN) {
                 return Ok(());
             }
             nodes.known.clone()
@@ -244,14 +244,14 @@ impl Cluster {
     /// Probes the cluster. It is healthy if every slot has a healthy primary.
     pub(super) async fn survey(&self) -> ServerStatus {
         let learned = self.nodes.lock().learned;
-        let is_due = learned.is_none_or(|at| at.elapsed() >= LEARN_INTERVAL);
+        let is_due = learned.is_none_or(|at| at.elapsed() >= REFRESH_INTERVAL);
         if is_due || !self.status().is_healthy() {
             // If no node replies, keep the cached slot map.
             self.learn().await.ok();
         }
         let primaries = self.primaries();
         let fit = primaries.iter().map(|node| node.client.health().until(true));
-        time::timeout(PATIENCE, join_all(fit)).await.ok();
+        time::timeout(NODE_READY_TIMEOUT, join_all(fit)).await.ok();
         let full = primaries.iter().filter_map(|node| node.client.health().fullness());
         self.metrics.full(full.max_by(f64::total_cmp));
         self.status()
@@ -308,6 +308,6 @@ impl Connect for Cluster {
 
     async fn moved(&self) {
         self.doubts.notified().await;
-        time::sleep(LEARN_PAUSE).await;
+        time::sleep(REFRESH_INTERVAL_MIN).await;
     }
 }

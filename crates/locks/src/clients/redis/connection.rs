@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// A connection of a pool, to which it goes back when this is dropped.
-type Lent = Box<dyn DerefMut<Target = Link> + Send + Sync>;
+type PooledLink = Box<dyn DerefMut<Target = Link> + Send + Sync>;
 
 impl RedisClient {
     /// Checks that the server with the keys of `name` can accept new work. Work in progress can
@@ -119,14 +119,14 @@ impl RedisClient {
         &'a self,
         pool: &'a Pool<ConnectionManager>,
         size: u32,
-    ) -> BoxFuture<'a, Result<Lent, BackendError>> {
+    ) -> BoxFuture<'a, Result<PooledLink, BackendError>> {
         Box::pin(async move {
             let started = Instant::now();
             self.shared().await?;
             let checked_out = pool.get_owned().await;
             self.client_state.metrics.pool_wait.record(started.elapsed());
             match checked_out {
-                Ok(conn) => Ok(Box::new(conn) as Lent),
+                Ok(conn) => Ok(Box::new(conn) as PooledLink),
                 Err(RunError::User(error)) => Err(self.client_state.unavailable(error)),
                 Err(RunError::TimedOut) => Err(self.none_free(pool.state().connections >= size)),
             }
@@ -189,7 +189,7 @@ pub struct DedicatedConnection<'a> {
     pub(super) client: Chosen<'a>,
     /// Learns from redirects.
     cluster: Option<&'a Cluster>,
-    pub(super) conn: Lent,
+    pub(super) conn: PooledLink,
     has_moved: bool,
 }
 
@@ -250,7 +250,7 @@ impl DedicatedConnection<'_> {
 
 pub(super) enum Connection {
     Shared(Link),
-    Pooled(Lent),
+    Pooled(PooledLink),
 }
 
 impl Connection {

@@ -46,9 +46,9 @@ const LATE: &str = "request timed out";
 /// How many commands may wait until they are written together, and how many bytes one write may
 /// have: with less, those of a hundred tasks would not leave in the same write; see
 /// [`CoalescingStream`].
-const TOGETHER_MAX: (usize, usize) = (1_024, 64 * 1_024);
+const BATCH_MAX: (usize, usize) = (1_024, 64 * 1_024);
 /// How long the TLS files are cached, because many connections may be opened concurrently.
-const FILES_TRUSTED: Duration = Duration::from_secs(1);
+const TLS_FILES_TTL: Duration = Duration::from_secs(1);
 
 /// How long it may take to reach a server and to greet it, which takes several round trips: at
 /// least as long as the reply to a command.
@@ -164,7 +164,7 @@ impl Encryption {
     /// renewed.
     async fn config(&self) -> io::Result<Arc<ClientConfig>> {
         let mut known = self.known.lock().await;
-        if known.0.elapsed() >= FILES_TRUSTED {
+        if known.0.elapsed() >= TLS_FILES_TTL {
             let (files, names) = (self.files.clone(), self.names.clone());
             let to_anyone = self.to_anyone;
             // Loading the system's CAs reads hundreds of files and takes milliseconds, which must
@@ -200,7 +200,7 @@ impl Connector {
         let known = self.known();
         let linked = async {
             let (stream, server) = self.open().await?;
-            let (commands, bytes) = TOGETHER_MAX;
+            let (commands, bytes) = BATCH_MAX;
             let config = AsyncConnectionConfig::new()
                 .set_response_timeout(Some(self.timeout))
                 .set_pipeline_buffer_size(commands)

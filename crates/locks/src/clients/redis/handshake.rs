@@ -14,7 +14,7 @@ use crate::clients::{status::ServerStatus, tls};
 /// The longest reply that is read while greeting, in bytes.
 const REPLY_MAX: u64 = 64 * 1_024;
 /// How many characters of a non-Redis server's reply are quoted.
-const WORDS_MAX: usize = 80;
+const QUOTE_MAX: usize = 80;
 /// A server that expects TLS begins its answer with these two bytes.
 const TLS_ALERT: [u8; 2] = [0x15, 0x03];
 pub(super) const WANTS_TLS: &str =
@@ -191,7 +191,7 @@ fn stranger(said: &[u8]) -> String {
     let mut lines = words.lines().map(|line| line.replace(|c: char| !c.is_ascii_graphic(), " "));
     // A shorter line is only a number.
     let line = lines.find(|line| line.trim().len() > 4).unwrap_or_default();
-    let words: String = line.trim().chars().take(WORDS_MAX).collect();
+    let words: String = line.trim().chars().take(QUOTE_MAX).collect();
     format!("the server is not Redis (it replied {words:?}). Check the host and port")
 }
 

@@ -29,7 +29,7 @@ use crate::clients::tls;
 
 /// How long a Sentinel may take to answer, unless commands may take long. One that does not answer
 /// must not keep us from the primary that the others name.
-const PATIENCE: Duration = Duration::from_millis(300);
+const QUERY_TIMEOUT_MIN: Duration = Duration::from_millis(300);
 /// The pause before a Sentinel is listened to again that could not be reached.
 const PAUSE: Duration = Duration::from_secs(1);
 /// The pause before a Sentinel is asked again that does not let us listen.
@@ -90,7 +90,7 @@ impl Sentinels {
 
     /// How long each Sentinel may take.
     fn patience(&self) -> Duration {
-        PATIENCE.max(self.timeout / 2)
+        QUERY_TIMEOUT_MIN.max(self.timeout / 2)
     }
 
     /// Whether the Sentinels expect TLS where we do not speak it.

@@ -8,7 +8,7 @@ use zookeeper_client::{Acls, Client, Connector, CreateMode, Error};
 use super::{
     acl,
     connection_string::Hosts,
-    tls_tunnel::{Trouble, Tunnel},
+    tls_tunnel::{LastError, Tunnel},
 };
 use crate::clients::tls::TlsFiles;
 
@@ -33,7 +33,7 @@ pub(super) struct EnsembleConnector {
     /// The way to servers that speak TLS, which is opened when it is first needed.
     tunnel: OnceCell<Tunnel>,
     /// What is wrong with the connections to these servers, if anything is.
-    pub(super) trouble: Trouble,
+    pub(super) trouble: LastError,
     /// Whether the servers were found to be no ensemble.
     pub(super) are_separate: AtomicBool,
 }
@@ -42,7 +42,7 @@ impl EnsembleConnector {
     pub(super) fn new(options: ZooKeeperOptions) -> Self {
         let session_timeout = options.session_timeout.min(SESSION_MAX);
         let options = ZooKeeperOptions { session_timeout, ..options };
-        let (trouble, are_separate) = (Trouble::default(), AtomicBool::default());
+        let (trouble, are_separate) = (LastError::default(), AtomicBool::default());
         Self { options, tunnel: OnceCell::new(), trouble, are_separate }
     }
 

@@ -28,7 +28,7 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// What is wrong between a server and us; `None` if the last connection was made.
-pub(super) type Trouble = Arc<Mutex<Option<String>>>;
+pub(super) type LastError = Arc<Mutex<Option<String>>>;
 
 /// A local port for each server. Dropping this closes all of them, with every connection.
 pub(super) struct Tunnel {
@@ -43,7 +43,7 @@ impl Tunnel {
     pub(super) async fn open(
         servers: &str,
         files: &TlsFiles,
-        trouble: &Trouble,
+        trouble: &LastError,
     ) -> io::Result<Self> {
         if !cfg!(target_os = "linux") {
             let why = "TLS for ZooKeeper requires Linux. Remove tls:// from the hosts";
@@ -71,7 +71,7 @@ struct End {
     /// The host and the port of the server.
     server: String,
     files: TlsFiles,
-    trouble: Trouble,
+    trouble: LastError,
 }
 
 impl End {

@@ -47,7 +47,7 @@ const CANDIDACY: Duration = Duration::from_secs(10);
 /// Pause after a backend has failed.
 const PAUSE: Duration = Duration::from_millis(100);
 /// How long the next ticket is cached. Its request may be cancelled, and should get nothing then.
-const FRESH: Duration = Duration::from_millis(50);
+const PREFETCH_TTL: Duration = Duration::from_millis(50);
 /// Poll interval of an empty queue, while a request on this instance waits.
 const IDLE: Duration = Duration::from_millis(5);
 /// How long an instance campaigns after a request was rejected, to clear dead tickets.
@@ -274,7 +274,7 @@ impl Consumers {
                 break;
             }
             // If this says nothing, Redis is asked again.
-            if done.is_some() && asked.elapsed() < FRESH {
+            if done.is_some() && asked.elapsed() < PREFETCH_TTL {
                 next = following.unwrap_or_default();
             }
         }

@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// How many redirects are followed without a delay.
-const AT_ONCE: u32 = 2;
+const IMMEDIATE_TRIES: u32 = 2;
 /// The pause before a command is sent again, while its slot is being moved.
 const PAUSE: Duration = Duration::from_millis(10);
 
@@ -140,7 +140,7 @@ impl Route<'_> {
                 return replies;
             }
             tries += 1;
-            let mut is_moving = tries > AT_ONCE;
+            let mut is_moving = tries > IMMEDIATE_TRIES;
             match redirect {
                 Redirect::Moved(slot, host) => self.cluster.follow(slot, host),
                 Redirect::Ask(slot, host) => next = Some(self.cluster.node(host, slot)),

@@ -18,7 +18,7 @@ use crate::clients::redis::{
 const TIMEOUT: Duration = Duration::from_millis(500);
 /// How long to wait for other nodes after the first reply, so that a hung node cannot block the
 /// refresh.
-const PATIENCE: Duration = Duration::from_millis(200);
+const STRAGGLER_TIMEOUT: Duration = Duration::from_millis(200);
 
 pub(in crate::clients::redis) struct Answer {
     /// Whether the node is in touch with most primaries, and the number of the latest failover that
@@ -79,7 +79,7 @@ pub(in crate::clients::redis) async fn latest(
     while let Ok(Some(answer)) = time::timeout_at(until, asked.next()).await {
         match answer {
             Ok(answer) => {
-                until = until.min(Instant::now() + PATIENCE);
+                until = until.min(Instant::now() + STRAGGLER_TIMEOUT);
                 if latest.as_ref().is_none_or(|before| before.rank < answer.rank) {
                     latest = Some(answer);
                 }
