@@ -147,7 +147,7 @@ pub struct Grant {
 }
 
 impl Grant {
-    /// A lease that ends at a deadline.
+    /// A lease that expires at a deadline.
     #[must_use]
     pub fn until(deadline: Instant) -> Self {
         Self { deadline: Some(deadline), ..Self::default() }

@@ -41,7 +41,7 @@ use locklab_locks::{
 pub struct Dependencies<'a> {
     /// The configured servers.
     pub backends: &'a Backends,
-    /// The queue to the task that ends leases which their holders did not end.
+    /// The queue of the task that releases leases which their holders did not release.
     pub releases: &'a ReleaseQueue,
     /// Records what purchases do.
     pub recorder: &'a Recorder,

@@ -39,7 +39,7 @@ pub struct Order {
     pub delay: Duration,
     /// How long a lease lasts without renewal.
     pub ttl: Duration,
-    /// How often a lease is extended at most, under a strategy that extends leases when asked to.
+    /// Maximum extensions per lease, under a strategy that extends leases on request.
     pub extensions: u32,
     /// The wait timeout and retry policy for a lock that another client holds.
     pub patience: RetryOptions,

@@ -225,7 +225,7 @@ impl Shop {
             return self.metrics.repeated.increment(1);
         }
         if matches!(receipt.failure, Some(Failure::QueueFull(_))) {
-            // An order that the queue turned away is not a purchase. It has a counter of its own.
+            // An order that the queue rejected is not a purchase. It has a counter of its own.
             return;
         }
         metrics.purchases[receipt.outcome].increment(1);

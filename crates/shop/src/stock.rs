@@ -122,7 +122,7 @@ impl AuditInput {
 /// What the clock of a store showed at some instant between two of this machine's.
 #[derive(Debug, Clone, Copy)]
 pub struct StoreTime {
-    /// When the store was asked, by the machine's monotonic clock, in nanoseconds.
+    /// When the store was queried, by the machine's monotonic clock, in nanoseconds.
     pub sent_ns: u64,
     /// What the clock of the store showed, in microseconds since 1970.
     pub store_us: i64,

@@ -95,7 +95,7 @@ impl EtcdClient {
                 .with_require_leader(true);
             doors.push(Door::of(&endpoint, &options.tls)?);
             if endpoint.scheme() == "https" {
-                // The timeout for connecting ends before TLS begins.
+                // The connect timeout does not cover the TLS handshake.
                 connect = connect.with_tls(tls::options(&options.tls)?.timeout(timeout));
             }
             let client = Client::connect([endpoint.as_str()], Some(connect)).await;
@@ -129,7 +129,7 @@ impl EtcdClient {
         &self.health
     }
 
-    /// The member that is used, by its place among the endpoints; `None` if none can be used.
+    /// The endpoint index of the current member; `None` if none is usable.
     #[must_use]
     pub fn member(&self) -> Option<usize> {
         self.route.borrow().member
@@ -250,7 +250,7 @@ impl EtcdClient {
                             lost = Some(errors::said(&error));
                         }
                         if tries.is_empty() {
-                            // Perhaps only the connection has failed, and the member is well.
+                            // Perhaps only the connection has failed, and the member is healthy.
                             time::sleep(RECONNECT_INTERVAL).await;
                             tried = None;
                         }

@@ -120,7 +120,7 @@ pub enum BackendKind {
 }
 
 impl BackendKind {
-    /// The operations that such a client is asked for. Their series exist from the start, at 0.
+    /// The operations that such a client performs. Their series exist from the start, at 0.
     fn ops(self) -> &'static [Op] {
         use Op::*;
         match self {

@@ -95,11 +95,11 @@ pub struct RedisClient {
 }
 
 impl RedisClient {
-    /// Starts a client of `options.url`, and its supervisor. Returns after the first look, even if
-    /// the server does not answer.
+    /// Starts a client of `options.url`, and its supervisor. Returns after the first probe, even if
+    /// the server does not respond.
     ///
     /// # Errors
-    /// The URL is not valid, or the files of TLS cannot be used.
+    /// The URL is not valid, or the TLS files cannot be used.
     pub async fn connect(
         options: &RedisOptions,
         metrics: Arc<BackendMetrics>,
@@ -195,7 +195,7 @@ impl RedisClient {
         self.client_state.name()
     }
 
-    /// What is known of the server.
+    /// The server's health state.
     #[must_use]
     pub fn health(&self) -> &Health {
         &self.health
@@ -262,7 +262,7 @@ impl RedisClient {
         redis::from_redis_value(reply?).map_err(|error| self.classify(error.into()))
     }
 
-    /// Records a request that was handed to redis-rs, and gives its reply.
+    /// Records a request that was handed to redis-rs, and returns its reply.
     fn settle(&self, op: Op, started: Instant, reply: RedisResult<Value>) -> Reply {
         let result = reply.map_err(|error| self.classify(error));
         self.client_state.metrics.request(op, started.elapsed(), result.is_ok());

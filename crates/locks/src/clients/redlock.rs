@@ -93,7 +93,7 @@ static MARK: LazyLock<Script> = LazyLock::new(|| {
 
 /// How long new nodes may take to answer at the start: a busy machine is slow.
 const NEW: Duration = Duration::from_secs(3);
-/// How soon they are asked again.
+/// How soon the probe is retried.
 const RETRY_INTERVAL: Duration = Duration::from_millis(50);
 /// How often the nodes' voting status is probed.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -176,7 +176,7 @@ pub struct RedlockClient {
     votes: [Counter; 3],
 }
 
-/// Declares the metrics of the nodes, so that they are there, at 0, where there is no node either.
+/// Declares the nodes' metrics, so that they exist, at 0, even without nodes.
 pub fn declare(registry: &Registry) {
     REDLOCK_VOTERS.gauge(registry, &[]).set(0.0);
     drop(votes(registry));
@@ -259,7 +259,7 @@ impl RedlockClient {
         &self.clients
     }
 
-    /// Counts the votes of a round in which the nodes were asked for a lock, or to extend one.
+    /// Counts the votes of an acquire or extend round.
     pub fn count_votes(&self, granted: usize, refused: usize, failed: usize) {
         for (counter, votes) in self.votes.iter().zip([granted, refused, failed]) {
             counter.increment(votes as u64);
@@ -329,7 +329,7 @@ impl RedlockClient {
     }
 }
 
-/// The place that two of these URLs name, if all are plain ones, and two do.
+/// The address that two of these URLs share, if all are plain URLs.
 fn named_twice(urls: &[String]) -> Option<String> {
     let place = |url: &String| {
         let url = Url::parse(url).ok().filter(|url| !url.scheme().contains('+'))?;

@@ -167,10 +167,10 @@ impl ZooKeeperClient {
     }
 
     /// Waits until a node is deleted or changes, or until the watch has failed. Either way, the
-    /// caller has to look again.
+    /// caller has to check again.
     ///
     /// # Cancellation
-    /// Dropping the future ends the watch.
+    /// Dropping the future cancels the watch.
     pub async fn until_deleted(&self, session: &Client, path: &str) {
         // `exists` would leave a watch at a node that is gone already.
         let watch = async |session: &Client| match session.get_and_watch_data(path).await {
@@ -236,7 +236,7 @@ struct Supervisor {
 }
 
 impl Supervisor {
-    /// Runs until every client is gone.
+    /// Runs until every client is dropped.
     async fn run(self) {
         loop {
             let status = tokio::select! {

@@ -42,7 +42,7 @@ impl Claims {
     }
 }
 
-/// Keeps a claim registered until this is dropped.
+/// Guard that keeps a claim registered.
 #[derive(Debug)]
 pub struct Registered {
     claims: Claims,

@@ -262,7 +262,7 @@ impl LockManager {
             }
             Err(error) if error.is_outage() && lock.is_dispensable() => {
                 if error.is_unknown() {
-                    // The lock may have been granted, so the release task ends the claim.
+                    // The lock may have been granted, so the release task releases the claim.
                     pending.orphan(OrphanCause::Unknown);
                 }
                 pending.grant = Grant { excludes_nobody: true, ..Grant::default() };

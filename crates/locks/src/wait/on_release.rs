@@ -330,7 +330,7 @@ mod tests {
             let stub = &stub;
             async move {
                 if at_try == 2 {
-                    // After this try was decided, before its answer arrived.
+                    // After this attempt was decided, before its reply arrived.
                     stub.free(true);
                     time::sleep(SECOND).await;
                 }

@@ -23,20 +23,20 @@ use locklab_locks::{step::Step, wait::RetryOutcome};
 /// The result of an attempt: the write's outcome, and when it was sent. `None` on a conflict.
 pub type Ended = Result<Option<(WriteOutcome, u64)>, Failure>;
 
-/// What a purchase has read and done in all its tries.
+/// What a purchase has read and done in all its attempts.
 pub struct Tries<'a> {
     pub receipt: &'a mut Receipt,
     pub recorder: &'a mut OrderRecorder,
-    /// When the first try began.
+    /// When the first attempt began.
     started: Instant,
-    /// For how long the purchase did not wait: neither for others, nor between two tries.
+    /// Time spent working, which excludes waiting for others and retry delays.
     pub spent: Duration,
-    /// Why the database undid the last try, if it did.
+    /// Why the database rolled back the last attempt, if it did.
     pub undone: Option<Failure>,
 }
 
 impl<'a> Tries<'a> {
-    /// The tries of a purchase that begins now.
+    /// The attempts of a purchase that begins now.
     pub fn begin(receipt: &'a mut Receipt, recorder: &'a mut OrderRecorder) -> Mutex<Self> {
         let (started, spent) = (Instant::now(), Duration::ZERO);
         Mutex::new(Self { receipt, recorder, started, spent, undone: None })

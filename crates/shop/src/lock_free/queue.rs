@@ -193,8 +193,8 @@ impl Queue {
         let busy = StoredResult { order, outcome, reset: false, order_id: None, lines };
         let stands = stock.conclude(&key, busy).await;
         if let (Ok(_), Some(entry)) = (&stands, &entry) {
-            // The ticket would not be served any more. It is removed so that it takes up no place
-            // in the queue.
+            // The ticket would not be served any more. It is removed so that it takes up no slot in
+            // the queue.
             self.tickets.leave(&item.product, entry).await.ok();
         }
         let answer = stands.map_err(|error| failed(error.into_unknown()))?;
@@ -251,7 +251,7 @@ impl Queue {
             match order.faults.reply(Step::Enqueue, enqueued) {
                 Ok(Enqueued::Waiting(entry)) => return Ok((Some(entry), !may_wait)),
                 Err(error) if error.is_unknown() => may_wait = true,
-                // An earlier try may have succeeded, and even be what fills the queue.
+                // An earlier attempt may have succeeded, and even be what fills the queue.
                 _ if may_wait => break,
                 Ok(Enqueued::Full(waiting)) => return Err(Failure::QueueFull(waiting)),
                 Err(error) => return Err(failed_at(Step::Enqueue)(error)),

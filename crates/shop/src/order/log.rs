@@ -25,7 +25,7 @@ pub struct PurchaseLog {
     delayed: LogRateLimit,
 }
 
-/// Lets a few lines of one kind into the log within a certain time, and counts the others.
+/// Limits log lines of one kind per interval, and counts the suppressed ones.
 pub struct LogRateLimit {
     within: Duration,
     window: Mutex<Window>,
@@ -108,7 +108,7 @@ impl LogRateLimit {
         Self { within, window: Mutex::new(window) }
     }
 
-    /// If one more line may be written, gives how many were left out before it.
+    /// If one more line may be written, returns how many were suppressed before it.
     #[must_use]
     pub fn admit(&self) -> Option<u64> {
         let (mut window, now) = (self.window.lock(), Instant::now());

@@ -77,9 +77,8 @@ impl LockedPurchase<'_> {
             }
             let is_late = is_past_deadline(&held);
             if is_late {
-                // A lease ran out while the next lock was waited for, so the items are no longer
-                // guarded together. This is how a deadlock ends: two orders that each wait for a
-                // lock of the other.
+                // A lease expired while waiting for the next lock, so the items are no longer
+                // guarded together. This is how a deadlock between two orders ends.
                 self.violate(Violation::Acquire);
             }
             let is_complete = held.len() == items.len();
@@ -94,8 +93,8 @@ impl LockedPurchase<'_> {
             }
             self.receipt.failure = None;
             self.receipt.retries += 1;
-            // The order that waited for our locks starts again too. A random pause keeps the two
-            // from meeting again.
+            // The order that waited for our locks retries too. Jitter keeps the two from colliding
+            // again.
             let pause =
                 rng.random_range(Duration::ZERO..=if is_undone { patience.base } else { *ttl });
             let pause = pause.min(deadline.saturating_duration_since(Instant::now()));
@@ -230,7 +229,7 @@ impl LockedPurchase<'_> {
         let (product, wish) = (&order.items[item].product, order.lease_options());
         let wish = &wish;
         let attempt = |limit| async move {
-            // Read before the lease is asked for, at each attempt: see `Generation`.
+            // Read before the lease is requested, at each attempt: see `Generation`.
             let generation = match stock.generation(product).await {
                 // A reset is under way, and is about to free the lock for everybody.
                 Ok(Some(generation)) if generation.is_closed() => return Err(Failure::Reset),

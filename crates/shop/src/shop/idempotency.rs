@@ -30,7 +30,7 @@ use locklab_locks::{
 /// The initial backoff for polling whether another request has finished the same order. It doubles
 /// each time, up to [`PAUSE_MAX`].
 const PAUSE_MIN: Duration = Duration::from_millis(5);
-/// The longest pause.
+/// The maximum delay.
 const PAUSE_MAX: Duration = Duration::from_millis(100);
 
 impl Shop {

@@ -73,9 +73,9 @@ pub struct Unseen {
 /// Who holds the locks of some products.
 #[derive(Debug, Clone)]
 pub struct LockSnapshot {
-    /// When the lock services were asked.
+    /// When the lock services were queried.
     pub asked: Instant,
-    /// How many products were asked about.
+    /// How many products were queried.
     pub products: usize,
     /// The held locks, in the order of the products.
     pub held: Vec<HeldLock>,

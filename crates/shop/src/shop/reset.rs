@@ -204,7 +204,7 @@ async fn holder(lock: &dyn Lock, product: &Product) -> Option<Owner> {
     held.into_iter().flatten().next().map(|holder| holder.owner)
 }
 
-/// Warns if `owner`, who held the lock just after the eviction, still holds it. The second look
+/// Warns if `owner`, who held the lock just after the eviction, still holds it. The second check
 /// filters out waiters that got the lock only to find that the product was reset.
 async fn warn_if_spared(id: StrategyId, lock: &dyn Lock, product: &Product, owner: &Owner) {
     if holder(lock, product).await.as_ref() != Some(owner) {

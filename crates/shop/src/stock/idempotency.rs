@@ -22,10 +22,10 @@ use locklab_locks::{error::BackendError, token::OwnerToken};
 pub const ANSWER_TTL: Duration = Duration::from_secs(3_600);
 /// The longest idempotency key, in bytes.
 pub const KEY_MAX: usize = 128;
-/// What an idempotency key may look like, in words for error messages.
+/// The accepted keys, for error messages.
 pub const KEY_VALID: &str = "1 to 128 visible ASCII characters, optionally in double quotes";
 
-/// The name that a client gives to one purchase, and repeats whenever it sends that purchase again.
+/// A client's identifier for one purchase, which it repeats with every retry.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct IdempotencyKey(String);
 

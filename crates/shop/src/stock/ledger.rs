@@ -63,7 +63,7 @@ impl Generation {
     }
 
     /// The first eight digits, which Redis carries over from one generation of a product to the
-    /// next. They tell the product from one with the same name in another shop.
+    /// next. They distinguish the product from one with the same name in another shop.
     pub(crate) fn lineage(&self) -> &str {
         self.0.get(..8).unwrap_or_default()
     }

@@ -56,7 +56,7 @@ pub struct RedisStock {
     records_max: u32,
     /// The idle expiry of products; none with [`Duration::MAX`].
     keep: Duration,
-    /// The generations of products that have no place for a history, and when that was found out.
+    /// The generations of products that have no history slot, and when that was detected.
     placeless: Mutex<HashMap<String, Instant>>,
 }
 

@@ -17,7 +17,7 @@ const AUTH_TOKEN_ERRORS: [&str; 3] =
 /// 3.6 reports this with a rejection code, earlier versions with an outage code.
 const NOT_READY_ERRORS: [&str; 2] = ["rpc not supported for learner", "not capable"];
 
-/// The server's own words, followed by the causes of the error.
+/// The server's message, followed by the causes of the error.
 pub(super) fn said(error: &Error) -> String {
     let Error::GRpcStatus(status) = error else { return error.to_string() };
     let mut words = match status.message() {
@@ -47,8 +47,8 @@ fn code(error: &Error) -> Option<i32> {
     }
 }
 
-/// Whether an error is an answer. Any other error may come from the network, or from a member that
-/// has lost its leader meanwhile: the command may have been executed.
+/// Whether an error is a reply from the server. Any other error may come from the network, or from
+/// a member that has lost its leader meanwhile: the command may have been executed.
 pub(super) fn is_answer(error: &Error) -> bool {
     let is_refusal = code(error).is_some_and(|code| REFUSALS.contains(&code));
     (is_refusal && !is_stranger(error) && !is_newcomer(error)) || is_not_found(error)

@@ -7,7 +7,7 @@ use tokio::time::{self, Duration};
 
 use crate::clients::metrics::BackendMetrics;
 
-/// How often members are asked, and how long they may take to answer. They fill up slowly.
+/// The poll interval, and the timeout of a poll. Members fill up slowly.
 const PAUSE: Duration = Duration::from_secs(10);
 /// etcd's default backend quota, in bytes.
 const DEFAULT_QUOTA: i64 = 2 << 30;
@@ -31,7 +31,7 @@ async fn look(mut member: Client) -> Option<f64> {
 /// or may hold any number.
 fn fullness(size: i64, quota: i64, storage_version: &str) -> Option<f64> {
     let quota = match quota {
-        // Versions before 3.6 tell neither a quota nor this version. Later ones say 0 for the
+        // Versions before 3.6 report neither a quota nor this version. Later ones report 0 for the
         // default.
         0 if !storage_version.is_empty() => DEFAULT_QUOTA,
         quota => quota,

@@ -29,7 +29,7 @@ pub(super) async fn are_separate(members: &[Client], keys: &str) -> bool {
         return false;
     }
     let mut last = None;
-    // The first member is asked again at the end, for it may be the one that is behind.
+    // The first member is queried again at the end, because it may be the one that is behind.
     for member in members.iter().chain(members.first()) {
         let Some(seen) = look(member.clone(), keys).await else { continue };
         if last.is_some_and(|last| is_other(last, seen)) {

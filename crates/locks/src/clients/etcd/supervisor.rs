@@ -77,7 +77,7 @@ pub(super) struct Supervisor {
 }
 
 impl Supervisor {
-    /// Runs until every client is gone.
+    /// Runs until every client is dropped.
     pub(super) async fn run(self) {
         let probes = async {
             while self.client_state.until_due().await {

@@ -18,7 +18,7 @@ use url::Url;
 
 use crate::clients::tls::{self, InvalidFiles, TlsFiles};
 
-/// How long it may take to find out what is wrong with a member.
+/// The timeout for diagnosing a member.
 const LOOK: Duration = Duration::from_secs(1);
 
 /// The most bytes that are read of a response to `GET /version`.
@@ -91,8 +91,7 @@ async fn get_version(mut stream: impl AsyncRead + AsyncWrite + Unpin) -> Option<
     Some(rest.split_once('"')?.0.to_owned())
 }
 
-/// What is wrong with TLS, if no member answers because of it. etcd's client knows that, but does
-/// not always tell.
+/// The TLS error, if that is why no member responds. etcd's client does not always report it.
 pub(super) async fn trouble(doors: &[Door]) -> Option<String> {
     let looks = doors.iter().map(|door| time::timeout(LOOK, door.trouble()));
     join_all(looks).await.into_iter().find_map(|found| found.ok().flatten())

@@ -64,8 +64,8 @@ impl Watches {
 async fn serve(mut client: Client, mut requests: UnboundedReceiver<WatchRequest>) -> Option<()> {
     let WatchRequest { key, after, notify } = requests.recv().await?;
     let mut stream = client.watch(key, Some(deletion(after))).await.ok()?;
-    // The member numbers the watches. Only one is asked for at a time: behind etcd's own proxy,
-    // answers may overtake each other.
+    // The member assigns watch ids. Only one watch is requested at a time: etcd's own proxy may
+    // reorder replies.
     let (mut unnumbered, mut waiting) = (Some(notify), Waiting::new());
     loop {
         tokio::select! {

@@ -73,7 +73,7 @@ pub(super) struct Node {
     pub(super) client: RedisClient,
 }
 
-/// The nodes as they were when they were last asked.
+/// The nodes as of the last refresh.
 #[derive(Default)]
 struct Nodes {
     /// The primaries that have slots, and those that were named since.
@@ -152,7 +152,7 @@ impl Cluster {
         self.doubt();
     }
 
-    /// Has the supervisor refresh the slot map, after a node failure or a redirect.
+    /// Makes the supervisor refresh the slot map, after a node failure or a redirect.
     pub(super) fn doubt(&self) {
         self.nodes.lock().learned = None;
         self.doubts.notify_one();
@@ -269,7 +269,7 @@ impl Cluster {
 }
 
 impl Node {
-    /// Has the supervisor try its write in this slot, because others may be at another node by now.
+    /// Moves the supervisor's probe write to this slot, because other slots may have migrated.
     fn stand_in(&self, slot: u16) {
         let mut key = self.client.nobodys_lock.lock();
         if slots::of_key(key.as_bytes()) != slot {

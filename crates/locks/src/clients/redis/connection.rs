@@ -82,7 +82,7 @@ impl RedisClient {
         reached.inspect_err(|_| {
             self.client_state.metrics.request(op, started.elapsed(), false);
             if !self.health.is_up() {
-                // Otherwise, the pool is busy although the backend is well.
+                // Otherwise, the pool is busy although the backend is healthy.
                 self.client_state.circuit.record(false);
             }
         })
@@ -145,7 +145,7 @@ impl RedisClient {
         }
         if self.health.is_up() {
             self.client_state.metrics.pool_timeouts.increment(1);
-            // The backend is well, and only our own pool is busy.
+            // The backend is healthy, and only our own pool is busy.
             let cause = "the connection pool is exhausted".into();
             return BackendError::Unavailable { backend: self.name(), cause };
         }
@@ -153,7 +153,7 @@ impl RedisClient {
     }
 }
 
-/// The client of the server that is asked.
+/// The client of the target server.
 pub(super) enum Chosen<'a> {
     Only(&'a RedisClient),
     Node(Arc<Node>),
@@ -224,7 +224,7 @@ impl DedicatedConnection<'_> {
         let admitted = self.client.manager.admit(self.conn.server());
         admitted.map_err(|error| self.client.client_state.unavailable(error))?;
         let started = Instant::now();
-        // If this future is dropped, the reply is still to come, and is not for the next user.
+        // If this future is dropped, the reply is still pending, and must not reach the next user.
         self.conn.in_doubt = true;
         let reply = request.send(&mut self.conn.connection).await;
         self.has_moved = false;

@@ -94,8 +94,8 @@ impl Address {
         Ok(self)
     }
 
-    /// Reads a URL without its scheme that names several hosts: gives these, what follows them, and
-    /// the rest. The standard knows one host, so they are taken out before.
+    /// Parses a multi-host URL without its scheme: returns the hosts, what follows them, and the
+    /// rest. Standard URLs have one host, so the hosts are extracted first.
     fn of_several(text: &str, port: u16) -> Result<(Vec<Host>, String, Self), InvalidUrl> {
         let (text, insecure) = match text.strip_suffix("#insecure") {
             Some(text) => (text, "#insecure"),
@@ -221,7 +221,7 @@ fn is_secure(url: &Url) -> bool {
 mod tests {
     use super::*;
 
-    /// Where a URL leads, the database, who we are there, the protocol, and whether there is TLS.
+    /// A URL's address, database, credentials, protocol, and whether it uses TLS.
     fn read(text: &str) -> Option<String> {
         let address = Address::parse(text).ok()?;
         let timeout = Duration::from_secs(1);

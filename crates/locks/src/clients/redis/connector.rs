@@ -41,7 +41,7 @@ const UNCONFIRMED_MAX: Duration = Duration::from_secs(1);
 const SILENCE_MAX: Duration = Duration::from_secs(30);
 /// How long it may take to find out whether a server wants TLS.
 const LOOK_TIMEOUT: Duration = Duration::from_millis(500);
-/// What is said of a server that was silent for too long.
+/// The message for a timeout.
 const LATE: &str = "request timed out";
 /// How many commands may wait until they are written together, and how many bytes one write may
 /// have: with less, those of a hundred tasks would not leave in the same write; see
@@ -132,8 +132,9 @@ impl Connect for Tcp {
 
 pub(super) struct Encryption {
     files: TlsFiles,
-    /// The hosts in our URL, if others tell where we have to connect. They may tell an address, and
-    /// the server there may show a certificate for the name in the URL, as managed clusters do.
+    /// The hosts in our URL, if other servers direct us where to connect. They may report an
+    /// address, and the server there may present a certificate for the name in the URL, as managed
+    /// clusters do.
     names: Vec<ServerName<'static>>,
     to_anyone: bool,
     /// How long the handshake may take. This is less than connecting may take, so that there is
@@ -229,7 +230,7 @@ impl Connector {
         let mut stream = self.connect.connect().await?;
         match greet(&mut stream, &self.greeting).await {
             Ok(server) => Ok((stream, server)),
-            // A port at which only TLS is spoken ends a connection in this way.
+            // A TLS-only port closes a connection in this way.
             Err(ConnectError::Away(_)) if self.wants_tls().await => {
                 Err(ConnectError::Refused(WANTS_TLS.into()))
             }
@@ -243,7 +244,7 @@ impl Connector {
         time::timeout(LOOK_TIMEOUT, tls::is_spoken(stream)).await.unwrap_or(false)
     }
 
-    /// What redis-rs still has to say once the server has let us in.
+    /// What redis-rs still has to send after authentication.
     fn known(&self) -> RedisConnectionInfo {
         RedisConnectionInfo::default().set_protocol(self.greeting.protocol())
     }

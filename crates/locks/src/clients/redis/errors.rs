@@ -5,7 +5,7 @@ use redis::{RedisError, RedisResult, ServerError};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ServerErrorClass {
-    /// This is the wrong server: another one has what is looked for.
+    /// This is the wrong server: another one has the data.
     Elsewhere,
     /// A transient error on the right server. Reads may still work.
     NotNow,
@@ -31,8 +31,8 @@ const SHARDED: &str = "the database is sharded, but a sale updates several keys 
     single-shard database";
 const DISABLED: &str = "enable the command (rename-command), or use another server";
 
-/// How such replies begin, what they mean, and what to do. Behind `ERR`, the words may come after
-/// others, and each version quotes in another way.
+/// Reply prefixes, their class, and the fix. After `ERR`, other text may come first, and quoting
+/// differs between versions.
 const REPLIES: [(&str, ServerErrorClass, &str); 27] = [
     ("READONLY", Elsewhere, "connect to the primary"),
     ("MASTERDOWN", Elsewhere, "connect to the primary"),
@@ -43,7 +43,7 @@ const REPLIES: [(&str, ServerErrorClass, &str); 27] = [
     ("ERR this instance has cluster support disabled", Elsewhere, "use redis://"),
     ("CLUSTERDOWN", NotNow, "wait until every slot has a primary, or repair the cluster"),
     ("TRYAGAIN", NotNow, MOVING),
-    // A key expired after the node had looked whether it has all keys of the script.
+    // A key expired after the node had checked that it has all keys of the script.
     ("ERR script attempted to access a non local key in a cluster node", NotNow, MOVING),
     ("CROSSSLOT", Elsewhere, SHARDED),
     ("LOADING", NotNow, "wait for Redis to finish loading"),
@@ -65,7 +65,7 @@ const REPLIES: [(&str, ServerErrorClass, &str); 27] = [
     ("ERR max number of clients", TurnedAway, "close some connections, or raise maxclients"),
 ];
 
-/// What a reply means, and its words with what to do. `None` if the reply is about the command.
+/// A reply's class, and its message with the fix. `None` if the reply concerns only the command.
 pub(super) fn of_reply(words: &str) -> Option<(ServerErrorClass, String)> {
     let begins = |words: &str, with: &str| match with.strip_prefix("ERR ") {
         Some(phrase) => plain(words).contains(phrase),
@@ -73,14 +73,14 @@ pub(super) fn of_reply(words: &str) -> Option<(ServerErrorClass, String)> {
             words.strip_prefix(with).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
         }
     };
-    // Before version 7, the error of a command in a script is quoted after the place in the script.
-    // At the end of a transaction, the error is quoted after the news that nothing was carried out.
+    // Before version 7, the error of a command in a script is quoted after its location in the
+    // script. At the end of a transaction, the error is quoted after the notice that nothing was
+    // executed.
     let quoted = words.rsplit_once(": -").map(|(_, quoted)| quoted);
     let aborted = words.strip_prefix("EXECABORT Transaction discarded because of: ");
     [Some(words), quoted, aborted].into_iter().flatten().find_map(|words| {
         let (_, class, advice) = REPLIES.iter().find(|(with, ..)| begins(words, with))?;
-        // The place in the script, the arguments of the command, or a page of advice follow: they
-        // are left out.
+        // Strips what follows: the script location, the command's arguments, or a page of advice.
         let words = words.split(" script: f_").next().unwrap_or(words);
         let words = words.split(", with args").next().unwrap_or(words);
         let words = words.split_inclusive(". ").next().unwrap_or(words).trim_end();
@@ -88,7 +88,7 @@ pub(super) fn of_reply(words: &str) -> Option<(ServerErrorClass, String)> {
     })
 }
 
-/// The words of a reply, however they are written and quoted.
+/// Normalizes a reply's spelling and quoting.
 pub(super) fn plain(words: &str) -> String {
     words.to_lowercase().replace('`', "'")
 }

@@ -116,7 +116,7 @@ pub(super) async fn greet(
                 let why = format!("{words:?}: correct the user and password in the URL");
                 return Err(ConnectError::Refused(why.into()));
             }
-            // The server answers us. What else it lets us do is asked later.
+            // The server responds. Other permissions are checked later.
             _ => {}
         }
     }

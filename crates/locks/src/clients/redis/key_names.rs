@@ -47,7 +47,7 @@ pub struct RedisKey<'a, T> {
     owner: T,
 }
 
-/// What is put into braces, so that a cluster has all keys of a name in one slot.
+/// The hash tag, which puts all keys of a name in one cluster slot.
 #[derive(Debug, Clone, Copy)]
 enum Tag<'a> {
     Nothing,

@@ -30,10 +30,10 @@ pub(super) const MOVED: &str = "the address now points to a different server";
 /// The idle timeout. A burst opens hundreds of connections, and `maxclients` is shared with the
 /// server's other clients.
 const IDLE_MAX: Duration = Duration::from_secs(20);
-/// How often to look for such connections.
+/// How often to check for such connections.
 const IDLE_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Pause before a connection is tried again.
+/// The reconnect delay.
 const AGAIN: Duration = Duration::from_millis(200);
 
 /// A command that this user may not send, and why.
@@ -57,7 +57,7 @@ struct Refusal {
     why: Arc<str>,
     /// How often the server has refused, counted once per backoff delay.
     count: u32,
-    /// When the server may be asked again.
+    /// When the backoff ends.
     ends: Instant,
 }
 
@@ -102,7 +102,7 @@ impl ConnectionManager {
         }
     }
 
-    /// Why the server lets in no connection but the shared one.
+    /// Why the server accepts no connection but the shared one.
     pub(super) fn refusal(&self) -> Option<Arc<str>> {
         self.refusal.lock().as_ref().map(|refusal| Arc::clone(&refusal.why))
     }

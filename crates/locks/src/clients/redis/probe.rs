@@ -14,8 +14,8 @@ use super::{
 };
 use crate::clients::{metrics::Replication, status::ServerStatus};
 
-/// The oldest major version that works: before it, a script that has asked for the time may not
-/// write any more.
+/// The oldest major version that works: before it, a script that has read the time may not write
+/// any more.
 const VERSION_MIN: u32 = 5;
 
 /// The memory usage above which a Redis with an eviction policy counts as unhealthy.

@@ -223,7 +223,7 @@ impl Listener {
     }
 }
 
-/// Whether Redis lets this user subscribe, but not to one of the channels that were asked for.
+/// Whether Redis lets this user subscribe, but not to one of the requested channels.
 fn is_denial(why: &str) -> bool {
     why.contains("NOPERM") && why.contains(" channel")
 }

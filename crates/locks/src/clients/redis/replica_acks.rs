@@ -83,8 +83,8 @@ impl RedisClient {
         Ok(reply)
     }
 
-    /// Sends a request on a connection of its own, and gives that, too. The future is in
-    /// a box, because most servers wait for no replica.
+    /// Sends a request on a dedicated connection, and returns that too. The future is boxed,
+    /// because most servers wait for no replica.
     fn send_alone<'a>(
         &'a self,
         op: Op,

@@ -119,15 +119,14 @@ impl<'a> ScriptCall<'a> {
         self
     }
 
-    /// The reply to the first try, unless the server did not know the script: then loads it, and
-    /// tries again.
+    /// The first reply, unless the server lacks the script: then loads it, and retries.
     async fn once_known(
         &self,
         conn: &mut impl ConnectionLike,
         mut reply: RedisResult<Value>,
     ) -> RedisResult<Value> {
         for _ in 1..TRIES {
-            // If the script cannot be loaded, the first error says why, and ends this.
+            // If the script cannot be loaded, the first error has the cause, and is returned.
             if !reply.as_ref().is_err_and(|error| error.kind() == NO_SCRIPT) {
                 break;
             }

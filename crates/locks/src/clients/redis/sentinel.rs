@@ -30,11 +30,11 @@ use crate::clients::tls;
 /// How long a Sentinel may take to answer, unless commands may take long. One that does not answer
 /// must not keep us from the primary that the others name.
 const QUERY_TIMEOUT_MIN: Duration = Duration::from_millis(300);
-/// The pause before a Sentinel is listened to again that could not be reached.
+/// The delay before resubscribing to an unreachable Sentinel.
 const PAUSE: Duration = Duration::from_secs(1);
-/// The pause before a Sentinel is asked again that does not let us listen.
+/// The delay before retrying a Sentinel that denied the subscription.
 const REFUSED_PAUSE: Duration = Duration::from_secs(30);
-/// The channel on which a Sentinel tells of a new primary.
+/// The channel on which a Sentinel announces a new primary.
 const SWITCHED: &str = "+switch-master";
 
 pub(super) struct Sentinels {
@@ -134,7 +134,7 @@ impl Sentinels {
         })
     }
 
-    /// Waits until this Sentinel tells of a new primary.
+    /// Waits until this Sentinel announces a new primary.
     async fn told(&self, host: &Host) -> RedisResult<()> {
         // Many Sentinels have no password, and reject any.
         let mut messages = match self.subscribe(host, &RedisConnectionInfo::default()).await {

@@ -39,7 +39,7 @@ pub(super) struct Supervisor {
 }
 
 impl Supervisor {
-    /// Runs until every client is gone.
+    /// Runs until every client is dropped.
     pub(super) async fn run(mut self) {
         let connect = Arc::clone(&self.manager.connector.connect);
         let mut moved = connect.moved();

@@ -25,7 +25,7 @@ impl<S> CoalescingStream<S> {
         Self { stream, has_gathered: false }
     }
 
-    /// Lets others run first, once for each flush.
+    /// Yields to other tasks, once per flush.
     fn poll_gathered(&mut self, cx: &Context<'_>) -> Poll<()> {
         if !std::mem::replace(&mut self.has_gathered, true) {
             // A task that is woken while it runs goes to the end of the queue.

@@ -32,7 +32,7 @@ pub(super) struct EnsembleConnector {
     pub(super) options: ZooKeeperOptions,
     /// The way to servers that speak TLS, which is opened when it is first needed.
     tunnel: OnceCell<Tunnel>,
-    /// What is wrong with the connections to these servers, if anything is.
+    /// The last connection error for these servers, if any.
     pub(super) trouble: LastError,
     /// Whether the servers were found to be no ensemble.
     pub(super) are_separate: AtomicBool,

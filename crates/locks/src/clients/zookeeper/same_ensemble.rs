@@ -12,7 +12,7 @@ use tokio::{
 use super::{options::EnsembleConnector, version::srvr};
 use crate::clients::status::ServerStatus;
 
-/// How often the servers are asked.
+/// How often the servers are polled.
 const PAUSE: Duration = Duration::from_secs(30);
 /// The longest wait for the answer of a server.
 const LOOK: Duration = Duration::from_secs(5);

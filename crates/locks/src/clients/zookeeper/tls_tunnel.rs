@@ -24,10 +24,10 @@ use crate::clients::tls::{self, InvalidFiles, TlsFiles};
 
 /// How long it may take to connect to a server, with the TLS handshake.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// Pause before the next connection is accepted, after the operating system had none left.
+/// The delay before the next accept, after the operating system ran out of sockets.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// What is wrong between a server and us; `None` if the last connection was made.
+/// The last connection error; `None` if the last attempt succeeded.
 pub(super) type LastError = Arc<Mutex<Option<String>>>;
 
 /// A local port for each server. Dropping this closes all of them, with every connection.
@@ -39,7 +39,7 @@ pub(super) struct Tunnel {
 
 impl Tunnel {
     /// Opens a local port for each of these servers, which are separated by commas. Fails on a
-    /// system that does not tell who connects to a port, so on any but Linux.
+    /// system that does not identify a connection's peer, so on any but Linux.
     pub(super) async fn open(
         servers: &str,
         files: &TlsFiles,
@@ -157,7 +157,7 @@ fn is_ours(listener: &TcpListener, from: SocketAddr) -> bool {
     owner(from).is_some() && owner(from) == owner(here)
 }
 
-/// Other systems do not tell who connects.
+/// Other systems do not identify the peer.
 #[cfg(not(target_os = "linux"))]
 fn is_ours(_: &TcpListener, _: SocketAddr) -> bool {
     false

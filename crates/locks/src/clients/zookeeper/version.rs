@@ -14,7 +14,7 @@ use super::ZooKeeperClient;
 
 /// The most that is read of an answer, in bytes: more than any server sends.
 const ANSWER_MAX: u64 = 4_096;
-/// What the answer begins with; a comma ends the version.
+/// The reply's prefix; a comma ends the version.
 const PREFIX: &str = "Zookeeper version: ";
 
 impl ZooKeeperClient {

@@ -99,7 +99,7 @@ async fn the_order_is_that_of_arrival() {
         let mut rng = StdRng::seed_from_u64(seed);
         let (lines, alive) = (lines(), Arc::default());
         let mut queue: VecDeque<(u32, Waiting)> = VecDeque::new();
-        // The model knows that the turn is taken before the waiter who was called looks.
+        // The model knows that the turn is taken before the woken waiter is polled.
         let mut turn: Option<TestTurn> = None;
         let mut is_taken = false;
         // The item that was handed over to the waiter who was called.
@@ -120,8 +120,8 @@ async fn the_order_is_that_of_arrival() {
                 2 if !queue.is_empty() => {
                     let place = rng.random_range(0..queue.len());
                     drop(queue.remove(place));
-                    // This may have been the waiter who was called and has not looked. Then the
-                    // item goes to the next, if it suits.
+                    // This may have been a woken waiter that was not polled yet. Then the item goes
+                    // to the next, if it suits.
                     let next = queue.front().map(|(wants, _)| *wants);
                     given = given.filter(|kind| place > 0 || next == Some(*kind));
                     is_taken = turn.is_some() || !queue.is_empty();
@@ -149,7 +149,7 @@ async fn the_order_is_that_of_arrival() {
                 }
                 _ => {}
             }
-            // The first waiter looks sometimes. The others always look, and must find nothing.
+            // The first waiter is sometimes polled. The others always are, and must find nothing.
             if turn.is_none()
                 && rng.random_bool(0.7)
                 && let Some((_, mut first)) = queue.pop_front()

@@ -44,7 +44,7 @@ use locklab_locks::{
 
 /// How long a server waits to be elected before it starts a new candidacy.
 const CANDIDACY: Duration = Duration::from_secs(10);
-/// Pause after a backend has failed.
+/// The retry delay after a backend failure.
 const PAUSE: Duration = Duration::from_millis(100);
 /// How long the next ticket is cached. Its request may be cancelled, and should get nothing then.
 const PREFETCH_TTL: Duration = Duration::from_millis(50);
@@ -192,7 +192,7 @@ impl Consumers {
         }
     }
 
-    /// Serves tickets until no request here waits, `until` has come, or the lease is lost.
+    /// Serves tickets until no request here waits, `until` is reached, or the lease is lost.
     async fn consume(
         &self,
         product: &Product,
@@ -273,7 +273,7 @@ impl Consumers {
                 self.tell(product, error, "could not remove a completed order from the queue");
                 break;
             }
-            // If this says nothing, Redis is asked again.
+            // If this returns nothing, Redis is queried again.
             if done.is_some() && asked.elapsed() < PREFETCH_TTL {
                 next = following.unwrap_or_default();
             }

@@ -107,7 +107,7 @@ static ACKNOWLEDGE: LazyLock<Script> = LazyLock::new(|| {
 /// A queued order, with all that a consumer needs to serve it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Ticket {
-    /// The place of the answer.
+    /// Where the result is stored.
     pub key: IdempotencyRecord,
     /// How many units are wanted.
     pub quantity: u32,
@@ -160,7 +160,7 @@ impl Head {
 pub enum Enqueued {
     /// The ticket is in the queue.
     Waiting(Entry),
-    /// The ticket was turned away, because so many wait already.
+    /// The ticket was rejected, because this many are already waiting.
     Full(u64),
 }
 

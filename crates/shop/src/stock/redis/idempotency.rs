@@ -33,7 +33,7 @@ pub fn ttl_ms(key: &IdempotencyRecord) -> u64 {
 /// How many results one pipeline deletes at a reset.
 const FORGOTTEN: usize = 500;
 
-/// What is kept under the key while a request executes the order. Unlike a result, it does not
+/// The in-flight marker, stored while a request executes the order. Unlike a result, it does not
 /// begin with a brace.
 fn mark(key: &IdempotencyRecord) -> String {
     format!("under way: {}", key.claim.as_str())

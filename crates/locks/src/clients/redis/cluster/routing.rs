@@ -29,7 +29,7 @@ use crate::{
 
 /// How many redirects are followed without a delay.
 const IMMEDIATE_TRIES: u32 = 2;
-/// The pause before a command is sent again, while its slot is being moved.
+/// The retry delay while a slot is migrating.
 const PAUSE: Duration = Duration::from_millis(10);
 
 impl RedisClient {
@@ -57,7 +57,7 @@ impl RedisClient {
         slot: u16,
     ) -> Result<Arc<Node>, BackendError> {
         cluster.owner(slot).ok_or_else(|| {
-            // The supervisor knows more: perhaps no node lets us in.
+            // The supervisor knows more: perhaps no node accepts our login.
             let why = format!("slot {slot} has no primary ({})", self.client_state.reason());
             self.client_state.unavailable(why)
         })
@@ -92,14 +92,14 @@ struct Route<'a> {
     is_alone: bool,
     /// That connection, after the command.
     own: Option<DedicatedConnection<'static>>,
-    /// The node that was asked last.
+    /// The node that was tried last.
     node: Option<Arc<Node>>,
     /// Why the last command was not sent.
     unsent: Option<BackendError>,
 }
 
 impl Route<'_> {
-    /// Records what became of the request, at the node that was asked last.
+    /// Records the request's outcome on the node that was tried last.
     fn settle(&mut self, reply: RedisResult<Value>) -> Reply {
         let result = match (self.unsent.take(), &self.node) {
             (Some(error), _) => Err(error),
@@ -116,8 +116,8 @@ impl Route<'_> {
         result
     }
 
-    /// Sends a packet to the node that has this slot, or, if it is about no slot, to the node that
-    /// was asked last. Follows the slot for as long as a command may take.
+    /// Sends a packet to the node that has this slot, or, without a slot, to the node that was
+    /// tried last. Follows redirects until the command timeout.
     async fn send(&mut self, slot: Option<u16>, packet: Packet<'_>) -> RedisResult<Vec<Value>> {
         let deadline = Instant::now() + self.front.manager.connector.timeout;
         let (mut tries, mut next) = (0, None);
@@ -169,7 +169,7 @@ impl Route<'_> {
             let reached = node.client.reach(self.op, self.started).await;
             common.insert(reached.map_err(|error| self.give_up(error))?).link()
         };
-        // If this future is dropped, the reply is still to come, and is not for the next user.
+        // If this future is dropped, the reply is still pending, and must not reach the next user.
         link.in_doubt = self.is_alone;
         let replies = packet.exchange(&mut link.connection, is_asking).await;
         link.in_doubt = errors::is_lost(&replies);
@@ -264,7 +264,7 @@ impl Packet<'_> {
                 conn.send_packed_commands(&asking, 0, asking.len()).await?
             }
         };
-        // redis-rs would make nothing of an error in the place of all replies.
+        // redis-rs cannot parse a single error in place of all replies.
         replies.into_iter().map(Value::extract_error).collect()
     }
 }

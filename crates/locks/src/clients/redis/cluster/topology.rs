@@ -14,7 +14,7 @@ use crate::clients::redis::{
     handshake::ConnectError,
 };
 
-/// How long nodes may take to tell of the slots, unless commands may take longer.
+/// The timeout of a topology query, unless the command timeout is longer.
 const TIMEOUT: Duration = Duration::from_millis(500);
 /// How long to wait for other nodes after the first reply, so that a hung node cannot block the
 /// refresh.
@@ -92,7 +92,7 @@ pub(in crate::clients::redis) async fn latest(
     latest.ok_or(failure)
 }
 
-/// The host that a node names. One that it does not know is its own, at which it was `asked`.
+/// The host that a node reports. An unknown host is the node's own, `asked`.
 fn known(host: &str, asked: &str) -> String {
     if ["", "?"].contains(&host) { asked } else { host }.to_owned()
 }

@@ -47,7 +47,7 @@ struct Rows {
 
 struct Row {
     subscribers: usize,
-    /// Whether Redis was asked for the subscription on the present connection.
+    /// Whether the subscription was requested on the current connection.
     is_asked: bool,
     wakeup: Arc<Notify>,
     watch: Arc<Watch>,
@@ -60,7 +60,7 @@ pub(super) enum Phase {
     Confirmed,
     /// Redis does not let us subscribe.
     Denied,
-    /// The subscription has ended, or Redis has denied it, and is to be asked again.
+    /// The subscription has ended, or Redis has denied it, and must be retried.
     Lost,
 }
 
