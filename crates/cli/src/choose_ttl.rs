@@ -19,8 +19,7 @@ const NAME: &str = "choose-ttl";
 const MEASURING: [&str; 4] = ["samples", "work_p50", "work_p99", "concurrency"];
 /// The longest median and 99th percentile of the work, so that a run does not take too long.
 const WORK_MAX: Duration = Duration::from_secs(2);
-/// The least and the greatest risk. A million hold times, which is the most that are taken, cannot
-/// show that a risk is any less.
+/// The range of `--risk`. The maximum of a million samples cannot establish a lower risk.
 const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
 
 /// The hold times, the lock and the risk from which a ttl is chosen.
@@ -114,7 +113,7 @@ impl HoldsFormat {
     }
 }
 
-/// Parses the name of a lock whose leases end by their ttl.
+/// Parses the name of a lock whose leases expire by TTL.
 fn expiring() -> impl TypedValueParser<Value = StrategyId> {
     let rows = StrategyId::all().map(StrategyId::row).filter(|row| {
         matches!(row.expected, Expected::ExactWithinTtl | Expected::OversellsOrSticks)

@@ -15,7 +15,7 @@ const POLICIES: &str = "none,fixed,jitter,notify,fifo";
 /// The shortest and the longest time for which one combination is measured.
 const MEASURED: std::ops::RangeInclusive<Duration> =
     Duration::from_millis(50)..=Duration::from_secs(20);
-/// The largest number of buyers. Each of them buys again and again.
+/// The maximum number of clients. Each sends purchases in a loop.
 const BUYERS_MAX: i64 = 200;
 
 /// What `locklab compare` measures, and under which load.

@@ -20,20 +20,19 @@ use clap::{
 
 use super::{Cli, Config};
 
-/// The variables from which clients of Postgres take what a URL does not say of the user.
+/// The variables from which PostgreSQL clients read credentials that the URL omits.
 const LOGIN: [&str; 4] = ["PGUSER", "PGPASSWORD", "PGPASSFILE", "PGDATABASE"];
 
-/// Re-executes this program if there are harmful variables to remove, or values to normalize. The
-/// process keeps its id. A program cannot safely change its own environment while it runs.
+/// Re-executes this program, keeping its PID, to remove harmful variables or normalize values. A
+/// running program cannot safely change its own environment.
 ///
-/// Two kinds of variables do harm. Empty ones count as not set, because Docker Compose passes
-/// variables that nobody has set as empty ones. Those that begin with `PG`, such as `PGSSLMODE` and
-/// `PGOPTIONS`, are meant for other clients of Postgres, but libraries would apply them to the
-/// private Postgres, and to the one that a URL names. Only those stay that say who we are, because
-/// people keep passwords there: a URL that says so itself has the last word.
+/// Empty variables are removed, because Docker Compose passes unset variables as empty. So are
+/// `PG*` variables such as `PGSSLMODE` and `PGOPTIONS`: they are meant for other clients, but
+/// libraries would apply them to both embedded and configured PostgreSQL. Only credentials stay,
+/// because users keep passwords there. Credentials in a URL take precedence.
 ///
 /// # Errors
-/// The program could not be started again.
+/// The program could not be re-executed.
 pub fn reexec_with_clean_env() -> io::Result<()> {
     let is_stray = |(name, value): &(OsString, OsString)| {
         let is_login = LOGIN.iter().any(|it| name == it);
@@ -69,8 +68,7 @@ fn normalized_variables() -> Vec<(OsString, String)> {
     config.get_arguments().filter_map(changed).collect()
 }
 
-/// This program as another process, with the configuration that `environment` holds. If a name
-/// comes twice, its last value counts.
+/// A command that runs this program with `environment`. For a duplicate name, the last value wins.
 ///
 /// # Errors
 /// The program cannot be found any more.
@@ -93,7 +91,7 @@ pub fn again(environment: &[(&'static str, String)]) -> io::Result<Command> {
 /// valid.
 ///
 /// # Errors
-/// The number is not valid. The error says what is.
+/// The number is not valid. The error gives the valid range.
 pub fn check_threads() -> Result<(), &'static str> {
     let number = env::var("TOKIO_WORKER_THREADS").ok().map(|text| text.parse::<u16>());
     match number {
@@ -109,8 +107,8 @@ pub(super) fn arguments() -> Vec<OsString> {
     words
 }
 
-/// The arguments of this process. `locklab advise` had a flag `--servers` once, which is `--have`
-/// now, because servers have a flag of that name: there it is a number, and here it was a list.
+/// The arguments of this process, with the former `advise --servers` (a list) renamed to `--have`.
+/// The name now belongs to a server flag, which takes a number.
 fn renamed_arguments() -> impl Iterator<Item = OsString> {
     let given: Vec<OsString> = env::args_os().collect();
     let is_advise = given.iter().any(|word| word == "advise");
@@ -134,7 +132,7 @@ fn renamed_arguments() -> impl Iterator<Item = OsString> {
     })
 }
 
-/// Whether whoever reads our texts has said that only plain ASCII can be shown.
+/// Whether the environment asks for ASCII-only output.
 #[must_use]
 pub fn wants_ascii() -> bool {
     let set = ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().filter_map(|name| env::var(name).ok());
@@ -142,8 +140,8 @@ pub fn wants_ascii() -> bool {
     first.is_some_and(|locale| !locale.contains("utf"))
 }
 
-/// The flag of a subcommand that was given a variable which is not its own: `locklab oversell` has
-/// a `--stock`, as the server has, and clap gives it the `LOCKLAB_STOCK` of the server.
+/// The subcommand flag that inherited an unrelated variable: `locklab oversell` and the server both
+/// have `--stock`, so clap applies the server's `LOCKLAB_STOCK` to both.
 pub(super) fn misled(command: &clap::Command, matches: &ArgMatches) -> Option<Id> {
     let (name, given) = matches.subcommand()?;
     let is_misled = |flag: &&clap::Arg| {

@@ -57,15 +57,15 @@ fn electing() -> impl TypedValueParser<Value = StrategyId> {
     PossibleValuesParser::new(ELECTING.map(<&str>::from)).try_map(|name| name.parse::<StrategyId>())
 }
 
-/// Parses the ttl of a leader. With a shorter one, a leader could not finish any work. With a
-/// longer one, each election would take too long.
+/// Parses the leader's TTL. A shorter one leaves no time for work, and a longer one makes elections
+/// too slow.
 fn term(text: &str) -> Result<Duration, String> {
     let term = positive_duration(text)?;
     let is_valid = (Duration::from_millis(100)..=Duration::from_secs(30)).contains(&term);
     is_valid.then_some(term).ok_or_else(|| "expected 100ms to 30s".to_owned())
 }
 
-/// Parses how long a piece of work takes.
+/// Parses the duration of one job.
 fn piece(text: &str) -> Result<Duration, String> {
     positive_duration(text).and_then(|_| work(text))
 }

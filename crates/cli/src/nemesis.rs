@@ -47,13 +47,13 @@ pub struct NemesisArgs {
 }
 
 impl NemesisArgs {
-    /// Whether the user has named the faults to cause.
+    /// Whether the user selected faults to inject.
     #[must_use]
     pub fn names_faults(&self) -> bool {
         !self.faults.is_empty()
     }
 
-    /// The faults to cause, each once, in the order of [`FaultName`].
+    /// The faults to inject, each once, in the order of [`FaultName`].
     #[must_use]
     pub fn faults(&self) -> Vec<FaultName> {
         let is_asked = |name: &FaultName| self.faults.is_empty() || self.faults.contains(name);

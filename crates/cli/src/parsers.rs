@@ -21,13 +21,13 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// The longest work. Scenarios wait for its end, and give up after some time.
+/// The maximum work duration. Scenarios wait for the work with a timeout.
 const WORK_MAX: Duration = Duration::from_secs(20);
 
-/// The shortest and the longest ttl of a lease. The HTTP API has the same limits.
+/// The shortest and the longest TTL of a lease. The HTTP API has the same limits.
 const TTLS: RangeInclusive<Duration> = Duration::from_millis(1)..=Duration::from_secs(600);
 
-/// The shortest and the longest time for which a product may be kept: a second and a year.
+/// The range of a product's idle expiry: a second to a year.
 const KEPT: RangeInclusive<Duration> = Duration::from_secs(1)..=Duration::from_secs(31_536_000);
 
 /// Parses a duration longer than 0. A bare number counts milliseconds.
@@ -36,10 +36,10 @@ pub(super) fn positive_duration(text: &str) -> Result<Duration, String> {
     if duration.is_zero() { Err("expected more than 0".to_owned()) } else { Ok(duration) }
 }
 
-/// How long a product is kept, unless somebody says otherwise.
+/// The default idle expiry of a product.
 pub(super) const FOR_EVER: &str = "forever";
 
-/// Parses how long a product is kept. A bare number counts milliseconds.
+/// Parses a product's idle expiry. A bare number counts milliseconds.
 pub(super) fn keep(text: &str) -> Result<Duration, String> {
     if text == FOR_EVER {
         return Ok(Duration::MAX);
@@ -49,18 +49,18 @@ pub(super) fn keep(text: &str) -> Result<Duration, String> {
     valid.ok_or_else(|| format!("expected {FOR_EVER}, or from 1s to {}s", KEPT.end().as_secs()))
 }
 
-/// Formats how long a product is kept so that the flag accepts it.
+/// Formats an idle expiry as a flag value.
 pub(super) fn kept(keep: Duration) -> String {
     if keep == Duration::MAX { FOR_EVER.to_owned() } else { micros(keep) }
 }
 
-/// Parses how many units are on sale; perhaps none.
+/// Parses a stock, which may be 0.
 pub(super) fn units_from_0(text: &str) -> Result<u64, String> {
     let units = whole_number(text).filter(|units| *units <= STOCK_MAX);
     units.ok_or_else(|| format!("expected a whole number from 0 to {STOCK_MAX}"))
 }
 
-/// Parses how many units are on sale.
+/// Parses a stock of at least 1.
 pub(super) fn units(text: &str) -> Result<u64, String> {
     let units = units_from_0(text).ok().filter(|units| *units > 0);
     units.ok_or_else(|| format!("expected a whole number from 1 to {STOCK_MAX}"))
@@ -82,7 +82,7 @@ pub(super) fn address(text: &str) -> Result<SocketAddr, &'static str> {
     text.parse().map_err(|_| "expected an IP address and a port, such as 127.0.0.1:8080 or [::1]:0")
 }
 
-/// Parses the name of a host, as lists have it: with blanks around it.
+/// Parses a host name from a list, trimming whitespace.
 pub(super) fn host(text: &str) -> Result<String, &'static str> {
     let name = text.trim();
     let is_address = name.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
@@ -125,7 +125,7 @@ pub(super) fn processes() -> impl TypedValueParser<Value = u32> {
     clap::value_parser!(u32).range(1..=200)
 }
 
-/// Parses the ttl of a lease. Only whole milliseconds are valid, because Redis measures in these.
+/// Parses the TTL of a lease. Only whole milliseconds are valid, because Redis measures in these.
 pub(super) fn ttl(text: &str) -> Result<Duration, String> {
     let is_valid = |ttl: &Duration| ttl.subsec_micros().is_multiple_of(1_000) && TTLS.contains(ttl);
     duration::parse(text, BareUnit::Millis).filter(is_valid).ok_or_else(|| {

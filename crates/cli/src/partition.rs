@@ -6,10 +6,10 @@ use tokio::time::Duration;
 use super::{output::OutputArgs, parsers::ttl};
 use locklab_locks::duration;
 
-/// The longest ttl and restart delay. Buyers wait until they are over, and give up after a minute.
+/// The maximum TTL and restart delay. Clients wait these out, with a one-minute timeout.
 const LONGEST: Duration = Duration::from_secs(30);
 
-/// The parts that heed `--how`.
+/// The parts that `--how` affects.
 const HEEDING: [PartName; 4] =
     [PartName::Minority, PartName::Majority, PartName::EtcdMember, PartName::ZookeeperServer];
 
@@ -58,7 +58,7 @@ pub struct PartitionArgs {
 }
 
 impl PartitionArgs {
-    /// Whether `--how` leaves out a way, and no part is chosen in which that makes a difference.
+    /// Whether `--how` restricts the partition modes but affects none of the selected parts.
     #[must_use]
     pub fn ignores_how(&self) -> bool {
         let is_every_way = How::value_variants().iter().all(|how| self.hows.contains(how));

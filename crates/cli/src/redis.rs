@@ -50,7 +50,7 @@ impl From<RedisMode> for clients::redis::RedisMode {
 }
 
 impl RedisArgs {
-    /// What the client of Redis is told.
+    /// The replica acknowledgement settings of the Redis client.
     #[must_use]
     pub fn acks(&self) -> clients::redis::Acks {
         clients::redis::Acks {

@@ -16,7 +16,7 @@ use super::{
     run_all::RunAllArgs,
 };
 
-/// The scenarios that break servers on purpose, and so never use those of the user.
+/// The scenarios that inject faults, and so never use the user's servers.
 const BREAKING: [&str; 4] = ["check", "failover", "nemesis", "partition"];
 
 /// The scenarios that start whole Locklab servers, which send traces.
@@ -32,9 +32,8 @@ pub(super) fn uses_others(name: &str) -> bool {
     !BREAKING.contains(&name)
 }
 
-/// The flags about servers or traces that somebody has typed, and that have no effect on a
-/// scenario, each with why. Nothing is said of variables, which a shell may have for other
-/// programs.
+/// Warnings for server and tracing flags that have no effect on the scenario. Environment variables
+/// are ignored, since they may be set for other programs.
 pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
     let Some((name, own)) = matches.subcommand().filter(|(name, _)| is_scenario(name)) else {
         return Vec::new();

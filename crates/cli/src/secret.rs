@@ -4,7 +4,7 @@ use std::{fmt, str::FromStr};
 
 use url::Url;
 
-/// What an address begins with that names several hosts: Sentinels, or the nodes of a cluster.
+/// The schemes of multi-host URLs: Sentinel and Redis Cluster.
 pub(super) const SEVERAL: [&str; 2] = ["redis+sentinel://", "redis+cluster://"];
 
 /// A text that may hold a password. It is never printed, not even in an error.
@@ -38,7 +38,7 @@ impl Secret {
     pub fn redacted_url(&self) -> String {
         let several = SEVERAL.iter().find_map(|it| Some((it, self.0.strip_prefix(it)?)));
         if let Some((scheme, rest)) = several {
-            // Because of its hosts, it is no URL by the standard.
+            // A multi-host address is not a standard URL.
             let rest = rest.split(['?', '#']).next().unwrap_or_default();
             let hosts = rest.rsplit_once('@').map_or(rest, |(_, hosts)| hosts);
             return format!("{scheme}{hosts}");
@@ -54,7 +54,7 @@ impl Secret {
 }
 
 impl FromStr for Secret {
-    // Every text is accepted here, because clap prints values that it refuses. The code that uses
+    // Every text is accepted here, because clap prints values that it rejects. The code that uses
     // the text checks it.
     type Err = std::convert::Infallible;
 
