@@ -22,7 +22,7 @@ use locklab_shop::{
     strategy::{StrategyId, server::Store},
 };
 
-/// The strategies that need the stores, and nothing else.
+/// The strategies that need only a store, and no lock service.
 const STORES: [StrategyId; 3] =
     [StrategyId::PostgresAtomic, StrategyId::MysqlAtomic, StrategyId::Atomic];
 /// How long buyers retry while the product is sold out. Reservations expire much earlier.
@@ -86,7 +86,7 @@ async fn show(
     args: &ChargeArgs,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    // No more can be on sale.
+    // Clamp to the maximum stock.
     let units = i64::try_from(args.stock).unwrap_or(i64::MAX);
     let sold = open(harness, store, units).await?;
     let kept = match open(harness, store, units).await {
@@ -95,7 +95,7 @@ async fn show(
     };
     let both = async { tokio::join!(sell(&sold, args, true), sell(&kept, args, false)) };
     let both = harness.until_stopped(both).await;
-    // After a signal, too: nobody else knows that these shops are there.
+    // Clean up after a signal too: nothing else knows of this data.
     sold.close().await.and(kept.close().await)?;
     let Some((sold, kept)) = both else { return Ok(()) };
     let (sold, kept) = (sold?, kept?);
@@ -139,7 +139,7 @@ async fn open(
     Ok(Arc::new(Tables::create(&database.stock, units).await?))
 }
 
-/// What became of a shop and its buyers.
+/// The result of one shop's run.
 struct Sold {
     left: i64,
     paid: i64,
@@ -152,13 +152,13 @@ impl Sold {
     }
 }
 
-/// Lets all buyers come, and gives back what was not paid in time, if `ends`.
+/// Runs all buyers. If `ends`, expired reservations are released.
 async fn sell(shelf: &Arc<dyn Shelf>, args: &ChargeArgs, ends: bool) -> Result<Sold, BackendError> {
     let closes = Instant::now() + OPEN;
     let buyers = (0..args.concurrency).map(async |number| {
         let mut rng = SmallRng::seed_from_u64(args.seed.wrapping_add(number.into()));
         let fate = fate(number);
-        // Those come first who do not pay, so that their units have to come back.
+        // Non-paying buyers go first, so that their units must be released.
         if fate == Fate::Pays {
             time::sleep(Duration::from_millis(rng.random_range(200..400))).await;
         }
@@ -181,8 +181,7 @@ async fn sell(shelf: &Arc<dyn Shelf>, args: &ChargeArgs, ends: bool) -> Result<S
     Ok(Sold { left: count.left, paid: count.paid, buyers })
 }
 
-/// What the buyer of this number does: of ten, one vanishes, one pays too late, and one has a card
-/// that is refused.
+/// Of every ten buyers, one abandons the order, one pays too late, and one's card is declined.
 fn fate(number: u32) -> Fate {
     match number % 10 {
         0 => Fate::Vanishes,
@@ -192,7 +191,7 @@ fn fate(number: u32) -> Fate {
     }
 }
 
-/// Takes a unit, and pays for it or not.
+/// Reserves a unit, then pays or not according to the buyer's fate.
 async fn buy(
     shelf: &Arc<dyn Shelf>,
     id: &str,
@@ -201,13 +200,13 @@ async fn buy(
     closes: Instant,
 ) -> Result<Ended, BackendError> {
     while !shelf.take(id).await? {
-        // Nobody takes a unit whose reservation could not end before the shop closes.
+        // Do not reserve a unit if the reservation could outlast the run.
         if Instant::now() + LATE > closes {
             return Ok(Ended::SoldOut);
         }
         time::sleep(AGAIN).await;
     }
-    // As if the first reply had been lost: the order has only one unit all the same.
+    // Retry as if the reply had been lost: the order must still have only one unit.
     if rng.random_bool(0.5) {
         shelf.take(id).await?;
     }

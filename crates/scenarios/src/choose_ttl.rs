@@ -23,13 +23,12 @@ use locklab_cli::{ChooseTtlArgs, Config};
 use locklab_report::{Part, Report, counted};
 use locklab_shop::measure::sample;
 
-/// How many purchases show what a purchase adds to its work, and how many buyers make them.
+/// The number of purchases that measure the overhead, and of clients that make them.
 const ADDED_SAMPLES: usize = 80;
 const ADDED_BUYERS: u32 = 8;
-/// How many pieces of work are drawn for each unit on sale. Some of the work is done for units that
-/// are sold already, or is lost.
+/// Work samples drawn per unit of stock. Some are spent on sold units, or lost.
 const WORKS_PER_UNIT: usize = 4;
-/// The percentiles of the hold time that are tried out as a ttl.
+/// The hold time percentiles that are tested as TTLs.
 const TRIED: [(&str, f64); 3] = [("p50", 0.5), ("p90", 0.9), ("p99", 0.99)];
 
 /// The error if a signal comes before there is anything to report.
@@ -124,7 +123,7 @@ async fn choose(
     Ok((answer, parts))
 }
 
-/// What is known from hold times that were measured elsewhere.
+/// Builds the samples from imported hold times.
 async fn given(
     harness: &Harness,
     args: &ChooseTtlArgs,
@@ -132,8 +131,7 @@ async fn given(
 ) -> Result<(Samples, Part), ScenarioError> {
     let mut part = Part::new(format!("Lock hold time (samples: {})", holds.len()));
     part.measure("hold time", "ms", holds.clone());
-    // How much longer the lock is held than the work takes. The hold times already contain this, so
-    // it must not be added again.
+    // Measure the overhead. Imported hold times already include it, so it must not be added again.
     let works = [Duration::from_millis(1); ADDED_SAMPLES];
     let purchases = workloads::measure(harness, args.lock, &works, ADDED_BUYERS).await?;
     let added: Vec<f64> = purchases.iter().map(|it| it.held_ms - it.work_ms).collect();
@@ -143,7 +141,7 @@ async fn given(
     Ok((Samples::new(args, holds, works), part))
 }
 
-/// What is known from purchases with this work.
+/// Builds the samples by measuring purchases with this work.
 async fn measured(
     harness: &Harness,
     args: &ChooseTtlArgs,
@@ -168,7 +166,7 @@ async fn measured(
     Ok((Samples::new(args, holds, works), part))
 }
 
-/// The ttls that are tried out. The first is the control: most purchases take longer than it.
+/// The TTLs to test. The first is the control: most purchases exceed it.
 fn candidates(known: &Samples, chosen: Option<Duration>) -> Vec<(&'static str, Duration)> {
     let half = Duration::from_millis((known.quantile(0.5) / 2.0) as u64);
     let mut all = vec![("half of p50", half.max(Duration::from_millis(1)))];

@@ -71,7 +71,7 @@ pub fn records(duration: Duration) -> u32 {
     (duration.as_secs_f64() * 10_000.0).clamp(1_000.0, 50_000.0) as u32
 }
 
-/// Lets buyers buy once, so that connections exist before anything is measured.
+/// Runs one purchase per client, to open connections before measuring.
 pub async fn warm_up(
     harness: &Harness,
     lock: StrategyId,
@@ -82,8 +82,8 @@ pub async fn warm_up(
     Ok(())
 }
 
-/// Measures all combinations once in each run, in a new order each time. So a disturbance of the
-/// machine affects all of them. Also tells why measurements failed, and under which strategies.
+/// Measures every combination once per run, in random order, so that machine noise affects all
+/// alike. Also returns the failures and their strategies.
 async fn measure(
     harness: &Harness,
     load: &Load,

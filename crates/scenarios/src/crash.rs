@@ -30,7 +30,7 @@ use locklab_shop::{
 const UNITS: u64 = 5;
 /// The next buyer's retry delay.
 const BASE: Duration = Duration::from_millis(10);
-/// How much longer than a ttl the next buyer waits, because sessions end later than their ttl.
+/// How much longer than the TTL the next buyer waits, because sessions expire late.
 const SLACK: Duration = Duration::from_secs(15);
 /// How much later than the holder the next buyer comes.
 const LATER: Duration = Duration::from_millis(100);
@@ -42,11 +42,11 @@ const RECORDS: u32 = 100;
 enum Frees {
     /// Nothing: this strategy excludes no other process.
     Nobody,
-    /// The end of the holder's connection, which the server notices.
+    /// The server detects the closed connection.
     Connection,
-    /// The end of the holder's session, which the server keeps for a time.
+    /// The holder's session times out.
     Session,
-    /// The end of the holder's lease.
+    /// The holder's lease expires.
     Ttl,
 }
 
@@ -98,7 +98,7 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
         .await
 }
 
-/// Kills the process of a holder just before it writes. Gives how long the next buyer waited, in
+/// Kills the process of a holder just before it writes. Returns how long the next buyer waited, in
 /// ms, if it was served at all.
 async fn kill(
     harness: &Harness,
@@ -148,7 +148,7 @@ struct Killed {
     lock: StrategyId,
     ttl: Duration,
     dead_id: String,
-    /// When the holder was told to begin, in nanoseconds by the machine's clock.
+    /// When the holder was started, in nanoseconds by the machine's clock.
     began_ns: u64,
     killed_ns: u64,
     /// When the next buyer had the lock, in nanoseconds by the machine's clock.
@@ -250,7 +250,7 @@ impl Killed {
         // The kill may come before all events: under `queue`, the holder died while it waited, and
         // was served later.
         timeline.from_ns = timeline.from_ns.min(killed_ns);
-        // When the server has freed the lock, if that was not by its ttl. The history knows only
+        // When the server has freed the lock, if that was not by its TTL. The history knows only
         // when the holder last read.
         let freed_ns = match Frees::of(self.lock) {
             Frees::Connection => Some(killed_ns),
@@ -280,8 +280,7 @@ fn outcome(entry: &RunEntry) -> &'static str {
     entry.outcome.into()
 }
 
-/// Lets a holder and the next buyer meet once, each in a process of its own. Gives their purchases,
-/// and what was recorded.
+/// Runs a holder and the next buyer in separate processes. Returns their purchases and the history.
 async fn meet(harness: &Harness, race: &Race) -> Result<(Vec<RunEntry>, Recorded), ScenarioError> {
     let product = harness.put_on_sale(race.scenario, race.lock, race.units).await?;
     let patience = RetryOptions::default();

@@ -38,8 +38,8 @@ const PAUSE: Duration = Duration::from_millis(100);
 const BASE: Duration = Duration::from_millis(50);
 /// How long the work takes when a process has both locks.
 const WORK: Duration = Duration::from_millis(50);
-/// How many ttls the processes wait, and how much longer. If leases end at the same moment, the
-/// processes may block each other once more, and the second time as well.
+/// How long the processes wait: a number of TTLs, plus slack. Leases that expire together may
+/// deadlock again, more than once.
 const WAIT: (u32, Duration) = (5, Duration::from_secs(2));
 const RECORDS: u32 = 1_000;
 
@@ -112,7 +112,7 @@ async fn circle(
     seed: u64,
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
-    // A lease that ends during the pause never stands until all have asked for their second lock.
+    // A lease that expires during the pause is gone before all processes request their second lock.
     let is_hopeless = lock.row().expected == Expected::ExactWithinTtl && args.ttl <= PAUSE;
     let mut races = 1;
     let (entries, all) = loop {
@@ -141,7 +141,7 @@ async fn circle(
     let sold = tally.sold;
     let told = entries.iter().filter(|entry| entry.success).count();
     let seen = format!("confirmed purchases: {told}; units sold: {sold}");
-    // Strategies without exclusion may sell a unit twice, which other scenarios show.
+    // Strategies without exclusion may oversell, which other scenarios show.
     if !matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer) {
         let claim = "each confirmed purchase sold both products, and the others sold nothing";
         part.check(claim, seen, is_ok && sold == 2 * told as i64);
@@ -161,7 +161,7 @@ fn together(tallies: impl Iterator<Item = Tally>) -> Tally {
     })
 }
 
-/// Lets each process buy once. Gives all purchases, and what was recorded of each product.
+/// Runs one purchase per process. Returns the purchases and each product's history.
 async fn meet(
     harness: &Harness,
     args: &DeadlockArgs,
@@ -169,7 +169,7 @@ async fn meet(
     seed: u64,
 ) -> Result<(Vec<RunEntry>, Vec<Recorded>), ScenarioError> {
     let base = harness::product("deadlock", lock)?;
-    // A cluster sells only products together that are alike up to a colon.
+    // In a cluster, products in one order must share the prefix before the colon.
     let names = (0..args.processes).map(|index| harness::named(&format!("{base}:{index}")));
     let products = names.collect::<Result<Vec<Product>, _>>()?;
     for product in &products {
@@ -184,8 +184,7 @@ async fn meet(
     Ok((entries, all))
 }
 
-/// Why a race has shown nothing, if it has not. On a busy machine, one process may be done before
-/// another has begun.
+/// Why the race was inconclusive, if it was. On a busy machine, the processes may not overlap.
 fn missed(
     args: &DeadlockArgs,
     lock: StrategyId,
@@ -230,7 +229,7 @@ fn plan(args: &DeadlockArgs, lock: StrategyId, products: &[Product], buyer: u32)
     plan
 }
 
-/// Whether all processes waited in a circle, by the leases that were recorded.
+/// Whether the recorded leases show a circular wait.
 fn is_circle(all: &[Recorded]) -> bool {
     let first: Vec<_> = all.iter().filter_map(Recorded::first_lease).collect();
     first.len() == all.len() && stood_at_once(&first)
@@ -274,8 +273,8 @@ fn judge(
     if ends == EndsWait::Database {
         seen += &format!("; rolled back: {undone}");
     }
-    // No lease was granted before the first process began, so none is over before this. One that
-    // began later waits less than a ttl, and is blocked all the same.
+    // No lease expires before this, since none was granted before the first process began. A
+    // process that began later is blocked for less than a TTL.
     let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
     let over_ns = began_ns + args.ttl.as_nanos() as u64;
     let is_met = match (ends, args.mitigate) {

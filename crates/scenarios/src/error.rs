@@ -50,7 +50,7 @@ impl From<String> for ScenarioError {
     }
 }
 
-/// Buyers of a scenario need the lock as well as the store.
+/// A scenario needs the lock service as well as the store.
 impl From<ResetError> for ScenarioError {
     fn from(error: ResetError) -> Self {
         let (ResetError::Store(error) | ResetError::Lock(error)) = error;
@@ -58,8 +58,7 @@ impl From<ResetError> for ScenarioError {
     }
 }
 
-/// How the error of a missing privilege ends: with the code of PostgreSQL or MySQL, or with the
-/// advice for Redis.
+/// The suffixes of permission errors: PostgreSQL and MySQL codes, and the hint for Redis.
 const DENIED: [&str; 6] = ["(42501)", "(3F000)", "(1044)", "(1142)", "(1227)", "ACL SETUSER"];
 
 impl ScenarioError {

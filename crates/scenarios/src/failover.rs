@@ -26,13 +26,13 @@ use locklab_shop::backends::version::ServerVersion;
 /// The conditions of one run of a part.
 pub struct Context<'a> {
     config: &'a Config,
-    /// Has the stock while other servers fail over.
+    /// Holds the stock while other servers fail over.
     postgres: &'a Embedded,
     /// The versions of all servers that any part has used.
     servers: &'a Mutex<Vec<ServerVersion>>,
 }
 
-/// Carries out the parts that the user asked for.
+/// Runs the selected parts.
 pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, ScenarioError> {
     let (mut report, servers) = (Report::new("failover"), Mutex::default());
     let progress = Progress::spinner("Starting PostgreSQL");
@@ -46,7 +46,7 @@ pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, Scenari
     Ok(report)
 }
 
-/// Shows one part once.
+/// Runs one part once.
 async fn once(
     context: &Context<'_>,
     name: FailoverPart,

@@ -30,9 +30,8 @@ use locklab_shop::{backends::version::ServerVersion, product::Product, strategy:
 pub const PATIENCE: Duration = Duration::from_secs(60);
 /// How long servers may take to become ready after their start: a busy machine is slow.
 const SETTLING: Duration = Duration::from_secs(5);
-/// The pause between two looks at something that is waited for.
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
-/// What to do if something took too long, or went another way than planned.
+/// The hint after a timeout or an inconclusive run.
 pub const AGAIN: &str = "run it again when the machine is less busy";
 
 /// The lab and configuration that a scenario runs with.
@@ -41,7 +40,7 @@ pub struct Harness {
     pub lab: Arc<Lab>,
     /// The configuration of the lab, and of every process that the scenario starts.
     pub config: Config,
-    /// Who wants to know which product is on sale.
+    /// The handle that is notified of the product on sale.
     pub watched: Option<ProgressHandle>,
 }
 
@@ -56,7 +55,7 @@ impl Harness {
         let rows = strategies.iter().map(|id| id.row());
         let embeds = rows.flat_map(|row| [row.backend, row.store.into()]).map(Embed::of).collect();
         let mut config = config.clone().keeping(records.saturating_mul(2)).embedding(embeds);
-        // Scenarios sell products of their own. At a server of the user, "default" would stay.
+        // Scenarios use their own products. "default" would be left behind on a user's server.
         config.stock = 0;
         let _spinner = Progress::spinner("Starting servers");
         let lab = Lab::open(&config).await?;
@@ -84,7 +83,7 @@ impl Harness {
     /// Makes sure that a strategy can be used.
     ///
     /// # Errors
-    /// [`ScenarioError::NotMeasured`]: the strategy cannot be used. Says why, and what to do.
+    /// [`ScenarioError::NotMeasured`]: the strategy cannot be used. Includes the cause and the fix.
     pub fn need(&self, lock: StrategyId) -> Result<(), ScenarioError> {
         let reason = self.lab.backends().unavailable_reason(lock.row());
         reason.map_or(Ok(()), |reason| Err(ScenarioError::NotMeasured(reason)))
@@ -111,7 +110,7 @@ impl Harness {
         Ok(product)
     }
 
-    /// Puts units of a product on sale that the user's Redis forgets a day after the run.
+    /// Puts a product on sale. In the user's Redis, it expires a day after the run.
     pub async fn stock_up(
         &self,
         product: &Product,
@@ -171,7 +170,7 @@ impl RunContext {
         for &lock in locks {
             let (part, runs) = show(&harness, lock, &bar).await;
             if self.config.stop.is_cancelled() && part.checks.is_empty() {
-                // It was stopped before there was anything to tell.
+                // Interrupted before there was a result.
                 break;
             }
             report.parts.push(part);
@@ -183,7 +182,7 @@ impl RunContext {
     }
 }
 
-/// A new product whose name has a random part, so that two runs at once do not meet.
+/// A new product with a random name, so that concurrent runs do not collide.
 pub fn product(scenario: &str, lock: StrategyId) -> Result<Product, ScenarioError> {
     named(&format!("{scenario}-{}-{}", lock.row().name, &OwnerToken::random().as_str()[..8]))
 }

@@ -16,9 +16,9 @@ use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::{Part, Report};
 use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
 
-/// Units on sale. Each piece of work sells one, so there must be more than any leader can sell.
+/// Units on sale. Each job sells one, so there must be more than any leader can sell.
 const UNITS: u64 = 1_000_000;
-/// How many records are kept of an election. Each piece of work has one.
+/// The history size of an election. Each job has one record.
 const RECORDS: u32 = 5_000;
 /// How long a candidate waits to be elected before it starts a new candidacy.
 const CANDIDACY: Duration = Duration::from_secs(10);
@@ -48,7 +48,7 @@ fn title(strategy: StrategyId) -> String {
     format!("`{}`{renewed}: leader election on {place}, {tokens}", row.name)
 }
 
-/// Holds elections, and judges them. If a signal comes, those of the rounds that have ended.
+/// Runs and checks elections. After a signal, only completed rounds are checked.
 async fn elect(
     harness: &Harness,
     args: &LeaderArgs,

@@ -38,7 +38,7 @@ use locklab_report::{
 };
 use locklab_shop::measure::clock;
 
-/// A fault, and how long it took until each strategy sold again.
+/// A fault, and each strategy's recovery time.
 pub struct Phase {
     drawn: Drawn,
     /// From the beginning of the fault to its end.
@@ -50,7 +50,7 @@ pub struct Phase {
     is_well: bool,
 }
 
-/// Lets buyers buy, and breaks one thing after the other.
+/// Runs the workload, and injects one fault after another.
 pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, ScenarioError> {
     let progress = Progress::spinner("Starting the backends and Locklab instances");
     let (mut testbed, absent) =
@@ -86,7 +86,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         }
         progress.say(format!("Injecting fault {}: {}", phases.len() + 1, drawn.name.name()));
         let phase = async {
-            // Earlier products are judged first, because the fault may take their ledger.
+            // Audit earlier products first, because the fault may destroy their ledger.
             renew(&workload, Some(drawn.name)).await?;
             settle(&workload, &mut records).await?;
             let from_ns = clock::now_ns();
@@ -105,8 +105,8 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         }
     }
     enough.cancel();
-    // After a signal or an error, the products that were judged so far are shown. Servers may stand
-    // still.
+    // After a signal or an error, servers may be paused, so only products already audited are
+    // shown.
     if found.is_ok() && !config.stop.is_cancelled() {
         progress.say("Waiting for in-flight purchases");
         time::timeout(PATIENCE, async { while buyers.join_next().await.is_some() {} }).await.ok();
@@ -127,7 +127,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     Ok(report)
 }
 
-/// The faults that can be caused here, and how many have to happen: each that the user has named.
+/// The faults that can be injected here, and how many must occur: all that the user selected.
 fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<FaultName>, usize) {
     let mut faults = args.faults();
     faults.retain(|name| {
@@ -143,7 +143,7 @@ fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<Faul
     (faults, least)
 }
 
-/// Starts the buyers, who buy until `enough` is cancelled.
+/// Starts the clients, which run until `enough` is cancelled.
 fn send(args: &NemesisArgs, workload: &Arc<Workload>, enough: &CancellationToken) -> JoinSet<()> {
     let (mut buyers, mut rng) = (JoinSet::new(), SmallRng::seed_from_u64(args.seed));
     let all = workload.stalls.len() as u32 * args.buyers;
@@ -162,7 +162,7 @@ fn send(args: &NemesisArgs, workload: &Arc<Workload>, enough: &CancellationToken
 /// Puts a new product on sale under every strategy.
 async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), ScenarioError> {
     let renewals = workload.stalls.iter().map(async |stall| {
-        // What a buyer puts on sale meanwhile still counts as sold during the fault before.
+        // A product that a client resets meanwhile still belongs to the previous fault.
         while !workload.renew(stall, &stall.batch(), fault).await? {}
         Ok::<_, ScenarioError>(())
     });
@@ -172,8 +172,8 @@ async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), Scen
     renewed.map_err(late)?.map(drop)
 }
 
-/// Waits until every strategy has sold something, except those that may stick. Gives how long each
-/// took.
+/// Waits until every strategy has made a sale, except those whose lock may leak. Returns the
+/// recovery times.
 async fn until_all_sell(workload: &Workload) -> Vec<Option<Duration>> {
     for stall in &workload.stalls {
         *stall.healed.lock() = Some((Instant::now(), None));
@@ -181,7 +181,7 @@ async fn until_all_sell(workload: &Workload) -> Vec<Option<Duration>> {
     let recovery =
         |stall: &StrategyProducts| stall.healed.lock().and_then(|(_, recovery)| recovery);
     let sells = |stall: &StrategyProducts| recovery(stall).is_some() || may_stick(stall.lock.row());
-    // Who does not sell in time has no recovery.
+    // A strategy that times out here has no recovery time.
     until("every strategy makes a sale", async || workload.stalls.iter().all(sells)).await.ok();
     workload.stalls.iter().map(recovery).collect()
 }

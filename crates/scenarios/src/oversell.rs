@@ -112,7 +112,7 @@ fn tell(entries: &[RunEntry]) {
             (before, after) => format!("stock {before} -> {after}"),
         };
         let (name, ms) = (entry.name(), entry.duration_ms);
-        // An error only means that nobody reads this output.
+        // An error only means that the output is closed.
         writeln!(err, "  {name:<9} {outcome:<11} {stock:<15} {ms:.1} ms").ok();
     }
 }

@@ -34,7 +34,7 @@ pub struct Context<'a> {
 }
 
 impl Context<'_> {
-    /// Starts the servers of a part, and adds to its title how nodes are cut off.
+    /// Starts the servers of a part, and adds to its title how nodes are partitioned.
     async fn testbed(&self, wanted: Wanted, part: &mut Part) -> Result<Testbed, ScenarioError> {
         let testbed = self.open(wanted).await?;
         let why_no_namespaces = &testbed.without_namespaces;
@@ -60,7 +60,7 @@ impl Context<'_> {
     }
 }
 
-/// Every lock whose late writes are refused by the store.
+/// Every lock whose stale writes the store rejects.
 fn fenced() -> impl Iterator<Item = StrategyId> {
     let is_fenced = |id: &StrategyId| {
         id.row().family == Family::Lock && id.row().expected == Expected::ExactAlways
@@ -68,7 +68,7 @@ fn fenced() -> impl Iterator<Item = StrategyId> {
     StrategyId::all().filter(is_fenced)
 }
 
-/// Carries out the parts that the user asked for.
+/// Runs the selected parts.
 pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, ScenarioError> {
     if !args.restart_delay.is_zero() && args.restart_delay < args.ttl {
         let text = "--restart-delay is shorter than --ttl, so a lock could outlast it. Use 0, or \
@@ -88,7 +88,7 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
     Ok(report)
 }
 
-/// Shows one part once.
+/// Runs one part once.
 async fn once(context: &Context<'_>, name: PartName, part: &mut Part) -> Result<(), ScenarioError> {
     match name {
         PartName::Minority | PartName::Majority => {

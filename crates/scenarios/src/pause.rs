@@ -32,7 +32,7 @@ const STANDS: Duration = Duration::from_secs(2);
 const STOPS_MAX: u32 = 3;
 /// The other buyer's retry delay.
 const BASE: Duration = Duration::from_millis(20);
-/// How much longer than a ttl the other buyer waits, because sessions end later than their ttl.
+/// How much longer than the TTL the other buyer waits, because sessions expire late.
 const SLACK: Duration = Duration::from_secs(10);
 const RECORDS: u32 = 100;
 /// The names of the two buyers in the report.
@@ -41,7 +41,7 @@ const OTHER: &str = "other buyer";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum LateWrite {
-    /// The write is accepted, and the unit is sold twice.
+    /// The write is accepted, which oversells.
     Lands,
     /// The store rejects the write.
     Refused,

@@ -23,7 +23,7 @@ use locklab_shop::measure::sample;
 const BASE: Duration = Duration::from_millis(100);
 /// The longest delay before a retry, as in the PHP lab.
 const CAP: Duration = Duration::from_secs(5);
-/// How long the tries of a buyer may take in all, beside the delays between them.
+/// The time allowed for all attempts of a buyer, excluding the delays between them.
 const TRIES: Duration = Duration::from_secs(45);
 
 pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioError> {
@@ -89,7 +89,7 @@ fn race(args: &RetryArgs, policy: RetryPolicy) -> Race {
             base: BASE,
             cap: CAP,
             max_retries,
-            // The number of retries ends the wait, and not this.
+            // The retry limit ends the wait before this timeout does.
             wait: CAP.saturating_mul(max_retries) + TRIES,
             ..RetryOptions::default()
         },

@@ -32,7 +32,7 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
         crash::run(context, &args.with(&["--ttl-edge", "--ttl=1000"])?).await?,
         retry_comparison::run(config, &args.with(&policies)?).await?,
     ] {
-        // Those that were not begun after a signal know of no servers.
+        // Scenarios skipped after a signal have no server versions.
         if !report.servers.is_empty() {
             all.servers = report.servers;
         }

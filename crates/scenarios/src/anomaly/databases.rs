@@ -20,12 +20,12 @@ use locklab_shop::{
     measure::exporter::Exporter,
 };
 
-/// The most sessions of one database: three buyers, and those that watch them.
+/// The pool size: three buyers, plus monitoring sessions.
 const POOL_SIZE: u32 = 10;
 
 pub struct Databases {
     pub config: Config,
-    /// The clients need metrics, but nobody reads those of a command.
+    /// The clients require metrics, but a command does not export them.
     exporter: Exporter,
     postgres: OnceCell<Embedded>,
     mysql: OnceCell<Embedded>,
@@ -68,7 +68,7 @@ impl Databases {
     /// Connects to a database.
     ///
     /// # Errors
-    /// The URL is not valid, or the database does not answer.
+    /// The URL is not valid, or the database is unreachable.
     pub async fn connect(
         &self,
         dialect: Dialect,

@@ -13,13 +13,12 @@ use locklab_report::Part;
 
 const REPEATABLE_READ: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ";
 const READ_COMMITTED: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";
-/// Takes a lock that ends with its transaction.
+/// Takes a transaction-level advisory lock.
 const LOCK_WITHIN: &str = "SELECT pg_advisory_xact_lock(?)";
-/// Takes a lock that belongs to the session, and outlives transactions.
+/// Takes a session-level advisory lock.
 const LOCK_BEFORE: &str = "SELECT pg_advisory_lock(?)";
 
-/// One experiment: its claim, the statements with which each buyer begins, what the buyers write,
-/// and how that should end.
+/// One experiment: its claim, each buyer's opening statements, its writes and the expected result.
 type Arm = (&'static str, [&'static str; 2], Writes, ExpectedResult);
 
 const ARMS: [Arm; 4] = [

@@ -36,7 +36,7 @@ enum Works {
 const HOLDER: &str = "SELECT CAST(IS_USED_LOCK(?) AS SIGNED)";
 /// How long the first buyer works, unless it learns that its lock is lost.
 const WORK: Duration = PATIENCE;
-/// The ttl of the lease. The strategy checks its lock every third of this time.
+/// The TTL of the lease. The strategy checks its lock every third of this time.
 const TTL: Duration = Duration::from_secs(3);
 
 /// Two buyers want the same unit. The connection with which the first holds the lock is killed
@@ -75,7 +75,7 @@ async fn race(
     claim: (&str, ExpectedResult),
 ) -> Result<(), ScenarioError> {
     ledger.put_on_sale(item, 1, 1).await?;
-    // The name has that of the table in it, because all users of the server share named locks.
+    // Named locks are server-wide, so the name includes the table's name.
     let lock = format!("{}_{item}", ledger.stock);
     let left = format!("SELECT stock FROM {} WHERE item = ?", ledger.stock);
     let mut holder = ledger.enter("first").await?;
@@ -111,7 +111,7 @@ async fn race(
     ledger.judge(part, item, claim, story, &[sold, bought]).await
 }
 
-/// Two buyers want the same unit under the strategy `mysql-lock`.
+/// Two buyers compete for one unit under `mysql-lock`.
 async fn ask_first(
     lab: &Lab,
     ledger: &Ledger,

@@ -25,9 +25,9 @@ pub struct StockRead {
 #[serde(rename_all = "snake_case")]
 pub enum PurchaseResult {
     Sold,
-    /// The buyer read that there was none.
+    /// The buyer read a stock of 0.
     TurnedAway,
-    /// The database refused a statement of the buyer.
+    /// The database rejected a statement of the buyer.
     Failed(String),
 }
 
@@ -47,13 +47,13 @@ impl Purchase {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ExpectedResult {
-    /// One unit too many is sold, because a buyer read more units than there were.
+    /// Oversold by 1, because a buyer read too high a stock.
     Misread,
-    /// One unit too many is sold, although both buyers read right: they worked at the same time.
+    /// Oversold by 1 despite correct reads, because the purchases overlapped.
     Overlap,
-    /// Every unit is sold once, and the last buyer reads that there is none left.
+    /// No oversell: the last buyer reads a stock of 0.
     TurnedAway,
-    /// Every unit is sold once, and the database refuses the last buyer.
+    /// No oversell: the database rejects the last buyer.
     Failed,
 }
 
@@ -88,7 +88,7 @@ mod tests {
         Tally { initial, stock: 0, sold }
     }
 
-    /// Each way to end is recognised by its own evidence, and by no other.
+    /// Each expected result matches its own evidence and no other.
     #[test]
     fn each_end_is_told_from_the_others() {
         let right = purchase(1, 1, PurchaseResult::Sold);

@@ -33,12 +33,11 @@ pub struct Ledger {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Writes {
     Sale,
-    /// The sale, and a stock that is one less than the buyer has read.
+    /// Records the sale, and writes back the stock that was read minus 1.
     StockToo,
 }
 
-/// How long to wait between two questions about InnoDB's transactions: it repeats its last answer
-/// for 100 ms.
+/// The poll interval for InnoDB's transaction table, which is cached for 100 ms.
 const FRESH: Duration = Duration::from_millis(110);
 
 /// The kind of lock that a session waits for.
@@ -53,7 +52,7 @@ pub enum Awaited {
 }
 
 impl Awaited {
-    /// The query that gives a row if a session waits for such a lock.
+    /// The query that returns a row if a session waits for such a lock.
     fn sql(self) -> &'static str {
         match self {
             Self::Advisory => {
@@ -75,7 +74,7 @@ impl Awaited {
 }
 
 impl Ledger {
-    /// Creates empty tables, whose names have a random part so that nobody else has them.
+    /// Creates empty tables with random, unique names.
     pub async fn create(client: Arc<SqlClient>) -> Result<Self, ScenarioError> {
         let prefix = format!("locklab_anomaly_{}", &OwnerToken::random().as_str()[..8]);
         let (stock, sales) = (format!("{prefix}_stock"), format!("{prefix}_sales"));
@@ -115,7 +114,7 @@ impl Ledger {
         Ok(Tally { initial, stock, sold: rows.first().map_or(0, |(.., sold)| *sold) })
     }
 
-    /// Gives a buyer a session of its own.
+    /// Opens a dedicated session for a buyer.
     pub async fn enter(&self, name: &'static str) -> Result<Buyer<'_>, BackendError> {
         let mut session = self.client.session_soon().await?;
         // The session may keep settings or locks, so its connection is closed at the end instead of
@@ -147,15 +146,15 @@ impl Ledger {
         Ok(())
     }
 
-    /// Asks for a number, in a session that belongs to no buyer.
+    /// Queries a number in a separate session.
     pub async fn ask(&self, sql: &str, values: &[Value<'_>]) -> Result<Option<i64>, BackendError> {
         let mut session = self.client.session_soon().await?;
         let rows: Vec<(Option<i64>,)> = session.rows(Op::Read, sql, values).await?;
         Ok(rows.first().and_then(|(number,)| *number))
     }
 
-    /// Adds the result of an experiment to a part: the claim and how purchases should have ended,
-    /// what happened before anybody decided (`story`), and every purchase of the item.
+    /// Adds an experiment's result to a part: the claim, the expected result, the events before the
+    /// decisions (`story`), and every purchase of the item.
     pub async fn judge(
         &self,
         part: &mut Part,
@@ -180,7 +179,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// What was sent and answered since the last call.
+    /// The statements and responses since the last call.
     pub fn steps(&self) -> Vec<Json> {
         std::mem::take(&mut self.steps.lock())
     }
@@ -205,7 +204,7 @@ pub struct Buyer<'a> {
 }
 
 impl Buyer<'_> {
-    /// Sends a statement that may wait for a lock, and gives the number in its answer.
+    /// Sends a statement that may wait for a lock, and returns its numeric result.
     pub async fn number(
         &mut self,
         sql: &str,
@@ -217,14 +216,14 @@ impl Buyer<'_> {
         answer
     }
 
-    /// Sends a statement that may wait for a lock, and gives how many rows it matched.
+    /// Sends a statement that may wait for a lock, and returns the matched row count.
     pub async fn send(&mut self, sql: &str, values: &[Value<'_>]) -> Result<u64, BackendError> {
         let answer = self.session.change(PATIENCE, Op::Write, sql, values).await;
         self.note(sql, values, answer.as_ref().map(|rows| json!({ "rows": rows })));
         answer
     }
 
-    /// Sends statements whose answers do not matter.
+    /// Executes statements, ignoring their results.
     pub async fn run(&mut self, sql: &str) -> Result<(), BackendError> {
         let answer = self.session.run(Op::Begin, sql).await;
         self.note(sql, &[], answer.as_ref().map(|()| json!("ok")));
@@ -237,7 +236,7 @@ impl Buyer<'_> {
         Ok(())
     }
 
-    /// Reads how many units are left, with this statement. No answer counts as 0.
+    /// Reads the stock with this statement. No row counts as 0.
     pub async fn look(
         &mut self,
         item: &str,

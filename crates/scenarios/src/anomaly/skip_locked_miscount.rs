@@ -11,7 +11,7 @@ use locklab_report::Part;
 
 const UNITS: i64 = 2;
 
-/// Buyers count sales while one of these is locked; and for comparison, buyers pick rows.
+/// Counts sales while one sale is locked. The control picks unlocked rows instead.
 pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
     let claim = "counting sales with SKIP LOCKED oversells by 1";
     let skips = " FOR UPDATE SKIP LOCKED";
@@ -56,7 +56,7 @@ async fn count(
     ledger.judge(part, item, claim, story, &[bought]).await
 }
 
-/// Each unit is a row of its own, and each buyer picks one that nobody has locked.
+/// Each unit is a row of its own, and each buyer picks an unlocked one.
 async fn pick(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
     let (item, stock) = ("picked", &ledger.stock);
     ledger.put_on_sale(item, UNITS, 1).await?;

@@ -11,17 +11,17 @@ use crate::ScenarioError;
 use locklab_locks::error::BackendError;
 use locklab_report::Part;
 
-/// Which of two numbers the waiting buyer believes.
+/// Which stock value the waiting buyer acts on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Acts {
-    /// The number in the row that FOR UPDATE gave.
+    /// The number in the row that FOR UPDATE returned.
     OnRow,
-    /// The number that a plain SELECT gives afterwards.
+    /// The number that a plain SELECT returns afterwards.
     OnRead,
 }
 
-/// The setting by which MariaDB refuses FOR UPDATE if the row is newer than the snapshot. It exists
-/// from 10.6.18 on, and is on by default from 11.6 on. MySQL has no such setting.
+/// The setting that makes MariaDB reject FOR UPDATE if the row is newer than the snapshot. It
+/// exists from 10.6.18 on, and is on by default from 11.6 on. MySQL has no such setting.
 const REFUSES: &str = "innodb_snapshot_isolation";
 
 /// Two buyers want the same unit, and the second waits for the row that the first has locked.

@@ -23,7 +23,7 @@ use locklab_locks::{
 };
 use locklab_report::Part;
 
-/// The answer to a yes-or-no question, and the session of Postgres that gave it.
+/// A boolean query result, and the PostgreSQL session that returned it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 struct Answered {
     session: i64,
@@ -47,7 +47,7 @@ struct LockTries {
     holders: Vec<(i64, String)>,
 }
 
-/// How many sessions of Postgres the pooler shares out.
+/// The pooler's number of server connections.
 const POOLER_SESSIONS: u32 = 2;
 
 /// An embedded PostgreSQL behind PgBouncer.
@@ -121,7 +121,7 @@ async fn strand(pooled: &Pooled) -> Result<LockTries, ScenarioError> {
     Ok(LockTries { taken, released, meanwhile: None, next, same, holders })
 }
 
-/// What ends a lock in the controls.
+/// The lock's scope in the controls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum LockScope {
     /// The lock ends with the session of a client that is connected to Postgres itself.
@@ -148,7 +148,7 @@ async fn let_go(pooled: &Pooled, ends: LockScope) -> Result<LockTries, ScenarioE
         client.run(Op::Commit, "COMMIT").await?;
     } else {
         drop(client);
-        // Postgres ends the session as soon as it notices that the client has gone.
+        // Postgres ends the session as soon as it notices that the client has disconnected.
         let is_free = async || Ok(holders(pooled, key).await?.is_empty().then_some(()));
         poll("the lock is released", is_free).await?;
     }
@@ -157,7 +157,7 @@ async fn let_go(pooled: &Pooled, ends: LockScope) -> Result<LockTries, ScenarioE
     Ok(LockTries { taken, released: None, meanwhile, next, same: None, holders })
 }
 
-/// Gives a client a session, whose connection is closed when the client disconnects.
+/// Opens a client session whose connection closes on drop.
 async fn enter(client: &Arc<SqlClient>) -> Result<Session, BackendError> {
     let mut session = client.session_soon().await?;
     session.holds(true);
@@ -170,7 +170,7 @@ fn lock(function: &str) -> (u32, String) {
     (key, format!("SELECT {function}({key})"))
 }
 
-/// Asks a question, and also which session of Postgres answers it.
+/// Runs a boolean query, and also returns the session that ran it.
 async fn ask(client: &mut Session, question: &str) -> Result<Answered, BackendError> {
     let sql = format!("{question}, CAST(pg_backend_pid() AS BIGINT)");
     let rows: Vec<(bool, i64)> = client.rows(Op::LockRow, &sql, &[]).await?;

@@ -21,7 +21,7 @@ use locklab_locks::{
 /// The statements for PostgreSQL and MySQL, and the scripts for Redis.
 const STATEMENTS: &str = include_str!("statements.sql");
 const SCRIPTS: &str = include_str!("scripts.lua");
-/// What all units are of.
+/// The only product.
 const PRODUCT: &str = "shoes";
 
 /// How many units are left, and how many are paid for.
@@ -33,13 +33,13 @@ pub struct Count {
 /// A store with reservations. Every call is idempotent, keyed by the order id.
 #[async_trait]
 pub trait Shelf: Send + Sync {
-    /// Reserves a unit for an order. False: it is sold out.
+    /// Reserves a unit for an order. Returns false if sold out.
     async fn take(&self, id: &str) -> Result<bool, BackendError>;
-    /// Notes that an order is paid. False: its unit was given back.
+    /// Marks an order as paid. Returns false if its reservation was already released.
     async fn keep(&self, id: &str) -> Result<bool, BackendError>;
-    /// Gives the unit of an order back, unless it is paid. False: the order has none.
+    /// Releases an unpaid reservation. Returns false if the order has none.
     async fn give_back(&self, id: &str) -> Result<bool, BackendError>;
-    /// The orders that were not paid in time.
+    /// The orders whose reservations have expired.
     async fn expired(&self) -> Result<Vec<String>, BackendError>;
     async fn count(&self) -> Result<Count, BackendError>;
     /// Deletes everything.
@@ -77,12 +77,12 @@ impl Tables {
         ["stock", "reservation"].map(|table| format!("{}{table}", self.prefix))
     }
 
-    /// A connection to the database. All buyers come at once, so some have to wait for one.
+    /// A pooled connection. All buyers arrive at once, so some have to wait.
     async fn session(&self) -> Result<Session, BackendError> {
         self.client.session(Instant::now() + PATIENCE).await
     }
 
-    /// The statements below a heading, for these tables. A reservation ends soon.
+    /// The statements below a heading, for these tables. The reservation TTL is shortened.
     fn statements(&self, name: &str) -> Vec<String> {
         let text = section(STATEMENTS, name);
         let lines = text.lines().map(|line| line.split(" -- ").next().unwrap_or_default().trim());
@@ -93,16 +93,16 @@ impl Tables {
         text = text.replace("'10' MINUTE", "'2' SECOND");
         if self.client.dialect() == Dialect::MySql {
             text = text.replace("TIMESTAMPTZ", "TIMESTAMP");
-            // Where texts are bytes by default, they would come back as bytes.
+            // With a binary default charset, the ids would be returned as bytes.
             text = text.replace("SELECT id", "SELECT CONVERT(id USING utf8mb4)");
         }
         text.split(';').map(|it| it.trim().to_owned()).filter(|it| !it.is_empty()).collect()
     }
 
-    /// Carries out the statements below a heading: all of them, or none if one finds no row.
+    /// Runs a section's statements in a transaction, rolling back if one matches no row.
     async fn carry_out(&self, name: &str, id: &str) -> Result<bool, BackendError> {
         let mut session = self.session().await?;
-        // If this is dropped in the middle, the connection is closed, and the transaction undone.
+        // On cancellation, the connection closes and the transaction rolls back.
         session.holds(true);
         let done = self.within(&mut session, name, id).await;
         if !matches!(done, Ok(true)) {
@@ -138,7 +138,7 @@ impl Tables {
     }
 }
 
-/// A statement with a question mark in the place of each name, and the values for these.
+/// Replaces named parameters with `?`, and returns the values to bind.
 fn filled<'a>(statement: &str, id: &'a str) -> (String, Vec<Value<'a>>) {
     let (mut sql, mut values) = (String::new(), Vec::new());
     for (place, piece) in statement.split(':').enumerate() {
@@ -232,7 +232,7 @@ impl Keys {
         Ok(keys)
     }
 
-    /// Runs a script. A reservation ends soon.
+    /// Runs a script with a short reservation TTL.
     async fn run<T: redis::FromRedisValue>(
         &self,
         script: &str,
@@ -291,7 +291,7 @@ mod tests {
         assert_eq!((sql.as_str(), values.len()), ("SET a = 1 WHERE id = ? AND p = ?", 2));
     }
 
-    /// The page has exactly what is carried out here.
+    /// The documented statements are exactly those that run here.
     #[test]
     fn the_page_shows_these_statements() {
         let page = include_str!("../../../../docs/charging.md");

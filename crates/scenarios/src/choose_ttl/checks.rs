@@ -15,21 +15,20 @@ use locklab_report::{
 };
 use locklab_shop::{measure::sample, outcome::Outcome, strategy::StrategyId};
 
-/// The ttls that are listed, as multiples of the 99th percentile of hold times.
+/// The TTLs that are listed, as multiples of the 99th percentile of hold times.
 const MULTIPLES: [f64; 8] = [0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 5.0, 10.0];
 /// A result contradicts the prediction if its probability is below this.
 const STRICT: f64 = 1e-4;
-/// The name of the ttl that is recommended, among those that are tried out.
+/// The label of the recommended TTL among the candidates.
 pub const RECOMMENDED: &str = "recommended";
-/// What the computation may have added to a percentage, in units of the last digit that is shown.
+/// The floating-point error tolerated in a percentage, in units of the last displayed digit.
 const NOISE: f64 = 1e-6;
 /// A risk that the samples cannot show.
 const CAVEAT: &str = "This excludes pauses longer than any sample (garbage collection, SIGSTOP, \
                       network stalls). A TTL makes violations rare; only fencing makes them \
                       harmless";
 
-/// Work from a file is cut to this length when ttls are tried out. That makes no difference for
-/// ttls that are shorter.
+/// Imported work is capped at this length in TTL tests, which does not affect shorter TTLs.
 pub const WORK_CUT: Duration = Duration::from_secs(1);
 
 pub struct Samples {
@@ -41,7 +40,7 @@ pub struct Samples {
     /// Whether hold times were measured elsewhere. Then work is drawn from these samples, and not
     /// from a distribution.
     pub are_given: bool,
-    /// The part of all purchases that may take longer than the ttl, from 0 to 1.
+    /// The fraction of purchases that may exceed the TTL.
     pub risk: f64,
 }
 
@@ -58,19 +57,18 @@ impl Samples {
         sample::quantile(&self.holds, q)
     }
 
-    /// The longest hold time that does not exceed a ttl, in ms.
+    /// The longest hold time that does not exceed a TTL, in ms.
     pub fn limit(&self, ttl: Duration) -> f64 {
         millis(self.lock.row().validity(ttl))
     }
 }
 
-/// A ttl in whole milliseconds, because lock services take no fractions.
+/// A TTL in whole milliseconds, because lock services take no fractions.
 pub fn ttl(ms: f64) -> Duration {
     Duration::from_millis((ms.ceil() as u64).max(1))
 }
 
-/// A ttl that was to be tried out: its name, its length, and what happened. `None` if it was too
-/// long to be tried.
+/// A candidate TTL: its label, its length and its result (`None` if too long to test).
 type Candidate = (&'static str, Duration, Option<Tried>);
 
 /// Checks that the purchases whose hold times were measured did not disturb each other.
@@ -100,13 +98,13 @@ pub fn quantiles(known: &Samples, part: &mut Part) {
     part.pictures.push(Picture::distribution("Hold time distribution", "ms", groups));
 }
 
-/// A ttl in the list of risks.
+/// A TTL in the list of risks.
 struct Listed {
     multiple: f64,
     ttl: Duration,
     /// How many hold times were longer.
     longer: Share,
-    /// The least and the greatest probability that a hold time is longer.
+    /// The confidence interval of the probability that a hold time is longer.
     bounds: (f64, f64),
 }
 
@@ -130,8 +128,8 @@ impl Listed {
     }
 }
 
-/// Lists how often each ttl would be exceeded, and chooses the shortest that keeps to the risk.
-/// Gives the answer in words, and the ttl if there is one.
+/// Lists how often each TTL would be exceeded, and chooses the shortest within the risk. Returns
+/// the conclusion, and the TTL if there is one.
 pub fn risks(known: &Samples) -> (Part, String, Option<Duration>) {
     let mut part = Part::new("Risk and cost of each TTL");
     let listed = MULTIPLES.map(|multiple| Listed::new(known, multiple));
@@ -176,7 +174,7 @@ pub fn risks(known: &Samples) -> (Part, String, Option<Duration>) {
     (part, format!("Cannot recommend a TTL. {why}."), None)
 }
 
-/// The probability that each ttl is exceeded, with its bounds.
+/// The probability that each TTL is exceeded, with its bounds.
 fn lines(known: &Samples) -> Curves {
     let names = ["measured", "lower bound (95%)", "upper bound (95%)"];
     let mut lines = names.map(|name| Curve { name: name.to_owned(), points: Vec::new() });
@@ -196,8 +194,8 @@ fn lines(known: &Samples) -> Curves {
     }
 }
 
-/// What the answer has to add if the recommended ttl was outlasted here far more often than the
-/// hold times say that were given.
+/// A caveat, if the recommended TTL was exceeded far more often than the imported hold times
+/// predict.
 pub fn doubt(known: &Samples, candidates: &[Candidate]) -> Option<String> {
     let (_, ttl, tried) = candidates.iter().find(|(which, ..)| *which == RECOMMENDED)?;
     let tried = tried.as_ref().filter(|_| known.are_given)?;
@@ -212,7 +210,7 @@ pub fn doubt(known: &Samples, candidates: &[Candidate]) -> Option<String> {
     })
 }
 
-/// Reports what happened under the ttls that were tried out, beside what was predicted.
+/// Reports what happened under the TTLs that were tried out, beside what was predicted.
 pub fn tried(known: &Samples, candidates: &[Candidate], part: &mut Part) {
     let rows = candidates.iter().map(|candidate| compare(known, candidate, part)).collect();
     let done = candidates.iter().filter_map(|(_, ttl, tried)| Some((*ttl, tried.as_ref()?)));
@@ -236,7 +234,7 @@ pub fn tried(known: &Samples, candidates: &[Candidate], part: &mut Part) {
     part.table(title, &columns, rows);
 }
 
-/// Checks the result of one ttl against its prediction, and gives its row of the table.
+/// Checks the result of one ttl against its prediction, and returns its row of the table.
 fn compare(known: &Samples, (which, ttl, tried): &Candidate, part: &mut Part) -> Vec<String> {
     let predicted = percent(Share::above(&known.holds, known.limit(*ttl)).ratio());
     let mut row = vec![format!("{ttl:?}, {which}"), predicted.clone()];
@@ -266,7 +264,7 @@ fn compare(known: &Samples, (which, ttl, tried): &Candidate, part: &mut Part) ->
     row
 }
 
-/// The control: a ttl that is too short must be seen to be exceeded.
+/// The control: a TTL that is too short must be seen to be exceeded.
 fn control(known: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
     let claim = "control: a TTL below p50 causes violations, and they are detected";
     let why = match candidate {
@@ -283,8 +281,8 @@ fn control(known: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
     part.unknown(claim, why);
 }
 
-/// The range of probabilities with which a ttl may be exceeded here. At least, the work alone takes
-/// longer than the ttl; at most, the work and all that the servers add to it do, acquire and
+/// The range of probabilities with which a TTL may be exceeded here. At least, the work alone takes
+/// longer than the TTL; at most, the work and all that the servers add to it do, acquire and
 /// release included. Both bounds allow for the uncertainty of the samples.
 fn allowed(known: &Samples, ttl: Duration, purchases: &[TimedPurchase]) -> (f64, f64) {
     let alone = Share::above(&known.works, millis(ttl));
@@ -308,17 +306,17 @@ fn is_wrong(known: &Samples, ttl: Duration, purchase: &TimedPurchase) -> bool {
     if violated { held_ms < known.limit(ttl) } else { work_ms > millis(ttl) }
 }
 
-/// A part of all as a percentage, with more digits if it is small.
+/// Formats a fraction as a percentage, with more digits if it is small.
 fn percent(ratio: f64) -> String {
     rounded(ratio, f64::round)
 }
 
-/// The greatest part that there may be, rounded up: less would be more than was found out.
+/// Formats an upper bound, rounded up so that it stays a bound.
 fn at_most(ratio: f64) -> String {
     rounded(ratio, |shown| (shown - NOISE).ceil())
 }
 
-/// A range of parts. None that is in it is lost by rounding.
+/// Formats an interval, rounded outward.
 fn range((low, high): (f64, f64)) -> String {
     format!("{} to {}", rounded(low, |shown| (shown + NOISE).floor()), at_most(high))
 }

@@ -26,14 +26,13 @@ impl Share {
         Self { k: (sorted.len() - below) as u64, n: sorted.len() as u64 }
     }
 
-    /// The part as a number from 0 to 1.
+    /// The fraction, from 0 to 1.
     pub fn ratio(self) -> f64 {
         self.k as f64 / self.n as f64
     }
 
-    /// The probabilities that are compatible with this share (Clopper and Pearson, Biometrika 26,
-    /// 1934). If `k` is 0 or `n`, there is doubt on one side only. For a doubt of 5 %, that bound
-    /// is close to 3/n: the rule of three.
+    /// The Clopper-Pearson interval (Biometrika 26, 1934). It is one-sided if `k` is 0 or `n`: at a
+    /// significance level of 5%, the bound is then close to 3/n (the rule of three).
     pub fn interval(self, doubt: f64) -> (f64, f64) {
         let is_one_sided = self.k == 0 || self.k == self.n;
         self.bounds(if is_one_sided { doubt } else { doubt / 2.0 })
@@ -46,8 +45,8 @@ impl Share {
         least <= high && most >= low
     }
 
-    /// The least probability with which `k` or more come with the chance `doubt`, and the greatest
-    /// with which `k` or fewer do. Both are quantiles of beta distributions.
+    /// The probabilities at which the upper and the lower binomial tail of `k` equal `doubt`. Both
+    /// are quantiles of beta distributions.
     fn bounds(self, doubt: f64) -> (f64, f64) {
         let (k, rest) = (self.k as f64, (self.n - self.k) as f64);
         let quantile = |a: f64, b: f64, part: f64| Some(Beta::new(a, b).ok()?.inverse_cdf(part));
@@ -67,7 +66,7 @@ mod tests {
         // These numbers are from Wilks, Annals of Mathematical Statistics 12, 1941.
         assert_eq!([samples_for(0.5), samples_for(0.9), samples_for(0.95)], [5, 29, 59]);
         assert_eq!([samples_for(0.99), samples_for(0.999)], [299, 2_995]);
-        // `--risk` begins where `--samples` ends.
+        // The lowest `--risk` must be provable with the highest `--samples`.
         assert!(samples_for(1.0 - 3e-6) <= 1_000_000 && samples_for(1.0 - 2.9e-6) > 1_000_000);
     }
 

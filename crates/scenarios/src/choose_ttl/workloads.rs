@@ -15,12 +15,12 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// A ttl that is longer than any measured hold time.
+/// A TTL that is longer than any measured hold time.
 const LONG_TTL: Duration = Duration::from_secs(60);
-/// How many products are sold at once to try out a ttl, and how many buyers compete for each.
+/// The number of products in a TTL test, and of clients per product.
 const PRODUCTS: usize = 4;
 const BUYERS: usize = 2;
-/// How long a buyer waits before it tries again to get the lock.
+/// The retry delay.
 const AGAIN_AFTER: Duration = Duration::from_millis(2);
 
 /// A purchase that got the lock.
@@ -28,19 +28,18 @@ const AGAIN_AFTER: Duration = Duration::from_millis(2);
 pub struct TimedPurchase {
     /// The work that was drawn for the purchase, in ms.
     pub work_ms: f64,
-    /// Time from asking for the lock until its release, in ms. The ttl must be longer than this.
+    /// Time from asking for the lock until its release, in ms. The TTL must be longer than this.
     pub held_ms: f64,
     pub outcome: Outcome,
     /// Whether the lease was seen to expire before the purchase was done.
     pub violated: bool,
 }
 
-/// A duration in ms, with its fraction.
 pub fn millis(duration: Duration) -> f64 {
     duration.as_secs_f64() * 1e3
 }
 
-/// What happened to purchases under a ttl.
+/// What happened to purchases under a TTL.
 #[derive(Debug, Default, Serialize)]
 pub struct Tried {
     pub ttl_ms: f64,
@@ -55,16 +54,16 @@ pub struct Tried {
 }
 
 impl Tried {
-    /// How many purchases took longer than the ttl.
+    /// How many purchases took longer than the TTL.
     pub fn violated(&self) -> usize {
         self.purchases.iter().filter(|purchase| purchase.violated).count()
     }
 }
 
-/// The pieces of work that were drawn, from which each buyer takes the next.
+/// The queue of work samples that all clients share.
 type WorkQueue<'a> = Mutex<std::slice::Iter<'a, Duration>>;
 
-/// Buys again and again, until there is no more work or nothing left to sell.
+/// Buys in a loop until the work or the stock runs out.
 async fn buy(
     shop: &Shop,
     order: &Order,
@@ -90,7 +89,7 @@ async fn buy(
             }
             outcome => purchases.push(TimedPurchase {
                 work_ms: millis(work),
-                // The buyer asked only once, so this has no waiting for others.
+                // There was a single attempt, so this excludes lock contention.
                 held_ms: millis(receipt.wait + receipt.hold),
                 outcome,
                 violated: receipt.violation.is_some(),
@@ -99,8 +98,8 @@ async fn buy(
     }
 }
 
-/// Tries to buy until the lock is free. Each try is an order of its own, so that the receipt has no
-/// time spent waiting for others.
+/// Retries until the lock is free. Each attempt is a separate order, so that the receipt excludes
+/// time spent waiting.
 async fn buy_when_free(shop: &Shop, order: &Order, delay: Duration) -> Receipt {
     loop {
         let order = Order { id: OwnerToken::random(), delay, ..order.clone() };
@@ -112,9 +111,8 @@ async fn buy_when_free(shop: &Shop, order: &Order, delay: Duration) -> Receipt {
     }
 }
 
-/// Carries out all this work under a very long ttl. Each buyer has a product of its own, so that
-/// none waits for another. If the user stops the scenario, each buyer ends the purchase that it has
-/// begun, and the rest of the work is left.
+/// Runs all work uncontended (one product per client) under a very long TTL. On interruption,
+/// purchases in flight finish and the rest is skipped.
 pub async fn measure(
     harness: &Harness,
     lock: StrategyId,
@@ -138,7 +136,7 @@ pub async fn measure(
     Ok(purchases.concat())
 }
 
-/// Sells `units` units under a ttl, to buyers who compete for them.
+/// Sells `units` units under a TTL, with contention.
 pub async fn contend(
     harness: &Harness,
     lock: StrategyId,

@@ -33,7 +33,7 @@ pub struct Cell {
 #[derive(Debug, Clone, Copy)]
 pub struct Load {
     pub buyers: u32,
-    /// For how long buyers start new purchases.
+    /// How long clients keep starting purchases.
     pub duration: Duration,
     pub work: Duration,
     pub ttl: Duration,
@@ -48,7 +48,7 @@ impl Load {
     /// The race of buyers under this load, for a product that does not sell out.
     pub fn race(&self, Cell { lock, policy }: Cell) -> Race {
         let Self { buyers, duration, work, ttl, base, cap, processes } = *self;
-        // Long enough for any lease that was left behind to end.
+        // Long enough for any lease that was left behind to expire.
         let (wait, max_retries) = (duration + ttl, u32::MAX);
         let patience =
             RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() };
@@ -67,45 +67,45 @@ pub struct Sample {
     pub purchases: usize,
     /// How many units were sold, by the ledger.
     pub sold: i64,
-    /// Sales per second whose buyers were told of them within the measured time.
+    /// Throughput: sales per second, confirmed within the measured time.
     pub sold_per_s: f64,
-    /// For each sale, how long the purchase took without its work, in ms.
+    /// The latency of each sale, excluding work, in ms.
     pub waits_ms: Vec<f64>,
     /// How long each purchase held its lock, in ms.
     pub holds_ms: Vec<f64>,
     /// The lock handoff latencies, in ms.
     pub hand_offs_ms: Vec<f64>,
-    /// The tries of all purchases, divided by the number of sales.
+    /// Attempts per sale.
     pub tries_per_sale: f64,
     /// How many units each buyer got.
     pub units: Vec<f64>,
     /// Jain's fairness index of the units per buyer.
     pub fairness: f64,
-    /// The longest time that a buyer was without a new unit, in ms.
+    /// The longest time that a client went without a sale, in ms.
     pub longest_ms: f64,
-    /// The processor time of Locklab per sale, including the buyers, in µs.
+    /// Locklab's CPU time per sale, including the clients, in µs.
     pub cpu_us: f64,
-    /// The processor time of the servers per sale, in µs.
+    /// The backends' CPU time per sale, in µs.
     pub servers_cpu_us: f64,
     /// How many more units were sold than were on sale, by the ledger.
     pub oversold: i64,
-    /// Units that were sold and that the stock still has, because a write overwrote their sale.
+    /// Sales whose stock decrement was overwritten.
     pub lost_updates: i64,
     /// How many purchases had a lease that expired before they were done.
     pub ttl_violated: usize,
-    /// How many purchases have an unknown end, or failed because of a server.
+    /// The number of purchases with an unknown outcome or a backend error.
     pub undecided: usize,
-    /// Why the first of these purchases has no decision.
+    /// The error of the first such purchase.
     pub error: Option<String>,
     pub did: Option<LockOutcome>,
-    /// Whether the audit is ok.
+    /// Whether the audit passed.
     pub ok: bool,
-    /// What the history cannot tell, in words.
+    /// Warnings about gaps in the history.
     pub gaps: Vec<String>,
     pub audit: Value,
 }
 
-/// The processor time used so far: by Locklab, and by the servers that the strategy needs.
+/// The CPU time so far of Locklab, and of the strategy's backends.
 type Used = [Option<Duration>; 2];
 
 impl Cell {
@@ -146,7 +146,7 @@ impl Cell {
         Ok(self.sum_up(load, run, &entries, &recorded, used))
     }
 
-    /// The purchases that make connections: one for each buyer, on a product that is not measured.
+    /// The warm-up purchases that open connections: one per client, on a separate product.
     pub async fn warm_up(self, harness: &Harness, load: &Load) -> Result<Vec<Plan>, ScenarioError> {
         let product = harness.put_on_sale("warm-up", self.lock, STOCK_MAX).await?;
         let race = load.race(Self { policy: RetryPolicy::Fixed, ..self });
@@ -183,7 +183,7 @@ impl Cell {
         let longest = (0..load.buyers).map(|buyer| {
             let own = || entries.iter().filter(move |entry| entry.buyer == buyer);
             let sold_ns = own().filter(|entry| entry.success).map(|entry| entry.ended_ns);
-            // Whoever still waited when the time was over waited until the end of that purchase.
+            // A client still waiting at the deadline waited until that purchase ended.
             let ended_ns = own().map(|entry| entry.ended_ns).fold(until_ns, u64::max);
             longest_gap(began_ns, sold_ns.collect(), ended_ns)
         });
@@ -222,7 +222,7 @@ impl Cell {
     }
 }
 
-/// The longest time without a sale, of all these sales between a beginning and an end.
+/// The longest interval without a sale between the start and the end.
 fn longest_gap(began_ns: u64, mut sold_ns: Vec<u64>, ended_ns: u64) -> u64 {
     sold_ns.extend([began_ns, ended_ns]);
     sold_ns.sort_unstable();
@@ -237,7 +237,7 @@ fn since(before: Used, after: Used) -> Used {
 mod tests {
     use super::*;
 
-    /// Buyers begin nothing new after 100 ns.
+    /// Clients start no purchase after 100 ns.
     #[test]
     fn who_waits_beyond_the_end_has_waited_for_all_that_time() {
         assert_eq!(longest_gap(10, vec![90, 30], 100), 60);

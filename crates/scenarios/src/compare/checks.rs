@@ -12,8 +12,7 @@ use locklab_shop::strategy::StrategyId;
 /// What a strategy promises under this load, if it is measured with these retry policies.
 pub fn promise(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Promise {
     let policy = match hardest(policies.iter().copied(), load.processes) {
-        // Buyers come again. If they still do when a lease has expired, that has the same effect as
-        // a retry.
+        // Clients loop. If they outlast a lease, the effect is that of a retry.
         RetryPolicy::None if load.duration > load.ttl => RetryPolicy::Fixed,
         policy => policy,
     };
@@ -43,7 +42,7 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
         seen += &format!("; runs with incomplete evidence: {} (first: {first})", gaps.len());
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
-    // `None` if buyers meet with any of the retry policies.
+    // `None` if clients contend under any of the retry policies.
     let apart = samples.iter().map(|it| load.race(it.cell).keeps_apart()).min().flatten();
     match promise {
         _ if sold == 0 => part.unknown(claim, "a run that sells nothing proves nothing"),

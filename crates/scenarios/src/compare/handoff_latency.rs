@@ -2,9 +2,9 @@
 
 use locklab_shop::history::{Record, lease::HeldLease, trace::Traces};
 
-/// The times from the end of a lease to the next grant, in ms: from when a holder sent its release
-/// to when the next holder knew of its grant. Only leases that exclude others count. A pair is left
-/// out if the first release was not recorded, or if the second grant came before it.
+/// The handoff latencies in ms: from a holder sending its release to the next holder receiving its
+/// grant. Only exclusive leases count. A pair is skipped if the release was not recorded, or came
+/// after the next grant.
 pub fn hand_offs(history: &[Record]) -> Vec<f64> {
     let traces = Traces::new(history);
     let mut leases: Vec<HeldLease<'_>> = traces.exclusive_leases().collect();
@@ -28,7 +28,7 @@ mod tests {
     /// The record of an order that had a lease from one time to another, or without an end.
     fn held(order: &str, from_ms: u64, until_ms: Option<u64>) -> Record {
         let mut events = vec![granted(from_ms * 1_000_000, order, None)];
-        // The answer to a release may arrive after the next buyer has the lock.
+        // The reply to a release may arrive after the next client has the lock.
         let late = |event: Event| Event { at_ns: event.at_ns + 50_000_000, ..event };
         events.extend(until_ms.map(|ms| late(released(ms * 1_000_000, None, "released"))));
         record(order, &format!("server of {order}"), &events)

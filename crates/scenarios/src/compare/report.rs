@@ -17,7 +17,7 @@ const UNKNOWN: &str = "–";
 
 /// The resolution of the servers' CPU time, in µs.
 const TICK_US: f64 = 10_000.0;
-/// How many ticks that clock must have counted, for one tick more or less not to matter much.
+/// The minimum number of ticks for the rounding error to be negligible.
 const TICKS_MIN: f64 = 5.0;
 
 /// Adds the figures of one strategy for each retry policy, with a sample for each run.
@@ -127,8 +127,8 @@ pub fn answer(samples: &[Sample]) -> Option<String> {
     most(&sold.collect::<Vec<_>>())
 }
 
-/// Says which of several sold most per second in its median run, if that was more than chance: its
-/// worst run must be better than the best run of any other.
+/// Names the entry with the highest median throughput, if the lead is significant: its worst run
+/// must beat the best run of every other.
 fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     let known = sold.iter().filter_map(|(name, runs)| Some((name, Summary::of(runs)?)));
     let known: Vec<(&String, Summary)> = known.collect();
@@ -153,8 +153,7 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     })
 }
 
-/// All runs, by strategy and retry policy. Where the policy makes no difference, what differs
-/// between runs is chance, and all of them are taken together.
+/// All runs, grouped by strategy and retry policy. Runs are pooled if the policy has no effect.
 fn rivals(samples: &[Sample]) -> Vec<Of<'_>> {
     let mut all: Vec<Of<'_>> = Vec::new();
     for it in samples {
@@ -206,8 +205,7 @@ impl Of<'_> {
         self.samples.iter().map(|it| of(it)).filter(|it| it.is_finite()).collect()
     }
 
-    /// What all sales took on average, in µs, by a clock that counts in ticks. `None` if it counted
-    /// too few of them.
+    /// The mean CPU time per sale, in µs. `None` if the clock counted too few ticks.
     fn ticked(&self, of: fn(&Sample) -> f64) -> Option<f64> {
         let known = self.samples.iter().filter(|it| of(it).is_finite());
         let sold: f64 = known.clone().map(|it| it.sold as f64).sum();
@@ -246,14 +244,14 @@ fn shown(number: f64) -> String {
 
 enum Sum {
     Median,
-    /// The median, with the least and the greatest value.
+    /// The median, with the minimum and maximum.
     Spread,
     Total,
-    /// The average of all sales, if the clock that counts in ticks can tell.
+    /// The mean over all sales, if the clock's resolution allows.
     Ticked,
 }
 
-/// A column of a table: its head, how runs are summed up, and the value of a run.
+/// A table column: its heading, its aggregation, and the value of a run.
 type Column = (&'static str, Sum, fn(&Sample) -> f64);
 
 const TABLES: [(&str, &[Column]); 4] = [

@@ -28,23 +28,23 @@ use locklab_shop::{
     strategy::{Family, StrategyId, server::Backend},
 };
 
-/// How long a lease lasts that is to outlive the failover.
+/// The TTL of a lease that must outlive the failover.
 pub const TTL: Duration = Duration::from_secs(300);
-/// For how long the second buyer asks for a lock that somebody holds.
+/// How long the second buyer retries a held lock.
 const ASKS: Duration = Duration::from_secs(1);
 
 /// Two labs that sell one product.
 pub struct Pair {
-    /// That of the first buyer, and that of the second.
+    /// The labs of the first and the second buyer.
     pub labs: Vec<Lab>,
     pub product: Product,
-    /// What the first buyer wants: one unit.
+    /// The first buyer's order: one unit.
     pub order: Order,
 }
 
 impl Pair {
-    /// Opens a lab for each buyer, whose lock service has this URL, and puts units on sale. If that
-    /// is a Postgres, it also has the stock. `configure` changes the configuration of both.
+    /// Opens a lab per buyer with its lock service at this URL, and puts units on sale. A
+    /// PostgreSQL lock service also holds the stock. `configure` applies to both labs.
     pub async fn open(
         context: &Context<'_>,
         (lock, units): (StrategyId, u64),
@@ -149,7 +149,7 @@ impl Pair {
     }
 }
 
-/// How a purchase ended, with its fencing token.
+/// Describes a purchase's outcome and fencing token.
 pub fn tell(receipt: &Receipt) -> String {
     let token = receipt.line().fencing_token;
     two_buyers::tell(receipt, token.map(|token| format!("fencing token {token}")))

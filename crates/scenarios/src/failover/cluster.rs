@@ -20,7 +20,7 @@ use locklab_locks::step::Step;
 use locklab_report::Part;
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
-/// How many keys of a slot are looked through for the lock. There are few.
+/// How many keys of a slot are scanned for the lock. There are few.
 const KEYS_MAX: &str = "100";
 
 /// Kills the primary before the lock is replicated, after it is, and before it is with `WAIT 1`.
@@ -38,7 +38,7 @@ pub async fn cluster(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
     Ok(())
 }
 
-/// Whether a node is the primary that has the slot of a key. Any other says who is.
+/// Whether a node is the primary for a key's slot. Other nodes reply with a redirect.
 async fn leads(node: &Embedded, key: &str) -> bool {
     ask::<Option<String>>(node, &["GET", key]).await.is_ok()
 }

@@ -17,11 +17,11 @@ use locklab_locks::step::Step;
 use locklab_report::{LockOutcome, Part};
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
-/// A Postgres with a standby.
+/// A PostgreSQL primary with a standby.
 struct Replicated {
     primary: Embedded,
     standby: Embedded,
-    /// What the standby follows the primary through.
+    /// The proxy on the replication link.
     link: Proxy,
     /// Routes clients to the current primary.
     front: Proxy,
@@ -69,7 +69,7 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     let is_met = seen.is_sold_once([Outcome::Sold; 2]);
     seen.check(part, claim, is_met);
     if is_met {
-        // The ledger has forgotten one of the two.
+        // The ledger has lost one of the two sales.
         part.did(StrategyId::PostgresRow.row().name, Some(LockOutcome::SoldTwice));
     }
     let claim = "with synchronous_standby_names, an unreplicated sale is never confirmed";
@@ -105,7 +105,7 @@ async fn sell(context: &Context<'_>, waits: bool, is_cut: bool) -> Result<Meetin
     pair.sum_up([first, second], postgres.roles, conditions).await
 }
 
-/// Locks of the database end with its primary.
+/// Database locks are lost with the primary.
 pub async fn locks(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the PostgreSQL primary while a lock is held");
     let advisory = StrategyId::PostgresAdvisory;

@@ -10,16 +10,16 @@ use locklab_embedded::Embedded;
 use locklab_report::timeline::{Lane, Mark, Shade, Span, Timeline};
 use locklab_shop::measure::clock;
 
-/// The letter for the death of a server.
+/// The marker for a killed server.
 pub const KILLED: char = 'K';
-/// The letter for a server that is cut off from the others.
+/// The marker for a partitioned server.
 pub const CUT_OFF: char = 'C';
 
 /// A lane for each server.
 pub struct PrimaryTimeline(Vec<Lane>);
 
 impl PrimaryTimeline {
-    /// Servers with these names, of which one takes the writes from now on.
+    /// Creates a lane per name, with `first` as the current primary.
     pub fn new(names: &[&str], first: usize) -> Self {
         let lane =
             |name: &&str| Lane { name: (*name).to_owned(), spans: Vec::new(), marks: Vec::new() };
@@ -28,14 +28,14 @@ impl PrimaryTimeline {
         roles
     }
 
-    /// A server takes the writes from now on.
+    /// Marks a server as primary from now on.
     pub fn begin(&mut self, server: usize) {
-        // Until something ends it.
+        // Open-ended for now.
         let span = Span { from_ns: clock::now_ns(), until_ns: u64::MAX, shade: Shade::Primary };
         self.0[server].spans.push(span);
     }
 
-    /// A server takes no more writes.
+    /// Marks a server as no longer primary.
     pub fn end(&mut self, server: usize) {
         if let Some(span) = self.0[server].spans.last_mut() {
             span.until_ns = clock::now_ns().min(span.until_ns);
@@ -55,7 +55,7 @@ impl PrimaryTimeline {
         Ok(())
     }
 
-    /// Something happens to a server.
+    /// Adds an event marker to a server's lane.
     pub fn mark(&mut self, server: usize, letter: char) {
         self.0[server].marks.push(Mark { at_ns: clock::now_ns(), letter });
     }

@@ -26,7 +26,7 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// How long a lease lasts that is to be renewed soon after the failover.
+/// The TTL of a lease that must be renewed soon after the failover.
 const SHORT: Duration = Duration::from_secs(9);
 /// How many grants are lost in the failover that rolls back the counter.
 const FORGOTTEN: usize = 3;
@@ -35,14 +35,14 @@ const FORGOTTEN: usize = 3;
 #[derive(Debug, Clone, Copy)]
 struct Case {
     lock: StrategyId,
-    /// How many replicas have to confirm that the lock was granted.
+    /// How many replicas have to acknowledge the lock.
     acked: u32,
     /// The replicas that the lock is not replicated to.
     cut: &'static [usize],
     /// The replicas that die together with the primary.
     lost: &'static [usize],
     /// Whether the first buyer works until its lease is lost. If not, it writes as soon as the
-    /// second buyer has had its answer.
+    /// second buyer has a response.
     works_on: bool,
 }
 
@@ -53,8 +53,8 @@ impl Case {
     }
 }
 
-/// Has both buyers come, and the primary die in between. Gives with it how long it took from the
-/// death until each buyer had its answer, in ms.
+/// Runs both buyers with a failover in between. Also returns the time from the kill to each buyer's
+/// response, in ms.
 async fn meet(context: &Context<'_>, case: Case) -> Result<(Meeting, [f64; 2]), ScenarioError> {
     let Case { lock, acked, cut, lost, works_on } = case;
     let mut redis = Replicated::start().await?;
@@ -87,7 +87,7 @@ async fn meet(context: &Context<'_>, case: Case) -> Result<(Meeting, [f64; 2]), 
     Ok((meeting, answered.map(millis)))
 }
 
-/// Carries out a case and its control, and draws the case. Meanwhile, `what` is shown as progress.
+/// Runs a case and its control, and draws the case. `what` is the progress message.
 async fn compare(
     context: &Context<'_>,
     part: &mut Part,
@@ -162,7 +162,7 @@ pub async fn watchdog(context: &Context<'_>, part: &mut Part) -> Result<(), Scen
     Ok(())
 }
 
-/// A grant is forgotten, and with it that its fencing token was issued.
+/// A grant is lost, which rolls back the fencing token counter.
 pub async fn fenced(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let heard = Case::of(StrategyId::Fenced);
     let cases = [Case { cut: &[0, 1], ..heard }, heard];
@@ -176,7 +176,7 @@ pub async fn fenced(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
     behind(context, part).await
 }
 
-/// Several grants are forgotten, so the counter is behind the numbers that the store has seen.
+/// Several grants are lost, so the counter falls behind the tokens that the store has seen.
 async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Rolling back the fencing token counter");
     let (lock, units) = (StrategyId::Fenced, FORGOTTEN as u64 + 1);
@@ -196,7 +196,7 @@ async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioEr
     let ended = |all: &[Receipt], outcomes: [Outcome; FORGOTTEN]| {
         all.iter().map(|receipt| receipt.outcome).eq(outcomes)
     };
-    // The last number is repeated, and so it is no older one.
+    // The last token is reissued, so it is not stale.
     let is_met = ended(&before, [Outcome::Sold; FORGOTTEN])
         && ended(&after, [Outcome::Fenced, Outcome::Fenced, Outcome::Sold])
         && recorded.is_exact(units);
@@ -214,7 +214,7 @@ async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioEr
     Ok(())
 }
 
-/// A sale in one step needs no lock, and is lost with its server all the same.
+/// An atomic sale needs no lock, but is still lost with its primary.
 pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the Redis primary after a sale");
     let (seen, heard) = try_join!(sell(context, &[0, 1]), sell(context, &[]))?;
@@ -223,7 +223,7 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     let is_met = seen.is_sold_once([Outcome::Sold; 2]) && !seen.recorded.verdict.gaps.is_empty();
     seen.check(part, claim, is_met);
     if is_met {
-        // The ledger has forgotten one of the two.
+        // The ledger has lost one of the two sales.
         part.did(StrategyId::Atomic.row().name, Some(LockOutcome::SoldTwice));
     }
     let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
@@ -231,8 +231,8 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     Ok(())
 }
 
-/// The first buyer buys the unit, the primary dies, and the second buyer comes. The replicas that
-/// are `cut` off do not hear of the sale.
+/// The first buyer buys the unit, the primary dies, and the second buyer comes. The sale is not
+/// replicated to `cut`.
 async fn sell(context: &Context<'_>, cut: &[usize]) -> Result<Meeting, ScenarioError> {
     let mut redis = Replicated::start().await?;
     let lock = StrategyId::Atomic;

@@ -27,8 +27,7 @@ use locklab_shop::strategy::StrategyId;
 /// The node that fails over.
 const SECOND: usize = 1;
 
-/// Lets nodes that have forgotten their votes vote at once, and then not before all leases have
-/// ended.
+/// Runs without a restart delay, then with one that outlasts all leases.
 pub async fn redlock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Failing over one of three Redlock nodes");
     let (mut seen, guarded) = try_join!(meet(context, Duration::ZERO), meet(context, TTL))?;

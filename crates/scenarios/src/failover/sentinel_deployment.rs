@@ -18,33 +18,33 @@ use locklab_embedded::{
 };
 
 const REPLICAS: usize = 2;
-/// How long a failover may take before the Sentinels try it again, in ms. Until the primary is gone
-/// it is longer, because they would also correct replicas that follow a proxy.
+/// Sentinel's `failover-timeout` in ms, before and after the primary is lost. It is longer before,
+/// or the Sentinels would reconfigure replicas that replicate through a proxy.
 const FAILOVER_MS: [&str; 2] = ["600000", "10000"];
 
-/// A Redis with replicas and Sentinels. All of them end when this is dropped.
+/// A Redis with replicas and Sentinels. All of them stop on drop.
 pub struct Replicated {
-    /// The first primary. Those who are cut off together with it know its own URL.
+    /// The first primary. Clients on its side of a partition use its direct URL.
     pub primary: Embedded,
-    /// What Sentinels reach the primary through, and everybody who asks them for it.
+    /// The proxy through which Sentinels and their clients reach the primary.
     pub front: Proxy,
     replicas: Vec<Replica>,
     sentinels: Vec<Embedded>,
     /// The URL that names the Sentinels.
     pub url: String,
-    /// Who took the writes, and when: the first primary, and then the replicas.
+    /// Which server was primary, and when: the first primary, then the replicas.
     pub roles: PrimaryTimeline,
 }
 
 pub struct Replica {
     place: RedisSpec,
     pub server: Embedded,
-    /// What the replica follows the primary through.
+    /// The proxy on the replication link.
     pub link: Proxy,
 }
 
 impl Replica {
-    /// Starts a replica, and waits until it has what the primary has.
+    /// Starts a replica, and waits until it has caught up.
     pub async fn start(primary: &RedisSpec) -> Result<Self, ScenarioError> {
         let (server, place) = server::start_beside(primary).await?;
         let link = Proxy::open(primary.address).await?;
@@ -115,8 +115,8 @@ impl Replicated {
         Ok(())
     }
 
-    /// Kills the primary, and these replicas with it. Waits until the Sentinels have made another
-    /// replica the primary. Those that were killed then follow it, with nothing in their memory.
+    /// Kills the primary and the `lost` replicas, and waits for the Sentinels to promote another.
+    /// The killed servers then rejoin as empty replicas.
     pub async fn fail_over(&mut self, lost: &[usize]) -> Result<(), ScenarioError> {
         let killed = lost.iter().map(|&at| (at + 1, &self.replicas[at].server));
         let killed: Vec<_> = killed.chain([(0, &self.primary)]).collect();
@@ -138,7 +138,7 @@ impl Replicated {
         self.roles.mark(0, CUT_OFF);
     }
 
-    /// Waits until a replica is the primary, and gives its address. Those that are lost cannot be.
+    /// Waits until a replica other than `lost` is promoted, and returns its address.
     pub async fn until_replaced(&mut self, lost: &[usize]) -> Result<SocketAddr, ScenarioError> {
         self.tell_sentinels("failover-timeout", FAILOVER_MS[1]).await?;
         let next = poll("a replica is promoted", async || {
@@ -154,7 +154,7 @@ impl Replicated {
         Ok(self.replicas[next].server.address())
     }
 
-    /// Waits until the first primary refuses writes.
+    /// Waits until the first primary rejects writes.
     pub async fn until_refused(&mut self) -> Result<(), ScenarioError> {
         let refuses = async || !takes_writes(&self.primary).await;
         until("the old primary rejects writes", refuses).await?;

@@ -16,9 +16,9 @@ use locklab_shop::{measure::clock::millis, outcome::Outcome, strategy::StrategyI
 
 /// The default of `min-replicas-max-lag`, in seconds.
 const LAG_DEFAULT: u32 = 10;
-/// Less than that: the first primary has given up before there is another one.
+/// A shorter lag, so that the old primary rejects writes before a new one is promoted.
 const LAG: u32 = 1;
-/// How long the Sentinels wait for a primary that has to give up first, in ms.
+/// Sentinel's `down-after-milliseconds` when the old primary must reject writes first.
 const DOWN_AFTER_MS: &str = "5000";
 
 /// What should stop a partitioned primary from accepting writes.
@@ -31,16 +31,16 @@ enum Guard {
     TooLate,
 }
 
-/// What was seen of a primary that was cut off.
+/// The observations of a partitioned primary.
 struct Split {
     meeting: Meeting,
-    /// For how long two servers took writes.
+    /// How long both primaries accepted writes.
     both: Duration,
-    /// From the cut until the first primary took no more writes, if it gave up in time.
+    /// The time from the partition until the old primary rejected writes, if it did so in time.
     refused: Duration,
 }
 
-/// Cuts the primary off, once for each guard.
+/// Partitions the primary, once per guard.
 pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Partitioning the Redis primary");
     let (mut unguarded, late) = try_join!(cut(context, Guard::None), cut(context, Guard::TooLate))?;
@@ -61,7 +61,7 @@ pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     Ok(())
 }
 
-/// Has the first buyer come on the side of the first primary, and the second on the other side.
+/// Runs the first buyer on the old primary's side of the partition, and the second on the other.
 async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError> {
     let mut redis = Replicated::start().await?;
     let lag = if guard == Guard::InTime { LAG } else { LAG_DEFAULT };
@@ -72,7 +72,7 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
     if guard == Guard::InTime {
         redis.tell_sentinels("down-after-milliseconds", DOWN_AFTER_MS).await?;
     }
-    // Who is cut off reaches no Sentinel, and stays where it is.
+    // The partitioned client reaches no Sentinel, so it stays with the old primary.
     let urls = [&*redis.primary.url(), &redis.url];
     let pair = Pair::open(context, (StrategyId::Safe, 1), urls, &|_| ()).await?;
     redis.cut_off();
@@ -99,7 +99,7 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
     if guard == Guard::None {
-        // The Sentinels find the first primary again, and tell it to follow the other.
+        // The Sentinels reach the old primary again, and demote it to a replica.
         redis.front.pass(Passes::All);
         redis.until_refused().await?;
         both = replaced.elapsed();

@@ -8,11 +8,11 @@ use locklab_shop::{stock::ledger::Tally, strategy::Expected};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Promise {
-    /// No unit is sold twice. Every run must show this.
+    /// No oversell, in every run.
     Exact,
-    /// No unit is sold twice, as long as no lease expires too early. Every run must show this.
+    /// No oversell in any run, as long as no lease expires early.
     ExactWithinTtl,
-    /// Units are sold twice. A single run that shows this is enough.
+    /// An oversell, in at least one run.
     Oversell,
 }
 
@@ -36,8 +36,8 @@ impl Promise {
         }
     }
 
-    /// Whether a race has shown anything. Perhaps nothing was sold, as when the votes of Redlock
-    /// were split; or an oversell that only happens sometimes did not happen.
+    /// Whether a race is conclusive. It is not if nothing was sold, as after a split Redlock vote,
+    /// or if an expected oversell did not occur.
     pub fn can_be_judged(self, tally: &Tally) -> bool {
         match self {
             Self::Exact | Self::ExactWithinTtl => tally.sold > 0,
@@ -53,8 +53,8 @@ impl Promise {
     }
 }
 
-/// Calls `run` with the number of the race until one shows something, [`RACES_MAX`] times at most.
-/// Gives the number of races, and the purchases and the record of the last one.
+/// Calls `run` with the race number until a race is conclusive, at most [`RACES_MAX`] times.
+/// Returns the number of races, and the purchases and final state of the last.
 pub async fn until_judged(
     race: &Race,
     promise: Promise,
@@ -92,7 +92,7 @@ fn tell(runs: &[Run]) -> String {
     };
     let count = if runs.len() == 1 { String::new() } else { format!("{} runs: ", runs.len()) };
     let (sold, initial) = (range(|run| run.sold), range(|run| run.initial_stock));
-    // After an oversell there are lost updates as well, which would say nothing new.
+    // An oversell implies lost updates, so they are not reported separately.
     let lost = match runs.iter().any(|run| !run.oversold && run.lost_updates > 0) {
         true => format!("lost updates: {}, ", range(|run| run.lost_updates)),
         false => String::new(),

@@ -23,19 +23,19 @@ pub struct Recorded {
     pub tally: Tally,
     pub history: Vec<Record>,
     pub verdict: Verdict,
-    /// How many further records there were, which the store no longer has.
+    /// The number of records that the store has dropped.
     pub dropped: u64,
     product: Product,
     lock: StrategyId,
 }
 
 impl Recorded {
-    /// Reads the store, after this lab has sent all its records there.
+    /// Flushes this lab's records, then reads the store.
     pub async fn of(lab: &Lab, product: &Product, lock: StrategyId) -> Result<Self, ScenarioError> {
         Self::of_all(std::slice::from_ref(lab), product, lock).await
     }
 
-    /// Reads the store, after each of these labs has sent all its records there.
+    /// Flushes the records of all these labs, then reads the store.
     pub async fn of_all(
         labs: &[Lab],
         product: &Product,
@@ -44,7 +44,7 @@ impl Recorded {
         Self::of_store(labs, product, lock, lock.row().store).await
     }
 
-    /// Reads a store from which units were sold under a lock that has its own stock elsewhere.
+    /// Reads a store other than the one that the lock's strategy normally uses.
     pub async fn of_store(
         labs: &[Lab],
         product: &Product,
@@ -57,7 +57,7 @@ impl Recorded {
             })
             .await?;
         }
-        // Any lab can read what all have sent. A history may be long, so it is read once.
+        // Any lab can read all records. A history may be long, so it is read once.
         let evidence = match labs.last() {
             Some(lab) => lab.shop().evidence(product, store).await?,
             None => None,
@@ -69,12 +69,12 @@ impl Recorded {
         Ok(Self { tally, history, verdict, dropped, product, lock })
     }
 
-    /// Whether the audit is ok, and exactly `sold` units were sold, none of them twice.
+    /// Whether the audit passed, and exactly `sold` units were sold with no oversell.
     pub fn is_exact(&self, sold: u64) -> bool {
         self.verdict.ok && self.tally.oversold() == 0 && self.tally.sold == sold as i64
     }
 
-    /// What was sold, and whether the audit is ok, in words.
+    /// A summary of the sales and the audit result.
     pub fn numbers(&self) -> String {
         numbers(&self.tally, self.verdict.ok)
     }
@@ -83,14 +83,14 @@ impl Recorded {
         json!(Audit { tally: self.tally, verdict: self.verdict.clone() })
     }
 
-    /// What the lock did; `None` if nothing was sold.
+    /// The lock's outcome; `None` if nothing was sold.
     pub fn did(&self) -> Option<LockOutcome> {
         let refused = EventKind::Fail { outcome: Outcome::Fenced };
         let mut events = self.history.iter().flat_map(|record| &record.events);
         LockOutcome::of(&self.tally, self.verdict.ok, events.any(|event| event.kind == refused))
     }
 
-    /// Adds to a part what the lock did, and all that was recorded.
+    /// Adds the lock's outcome and the recorded evidence to a part.
     pub fn show(&self, part: &mut Part, conditions: impl Serialize) {
         part.did(self.lock.row().name, self.did());
         part.evidence.push(json!({
@@ -106,7 +106,7 @@ impl Recorded {
     }
 
     /// A timeline with a lane for each order that had a lease; `None` if there was none. `name`
-    /// gives the name of an order. Orders without a name are numbered.
+    /// labels an order. Orders without a name are numbered.
     pub fn timeline(&self, name: impl Fn(&str) -> Option<String>) -> Option<Timeline> {
         from_history::timeline(&self.tally, &self.history, name)
     }
@@ -127,7 +127,7 @@ impl Recorded {
     }
 }
 
-/// Gives each order the name of its buyer, from these purchases.
+/// Maps each order to its buyer's name.
 pub fn buyers_of(entries: &[RunEntry]) -> impl Fn(&str) -> Option<String> + '_ {
     |id| {
         let of_order = entries.iter().find(|entry| entry.order_id == id);

@@ -17,8 +17,7 @@ use locklab_shop::{measure::clock, strategy::StrategyId};
 /// The process of a paused lock holder.
 pub struct Holder {
     processes: BuyerProcesses,
-    /// When the buyer was told to begin, in nanoseconds by the machine's clock. It was granted no
-    /// lock before.
+    /// When the buyer was started, in nanoseconds by the machine's clock. It held no lock before.
     pub began_ns: u64,
 }
 
@@ -38,20 +37,20 @@ impl Holder {
         Ok(Self { processes, began_ns })
     }
 
-    /// Sends a signal to the process. Gives the time at which that was done.
+    /// Signals the process, and returns the time of the signal.
     pub fn signal(&mut self, signal: Signal) -> Result<u64, ScenarioError> {
         self.processes.signal(0, signal)?;
         Ok(clock::now_ns())
     }
 
-    /// Waits until the purchase has ended, and gives its result.
+    /// Waits until the purchase has ended, and returns its result.
     pub async fn entry(mut self) -> Result<RunEntry, ScenarioError> {
         let entries = self.processes.entries().await?;
         self.processes.end().await?;
         only(entries, "the holder")
     }
 
-    /// Tells the process to end, and waits until it has.
+    /// Asks the process to exit, and waits for it.
     pub async fn end(self) -> Result<(), ScenarioError> {
         self.processes.end().await
     }

@@ -19,7 +19,7 @@ use crate::{
 use locklab_cli::{Config, OutputArgs, wants_ascii};
 use locklab_report::{CheckResult, Part, Report, Run, html, text::Text};
 
-/// Runs a scenario, shows its report, and gives the exit code.
+/// Runs a scenario, shows its report, and returns the exit code.
 pub async fn tell(
     config: &Config,
     output: &OutputArgs,
@@ -38,7 +38,7 @@ pub async fn tell(
     Ok(show(&report, output))
 }
 
-/// Checks that the page can be written, before the scenario runs. Makes a folder that is missing.
+/// Checks that the page can be written, before the scenario runs. Creates a missing folder.
 fn check(output: &OutputArgs) -> Result<(), ScenarioError> {
     let Some(path) = &output.html else { return Ok(()) };
     if fs::metadata(path).is_ok_and(|it| !it.is_file()) {
@@ -57,7 +57,7 @@ fn folder_of(path: &Path) -> &Path {
     path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
-/// Prints a report, writes its page, and gives the exit code.
+/// Prints a report, writes its page, and returns the exit code.
 fn show(report: &Report, output: &OutputArgs) -> u8 {
     let printed = match print(report, output) {
         // The reader has stopped early, as `head` does.
@@ -103,7 +103,7 @@ fn print(report: &Report, output: &OutputArgs) -> io::Result<()> {
     }
 }
 
-/// A text with what comes closest to each character that ASCII lacks.
+/// Replaces each non-ASCII character with its closest ASCII equivalent.
 fn in_ascii(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for character in text.chars() {
@@ -151,9 +151,9 @@ pub fn check_output(path: &Path) -> Result<(), ScenarioError> {
     written.map(drop).map_err(|error| refused("--output", path, &error))
 }
 
-/// Writes each run into a file, as the PHP lab did. `path` gets the run and a prefix, and gives the
-/// path of its file. The prefix is empty if each strategy has only one run. If a file cannot be
-/// written, the report says so, and is not lost as well.
+/// Writes each run to a file, as the PHP lab did. `path` maps a run and a prefix to its file; the
+/// prefix is empty if each strategy has one run. A write error is only noted in the report, so that
+/// the report is not lost too.
 pub fn write_runs(report: &mut Report, path: impl Fn(&Run, String) -> PathBuf) {
     let are_several = report.runs.0.iter().any(|run| run.run > 1);
     let write = |run: &Run| {

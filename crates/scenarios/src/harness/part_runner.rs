@@ -4,11 +4,10 @@ use crate::ScenarioError;
 use locklab_cli::{Config, EXIT_USAGE};
 use locklab_report::Part;
 
-/// Shows each part as often as the user asked for, until a signal. An error ends only the run in
-/// which it happens.
+/// Runs each part the requested number of times, or until a signal. An error ends only its own run.
 ///
 /// # Errors
-/// The flags make no sense together, or nothing at all could be shown.
+/// The flags conflict, or no part could run.
 pub async fn show_parts<N: Copy>(
     config: &Config,
     (names, runs): (&[N], u32),
@@ -32,7 +31,7 @@ pub async fn show_parts<N: Copy>(
                 part.name_run(run, first);
             }
             if run > 1 {
-                // They would look like those of the first run.
+                // Later runs would repeat the first run's pictures.
                 part.pictures.truncate(pictures);
             }
             if config.stop.is_cancelled() {

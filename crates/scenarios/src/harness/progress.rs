@@ -39,7 +39,7 @@ pub fn silence() {
 /// A scenario's current step, for the web page of a race.
 #[derive(Debug, Clone, Default)]
 pub struct Doing {
-    /// In words.
+    /// A description of the step.
     pub what: String,
     /// The strategy and the product for which buyers race now.
     pub on_sale: Option<(StrategyId, Product)>,
@@ -66,8 +66,7 @@ impl Progress {
         Self::show(ProgressBar::new(len), BAR, what)
     }
 
-    /// Progress that is sent to the people who watch a race on a web page, and not shown on a
-    /// terminal.
+    /// Progress that is published to a race's web page instead of a terminal.
     pub fn told(watched: ProgressHandle) -> Self {
         Self { bar: ProgressBar::hidden(), told: Some(watched), _lines: None }
     }

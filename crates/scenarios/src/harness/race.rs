@@ -20,7 +20,7 @@ use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::{RunEntry, counted};
 use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
 
-/// How often a race is repeated at most, until one shows something.
+/// The maximum number of races to get a conclusive one.
 pub const RACES_MAX: u32 = 20;
 
 /// A race for a product of its own.
@@ -41,7 +41,7 @@ pub struct Race {
 }
 
 impl Race {
-    /// Whether there is a unit for every buyer, so that none can be sold twice.
+    /// Whether there is a unit for every buyer, so that an oversell is impossible.
     pub fn has_enough(&self) -> bool {
         u64::from(self.buyers) <= self.units
     }
@@ -52,8 +52,8 @@ impl Race {
         has_line && self.processes <= 1
     }
 
-    /// Why buyers do not meet in this race, whatever the lock does. An exact sale then says nothing
-    /// of the lock. `None`: they meet.
+    /// Why buyers cannot contend in this race, so that no oversell proves nothing about the lock.
+    /// `None` if they can.
     pub fn keeps_apart(&self) -> Option<&'static str> {
         if self.buyers < 2 {
             return Some("a single client has no contention. Raise --concurrency");
@@ -68,7 +68,7 @@ impl Race {
         Order { delay, ttl, patience, ..Order::of(self.lock, product.clone()) }
     }
 
-    /// Runs the race once. Gives all purchases, and what was recorded. The order of the buyers and
+    /// Runs the race once. Returns all purchases and the final state. The order of the buyers and
     /// their random delays depend on `seed`.
     pub async fn run(
         &self,
@@ -93,7 +93,7 @@ pub fn who(count: u32, processes: u32, [one, many]: [&str; 2]) -> String {
     }
 }
 
-/// Lets buyers race, in this process or, if `processes` is more than 1, in new ones. Gives their
+/// Runs the buyers in this process or, if `processes` is more than 1, in new ones. Returns their
 /// purchases, sorted by buyer.
 pub async fn run(
     harness: &Harness,

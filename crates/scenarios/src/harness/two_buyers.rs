@@ -21,12 +21,12 @@ use locklab_shop::{
     outcome::Outcome,
 };
 
-/// The pause between two tries of the second buyer.
+/// The second buyer's retry delay.
 pub const BASE: Duration = Duration::from_millis(20);
 
-/// A first buyer who has come to a step of the purchase, or has had an answer before.
+/// The first buyer, paused at a step of the purchase or finished before it.
 pub struct First {
-    /// Whether the buyer has come to that step.
+    /// Whether the buyer reached that step.
     pub has_come: bool,
     purchase: JoinHandle<(Receipt, Instant)>,
     faults: Arc<FaultMetrics>,
@@ -55,7 +55,7 @@ impl First {
         self.purchase.is_finished()
     }
 
-    /// Lets the buyer go on. Gives its receipt, and when it had that.
+    /// Resumes the buyer. Returns its receipt and the time of completion.
     pub async fn end(self) -> Result<(Receipt, Instant), ScenarioError> {
         self.faults.end_pauses();
         Ok(self.purchase.await.map_err(io::Error::other)?)
@@ -66,13 +66,13 @@ impl First {
 pub struct Meeting {
     /// The receipt of the buyer who came first, and that of the other one.
     pub receipts: [Receipt; 2],
-    /// What both were told, in words.
+    /// A description of each buyer's outcome.
     pub told: [String; 2],
-    /// What the ledger and the history say.
+    /// The final state of the ledger and the history.
     pub recorded: Recorded,
     /// Who held the lock, and when.
     pub timeline: Option<Timeline>,
-    /// Under which conditions that was.
+    /// The conditions of the run.
     pub conditions: Value,
 }
 
@@ -87,7 +87,7 @@ impl Meeting {
         self.ended([Outcome::Sold; 2]) && two_held && self.recorded.tally.oversold() == 1
     }
 
-    /// Whether the unit is sold once by the ledger, and the buyers had these answers.
+    /// Whether the ledger has exactly one sale, and the buyers had these outcomes.
     pub fn is_sold_once(&self, answers: [Outcome; 2]) -> bool {
         self.ended(answers) && self.recorded.is_exact(1)
     }
@@ -97,7 +97,7 @@ impl Meeting {
         self.is_sold_once([Outcome::Sold, Outcome::Busy])
     }
 
-    /// Adds a check of how it ended, what the lock did, and all that was recorded.
+    /// Adds a check of the result, the lock's outcome and the recorded evidence.
     pub fn check(&self, part: &mut Part, claim: impl Into<String>, is_met: bool) {
         let [first, second] = &self.told;
         let numbers = self.recorded.numbers();
@@ -115,7 +115,7 @@ impl Meeting {
     }
 }
 
-/// The outcome of a purchase, and in brackets what else matters of it.
+/// The outcome of a purchase, with an optional detail in parentheses.
 pub fn tell(receipt: &Receipt, detail: Option<String>) -> String {
     let outcome = <&str>::from(receipt.outcome);
     detail.map_or_else(|| outcome.to_owned(), |detail| format!("{outcome} ({detail})"))

@@ -18,11 +18,11 @@ const LONGEST: Duration = Duration::from_secs(60);
 /// How long a stopped race may take to write its report.
 const SUMS_UP: Duration = Duration::from_secs(2);
 
-/// Carries out the scenario of a command line, in a lab that is open. If it takes too long, it is
-/// stopped, and the report shows what was found until then.
+/// Runs a command line's scenario in an open lab. If it takes too long, it is stopped, and the
+/// report shows what was found until then.
 ///
 /// # Errors
-/// The command line is not valid, or the scenario could not be carried out.
+/// The command line is not valid, or the scenario could not run.
 ///
 /// # Cancellation
 /// Dropping the future ends the scenario, and its processes.

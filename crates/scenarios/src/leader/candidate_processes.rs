@@ -15,7 +15,7 @@ use crate::{
 use locklab_report::timeline::Mark;
 use locklab_shop::{measure::clock, shop::leader::LeaderEvent};
 
-/// How many leaders are stopped at most, until one is hit in the middle of its work.
+/// The maximum number of attempts to pause a leader in the middle of a job.
 const STOPS_MAX: u32 = 3;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -26,7 +26,7 @@ pub enum LeaderFault {
     Resign,
 }
 
-/// What was done to a leader, and what happened then.
+/// A fault injected into a leader, and the resulting handover.
 #[derive(Debug, Clone, Copy)]
 pub struct Handover {
     pub fault: LeaderFault,
@@ -36,12 +36,12 @@ pub struct Handover {
     pub late: Option<Late>,
 }
 
-/// What happens to work that a leader finishes when another one already leads.
+/// The outcome of a stale leader's write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Late {
-    /// The store has accepted the work.
+    /// The store accepted the write.
     Accepted,
-    /// The store has refused the work, because it has seen a newer leader.
+    /// The store rejected the write, because it has seen a newer fencing token.
     Fenced,
     /// The leader was not stopped in the middle of any work.
     Missed,
@@ -51,7 +51,7 @@ pub struct Election {
     candidates: BuyerProcesses,
     /// The plan that every candidate gets.
     plan: Plan,
-    /// What was done to each candidate, and when.
+    /// The faults injected into each candidate, with their times.
     marks: Vec<Vec<Mark>>,
     leader: usize,
     from_ns: u64,
@@ -61,7 +61,7 @@ pub struct Election {
 pub struct Ended {
     /// When the election began, in nanoseconds by the machine's clock.
     pub from_ns: u64,
-    /// When all candidates were told to resign, in nanoseconds by the machine's clock.
+    /// When all candidates were asked to resign, in nanoseconds by the machine's clock.
     pub until_ns: u64,
     /// The process of each candidate, and what was done to it.
     pub lanes: Vec<(Pid, Vec<Mark>)>,
@@ -85,7 +85,7 @@ impl Election {
         Ok(election)
     }
 
-    /// Adds a candidate. When this returns, the candidate stands for election.
+    /// Adds a candidate. When this returns, the candidate is campaigning.
     async fn join(&mut self) -> Result<(), ScenarioError> {
         let index = self.candidates.hire()?;
         self.marks.push(Vec::new());
@@ -94,8 +94,8 @@ impl Election {
         self.candidates.say(index, &Said::Start { at_ns: clock::now_ns() }).await
     }
 
-    /// Waits until a candidate sends a message that `is_it` accepts. It gets the number of the
-    /// candidate, the time, and what happened to the candidate, or `None` if that is only ready.
+    /// Waits for a message that `is_it` accepts. It gets the candidate's number, the time and the
+    /// event, which is `None` for the ready message.
     async fn until(
         &mut self,
         what: &str,
@@ -115,14 +115,14 @@ impl Election {
         self.candidates.until(what, see).await
     }
 
-    /// Notes that something is done to a candidate now.
+    /// Records a fault injected into a candidate now.
     fn mark(&mut self, candidate: usize, letter: char) -> u64 {
         let at_ns = clock::now_ns();
         self.marks[candidate].push(Mark { at_ns, letter });
         at_ns
     }
 
-    /// Kills the leader, stops the next one, and tells the one after that to resign.
+    /// Kills the leader, pauses the next one, and makes the third resign.
     pub async fn round(&mut self) -> Result<Vec<Handover>, ScenarioError> {
         let mut handovers = Vec::new();
         for fault in [LeaderFault::Kill, LeaderFault::Stop, LeaderFault::Resign] {
@@ -131,7 +131,7 @@ impl Election {
         Ok(handovers)
     }
 
-    /// Does something to the leader, and waits until another one leads and has done some work.
+    /// Injects a fault into the leader, and waits until another one leads and has done some work.
     async fn inject(&mut self, fault: LeaderFault) -> Result<Handover, ScenarioError> {
         let leader = self.leader;
         let since_ns = match fault {
@@ -152,7 +152,7 @@ impl Election {
         Ok(Handover { fault, gap, late: None })
     }
 
-    /// Stops leaders until one is hit in the middle of its work, [`STOPS_MAX`] times at most.
+    /// Pauses leaders until one is caught in the middle of a job, at most [`STOPS_MAX`] times.
     async fn stop_at_work(&mut self) -> Result<Handover, ScenarioError> {
         let mut stops = 1;
         loop {
@@ -164,7 +164,7 @@ impl Election {
         }
     }
 
-    /// Stops the leader in the middle of its work, until another one has done some.
+    /// Pauses the leader in the middle of a job, until its successor has completed one.
     async fn stop(&mut self) -> Result<(Duration, Late), ScenarioError> {
         let (seen_ns, leader) = (clock::now_ns(), self.leader);
         let begins = |by, at_ns, career| {
@@ -192,7 +192,7 @@ impl Election {
         Ok((gap, late))
     }
 
-    /// Waits until a leader that was elected after `since_ns` works. Gives the time to its
+    /// Waits until a leader that was elected after `since_ns` works. Returns the time to its
     /// election.
     async fn followed(&mut self, since_ns: u64) -> Result<Duration, ScenarioError> {
         let is_next = |_, at_ns, career| {

@@ -14,8 +14,8 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// Checks something by the history. If some of it was `dropped`, that may have shown the opposite,
-/// unless this is `certain` whatever it was.
+/// Adds a check based on the history. If records were `dropped`, it is inconclusive unless the
+/// result is `certain` without them.
 fn check(
     part: &mut Part,
     claim: &str,
@@ -91,8 +91,8 @@ pub fn judge(
     part.evidence.extend(history.iter().filter_map(|record| serde_json::to_value(record).ok()));
 }
 
-/// How many fencing tokens there were. Also whether each belonged to one process, and each later
-/// leader had a greater one.
+/// The number of fencing tokens, and whether each had one owner and they increased with each
+/// leader.
 fn epochs(traces: &Traces<'_>) -> (usize, bool) {
     let mut epochs: BTreeMap<u64, (u64, BTreeSet<&str>)> = BTreeMap::new();
     for lease in traces.iter().flat_map(Trace::leases) {
@@ -106,14 +106,13 @@ fn epochs(traces: &Traces<'_>) -> (usize, bool) {
     (epochs.len(), one_each && in_order && !epochs.is_empty())
 }
 
-/// A timeline with a lane for each process: when it was the leader, and when it only believed to
-/// be.
+/// A timeline with a lane for each process: when it was the leader, and when a stale one.
 fn timeline(ended: &Ended, traces: &Traces<'_>) -> Timeline {
     let leases: Vec<_> = traces.iter().flat_map(Trace::leases).collect();
     let lanes = ended.lanes.iter().map(|(pid, marks)| {
         let prefix = format!("{pid}-");
         let own = leases.iter().filter(|lease| lease.origin.server.starts_with(&prefix));
-        // A leader that is killed cannot record its last piece of work.
+        // A leader that is killed cannot record its last job.
         let killed = marks.iter().find(|mark| mark.letter == 'K').map(|mark| mark.at_ns);
         let last = own.clone().max_by_key(|lease| lease.at_ns).zip(killed);
         let last = last.into_iter().map(|(lease, killed_ns)| Span {

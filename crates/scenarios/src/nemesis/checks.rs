@@ -20,31 +20,31 @@ use locklab_shop::{
 
 /// How long to wait for a lock that should be free.
 const HELD_MAX: Duration = Duration::from_secs(4);
-/// How many findings of each kind are kept of each strategy.
+/// The maximum number of findings kept per kind and strategy.
 const TOLD_MAX: usize = 1_000;
 
 /// The findings on one strategy.
 #[derive(Default)]
 pub struct Record {
     pub lock: StrategyId,
-    /// What buyers were told of all its products, summed up.
+    /// The client-side totals over all its products.
     pub count: Count,
     /// How many ledgers were read, and how many were lost.
     pub ledgers: (u64, u64),
-    /// What is not as it should be.
+    /// The invariant violations.
     pub breaches: Vec<(Violation, String)>,
-    /// How many products were oversold although nothing was promised for them.
+    /// The number of products oversold while no guarantee applied.
     pub excused: u64,
     /// Leaked locks: without a holder, but impossible to acquire.
     pub stuck: Vec<String>,
-    /// Why some products could not be judged. On a busy machine, an answer may take too long. That
-    /// says nothing about the other products, and a long run goes on.
+    /// Why some products could not be audited, such as a timeout on a busy machine. Other products
+    /// are unaffected, and the run continues.
     pub unjudged: Vec<String>,
-    /// Products that may still change, because some of their purchases have an unknown end.
+    /// Products that may still change, because some of their purchases have an unknown outcome.
     pub open: Vec<Arc<Batch>>,
 }
 
-/// Judges every product that is no longer on sale.
+/// Audits every product that is no longer on sale.
 pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<(), ScenarioError> {
     let settled = records.iter_mut().zip(&workload.stalls).enumerate();
     let settled = settled.map(async |(number, (record, stall))| {
@@ -54,7 +54,7 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
             if batch.count.lock().all == 0 {
                 continue;
             }
-            // Every buyer of a product holds it.
+            // Each client that is buying the product holds a reference.
             let is_left = async || Arc::strong_count(&batch) == 1;
             if until("all purchases of the product have finished", is_left).await.is_err() {
                 let why = format!("a purchase of {} did not finish; {AGAIN}", batch.product);
@@ -63,7 +63,7 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
             }
             let row = stall.lock.row();
             if at == last && row.family == Family::Lock && !may_stick(row) {
-                // Nobody holds the lock any more, so it can be acquired.
+                // The lock has no holder any more, so acquiring it must succeed.
                 let mut buyer = Buyer::new(workload, number, 0);
                 if buyer.purchase(stall, &batch, HELD_MAX).await
                     == PurchaseResult::Not(Outcome::Busy)
@@ -78,7 +78,7 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
     join_all(settled).await.into_iter().collect()
 }
 
-/// Judges products again whose purchases had an unknown end: they may have been sold since.
+/// Audits products with unknown outcomes again: those purchases may have completed since.
 pub async fn look_again(workload: &Workload, records: &mut [Record]) -> Result<(), ScenarioError> {
     for record in records {
         for batch in std::mem::take(&mut record.open) {
@@ -103,7 +103,7 @@ impl Record {
             }
             audited => audited?,
         };
-        // A ledger that has lost sales says nothing against those who were told of them.
+        // A rolled-back ledger cannot disprove confirmed sales.
         let is_rewound = effect.is_some_and(|effect| effect.rewinds_ledger(row));
         let audited = audited.filter(|_| !is_rewound);
         let count = batch.count.lock().clone();
@@ -122,11 +122,10 @@ impl Record {
                 }
             }
             (Some(_), false) => {}
-            // A later fault has taken the ledger.
+            // A later fault has destroyed the ledger.
             (None, false) => return Ok(()),
         }
-        // An answer has told a buyer that its lease expired too early, so the promise does not hold
-        // for this product.
+        // A response reported an expired lease, so the guarantee does not apply to this product.
         let is_void = count.outlived > 0 && (LATE.contains(&row.expected) || may_stick(row));
         let is_promised =
             !is_control(row) && !is_void && effect.is_none_or(|effect| effect.spares(row));
@@ -143,7 +142,7 @@ impl Record {
         Ok(())
     }
 
-    /// Keeps a finding. A product that is judged again may show the same once more.
+    /// Records a finding. A repeated audit may report the same one again.
     fn note(&mut self, breach: Violation, seen: String) {
         let of_kind = self.breaches.iter().filter(|(it, _)| *it == breach).count();
         let found = (breach, seen);

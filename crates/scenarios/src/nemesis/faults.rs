@@ -14,23 +14,23 @@ pub struct FaultEffect {
     /// The kind of server that the fault hits. `None`: Locklab itself, and so every strategy.
     pub server: Option<Backend>,
     pub act: Act,
-    /// The promises that the fault makes void, for strategies that use the server.
+    /// The guarantees that the fault voids for strategies that use the server.
     voids: &'static [Expected],
-    /// Whether the store loses its ledger. Then only what buyers were told can be checked.
+    /// Whether the store loses its ledger. Then only the responses can be checked.
     forgets: bool,
-    /// Whether the store loses the last sales that it has confirmed, and sells on. That is beyond
-    /// what any strategy promises which sells from it.
+    /// Whether the store loses its last confirmed sales and keeps serving. No strategy that uses it
+    /// guarantees anything then.
     rewinds: bool,
 }
 
 /// What is done to a server.
 #[derive(Debug, Clone, Copy)]
 pub enum Act {
-    /// So many of its nodes are stopped, killed or cut off, and come back.
+    /// This many nodes are paused, killed or partitioned, and then recover.
     Go(usize, How),
-    /// The proxies in front of all its nodes let only this pass.
+    /// The proxies of all its nodes switch to this mode.
     Pass(Passes),
-    /// Redis makes its clients wait.
+    /// Redis pauses its clients.
     Pause,
     /// Redis runs one command that blocks it for the whole fault.
     Sleep,
@@ -39,9 +39,9 @@ pub enum Act {
     Command(&'static [&'static str], &'static [&'static str]),
     /// The database repeatedly terminates all sessions.
     EndSessions,
-    /// One process of Postgres is killed, and the others with it.
+    /// One PostgreSQL process is killed, which takes the others down.
     Crash,
-    /// etcd says that its space is used up.
+    /// etcd raises its NOSPACE alarm.
     Alarm,
     /// The wall clock of Redis is set ahead by this much, and stays there.
     StepClock(Duration),
@@ -49,12 +49,12 @@ pub enum Act {
     FailOver,
 }
 
-/// The faults whose effects have to be seen in a run. They come first, so that short runs have them
-/// too, and purchases then take so long that some are under way when the fault begins.
+/// The faults whose effects a run must observe. They come first, so that short runs include them,
+/// and use slow purchases, so that some are in flight when the fault begins.
 pub const WANTED: [FaultName; 2] = [FaultName::LocklabStop, FaultName::RedisReplies];
-/// The promises that are void if a write can arrive after its lease has expired.
+/// The guarantees that are void if a write can arrive after its lease has expired.
 pub const LATE: &[Expected] = &[Expected::ExactWithinTtl, Expected::ExactWhileRenewed];
-/// The promises that are void if a write can arrive after the session with its lock has ended.
+/// The guarantees that are void if a write can arrive after the session with its lock has ended.
 const UNHELD: &[Expected] = &[Expected::ExactWhileConnected];
 const LATE_OR_UNHELD: &[Expected] =
     &[Expected::ExactWithinTtl, Expected::ExactWhileRenewed, Expected::ExactWhileConnected];
@@ -128,13 +128,13 @@ impl FaultEffect {
         self.server.is_none_or(|server| uses.contains(&server))
     }
 
-    /// Whether a strategy still promises to sell nothing twice during this fault.
+    /// Whether a strategy still guarantees no oversell during this fault.
     pub fn spares(&self, strategy: &Strategy) -> bool {
         let is_void = may_stick(strategy) || self.voids.contains(&strategy.expected);
         !(self.rewinds_ledger(strategy) || self.hits(strategy) && is_void)
     }
 
-    /// Whether the ledger of a strategy lacks sales that buyers were told of.
+    /// Whether a strategy's ledger loses confirmed sales.
     pub fn rewinds_ledger(&self, strategy: &Strategy) -> bool {
         self.rewinds && self.server == Some(strategy.store.into())
     }
@@ -145,12 +145,12 @@ impl FaultEffect {
     }
 }
 
-/// Whether the lock of a strategy may stay for ever if its holder dies, as is listed of it.
+/// Whether a strategy is documented to leak its lock if the holder crashes.
 pub fn may_stick(strategy: &Strategy) -> bool {
     strategy.expected == Expected::OversellsOrSticks
 }
 
-/// Whether a strategy oversells from two servers even without a fault. The judge must notice that.
+/// Whether a strategy oversells from two servers even without a fault. The checks must detect that.
 pub fn is_control(strategy: &Strategy) -> bool {
     matches!(strategy.expected, Expected::Oversells | Expected::ExactOnOneServer)
 }
@@ -164,8 +164,8 @@ pub struct Drawn {
     pub length: Duration,
 }
 
-/// Draws faults without end, in an order that depends on `seed`: each comes once before any comes
-/// again, those of [`WANTED`] first. They last for two to four ttls.
+/// An endless sequence of faults, shuffled by `seed`: each occurs once before any repeats, those of
+/// [`WANTED`] first. Each lasts two to four TTLs.
 pub fn draw(seed: u64, names: Vec<FaultName>, ttl: Duration) -> impl Iterator<Item = Drawn> {
     let mut rng = SmallRng::seed_from_u64(seed);
     let (mut names, mut next) = (names, 0);
@@ -204,10 +204,10 @@ mod tests {
         assert_eq!(draw(1, Vec::new(), Duration::from_secs(1)).next(), None);
     }
 
-    /// Strategies with fencing, or without a lock, keep their promise during every fault.
+    /// Strategies with fencing, or without a lock, keep their guarantee during every fault.
     #[test]
     fn no_fault_voids_every_guarantee() {
-        // The store forgets sales, which no lock can prevent.
+        // The store loses sales, which no lock can prevent.
         for name in FaultName::all().filter(|name| *name != FaultName::RedisFailover) {
             for lock in
                 [StrategyId::Fenced, StrategyId::Etcd, StrategyId::Atomic, StrategyId::Queue]

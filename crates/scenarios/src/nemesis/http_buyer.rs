@@ -19,22 +19,22 @@ use locklab_locks::{token::OwnerToken, wait::RetryPolicy};
 use locklab_shop::outcome::Outcome;
 
 pub const TTL: Duration = Duration::from_secs(1);
-/// How long a buyer works between reading and writing the stock.
+/// The work between reading and writing the stock.
 const WORK: Duration = Duration::from_millis(1);
-/// How long it works if the fault has to strike while buyers work.
+/// The work if a fault must hit purchases in flight.
 const LONG_WORK: Duration = Duration::from_millis(400);
 /// The response timeout. A paused server responds late.
 const ANSWER: Duration = Duration::from_secs(6);
 /// How long a purchase with an idempotency key is retried.
 const PERSISTENCE: Duration = Duration::from_secs(30);
-/// Pause of a buyer who got no useful answer.
+/// The backoff after a failed request.
 const REST: Duration = Duration::from_millis(50);
-/// The part of the known sales that are sent once more, to check the answer.
+/// The fraction of confirmed sales that are replayed to check idempotency.
 const DOUBTED: f64 = 0.1;
-/// The types of problems that an answer with status 503 may name.
+/// The problem types that a 503 response may have.
 const HONEST: [&str; 3] = ["unavailable", "overload", "draining"];
 
-/// What a buyer learned about a purchase.
+/// The outcome of a purchase, as the client sees it.
 #[derive(Debug, PartialEq, Eq)]
 pub enum PurchaseResult {
     /// The purchase is sold, under this order id.
@@ -49,7 +49,7 @@ pub enum PurchaseResult {
     Unsure,
 }
 
-/// The fields of an answer that buyers read.
+/// The fields of a response that the client reads.
 #[derive(Deserialize)]
 struct Reply {
     outcome: Outcome,
@@ -57,7 +57,7 @@ struct Reply {
     ttl_violated: Option<bool>,
 }
 
-/// The fields of an error that buyers read.
+/// The fields of an error that the client reads.
 #[derive(Deserialize, Default)]
 #[serde(default)]
 struct Problem {
@@ -65,7 +65,7 @@ struct Problem {
     detail: String,
 }
 
-/// A buyer, with its connections to the servers.
+/// A client, with its connections to the servers.
 pub struct Buyer {
     pub workload: Arc<Workload>,
     /// The index of its strategy in the workload.
@@ -94,8 +94,7 @@ impl Buyer {
                 PurchaseResult::Sold { .. } => {}
                 PurchaseResult::Not(Outcome::SoldOut) | PurchaseResult::Absent => {
                     let renewed = workload.renew(stall, &batch, batch.fault);
-                    // This only fails if the name of the new product is not valid, which is no
-                    // concern of a buyer.
+                    // This fails only for an invalid product name, which the client can ignore.
                     enough.run_until_cancelled(renewed).await;
                 }
                 _ => time::sleep(REST).await,
@@ -103,8 +102,7 @@ impl Buyer {
         }
     }
 
-    /// Makes one purchase, and gives what the buyer learned in the end. The purchase waits for its
-    /// lock for `wait` at most.
+    /// Makes one purchase, waiting at most `wait` for the lock, and returns its final outcome.
     pub async fn purchase(
         &mut self,
         stall: &StrategyProducts,
@@ -132,7 +130,7 @@ impl Buyer {
         {
             time::sleep(REST).await;
             told = match self.ask(batch, &path, key.as_ref()).await {
-                // An earlier try may still have sold it.
+                // An earlier attempt may still have sold it.
                 PurchaseResult::Nobody if was_unsure => PurchaseResult::Unsure,
                 told => told,
             };
@@ -167,7 +165,8 @@ impl Buyer {
                 stall.note_sale(began);
             }
             PurchaseResult::Unsure => count.unknown += 1,
-            // If an earlier try was unsure, it may have sold before the store forgot the product.
+            // An earlier attempt with an unknown outcome may have sold before the store lost the
+            // product.
             PurchaseResult::Absent => count.unknown += u64::from(was_unsure),
             PurchaseResult::Not(outcome) => count.fenced += u64::from(*outcome == Outcome::Fenced),
             PurchaseResult::Nobody => {}

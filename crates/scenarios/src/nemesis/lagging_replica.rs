@@ -21,13 +21,13 @@ use locklab_embedded::{
 
 /// The replication lag at the time of the failover.
 const LAG: Duration = Duration::from_millis(500);
-/// The Sentinels are only to do what they are told, for other faults also silence the primary.
+/// Disables automatic failover, because other faults also make the primary unresponsive.
 const NEVER_MS: &str = "86400000";
 
 /// A replica, and the Sentinels that tell clients which server is the primary.
 pub struct Standby {
     replica: Embedded,
-    /// What the replica follows the primary through.
+    /// The proxy on the replication link.
     link: Proxy,
     sentinels: Vec<Embedded>,
     /// The URL that names the Sentinels.
@@ -56,7 +56,7 @@ impl Standby {
     pub async fn take_over(&self, primary: &Node, ends: Instant) -> Result<(), ScenarioError> {
         let first = primary.server()?;
         if let Some((front, _)) = primary.front() {
-            // As a replica, it is to be known by the address at which clients find it.
+            // As a replica, it must announce the address that clients use.
             let port = front.port().to_string();
             ask::<()>(first, &["CONFIG", "SET", "replica-announce-port", &port]).await?;
         }
@@ -71,19 +71,19 @@ impl Standby {
         self.follow(&self.replica, self.link.address).await
     }
 
-    /// Has a server follow the one at this address, and waits until it has the same data.
+    /// Makes a server a replica of this address, and waits until it has caught up.
     async fn follow(&self, server: &Embedded, primary: SocketAddr) -> Result<(), ScenarioError> {
         sentinel::follow(server, primary).await?;
         until("the replica has caught up", async || sentinel::has_data(server).await).await
     }
 
-    /// Has the Sentinels make the only replica the primary, as soon as they know it.
+    /// Makes the Sentinels promote the only replica, once they have discovered it.
     async fn fail_over_to(&self, replica: &Embedded) -> Result<(), ScenarioError> {
         poll("the replica is promoted", async || {
             if takes_writes(replica).await {
                 return Ok(Some(()));
             }
-            // Refused while the last failover goes on, or while the replica is not known yet.
+            // Rejected during the previous failover, or until the replica is discovered.
             sentinel::fail_over(&self.sentinels[0]).await.ok();
             Ok(None)
         })

@@ -5,40 +5,40 @@ use std::collections::{BTreeMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 
-/// How many different wrong answers are counted apart.
+/// The maximum number of distinct invalid responses that are counted separately.
 const WRONGS_MAX: usize = 20;
 
-/// What buyers were told of a product, summed up.
+/// The client-side totals for a product.
 #[derive(Debug, Clone, Default, Serialize)]
 pub struct Count {
     pub units: u64,
-    /// How many purchases were told that they are sold.
+    /// The number of confirmed sales.
     pub sold: u64,
-    /// How many purchases ended without anybody knowing whether they were sold.
+    /// The number of purchases with an unknown outcome.
     pub unknown: u64,
     pub all: u64,
-    /// How many purchases were told that their lease had expired too early.
+    /// The number of responses that reported an expired lease.
     pub outlived: u64,
-    /// How many writes the store refused because they came too late.
+    /// The number of stale writes that the store rejected.
     pub fenced: u64,
     /// Sales whose first response was lost, and that a retry confirmed.
     pub unheard: u64,
     /// The order ids of the sales. Each belongs to one buyer.
     #[serde(skip)]
     pub sales: HashSet<String>,
-    /// Answers that no buyer may ever get, and how often they came.
+    /// Invalid responses, with their counts.
     pub wrongs: BTreeMap<String, u64>,
 }
 
-/// What `/audit` says of a product.
+/// The `/audit` response for a product.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Audited {
     pub ok: bool,
-    /// Units left, by the stock.
+    /// The remaining stock.
     pub stock: i64,
     /// Units on sale at the last reset.
     pub initial: i64,
-    /// Units sold, by the ledger.
+    /// Units sold, according to the ledger.
     pub sold: i64,
     /// Each finding, in words.
     pub evidence: Vec<String>,
@@ -47,18 +47,18 @@ pub struct Audited {
 /// A kind of finding against a strategy or a server.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Violation {
-    /// The ledger has fewer sales than buyers were told, or more than can be.
+    /// The ledger has fewer sales than were confirmed, or more than are possible.
     Ledger,
-    /// `/audit` says ok although the numbers do not add up.
+    /// `/audit` passes although the numbers do not add up.
     Audit,
-    /// A buyer got an answer that no buyer may ever get.
+    /// A client got an invalid response.
     Told,
-    /// A unit was sold twice, or the stock has forgotten a sale.
+    /// An oversell or a lost update.
     Twice,
 }
 
 impl Count {
-    /// Counts a sale. Two buyers must never be told the same order id.
+    /// Counts a sale. Two clients must never get the same order id.
     pub fn sell(&mut self, sale: String) {
         self.sold += 1;
         if !self.sales.insert(sale) {
@@ -66,7 +66,7 @@ impl Count {
         }
     }
 
-    /// Counts a wrong answer. If there are too many kinds, further ones are counted together.
+    /// Counts an invalid response. If there are too many kinds, further ones are counted together.
     pub fn wrong(&mut self, told: String) {
         let is_kept = self.wrongs.len() < WRONGS_MAX || self.wrongs.contains_key(&told);
         let told = if is_kept { told } else { "other invalid responses".to_owned() };
@@ -84,8 +84,8 @@ impl Count {
         self.unheard += other.unheard;
     }
 
-    /// Gives all findings, each with what was seen. If the ledger is lost, what buyers were told is
-    /// compared with the units on sale.
+    /// Returns all violations with their evidence. If the ledger is lost, confirmed sales are
+    /// compared with the initial stock.
     pub fn judge(&self, audited: Option<&Audited>) -> Vec<(Violation, String)> {
         let mut found: Vec<(Violation, String)> = self
             .wrongs

@@ -19,10 +19,10 @@ use locklab_report::{
 };
 use locklab_shop::strategy::{Strategy, server::Store};
 
-/// Why nothing is known if the run ended before a product was judged.
+/// The reason given if the run ended before any product was audited.
 const NOTHING: &str = "no product was audited; increase --for";
 
-/// Adds all results to a part. `faults` are those that could have come.
+/// Adds all results to a part. `faults` are those that could have been injected.
 pub fn tell(
     part: &mut Part,
     workload: &Workload,
@@ -100,7 +100,7 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     }
 }
 
-/// What was seen of each breach of this kind.
+/// The evidence for each violation of this kind.
 fn found<'a>(records: &'a [Record], breach: &Violation) -> Vec<&'a String> {
     let all = records.iter().flat_map(|record| &record.breaches);
     all.filter(|(it, _)| it == breach).map(|(_, seen)| seen).collect()
@@ -167,8 +167,8 @@ fn check_promise(part: &mut Part, record: &Record) {
     }
 }
 
-/// Checks that certain things did happen: otherwise the run would prove nothing about them. Those
-/// are left out that cannot happen with the faults and strategies that the user has chosen.
+/// Coverage checks: unless these events occurred, the run proves nothing about them. Skips those
+/// that the selected faults and strategies cannot cause.
 fn check_sometimes(
     part: &mut Part,
     records: &[Record],
@@ -205,8 +205,7 @@ fn row(record: &Record) -> Vec<String> {
     iter::once(lock.row().name.to_owned()).chain(numbers).collect()
 }
 
-/// A table of how long each strategy took to sell again after each fault. If a fault came several
-/// times, it has the longest time.
+/// A table of each strategy's recovery time per fault. A repeated fault shows its maximum.
 fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
     let locks: Vec<&Strategy> = records.iter().map(|record| record.lock.row()).collect();
     let mut names: Vec<FaultName> = phases.iter().map(|phase| phase.drawn.name).collect();

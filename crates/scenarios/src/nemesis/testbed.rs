@@ -41,13 +41,13 @@ use locklab_shop::{
     strategy::{StrategyId, server::Backend},
 };
 
-/// How many Locklab servers sell.
+/// The number of Locklab instances.
 pub const LOCKLABS: usize = 2;
-/// How long sessions of ZooKeeper last after their Locklab server has died.
+/// The ZooKeeper session timeout.
 const SESSION: Duration = Duration::from_secs(2);
-/// The pause between the repetitions of an action that is repeated during a fault.
+/// The interval of an action that is repeated during a fault.
 const AGAIN: Duration = Duration::from_millis(250);
-/// Why a fault cannot be caused that would hit a server which is not there.
+/// The reason for skipping a fault whose backend is not running.
 const UNUSED: &str = "none of the strategies uses the server that it would hit";
 
 /// All servers.
@@ -58,13 +58,13 @@ pub struct Testbed {
     locklabs: Vec<Embedded>,
     pub versions: Vec<ServerVersion>,
     environment: Vec<(&'static str, String)>,
-    /// Where buyers find these servers, and the products that they sell.
+    /// The addresses and products that clients use.
     pub workload: Arc<Workload>,
 }
 
 impl Testbed {
     /// Starts the servers that these strategies need. Those that are not installed are left out,
-    /// together with the strategies that need them, and come back with the reason.
+    /// together with the strategies that need them, and are returned with the reason.
     pub async fn open(
         config: &Config,
         locks: &[StrategyId],
@@ -122,8 +122,8 @@ impl Testbed {
         Ok((testbed, absent))
     }
 
-    /// Starts a Locklab server in this place. The last one learns from the Sentinels where Redis
-    /// is, if there are any.
+    /// Starts the Locklab instance with this index. The last one finds Redis through the Sentinels,
+    /// if there are any.
     async fn start_locklab(&self, at: usize) -> Result<Embedded, ScenarioError> {
         let mut environment = self.environment.clone();
         if let Some(standby) = self.standby.as_ref().filter(|_| at == LOCKLABS - 1) {
@@ -133,7 +133,7 @@ impl Testbed {
         Ok(locklab::start(&environment, is_ready).await?)
     }
 
-    /// Waits until every Locklab server says that a strategy is available.
+    /// Waits until every Locklab instance reports that a strategy is available.
     pub async fn until_available(&self, lock: StrategyId) -> Result<(), ScenarioError> {
         let name = lock.row().name;
         for server in &self.locklabs {
@@ -162,7 +162,7 @@ impl Testbed {
             .then_some((fake_clock::MISSING, true))
     }
 
-    /// Carries out a fault from its beginning to its end.
+    /// Injects a fault, and heals it when its time is up.
     pub async fn suffer(&mut self, drawn: &Drawn) -> Result<(), ScenarioError> {
         let Drawn { name, victim, length } = *drawn;
         let (effect, ends) = (FaultEffect::of(name), Instant::now() + length);
@@ -238,7 +238,7 @@ impl Testbed {
         Ok(())
     }
 
-    /// Stops Locklab servers and continues them; or kills them and starts others in their place.
+    /// Pauses and resumes Locklab instances, or kills and replaces them.
     async fn lose_locklabs(
         &mut self,
         act: Act,
@@ -265,7 +265,7 @@ impl Testbed {
         Ok(())
     }
 
-    /// Waits until every Locklab server is ready. False if one is not in time.
+    /// Waits until every Locklab instance is ready. Returns false on timeout.
     pub async fn is_well(&self) -> bool {
         let ready = self.locklabs.iter().map(|server| async {
             poll("it is ready", async || Ok(http_client::check(server.address()).await.ok())).await
@@ -278,7 +278,7 @@ impl Testbed {
     }
 }
 
-/// The numbers of the `most` servers that are hit, out of `count`. The first of them was drawn.
+/// The indices of the `most` affected servers out of `count`, starting at a random `first`.
 fn victims(first: usize, most: usize, count: usize) -> impl Iterator<Item = usize> {
     (0..most.min(count)).map(move |next| (first + next) % count)
 }
@@ -292,7 +292,7 @@ async fn again(ends: Instant, what: impl AsyncFn() -> io::Result<()>) -> Result<
     Ok(())
 }
 
-/// Starts the servers of one kind. Gives the URL with which Locklab servers find them.
+/// Starts the servers of a backend, and returns them with the URL for Locklab.
 async fn start(backend: Backend) -> Result<(Vec<Node>, String), ScenarioError> {
     let nodes = match backend {
         Backend::Redis => {

@@ -23,26 +23,26 @@ use locklab_lab::http_client::ask;
 use locklab_report::timeline::{Shade, Span};
 use locklab_shop::{measure::clock, strategy::StrategyId};
 
-/// How many units a product has. They are few, so that buyers often race for the last ones.
+/// The stock of a product. It is small, so that clients often race for the last units.
 const UNITS: u64 = 50;
-/// A product may have up to so many times these units. Each product that waits to be judged adds
-/// them once, so that there are fewer ledgers to read when the judge falls behind quick buyers.
+/// The maximum multiple of that stock. Each product that awaits its audit adds one, so that there
+/// are fewer ledgers to read when audits fall behind.
 const TIMES_MAX: usize = 8;
-/// The longest wait for the answer to a question.
+/// The timeout of a request that is not a purchase.
 const QUESTION: Duration = Duration::from_secs(5);
-/// How many ledgers are asked for at once. A server reads the history of one product at a time, and
-/// there are two servers. Further questions would wait there for longer than they may take.
+/// The audit concurrency. Each of the two instances reads one history at a time, so further
+/// requests would time out in its queue.
 const LEDGERS_AT_ONCE: usize = 2;
 /// Sales that are at most this far apart are drawn as one span, in nanoseconds.
 const STRETCH_NS: u64 = 250_000_000;
 
-/// Everything that buyers share.
+/// The state that all clients share.
 pub struct Workload {
     /// The addresses of the Locklab servers. One that was killed comes back at another address.
     pub servers: RwLock<Vec<SocketAddr>>,
     pub stalls: Vec<StrategyProducts>,
     ledgers: Semaphore,
-    /// How many ledgers were asked for, by which the servers take turns.
+    /// The number of audit requests, for round-robin over the instances.
     asked: AtomicUsize,
 }
 
@@ -50,23 +50,21 @@ pub struct Workload {
 pub struct StrategyProducts {
     pub lock: StrategyId,
     batch: RwLock<Arc<Batch>>,
-    /// Products that were on sale before, and are not judged yet.
+    /// Earlier products that await their audit.
     pub past: Mutex<Vec<Arc<Batch>>>,
-    /// Held while the next product is put on sale, so that only one buyer does that.
+    /// Held while the next product is put on sale, so that only one client does that.
     turn: tokio::sync::Mutex<()>,
     /// The times during which something was sold.
     pub sales: Mutex<Vec<Span>>,
-    /// When the last fault ended, and how long it took until something was sold again to a buyer
-    /// who came afterwards.
+    /// When the last fault ended, and the time until the first sale that began after it.
     pub healed: Mutex<Option<(Instant, Option<Duration>)>>,
 }
 
-/// A product, and what buyers were told of it.
+/// A product and its client-side totals.
 pub struct Batch {
     pub product: String,
     /// The fault during which it is on sale, if there is one.
     pub fault: Option<FaultName>,
-    /// What buyers were told, summed up.
     pub count: Mutex<Count>,
 }
 
@@ -140,8 +138,8 @@ impl Workload {
         }
         let (lock, mut number) = (stall.lock.row().name, 0);
         let units = UNITS * (stall.past.lock().len() + 1).min(TIMES_MAX) as u64;
-        // If the reply to a reset was lost, the reset may still come later, when others already
-        // buy. So each try has another product.
+        // A reset whose reply was lost may still run after purchases have begun, so each attempt
+        // uses a new product.
         let next = loop {
             let next = Batch::new(stall.lock, fault, units)?;
             let path = format!("/reset?product={}&stock={units}&lock={lock}", next.product);
@@ -157,7 +155,7 @@ impl Workload {
         Ok(true)
     }
 
-    /// Asks `/audit` about a product. `None` if the store has lost it.
+    /// Fetches `/audit` for a product. `None` if the store has lost it.
     pub async fn audit(
         &self,
         lock: StrategyId,

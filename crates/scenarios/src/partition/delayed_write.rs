@@ -23,10 +23,10 @@ use locklab_shop::{
     strategy::{StrategyId, server::Backend},
 };
 
-/// How long a lease lasts: for a much shorter time than a buyer waits for an answer.
+/// The lease TTL, which is much shorter than the backend timeout.
 const TTL: Duration = Duration::from_secs(1);
 
-/// Shows that the held-back write is accepted, refused, or never arrives, depending on the lock.
+/// Shows that the delayed write is accepted, rejected, or never arrives, depending on the lock.
 pub async fn ghost(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let safe = "control: with `safe`, the stale write is accepted and oversells";
     let watchdog = "control: with `watchdog`, the stale write is accepted and oversells";
@@ -50,8 +50,8 @@ pub async fn ghost(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     Ok(())
 }
 
-/// Two buyers want the same unit. The first writes into a network that has stopped. If it
-/// `gives_up`, the network works again only after it has closed its connection.
+/// Two buyers want the same unit, and a partition delays the first one's write. If it `gives_up`,
+/// the partition heals only after it has closed its connection.
 async fn meet(
     context: &Context<'_>,
     lock: StrategyId,

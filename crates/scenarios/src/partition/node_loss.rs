@@ -131,8 +131,8 @@ async fn go_away(
     Ok(Outage { tried, recovery, recorded })
 }
 
-/// Checks that purchases went on. These are the purchases since servers had gone. On a busy
-/// machine, everything may have been sold by then, which shows nothing.
+/// Checks that purchases succeeded after the nodes failed. On a busy machine, the product may have
+/// sold out before, which is inconclusive.
 pub fn check_sales(part: &mut Part, claim: String, since: &[Attempt], is_met: bool) {
     if since.iter().all(|it| it.outcome == Outcome::SoldOut) {
         part.unknown(claim, "the stock sold out before the fault; increase --purchases");

@@ -28,10 +28,10 @@ use locklab_shop::{
 /// Which servers fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Target {
-    /// The server to which Locklab sends its commands.
+    /// The server to which Locklab is connected.
     Used,
     Leader,
-    /// So many that the others cannot go on.
+    /// Enough servers to lose the quorum.
     Majority,
 }
 
@@ -108,14 +108,14 @@ impl Ensemble {
             .await
     }
 
-    /// The indices of the servers that are meant, of those that were not killed.
+    /// The indices of the targeted servers, among those still alive.
     async fn find(&self, who: Target, how: How) -> Result<Vec<usize>, ScenarioError> {
         let is_living = |at: &usize| self.servers[*at].server().is_ok();
         let mut living: Vec<usize> = (0..SERVERS).filter(is_living).collect();
         let found = match who {
             Target::Majority => {
                 if how != How::Cut {
-                    // The one that is left alone cannot go on.
+                    // The remaining server has no quorum.
                     living.pop();
                 }
                 return Ok(living);
@@ -146,7 +146,7 @@ impl Ensemble {
             Progress::spinner(format!("Selling with `{}` while {what}", lock.row().name));
         self.until_available().await?;
         let shop = Arc::clone(self.lab.shop());
-        // Servers that have just come back may still have to elect a leader.
+        // Servers that have just recovered may still have to elect a leader.
         let reset = async || Ok(shop.reset(&product, args.purchases, Some(lock)).await.ok());
         poll("the product can be reset", reset).await?;
         let patience = || RetryOptions {
@@ -170,8 +170,8 @@ impl Ensemble {
         } else {
             let mut tried = clients.leave().await?;
             tried.retain(|it| it.ended >= broken);
-            // A ZooKeeper session first has to find another server. Purchases fail in the meantime,
-            // and say so.
+            // A ZooKeeper session must first reconnect to another server. Purchases fail until
+            // then.
             let may_fail = lock == StrategyId::Zookeeper;
             let claim = if may_fail { "purchases continue" } else { "no purchase fails" };
             let is_well = |it: &Attempt| {
@@ -179,7 +179,7 @@ impl Ensemble {
             };
             let is_met = tried.iter().all(is_well) && sold(&tried).count() > 0;
             let claim = format!("when {what}, {claim}");
-            // No lock outlives its lease, so an election that takes longer shows nothing.
+            // No lock outlives its lease, so an election that takes longer is inconclusive.
             let is_outlived = |it: &Attempt| {
                 it.outcome == Outcome::Lost && it.ended.duration_since(it.began) >= args.ttl
             };
@@ -197,7 +197,7 @@ impl Ensemble {
         for &at in &gone {
             self.servers[at].come_back(how).await?;
         }
-        // Without a majority, nobody could buy the rest until now.
+        // The remaining stock could not be sold without a quorum.
         clients.leave().await?;
         let recorded = Recorded::of(&self.lab, &product, lock).await?;
         let claim = format!("when {what}, every unit is sold exactly once");

@@ -27,10 +27,10 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// The nodes that are cut off when the first buyer comes; and the third of the nodes that remain.
+/// The nodes that are partitioned when the first buyer arrives, and the last of the other three.
 const CUT: [usize; 2] = [3, 4];
 const THIRD: usize = 2;
-/// How much further than the ttl clocks are stepped.
+/// How much further than the TTL clocks are stepped.
 const BEYOND: Duration = Duration::from_secs(5);
 
 /// What happens while the first buyer works.
@@ -45,7 +45,7 @@ enum Fault {
     StockSteps,
 }
 
-/// A node that has voted crashes and forgets its vote. With a restart delay, it does not vote again
+/// A node that has voted crashes and loses its vote. With a restart delay, it does not vote again
 /// before the lease has expired.
 pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     for (is_control, delay) in [(true, Duration::ZERO), (false, context.args.restart_delay)] {
@@ -72,7 +72,7 @@ pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
     Ok(())
 }
 
-/// The clock of a node is stepped by more than the ttl, so that its key expires too early.
+/// The clock of a node is stepped by more than the TTL, so that its key expires too early.
 pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let (lock, step_ms) = (StrategyId::Redlock, (context.args.ttl + BEYOND).as_millis() as u64);
     let stepped_claim = format!(
@@ -122,8 +122,8 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     Ok(())
 }
 
-/// Two buyers want the same unit, from two labs. Two nodes are cut off when the first buyer comes,
-/// and are back when the second one does.
+/// Two buyers want the same unit, from two labs. Two nodes are partitioned for the first buyer, and
+/// reachable for the second.
 async fn meet(
     context: &Context<'_>,
     testbed: &mut Testbed,
@@ -186,7 +186,7 @@ async fn meet(
     Ok(Meeting { receipts, told, recorded, timeline, conditions })
 }
 
-/// How a purchase ended, with the votes for its lock.
+/// Describes a purchase's outcome and the votes for its lock.
 fn tell(receipt: &Receipt) -> String {
     let votes = receipt.votes.map(|Votes { granted, refused, failed }| {
         format!("votes: {granted} granted, {refused} rejected, {failed} failed")
@@ -194,7 +194,7 @@ fn tell(receipt: &Receipt) -> String {
     two_buyers::tell(receipt, votes)
 }
 
-/// Steps a clock by more than this ttl, so that all leases expire.
+/// Steps a clock by more than this TTL, so that all leases expire.
 fn step(clock: Option<&mut Clock>, ttl: Duration) -> io::Result<()> {
     clock.ok_or(io::ErrorKind::NotFound)?.step(ttl + BEYOND)
 }

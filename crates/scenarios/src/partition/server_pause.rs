@@ -25,10 +25,10 @@ use locklab_shop::{
 
 /// How long the injected fault pauses buyers, so that their server can be stopped meanwhile.
 const PAUSE: Duration = Duration::from_secs(5);
-/// The pause between two tries of the other server's buyers.
+/// The retry delay of the other server's buyers.
 const BASE: Duration = Duration::from_millis(50);
 
-/// Shows that the writes of a stopped server are accepted or refused, depending on the lock.
+/// Shows that the writes of a paused server are accepted or rejected, depending on the lock.
 pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let testbed = context.open(Wanted { all: true, ..context.wanted() }).await?;
     let mut locks = Vec::new();
@@ -68,7 +68,7 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         let (name, product) = (lock.row().name, product(lock));
         let (status, body) = reply.map_err(io::Error::other)?.map_err(io::Error::other)?;
         let reply: Value = serde_json::from_slice(&body).map_err(io::Error::other)?;
-        // A question about the audit makes the server send its records to the store.
+        // An audit request makes the server flush its records.
         let audit = format!("/audit/{product}?lock={name}");
         ask(stale.address(), Method::GET, &audit).await.map_err(io::Error::other)?;
         let recorded = Recorded::of_all(&testbed.labs, &product, lock).await?;

@@ -16,7 +16,7 @@ use locklab_shop::strategy::server::Backend;
 
 /// How many nodes Redlock has.
 pub const NODES: usize = 5;
-/// The longest wait for a node. It is long, so that a busy machine does not look like a fault.
+/// The node timeout. It is long, so that a busy machine does not look like a fault.
 pub const NODE_TIMEOUT: Duration = Duration::from_millis(500);
 /// The history size for a product: buyers retry often during an outage.
 pub const HISTORY: u32 = 10_000;
@@ -24,7 +24,7 @@ pub const HISTORY: u32 = 10_000;
 /// What kind of servers a part needs.
 #[derive(Debug, Clone, Copy)]
 pub struct Wanted {
-    /// How long a node does not vote after it was restarted and has forgotten its locks.
+    /// How long a restarted node, which has lost its locks, does not vote.
     pub restart_delay: Duration,
     /// Whether the clocks of the stock's Redis and of the third node can be stepped.
     pub clocks: bool,
@@ -92,13 +92,13 @@ impl Testbed {
         until("all nodes vote", async || self.labs.iter().all(|lab| voters(lab) == NODES)).await
     }
 
-    /// Closes the labs, which ends all servers.
+    /// Closes the labs, which stops all servers.
     pub async fn close(self) {
         join_all(self.labs.into_iter().map(|lab| lab.close())).await;
     }
 }
 
-/// How many nodes vote, by what a lab knows.
+/// The number of voting nodes, as a lab sees it.
 pub fn voters(lab: &Lab) -> usize {
     lab.backends().redlock.as_ref().map_or(0, |nodes| nodes.voters())
 }

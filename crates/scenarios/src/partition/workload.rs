@@ -20,7 +20,7 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// How long the work of a buyer takes: enough for servers to break while purchases run.
+/// The work per purchase: long enough for faults to hit purchases in flight.
 const WORK: Duration = Duration::from_millis(10);
 /// How many purchases are observed when each of them must fail.
 const WATCHED: usize = 20;
@@ -33,7 +33,7 @@ pub struct Attempt {
     pub began: Instant,
     pub ended: Instant,
     pub outcome: Outcome,
-    /// What the nodes of the lock answered at the last try, if several grant it together.
+    /// The nodes' votes in the last attempt, for a quorum lock.
     pub votes: Option<Votes>,
     pub failure: Option<String>,
 }
@@ -41,7 +41,7 @@ pub struct Attempt {
 /// All buyers of the default product.
 pub struct Clients {
     attempts: watch::Receiver<Vec<Attempt>>,
-    /// They end when this is dropped.
+    /// Aborted on drop.
     _buyers: JoinSet<()>,
 }
 
@@ -75,7 +75,7 @@ impl Clients {
                 }
             });
         }
-        // Only the buyers hold the sender, so that nobody waits for more when all have ended.
+        // Only the buyers hold the sender, so that the channel closes when all have finished.
         drop(sender);
         let (mut clients, some) = (Self { attempts, _buyers: buyers }, args.purchases / 6);
         let have_bought = |all: &[Attempt]| (sold(all).count() as u64 >= some).then_some(());
@@ -83,7 +83,7 @@ impl Clients {
         Ok(clients)
     }
 
-    /// Waits until `see` finds what it looks for in the purchases that have ended.
+    /// Waits until `see` returns a value for the completed purchases.
     pub async fn until<T>(
         &mut self,
         what: &str,
@@ -98,7 +98,7 @@ impl Clients {
         seen.ok_or_else(|| self.in_vain(what))
     }
 
-    /// Waits until [`WATCHED`] purchases have ended that began after `broken`, and gives them.
+    /// Waits for [`WATCHED`] completed purchases that began after `broken`, and returns them.
     pub async fn tried_since(&mut self, broken: Instant) -> Result<Vec<Attempt>, ScenarioError> {
         let tried = |all: &[Attempt]| {
             let since: Vec<_> = all.iter().filter(|it| it.began >= broken).cloned().collect();
@@ -107,8 +107,8 @@ impl Clients {
         self.until("enough purchases have completed", tried).await
     }
 
-    /// Waits until the product is sold out, and gives all purchases. Many units take long, so only
-    /// the time without a sale is limited.
+    /// Waits until the product is sold out, and returns all purchases. Many units take long, so
+    /// only the time without a sale is limited.
     pub async fn leave(&mut self) -> Result<Vec<Attempt>, ScenarioError> {
         let mut count = 0;
         loop {
@@ -116,14 +116,14 @@ impl Clients {
             let more = time::timeout(PATIENCE, more).await;
             match more.map(|seen| seen.map(|all| sold(&all).count())) {
                 Ok(Ok(now)) => count = now,
-                // All buyers have left.
+                // All buyers have finished.
                 Ok(Err(_)) => return Ok(self.attempts.borrow().clone()),
                 Err(_) => return Err(self.in_vain("the product is sold out")),
             }
         }
     }
 
-    /// The error if something did not happen in time.
+    /// The timeout error.
     fn in_vain(&self, what: &str) -> ScenarioError {
         let attempts = self.attempts.borrow();
         let last = attempts
@@ -142,7 +142,7 @@ pub fn sold(attempts: &[Attempt]) -> impl Iterator<Item = &Attempt> {
 mod tests {
     use super::*;
 
-    /// A crowd with one buyer, who gets a unit after each of these pauses, in s.
+    /// A single client that gets a unit after each of these pauses, in seconds.
     fn clients(pauses: &'static [u64]) -> Clients {
         let (sender, attempts) = watch::channel(Vec::new());
         let mut buyers = JoinSet::new();

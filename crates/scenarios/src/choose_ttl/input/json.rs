@@ -93,7 +93,7 @@ fn history(text: &str, column: &mut Column) -> Result<(), String> {
         let member = |name| text_of(object.get(name));
         let is_release = match member("type").as_str() {
             "granted" => false,
-            // The holder is not told of a forced release, and keeps working.
+            // The holder is not notified of a forced release, and keeps working.
             "released" if member("how") != "forced" => true,
             _ => {
                 column.skipped.add("other event");

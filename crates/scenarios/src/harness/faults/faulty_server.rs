@@ -31,8 +31,8 @@ pub struct Node {
     pub clock: Option<Clock>,
 }
 
-/// Starts servers of etcd or ZooKeeper that belong together, each behind a proxy. Gives them with
-/// the address, login included, at which Locklab finds them.
+/// Starts an etcd cluster or ZooKeeper ensemble, each server behind a proxy. Also returns the
+/// address for Locklab, including credentials.
 pub async fn ensemble(backend: Backend) -> Result<(Vec<Node>, String), ScenarioError> {
     let (servers, login) = start(backend).await?;
     let nodes = try_join_all(servers.into_iter().map(Node::of)).await?;
@@ -44,7 +44,7 @@ pub async fn ensemble(backend: Backend) -> Result<(Vec<Node>, String), ScenarioE
     Ok((nodes, place))
 }
 
-/// Starts the servers of [`ensemble`], and gives them with their `user:password`.
+/// Starts the servers of [`ensemble`], and returns them with their `user:password`.
 async fn start(backend: Backend) -> Result<(Vec<Embedded>, String), ScenarioError> {
     match backend {
         #[cfg(feature = "etcd")]
@@ -69,7 +69,7 @@ async fn start(backend: Backend) -> Result<(Vec<Embedded>, String), ScenarioErro
     }
 }
 
-/// The one of these servers of etcd or ZooKeeper that leads the others.
+/// The leader among these etcd or ZooKeeper servers.
 pub async fn leader(servers: &[Node], backend: Backend) -> Result<usize, ScenarioError> {
     poll("a leader is elected", async || {
         let leads = join_all(servers.iter().map(|server| server.leads(backend))).await;
@@ -78,7 +78,7 @@ pub async fn leader(servers: &[Node], backend: Backend) -> Result<usize, Scenari
     .await
 }
 
-/// What is in front of a node, to cut it off.
+/// The means of partitioning a node.
 enum Link {
     Namespace(Namespace),
     Proxy(Proxy),
@@ -100,8 +100,7 @@ impl Node {
         Self::start_at(place, namespace, clock).await
     }
 
-    /// Starts a Redis at this place within the namespace. Without a namespace, it gets a free port
-    /// of its own.
+    /// Starts a Redis with this spec in the namespace, or on a free port if there is none.
     pub async fn start_at(
         mut place: server::RedisSpec,
         namespace: Option<Namespace>,
@@ -130,7 +129,7 @@ impl Node {
         Ok(Self { link, url, place: None, server: Some(server), clock: None })
     }
 
-    /// The address at which clients find it, which is that of its proxy, and where it is.
+    /// The proxy address that clients use, and the spec of the server behind it.
     pub fn front(&self) -> Option<(SocketAddr, server::RedisSpec)> {
         match (&self.link, &self.place) {
             (Link::Proxy(proxy), Some(place)) => Some((proxy.address, place.clone())),
@@ -141,7 +140,7 @@ impl Node {
     /// The server itself.
     ///
     /// # Errors
-    /// The server was killed, and has not come back.
+    /// The server was killed, and not restarted.
     pub fn server(&self) -> io::Result<&Embedded> {
         Ok(self.server.as_ref().ok_or(io::ErrorKind::NotFound)?)
     }
@@ -151,7 +150,7 @@ impl Node {
         matches!(&self.link, Link::Proxy(proxy) if proxy.is_used())
     }
 
-    /// Whether the server leads the others, if it is one of etcd or ZooKeeper.
+    /// Whether this etcd or ZooKeeper server is the leader.
     async fn leads(&self, backend: Backend) -> bool {
         match (backend, self.server()) {
             #[cfg(feature = "etcd")]

@@ -16,7 +16,7 @@ use locklab_embedded::clean_env;
 
 /// The first of the addresses that RFC 2544 reserves for testing networks.
 const FIRST: u32 = u32::from_be_bytes([198, 18, 0, 0]);
-/// How many networks of four addresses these make. In each, the second address is ours, and the
+/// The number of /30 subnets in that range. In each, the second address is the host's, and the
 /// third is the server's.
 const NETWORKS: u32 = 1 << 15;
 /// How long one command may take.
@@ -27,14 +27,14 @@ const INSIDE: &str = "node";
 /// A namespace with one address, which only this machine can reach.
 #[derive(Debug)]
 pub struct Namespace {
-    /// The shell that keeps the namespace. It ends when this is dropped.
+    /// The shell that keeps the namespace alive. It is killed on drop.
     keeper: Child,
     /// The address of the server in the namespace.
     pub address: Ipv4Addr,
 }
 
 impl Namespace {
-    /// Makes a namespace and connects it. This needs root.
+    /// Creates a namespace and connects it. This needs root.
     pub async fn open() -> io::Result<Self> {
         let mut keeper = Command::from(clean_env::command("unshare"))
             .args(["--net", "sh", "-c", "echo; read -r _"])
@@ -52,7 +52,7 @@ impl Namespace {
             return Err(io::Error::other("unshare --net is not permitted: it requires root"));
         }
         let pid = keeper.id().ok_or(io::ErrorKind::NotFound)?.to_string();
-        // The name of the device reserves the network: there cannot be a second one.
+        // Device names are unique, so the name reserves the subnet.
         let mut network = rand::random_range(0..NETWORKS);
         let device = loop {
             let device = format!("locklab{network}");
@@ -83,7 +83,7 @@ impl Namespace {
         self.ip(&["link", "set", "dev", INSIDE, state]).await
     }
 
-    /// The words before a command that make it run in the namespace.
+    /// The command prefix that runs a program in the namespace.
     pub fn through(&self) -> Vec<String> {
         // If the shell has ended, this is 0, which no process has: then the command fails.
         let pid = self.keeper.id().unwrap_or_default();
@@ -99,7 +99,7 @@ impl Namespace {
 
 /// Runs a program, whose output only matters if it fails.
 async fn run(program: &str, arguments: &[&str]) -> io::Result<()> {
-    // The bare environment makes it answer in English, for a caller that looks for a word.
+    // A clean environment keeps the output in English, for callers that match on it.
     let mut command = Command::from(clean_env::command(program));
     command.args(arguments).stdin(Stdio::null()).kill_on_drop(true);
     let output = time::timeout(PATIENCE, command.output()).await?;

@@ -19,7 +19,7 @@ use locklab_embedded::Embedded;
 
 /// The delay of lost data: the minimum TCP retransmission timeout of Linux.
 const AGAIN: Duration = Duration::from_millis(200);
-/// The part of the data that is lost under [`Passes::Lossy`].
+/// The fraction of the data that is lost under [`Passes::Lossy`].
 const LOST: f64 = 0.2;
 
 /// What a proxy lets through.
@@ -33,7 +33,7 @@ pub enum Passes {
     Nothing,
 }
 
-/// A running proxy. It ends when this is dropped.
+/// A running proxy. It stops on drop.
 #[derive(Debug)]
 pub struct Proxy {
     /// The address on which the proxy listens.
@@ -58,17 +58,17 @@ impl Proxy {
         Ok(Self { address, passes, target, _task: task })
     }
 
-    /// The URL of a server, by way of this proxy.
+    /// The URL of a server, through this proxy.
     pub fn url(&self, server: &Embedded) -> String {
         server.url().replace(&server.address().to_string(), &self.address.to_string())
     }
 
-    /// Whether a client is connected: each connection asks what passes, as does the proxy itself.
+    /// Whether a client is connected. Each connection subscribes to the mode, as does the proxy.
     pub fn is_used(&self) -> bool {
         self.passes.receiver_count() > 1
     }
 
-    /// Has new clients connected to another server. Those who are connected stay where they are.
+    /// Routes new connections to another server. Existing ones are unaffected.
     pub fn lead_to(&self, target: SocketAddr) {
         self.target.send_replace(target);
     }
@@ -84,7 +84,7 @@ async fn join(client: TcpStream, target: SocketAddr, mut passing: watch::Receive
         return;
     }
     let Ok(server) = TcpStream::connect(target).await else { return };
-    // Small commands must be sent at once. Sockets that refuse this setting work too.
+    // Small commands must be sent at once. Sockets that reject this setting work too.
     client.set_nodelay(true).ok();
     server.set_nodelay(true).ok();
     let ((from_client, to_client), (from_server, to_server)) =
@@ -108,7 +108,7 @@ async fn pass(
     while let Ok(length @ 1..) = from.read(&mut chunk).await {
         if !passes(&passing.borrow()) {
             let is_open = passing.wait_for(&passes).await.is_ok();
-            // An error says that the sender has reset the connection in the meantime.
+            // An error means that the sender has reset the connection in the meantime.
             if !is_open || !matches!(from.as_ref().take_error(), Ok(None)) {
                 return;
             }

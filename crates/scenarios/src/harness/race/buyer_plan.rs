@@ -18,10 +18,9 @@ pub struct Plan {
     pub faults: Vec<Fault>,
     /// How long after the start the buyer begins.
     pub after: Duration,
-    /// For how long after the start the buyer buys again and again. `None`: it buys once.
+    /// How long after the start the buyer keeps buying. `None`: it buys once.
     pub until: Option<Duration>,
-    /// Whether the buyer stands for election, and sells only while it is the leader. It does so
-    /// until its process is told to end.
+    /// Whether the buyer campaigns for leadership and sells only while it leads, until shutdown.
     pub leads: bool,
 }
 

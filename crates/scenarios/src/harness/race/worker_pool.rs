@@ -22,20 +22,20 @@ use crate::{AGAIN, Harness, ScenarioError};
 use locklab_report::RunEntry;
 use locklab_shop::measure::{clock, proc};
 
-/// How long to wait for a message: several times what the slowest lock needs to become free.
+/// The message timeout: several times what the slowest lock needs to become free.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// The error if a process ends too early. Its own standard error says why.
+/// The error if a worker exits early. Its own standard error has the cause.
 const GONE: &str = "a worker process exited early";
-/// The time from the signal to the start, in which the signal reaches all processes.
+/// The start delay, which lets the start message reach all workers.
 pub const START: Duration = Duration::from_millis(20);
 
-/// The processes of buyers, and their messages.
+/// The worker processes, and their messages.
 pub struct BuyerProcesses {
     environment: Vec<(&'static str, String)>,
     members: Vec<Member>,
-    /// How long to wait for a message, with the plans that are being carried out.
+    /// The message timeout for the current plans.
     patience: Duration,
-    /// How many buyers have not reported their end yet.
+    /// The number of buyers that have not finished.
     out: usize,
     sender: mpsc::Sender<(usize, Option<Told>)>,
     told: mpsc::Receiver<(usize, Option<Told>)>,
@@ -44,7 +44,7 @@ pub struct BuyerProcesses {
 struct Member {
     child: Child,
     pid: Pid,
-    /// Whether this process has ended it or told it to end.
+    /// Whether the worker was killed or asked to exit.
     is_dismissed: bool,
 }
 
@@ -53,7 +53,7 @@ impl BuyerProcesses {
     pub fn new(harness: &Harness) -> Self {
         let (sender, told) = mpsc::channel(1_024);
         Self {
-            // If a name comes twice, its last value counts: that of a server which the lab started.
+            // For a duplicate name the last value wins, which is that of an embedded server.
             environment: [&harness.config.environment()[..], &harness.lab.reach[..]].concat(),
             members: Vec::new(),
             patience: PATIENCE,
@@ -73,12 +73,12 @@ impl BuyerProcesses {
         Ok(processes)
     }
 
-    /// Starts another process, and gives its number.
+    /// Starts another process, and returns its number.
     pub fn hire(&mut self) -> Result<usize, ScenarioError> {
         let mut command = Command::from(locklab_cli::again(&self.environment)?);
         command.arg("buyers");
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
-        // Ctrl-C in a terminal only reaches this process. The others end with their input.
+        // Ctrl-C in a terminal only reaches this process. Workers exit when their input closes.
         command.process_group(0).kill_on_drop(true);
         let mut child = command.spawn()?;
         let gone = || io::Error::from(io::ErrorKind::BrokenPipe);
@@ -140,7 +140,7 @@ impl BuyerProcesses {
         Ok(())
     }
 
-    /// Waits for a message in which `see` finds what it looks for.
+    /// Waits for a message for which `see` returns a value.
     pub async fn until<S>(
         &mut self,
         what: &str,
@@ -180,7 +180,7 @@ impl BuyerProcesses {
         })
     }
 
-    /// Waits until every buyer has reported its end. Gives all purchases.
+    /// Waits until every buyer has finished, and returns all purchases.
     pub async fn entries(&mut self) -> Result<Vec<RunEntry>, ScenarioError> {
         let (mut entries, mut out) = (Vec::new(), std::mem::take(&mut self.out));
         let have_ended = |_, told| {
@@ -199,7 +199,7 @@ impl BuyerProcesses {
         self.members.iter().map(|member| member.pid)
     }
 
-    /// The processor time that the processes have used so far; `None` if the system does not tell.
+    /// The workers' CPU time so far; `None` if unavailable.
     pub fn cpu(&self) -> Option<Duration> {
         self.pids().map(proc::cpu).sum()
     }
@@ -217,14 +217,14 @@ impl BuyerProcesses {
         let member = &mut self.members[index];
         member.is_dismissed = true;
         drop(member.child.stdin.take());
-        // An error says that it has ended already.
+        // An error means that it has already exited.
         signal::kill(member.pid, Signal::SIGCONT).ok();
     }
 
-    /// Tells all processes to end, and waits until they have sent their records to the store.
+    /// Asks all workers to exit, and waits until they have flushed their records.
     pub async fn end(mut self) -> Result<(), ScenarioError> {
         (0..self.members.len()).for_each(|index| self.dismiss(index));
-        // The output of the processes must be read, or they could not end.
+        // Drain the workers' output, or they could not exit.
         let drain = tokio::spawn(async move { while self.told.recv().await.is_some() {} });
         for Member { mut child, pid, .. } in self.members {
             let ended = time::timeout(PATIENCE, child.wait()).await;

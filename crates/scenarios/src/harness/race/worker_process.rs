@@ -35,7 +35,7 @@ use locklab_shop::{
 /// immediately, which would cause a busy loop.
 const REST: Duration = Duration::from_millis(1);
 
-/// A message to a process of buyers.
+/// A message to a worker process.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Said {
@@ -46,7 +46,7 @@ pub enum Said {
     },
 }
 
-/// A message from a process of buyers.
+/// A message from a worker process.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Told {
@@ -56,7 +56,7 @@ pub enum Told {
     Standing,
     /// A buyer has ended, with these purchases.
     Ended(Vec<RunEntry>),
-    /// Something has happened to a candidate or leader.
+    /// A leadership event of a candidate or leader.
     Career {
         /// The time, in nanoseconds by the machine's clock.
         at_ns: u64,
@@ -64,11 +64,11 @@ pub enum Told {
     },
 }
 
-/// Carries out plans until standard input ends.
+/// Runs plans until standard input closes.
 pub async fn run(config: &Config) -> Result<(), ScenarioError> {
     let lab = Lab::open(config).await?;
     let (sender, mut said) = mpsc::channel(2);
-    // A thread of its own reads the input, because this process must be able to end while it waits.
+    // A dedicated thread reads the input, so that a blocked read cannot prevent an exit.
     thread::spawn(move || {
         for line in io::stdin().lock().lines().map_while(Result::ok) {
             let Ok(said) = serde_json::from_str::<Said>(&line) else { return };
@@ -121,7 +121,7 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
 /// Writes a message to standard output, in one line, at once.
 fn tell(what: &Told) {
     let mut out = io::stdout().lock();
-    // If nobody reads the output any more, standard input ends too.
+    // If the parent has closed the output, standard input closes too.
     if let Ok(line) = serde_json::to_string(what) {
         writeln!(out, "{line}").and_then(|()| out.flush()).ok();
     }
@@ -134,7 +134,7 @@ async fn lead(shop: &Shop, order: &Order) -> Result<(), BackendError> {
     shop.lead(&manager, order, tell).await
 }
 
-/// Carries out the plan of a buyer, from `start` on.
+/// Runs the plan of a buyer, from `start` on.
 pub async fn buy(
     shop: &Shop,
     metrics: &Arc<FaultMetrics>,
