@@ -20,9 +20,9 @@ const fn case(strategy: StrategyId, troubles: &'static [FaultKind]) -> Case {
     of(strategy, 2, false, troubles)
 }
 
-/// What can go wrong with everything but time and memory.
+/// Faults that involve neither time nor data loss.
 const USUAL: &[FaultKind] = &[Network, Leavers, Unheard, Deaths, Restarts, Resets];
-/// What can go wrong while the server that has the stock keeps its memory.
+/// Faults under which the stock's server loses no data.
 const ALL: &[FaultKind] = &[Network, Leavers, Unheard, Deaths, Pauses, Clocks, Restarts, Resets];
 
 /// Strategies that must stay correct under the listed faults.

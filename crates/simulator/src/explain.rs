@@ -10,7 +10,7 @@ use crate::{
     simulation::{Mistake, Seen, play},
 };
 
-/// Leaves out of a plan whatever is not needed for its findings. Returns what was left out.
+/// Shrinks a plan to what its violations need. Returns the removed parts.
 ///
 /// # Errors
 /// The simulation could not be set up.
@@ -71,7 +71,7 @@ pub fn tell(
     Ok(story)
 }
 
-/// When each buyer comes, how it buys, and how that ends.
+/// Describes each buyer's arrival, behavior and outcome.
 fn buyers(plan: &Plan, seen: &Seen) -> impl Iterator<Item = (u64, String)> {
     plan.buyers.iter().zip(&seen.told).enumerate().map(|(number, (buyer, told))| {
         let (number, process, policy) = (number + 1, buyer.process + 1, buyer.policy.name());
@@ -112,7 +112,7 @@ fn describe(event: Event) -> String {
     }
 }
 
-/// The command that shows a seed again.
+/// The command that replays a seed.
 fn command(case: &Case, seed: u64, left_out: &BTreeSet<usize>) -> String {
     let name = case.strategy.row().name;
     let mut command = format!("cargo run --package locklab-simulator -- {name} --seed {seed}");

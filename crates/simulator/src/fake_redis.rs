@@ -16,13 +16,13 @@ use self::{
     resp::{OK, Reply},
 };
 
-/// The number of a connection, which no other one has.
+/// A unique connection id.
 pub type Connection = u64;
 
-/// What is the time when a simulation begins, in ms since 1970.
+/// The simulation's start, as Unix time in ms.
 const BEGAN_MS: u64 = 1_800_000_000_000;
 
-/// What scripts use as well: keys, messages, and what the server says of itself.
+/// The state that scripts can access too: keys, pub/sub and server info.
 #[derive(Debug, Clone, Default)]
 pub struct Store {
     data: Data,
@@ -30,23 +30,23 @@ pub struct Store {
     pub about: String,
     run_id: String,
     started_ms: u64,
-    /// Who listens to each channel.
+    /// The subscribers of each channel.
     channels: BTreeMap<String, BTreeSet<Connection>>,
-    /// Messages on their way to those who listen.
+    /// Published messages that await delivery.
     messages: Vec<(Connection, Reply)>,
 }
 
 /// An injected bug in what a client sends.
 #[derive(Debug, Clone, Copy)]
 pub enum Slip {
-    /// Scripts have the second text where they should have the first.
+    /// Replaces the first text with the second in scripts.
     Script(&'static str, &'static str),
-    /// The command that is named first has the last word where it should have the other one, or
-    /// lacks that word if the last one is empty.
+    /// In the named command, replaces the second word with the third, or removes it if the third is
+    /// empty.
     Word(&'static str, &'static str, &'static str),
 }
 
-/// What a test does before a command is carried out that is in no transaction.
+/// A test hook that runs before each command outside a transaction.
 pub type Before = Box<dyn FnMut(&mut Store, &[String]) + Send>;
 
 /// One server.
@@ -54,20 +54,20 @@ pub type Before = Box<dyn FnMut(&mut Store, &[String]) + Send>;
 pub struct Server {
     /// Sees each command, and may change the store.
     pub before: Option<Before>,
-    /// What its clients get wrong, if anything.
+    /// The injected client bug, if any.
     pub slip: Option<Slip>,
     store: Store,
     scripts: BTreeMap<String, String>,
     sessions: BTreeMap<Connection, Session>,
     /// How often the server was started.
     starts: u64,
-    /// How far its clock is ahead, in ms.
+    /// The clock offset, in ms.
     ahead_ms: i64,
-    /// How many ms its clock gains in 1,000 ms.
+    /// The clock drift, in ms per second.
     gains: i64,
 }
 
-/// What a server knows of a connection.
+/// The state of a connection.
 #[derive(Debug, Default)]
 struct Session {
     /// The commands of an open transaction.
@@ -81,7 +81,7 @@ fn text(text: impl Into<String>) -> Reply {
 }
 
 impl Store {
-    /// Carries out a command that a script may call, too.
+    /// Executes a command that a script may call, too.
     pub fn run(&mut self, words: &[String]) -> Reply {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match words[..] {
@@ -113,8 +113,7 @@ impl Store {
 }
 
 impl Server {
-    /// A server that has just been started. Its clock is ahead by some ms, and gains some in every
-    /// 1,000 ms.
+    /// A new server with this clock offset in ms, and drift in ms per second.
     #[must_use]
     pub fn new(number: usize, ahead_ms: i64, gains: i64) -> Self {
         let mut server = Self { ahead_ms, gains, ..Self::default() };
@@ -122,7 +121,7 @@ impl Server {
         server
     }
 
-    /// Sets the clock, after so many ms of the simulation.
+    /// Advances the clock to this simulation time.
     pub fn tick(&mut self, now_ms: u64) {
         let gained = now_ms as i64 * self.gains / 1_000;
         self.store.data.now_ms = (BEGAN_MS + now_ms).saturating_add_signed(gained + self.ahead_ms);
@@ -133,8 +132,7 @@ impl Server {
         self.ahead_ms += by_ms;
     }
 
-    /// Starts the server again, with these keys: those that it had, none, or those of the replica
-    /// that takes its place.
+    /// Restarts the server with these keys: its own, none, or those of the promoted replica.
     pub fn restart(&mut self, mut kept: Data) {
         self.starts += 1;
         let run_id = format!("{}{:032}", &self.store.run_id[..8], self.starts);
@@ -150,7 +148,7 @@ impl Server {
         &mut self.store.data
     }
 
-    /// The text of a key.
+    /// The string value of a key.
     pub fn text(&mut self, key: &str) -> Option<String> {
         self.store.data.read::<String>(key).ok()?.cloned()
     }
@@ -161,7 +159,7 @@ impl Server {
         fields.get(field).cloned()
     }
 
-    /// Forgets a connection that was closed.
+    /// Removes a closed connection.
     pub fn leave(&mut self, connection: Connection) {
         self.sessions.remove(&connection);
         for listeners in self.store.channels.values_mut() {
@@ -169,18 +167,18 @@ impl Server {
         }
     }
 
-    /// The connections that wait for messages.
+    /// The subscribed connections.
     #[must_use]
     pub fn listeners(&self) -> BTreeSet<Connection> {
         self.store.channels.values().flatten().copied().collect()
     }
 
-    /// Changes what the server says of itself.
+    /// Sets extra lines for the reply to INFO.
     pub fn tell(&mut self, about: &str) {
         about.clone_into(&mut self.store.about);
     }
 
-    /// Carries out a command of a connection. Returns the answer, and what others hear of it.
+    /// Executes a connection's command. Returns the replies, and the messages for subscribers.
     pub fn answer(
         &mut self,
         connection: Connection,
@@ -232,7 +230,7 @@ impl Server {
         (replies, mem::take(&mut self.store.messages))
     }
 
-    /// Carries out a command. There are several answers to one that names several channels.
+    /// Executes a command. One with several channels has several replies.
     fn run(&mut self, connection: Connection, command: &[String]) -> Vec<Reply> {
         let words: Vec<&str> = command.iter().map(String::as_str).collect();
         let channels = &mut self.store.channels;

@@ -21,22 +21,22 @@ use crate::{fake_redis::resp::Reply, network::Network};
 /// An injected bug in a lock implementation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LockBug {
-    /// The deadline counts from the answer on, and not from before the request.
+    /// The deadline is measured from the reply instead of from before the request.
     CountsFromAnswer,
-    /// A renewal without an answer counts like one with an answer.
+    /// An unanswered renewal counts as successful.
     TrustsSilence,
     /// A minority of nodes is enough to hold the lock.
     MinorityHolds,
-    /// A claim that may hold the lock is left alone.
+    /// A claim that may hold the lock is never released.
     LeavesClaims,
-    /// No waiter hears of a release.
+    /// Waiters are not notified of a release.
     HearsNothing,
 }
 
-/// What happens to a process.
+/// The pause state of a process.
 #[derive(Default)]
 pub struct Condition {
-    /// Until when it renews nothing.
+    /// When its pause ends. It renews nothing until then.
     stands_until: Mutex<Option<Instant>>,
     /// Whether it has relied on a lease for longer than the server keeps the lock.
     pub overstays: AtomicBool,
@@ -55,15 +55,15 @@ impl Condition {
     }
 }
 
-/// A lock, with what happens to its process, and perhaps a mistake.
+/// A lock wrapper that applies process pauses and an optional injected bug.
 pub struct Troubled {
-    /// The lock as it is.
+    /// The wrapped lock.
     pub lock: Arc<dyn Lock>,
-    /// What is wrong with it.
+    /// The injected bug, if any.
     pub blunder: Option<LockBug>,
     /// The pause state of the process. Nothing is renewed during a pause.
     pub condition: Arc<Condition>,
-    /// Where the lock is kept.
+    /// The network of the lock's servers.
     pub network: Network,
 }
 
@@ -72,7 +72,7 @@ impl Troubled {
         self.blunder == Some(blunder)
     }
 
-    /// The deadline that the holder goes by. Notes if the server keeps the lock for less long.
+    /// The deadline that the holder relies on. Records if the lock expires earlier on the server.
     fn deadline(&self, claim: &Claim, deadline: Instant, is_new: bool) -> Instant {
         let (now, key) = (Instant::now(), format!("lock:{}", claim.name));
         let deadline = if self.is(LockBug::CountsFromAnswer) { now + claim.ttl } else { deadline };
@@ -87,9 +87,9 @@ impl Troubled {
         let needed = (left.len() - 1) / 2;
         let mut left: Vec<i64> = left.into_iter().flatten().collect();
         left.sort_by(|one, other| other.cmp(one));
-        // While one is renewed, its holder may give it back, and some nodes have forgotten it.
+        // During a renewal, the holder may release the lock, so some nodes may no longer have it.
         if let Some(left) = left.get(needed).filter(|_| is_new || needed == 0) {
-            // Clocks run apart, but not that much.
+            // Allow for bounded clock drift.
             let kept = Duration::from_millis(left.unsigned_abs()) + claim.ttl / 100;
             self.condition.overstays.fetch_or(deadline > now + kept, Relaxed);
         }

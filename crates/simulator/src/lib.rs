@@ -23,7 +23,7 @@ use self::{
     simulation::{Mistake, play},
 };
 
-/// What came of many seeds.
+/// The result of a search over many seeds.
 #[derive(Debug, Default)]
 pub struct Search {
     /// The first seed with a finding.
@@ -35,23 +35,23 @@ pub struct Search {
 /// Coverage counters: how often each hard case for a lock occurred.
 #[derive(Debug, Default, Clone, Copy)]
 pub struct Met {
-    /// Purchases whose lease ran out before they were done.
+    /// Purchases whose lease expired before they were done.
     pub expired: u64,
-    /// Replies that were lost of commands that were carried out.
+    /// Lost replies to commands that were executed.
     pub lost: u64,
-    /// Purchases for which no majority of nodes voted, because others had the rest of the votes.
+    /// Purchases that got no quorum because of a split vote.
     pub split: u64,
 }
 
 impl Met {
-    /// Counts what has happened elsewhere, too.
+    /// Adds the other's counters.
     pub fn add(&mut self, other: Self) {
         self.expired += other.expired;
         self.lost += other.lost;
         self.split += other.split;
     }
 
-    /// What has never happened. Seeds that have found nothing without it show nothing.
+    /// A hard case that never occurred. Without it, passing seeds are inconclusive.
     #[must_use]
     pub fn lacks(self) -> Option<&'static str> {
         let all = [
@@ -63,7 +63,7 @@ impl Met {
     }
 }
 
-/// Plays the seeds from 0 on, on all processors, until one has a finding or `seeds` are played.
+/// Runs up to `seeds` seeds from 0, on all cores, until one finds a violation.
 ///
 /// # Errors
 /// The simulation could not be set up.
@@ -91,7 +91,7 @@ pub fn search(case: &Case, seeds: u64, mistake: Option<Mistake>) -> Result<Searc
     Ok(search.into_inner())
 }
 
-/// The story of a seed, without what is not needed for its findings.
+/// Explains a seed, after shrinking its plan.
 ///
 /// # Errors
 /// The simulation could not be set up.

@@ -21,28 +21,27 @@ use tokio::{
 use self::sockets::Way;
 use crate::fake_redis::{Connection, Server, resp};
 
-/// How long a kernel keeps a connection whose other end confirms nothing, in ms; and how long a
-/// client waits until a server lets it in.
+/// The TCP timeout for unacknowledged data, and the connect timeout, in ms.
 const SILENCE_MAX_MS: u64 = 1_000;
 
 /// Processes from this number on are observers, exempt from faults and latency.
 pub const LOOKERS: usize = 100;
 
-/// The servers, and the way to them. All clones are the same network.
+/// The servers and the links to them. Clones share one network.
 #[derive(Clone)]
 pub struct Network {
     state: Arc<Mutex<State>>,
-    /// Told when something is to arrive sooner than everything before.
+    /// Notified when a packet is due before all others.
     sooner: Arc<Notify>,
     started: Instant,
 }
 
-/// How long messages take.
+/// The network latency.
 #[derive(Debug, Clone, Copy)]
 pub struct Pace {
-    /// The longest time that most messages take, in ms.
+    /// The maximum latency of most messages, in ms.
     pub usual_ms: u64,
-    /// The longest time that one in twenty takes, in ms.
+    /// The maximum latency of one message in twenty, in ms.
     pub late_ms: u64,
 }
 
@@ -54,7 +53,7 @@ pub struct Cut {
     pub host: usize,
     /// The server.
     pub server: usize,
-    /// When it is over, in ms.
+    /// When the partition heals, in ms.
     pub until_ms: u64,
 }
 
@@ -65,24 +64,24 @@ pub struct Break {
     pub host: usize,
     /// The server.
     pub server: usize,
-    /// Whether the server has carried the command out, so that only its reply is lost.
+    /// Whether the server executes the command, so that only its reply is lost.
     pub is_done: bool,
 }
 
 struct State {
     servers: Vec<Server>,
     links: BTreeMap<Connection, Link>,
-    /// What is to arrive: by its time, and in the order in which it was sent.
+    /// Packets in flight, ordered by arrival time and then by send order.
     coming: BTreeMap<(u64, u64), (Connection, Parcel)>,
-    /// How many parcels and connections there were.
+    /// The number of packets and connections so far.
     count: u64,
     pace: Pace,
     random: SmallRng,
     cuts: Vec<Cut>,
     breaks: Vec<Break>,
-    /// How many replies were lost of commands that were carried out.
+    /// The number of lost replies to executed commands.
     lost: u64,
-    /// What has happened, as a number: the same events give the same one.
+    /// A hash of all events, for determinism checks.
     events: DefaultHasher,
 }
 
@@ -97,17 +96,17 @@ enum Parcel {
 struct Link {
     host: usize,
     server: usize,
-    /// What has arrived at the server, and is no whole command yet.
+    /// Bytes at the server that are not yet a complete command.
     unread: Vec<u8>,
-    /// What has arrived at the client, and was not read yet.
+    /// Bytes at the client that have not been read yet.
     inbox: Vec<u8>,
     reader: Option<Waker>,
     is_broken: bool,
-    /// Whether the server has closed the connection, of which the client hears later.
+    /// Whether the server has closed the connection, which the client notices later.
     is_shut: bool,
     /// Whether the client has closed the connection.
     is_left: bool,
-    /// When the last parcel arrives: at the server, and at the client.
+    /// When the last packet arrives: at the server, and at the client.
     last_ms: [u64; 2],
 }
 
@@ -125,7 +124,7 @@ impl Link {
 }
 
 impl Network {
-    /// A network with these servers, and without delays. [`Self::run`] has to run for it.
+    /// A network with these servers, and without delays. [`Self::run`] must be polled to drive it.
     #[must_use]
     pub fn new(servers: Vec<Server>, seed: u64) -> Self {
         let state = State {
@@ -150,7 +149,7 @@ impl Network {
         self.started.elapsed().as_millis() as u64
     }
 
-    /// Looks at a server, or changes it.
+    /// Inspects or modifies a server.
     pub fn with<T>(&self, server: usize, look: impl FnOnce(&mut Server) -> T) -> Option<T> {
         let now_ms = self.now_ms();
         let mut state = self.state.lock();
@@ -159,28 +158,28 @@ impl Network {
         Some(look(server))
     }
 
-    /// The way from a process to a server.
+    /// The connector from a process to a server.
     #[must_use]
     pub fn way(&self, host: usize, server: usize) -> Arc<dyn Connect> {
         Arc::new(Way { network: self.clone(), host, server })
     }
 
-    /// Has nothing get through for a while.
+    /// Starts a temporary partition.
     pub fn cut(&self, cut: Cut) {
         self.state.lock().cuts.push(cut);
     }
 
-    /// Has a connection break with the next command.
+    /// Breaks a connection at its next command.
     pub fn lose(&self, one: Break) {
         self.state.lock().breaks.push(one);
     }
 
-    /// Changes how long messages take from now on.
+    /// Sets the latency.
     pub fn go_at(&self, pace: Pace) {
         self.state.lock().pace = pace;
     }
 
-    /// Ends all failures, and all delays but the usual ones.
+    /// Heals all faults, and restores the usual latency.
     pub fn heal(&self) {
         let mut state = self.state.lock();
         state.cuts.clear();
@@ -188,8 +187,8 @@ impl Network {
         state.pace.late_ms = state.pace.usual_ms;
     }
 
-    /// Closes connections to a server: all, as its end does, or those that wait for messages. Their
-    /// clients hear of it as of every reply.
+    /// Closes all connections to a server, as a crash does, or only its subscribers. Clients notice
+    /// after the normal latency.
     pub fn hang_up(&self, server: usize, is_all: bool) {
         let listeners = self.with(server, |server| server.listeners()).unwrap_or_default();
         let mut shut = Vec::new();
@@ -205,19 +204,19 @@ impl Network {
         }
     }
 
-    /// How many replies were lost of commands that were carried out.
+    /// The number of lost replies to executed commands.
     #[must_use]
     pub fn lost(&self) -> u64 {
         self.state.lock().lost
     }
 
-    /// A number that stands for all events until now.
+    /// A hash of all events so far.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.state.lock().events.finish()
     }
 
-    /// Carries everything to its place, for as long as the future is polled.
+    /// Delivers packets for as long as the future is polled.
     pub async fn run(self) {
         loop {
             let sooner = self.sooner.notified();
@@ -244,13 +243,13 @@ impl Network {
 }
 
 impl State {
-    /// Has a parcel arrive at some time. Says whether that is sooner than all others.
+    /// Schedules a packet. Returns whether it is due before all others.
     fn send(&mut self, connection: Connection, parcel: Parcel, now_ms: u64) -> bool {
         let Some(link) = self.links.get(&connection) else { return false };
         let is_reply = usize::from(!matches!(parcel, Parcel::Commands(_)));
         let (arrives_ms, held_ms) = self.arrival(link.host, link.server, now_ms);
         let (at_ms, parcel) = match (held_ms, parcel) {
-            // The kernel of the client gives up. That of a server goes on for minutes.
+            // The client's kernel times out. A server's would keep retransmitting for minutes.
             (SILENCE_MAX_MS.., Parcel::Commands(_)) => (now_ms + SILENCE_MAX_MS, Parcel::End),
             (_, parcel) => (arrives_ms, parcel),
         };
@@ -263,7 +262,7 @@ impl State {
         is_first
     }
 
-    /// When something arrives that is sent now, and for how long it is held up until then, in ms.
+    /// The arrival time of a packet sent now, and how long a partition delays it, in ms.
     fn arrival(&mut self, host: usize, server: usize, now_ms: u64) -> (u64, u64) {
         if host >= LOOKERS {
             return (now_ms, 0);
@@ -301,7 +300,8 @@ impl State {
         }
     }
 
-    /// Forgets a connection that its client has closed, once nothing is on its way to the server.
+    /// Removes a connection that its client has closed, once no packets to the server are in
+    /// flight.
     fn forget(&mut self, connection: Connection) {
         let is_coming = |(of, parcel): &(u64, Parcel)| {
             *of == connection && matches!(parcel, Parcel::Commands(_))
@@ -314,7 +314,7 @@ impl State {
         }
     }
 
-    /// Carries out the commands that have arrived on a connection, unless it breaks before that.
+    /// Executes the commands that have arrived on a connection, unless it breaks before that.
     fn carry_out(&mut self, connection: Connection, now_ms: u64) {
         let Some(link) = self.links.get(&connection) else { return };
         let (host, to) = (link.host, link.server);
@@ -339,7 +339,7 @@ impl State {
             }
             server.tick(now_ms);
             let (replies, messages) = server.answer(connection, command);
-            // The listener hears of it before the one who has sent it.
+            // Subscribers get the message before the publisher gets its reply.
             for (listener, message) in messages {
                 message.write(told.entry(listener).or_default());
             }

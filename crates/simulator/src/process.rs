@@ -27,7 +27,7 @@ use crate::{
     network::{LOOKERS, Network},
 };
 
-/// What clients are told, who are led to the simulated servers whatever they name.
+/// A placeholder URL. Clients connect to the simulated servers regardless.
 const URL: &str = "redis://in-memory/";
 /// Why a strategy cannot be used.
 const ABSENT: &str = "its backend is not simulated";
@@ -35,9 +35,9 @@ const ABSENT: &str = "its backend is not simulated";
 const RECORDS_MAX: u32 = 1_000;
 /// How many buyers may wait in a queue.
 pub const QUEUE_MAX: u32 = 100;
-/// How long a server may take to answer.
+/// The backend timeout.
 const ANSWERS_MAX: Duration = Duration::from_millis(100);
-/// How long a node of Redlock may take to answer.
+/// The timeout of a Redlock node.
 const VOTES_MAX: Duration = Duration::from_millis(50);
 
 /// A process of the shop.
@@ -46,24 +46,24 @@ pub struct Process {
     pub shop: Arc<Shop>,
     /// Counts the faults of its buyers.
     pub faults: Arc<FaultMetrics>,
-    /// What happens to the process.
+    /// The pause state of the process.
     pub condition: Arc<Condition>,
 }
 
-/// How a process is to sell.
+/// The configuration of a process.
 #[derive(Clone)]
 pub struct Setting {
     /// The strategy.
     pub strategy: StrategyId,
-    /// How long a node of Redlock does not vote that has lost its memory.
+    /// How long a Redlock node does not vote after losing its data.
     pub restart_delay: Duration,
     /// How many servers there are. The first one has the stock.
     pub servers: usize,
-    /// What is wrong with the lock, if anything.
+    /// The injected lock bug, if any.
     pub blunder: Option<LockBug>,
     /// Whether the shop records what its buyers do.
     pub records: bool,
-    /// Where the process counts what it does.
+    /// The metrics registry.
     pub registry: Arc<Registry>,
 }
 
@@ -71,7 +71,7 @@ impl Process {
     /// Starts a process.
     ///
     /// # Errors
-    /// Its clients cannot be made.
+    /// Its clients cannot be created.
     pub async fn start(
         network: &Network,
         number: usize,
@@ -95,8 +95,7 @@ impl Process {
         let backends = Backends { redlock, ..clients(network, number).await? };
         let (releases, task) = release::channel();
         tokio::spawn(task.run(Default::default()));
-        // Records have a way of their own. So a purchase does the same whether or not somebody
-        // wants to see its record.
+        // Records use a separate connection, so that recording does not affect purchases.
         if setting.records {
             let backends = Arc::new(clients(network, LOOKERS + number).await?);
             let stocks = Arc::new(Stocks::new(&backends, RECORDS_MAX, Duration::MAX));
@@ -129,7 +128,7 @@ impl Process {
     }
 }
 
-/// The clients of a process, of which only that of the stock is simulated for every strategy.
+/// The clients of a process. Only the stock's client is simulated for every strategy.
 async fn clients(network: &Network, number: usize) -> Result<Backends, Box<dyn Error>> {
     let options = RedisOptions { timeout: ANSWERS_MAX, ..RedisOptions::new(URL) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");

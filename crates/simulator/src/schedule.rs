@@ -14,7 +14,7 @@ use tokio::time::Duration;
 
 use crate::network::Pace;
 
-/// How long a lease lasts without renewal: longer than every purchase whose work is short.
+/// The lease TTL, which is longer than any purchase with short work.
 pub const TTL: Duration = Duration::from_secs(3);
 /// How long a process pauses.
 pub const PAUSE: Duration = Duration::from_secs(4);
@@ -47,16 +47,16 @@ pub enum FaultKind {
     Resets,
 }
 
-/// A strategy, and what may go wrong while it sells.
+/// A strategy, and the faults to inject.
 #[derive(Debug, Clone)]
 pub struct Case {
     /// The strategy.
     pub strategy: StrategyId,
-    /// What may go wrong.
+    /// The faults to inject.
     pub troubles: Cow<'static, [FaultKind]>,
     /// How many processes sell.
     pub processes: usize,
-    /// Whether nodes of Redlock vote at once that have lost their memory.
+    /// Whether Redlock nodes vote immediately after losing their data.
     pub is_hasty: bool,
 }
 
@@ -80,41 +80,40 @@ impl fmt::Display for Case {
 pub struct Buyer {
     /// The process that it buys from.
     pub process: usize,
-    /// When it comes, in ms.
+    /// When it arrives, in ms.
     pub comes_ms: u64,
     /// How long its work takes between read and write.
     pub work: Duration,
-    /// How it waits for the lock.
+    /// Its retry policy.
     pub policy: RetryPolicy,
-    /// When it leaves without an answer, in ms.
+    /// When it disconnects without a response, in ms.
     pub leaves_ms: Option<u64>,
-    /// What happens to its purchase.
+    /// The fault injected into its purchase.
     pub fault: Option<Fault>,
     /// The seed of its delays, and of its order id.
     pub seed: u64,
 }
 
-/// Something that happens to processes, servers, or what is between them.
+/// A fault in a process, a server or the network.
 #[derive(Debug, Clone, Copy)]
 pub enum Event {
-    /// Nothing gets from a process to a server, nor back, for so many ms.
+    /// Partitions a process from a server for this many ms.
     Cut(usize, usize, u64),
-    /// The next command of a process at a server breaks their connection. True if it is carried
-    /// out.
+    /// Breaks a process's connection to a server at the next command, which is executed if true.
     Lose(usize, usize, bool),
-    /// All connections to a server break that wait for messages.
+    /// Breaks all subscriber connections to a server.
     Deafen(usize),
-    /// The clock of a server is set by so many ms.
+    /// Steps a server's clock by this many ms.
     Step(usize, i64),
-    /// A server is started again, and has its keys.
+    /// A server restarts with its data.
     Restart(usize),
-    /// A server is started again without its keys, or with those of so many ms ago.
+    /// A server restarts empty, or with its data from this many ms ago.
     Forget(usize, Option<u64>),
-    /// The product is put on sale afresh.
+    /// The product is reset.
     Reset,
 }
 
-/// All that a seed decides on.
+/// Everything that a seed determines.
 #[derive(Debug, Clone)]
 pub struct Plan {
     /// How many units are on sale.
@@ -125,13 +124,13 @@ pub struct Plan {
     pub events: Vec<(u64, Event)>,
     /// How many servers there are. The first one has the stock.
     pub servers: usize,
-    /// How long messages take.
+    /// The network latency.
     pub pace: Pace,
 }
 
 impl Plan {
-    /// The numbers of the parts that this plan can do without: first the buyers, then the events,
-    /// and then what happens to the purchase of each buyer.
+    /// The indices of the parts that shrinking may remove: the buyers, then the events, then each
+    /// buyer's fault.
     #[must_use]
     pub fn parts(&self) -> Range<usize> {
         0..2 * self.buyers.len() + self.events.len()
@@ -160,13 +159,13 @@ impl Case {
         self.troubles.contains(&trouble)
     }
 
-    /// Whether nothing happens that would keep anybody waiting.
+    /// Whether the plan has no fault that would delay a buyer.
     #[must_use]
     pub fn is_calm(&self) -> bool {
         self.troubles.iter().all(|it| [FaultKind::Unheard, FaultKind::Deafness].contains(it))
     }
 
-    /// What a seed means in this case.
+    /// Generates the plan for a seed.
     #[must_use]
     pub fn plan(&self, seed: u64) -> Plan {
         let mut random = SmallRng::seed_from_u64(seed);
@@ -180,8 +179,8 @@ impl Case {
             servers: 1 + nodes,
             pace: Pace { usual_ms: 5, late_ms: if self.has(FaultKind::Network) { 300 } else { 5 } },
         };
-        // Where the locks are. If these are other servers than that of the stock, only these forget
-        // something: what has forgotten its sales sells again under any lock.
+        // The lock's servers. If they are separate from the stock's, only they lose data: a store
+        // that loses sales oversells under any lock.
         let lockers = if nodes > 0 { 1..=nodes } else { 0..=0 };
         for trouble in &*self.troubles {
             for _ in 0..random.random_range(0..=3) {
@@ -199,7 +198,7 @@ impl Case {
                     FaultKind::Amnesia if random.random() => Event::Forget(locker, None),
                     FaultKind::Amnesia => Event::Forget(locker, Some(random.random_range(1..=200))),
                     FaultKind::Resets => Event::Reset,
-                    // These happen to buyers.
+                    // These faults apply to buyers.
                     FaultKind::Leavers
                     | FaultKind::Unheard
                     | FaultKind::Deaths
@@ -218,7 +217,7 @@ impl Case {
         let row = self.strategy.row();
         let policies =
             [RetryPolicy::Fixed, RetryPolicy::Jitter, RetryPolicy::Notify, RetryPolicy::Fifo];
-        // Under these, work may take longer than the ttl: it is sold, or at least breaks nothing.
+        // Under these, work may outlast the TTL: the sale succeeds, or at least violates nothing.
         let is_refused = row.has_fencing_token() && !self.is_calm();
         let is_patient = row.renews_leases || row.extends_leases || is_refused;
         let most_ms = match random.random_range(0..4) {
@@ -227,7 +226,7 @@ impl Case {
             1 if !self.is_calm() => TTL.as_millis() as u64 / 2,
             _ => 50,
         };
-        // By then, nodes vote again that have lost their memory.
+        // By then, nodes that lost their data vote again.
         let comes_later = row.backend == Backend::Redlock && random.random_ratio(1, 4);
         let mut buyer = Buyer {
             process: random.random_range(0..self.processes),

@@ -40,41 +40,40 @@ use crate::{
 
 /// How long a buyer waits for the lock.
 const PATIENCE: Duration = Duration::from_secs(20);
-/// After how long the last buyer has to be served if nothing goes wrong: sooner than a lease that
-/// nobody released would end.
+/// The deadline for the last buyer in a run without faults: before a leaked lease would expire.
 const CALM: Duration = Duration::from_millis(2_000);
-/// How long a node of Redlock does not vote that has lost its memory.
+/// How long a Redlock node does not vote after losing its data.
 const RESTART_DELAY: Duration = Duration::from_secs(4);
-/// For how many ttls a queue may serve buyers who have left.
+/// For how many TTLs a queue may keep serving disconnected buyers.
 const SERVES_ON: u32 = 15;
-/// How often a reset is tried that fails.
+/// The maximum number of attempts at a reset.
 const RESETS_MAX: u32 = 20;
 
 /// An injected bug that the simulation must detect.
 #[derive(Debug, Clone, Copy)]
 pub enum Mistake {
-    /// In what is sent to the servers.
+    /// A bug in the commands sent to the servers.
     Sent(Slip),
-    /// In how a lock treats the answers.
+    /// A bug in how a lock handles replies.
     Treated(LockBug),
 }
 
-/// What came out of a simulation.
+/// The result of a simulation.
 #[derive(Debug, Default)]
 pub struct Seen {
     /// The invariant violations. Empty if the run passed.
     pub findings: Vec<String>,
     /// How often each hard case occurred.
     pub met: Met,
-    /// A number that stands for everything that happened at the servers, and when.
+    /// A hash of all server events and their times.
     pub events: u64,
-    /// What the server has recorded, if that was asked for, with the ids of the orders.
+    /// The recorded history and the order ids, if requested.
     pub record: Option<(AuditInput, Vec<String>)>,
-    /// How each buyer was told that it ended; `None` for one who has left.
+    /// Each buyer's outcome; `None` if it disconnected.
     pub told: Vec<Option<String>>,
 }
 
-/// Plays a plan. With `records`, also returns what the shop has recorded of it.
+/// Runs a plan. With `records`, also returns the recorded history.
 ///
 /// # Errors
 /// The simulation itself could not be set up.
@@ -99,11 +98,11 @@ struct Simulation<'a> {
     network: Network,
     processes: Vec<Process>,
     product: Product,
-    /// What was found before the last reset.
+    /// The violations found before the last reset.
     earlier: Mutex<Vec<String>>,
 }
 
-/// How a purchase ended, and when. No receipt: the buyer has left.
+/// How a purchase ended, and when. No receipt: the buyer disconnected.
 type Ended = (Option<Receipt>, Instant);
 
 impl<'a> Simulation<'a> {
@@ -122,7 +121,7 @@ impl<'a> Simulation<'a> {
             None => (None, None),
         };
         let draw = || i64::from(source.draw::<u16>());
-        // Clocks of servers run apart by up to 5 ms in a second.
+        // Server clocks drift by up to 5 ms per second.
         let servers = (0..plan.servers).map(|number| Server::new(number, draw(), draw() % 11 - 5));
         let mut servers: Vec<Server> = servers.collect();
         servers.iter_mut().for_each(|server| server.slip = slip);
@@ -137,8 +136,8 @@ impl<'a> Simulation<'a> {
             registry: measure::nowhere(),
         };
         let mut processes = Vec::with_capacity(case.processes);
-        // Each goes by the clock of the machine when it is made. All are made at once, so that the
-        // times of one process can be compared with those of another.
+        // Each recorder reads the real clock on creation. Creating all at once keeps the timestamps
+        // of different processes comparable.
         let recorders: Vec<_> =
             (0..case.processes).map(|_| recorder::channel(records, &NoopRecorder)).collect();
         for (number, recorder) in recorders.into_iter().enumerate() {
@@ -156,9 +155,9 @@ impl<'a> Simulation<'a> {
         let buyers = join_all(self.plan.buyers.iter().map(|buyer| self.buy(buyer)));
         let (ended, ()) = tokio::join!(buyers, self.happen(began));
         self.network.heal();
-        // What is on its way arrives, and the last lease ends.
+        // Let packets in flight arrive, and the last lease expire.
         time::sleep(TTL + CALM).await;
-        // A queue serves those, too, who have left.
+        // A queue also serves buyers that have disconnected.
         let serves_on = if self.case.strategy == StrategyId::Queue { SERVES_ON } else { 0 };
         for _ in 0..serves_on {
             if !self.is_locked() {
@@ -193,7 +192,7 @@ impl<'a> Simulation<'a> {
         let patience = RetryOptions {
             policy: buyer.policy,
             base: Duration::from_millis(20),
-            // Who waits for a message looks that seldom whether it has missed one.
+            // A waiter that is notified polls only this rarely for a missed notification.
             cap: if is_told { PATIENCE } else { Duration::from_millis(100) },
             max_retries: 1_000,
             wait: PATIENCE,
@@ -219,7 +218,7 @@ impl<'a> Simulation<'a> {
         (receipt, Instant::now())
     }
 
-    /// Has everything happen that the plan says.
+    /// Applies the plan's events on schedule.
     async fn happen(&self, began: Instant) {
         let happens = |&(at_ms, event): &(u64, Event)| async move {
             let until = |ms| time::sleep_until(began + Duration::from_millis(ms));
@@ -234,7 +233,7 @@ impl<'a> Simulation<'a> {
         join_all(self.plan.events.iter().map(happens)).await;
     }
 
-    /// Has an event happen. A server that forgets something has `kept` the rest.
+    /// Applies an event. `kept` is the data that survives a data loss.
     async fn strike(&self, event: Event, kept: Data) {
         let network = &self.network;
         match event {
@@ -256,7 +255,7 @@ impl<'a> Simulation<'a> {
                 });
             }
             Event::Reset => {
-                // The ledger begins afresh, so what was sold until now is judged now.
+                // A reset clears the ledger, so check the sales so far first.
                 let tally = self.tally();
                 let found = tally.map(|tally| audit::judge(&tally, &[], 0).evidence);
                 self.earlier.lock().extend(found.into_iter().flatten());
@@ -291,7 +290,7 @@ impl<'a> Simulation<'a> {
                 tally.sold
             ));
         }
-        // A clock that was set prolongs or shortens every lease.
+        // A clock step lengthens or shortens every lease.
         let is_timely = !self.plan.events.iter().any(|(_, it)| matches!(it, Event::Step(..)));
         if is_timely && self.is_locked() {
             seen.findings.push("the lock is still held after its TTL".to_owned());
@@ -319,7 +318,7 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    /// Whether somebody has the lock, by any server.
+    /// Whether any server has the lock as held.
     fn is_locked(&self) -> bool {
         let key = format!("lock:{}", self.product);
         let mut servers = 0..self.plan.servers;
@@ -337,7 +336,7 @@ impl<'a> Simulation<'a> {
         })?
     }
 
-    /// What the shop has recorded, which only now goes to the server.
+    /// Flushes the shop's records to the server, and reads them.
     async fn record(&self) -> Result<Option<(AuditInput, Vec<String>)>, Box<dyn Error>> {
         for process in &self.processes {
             process.shop.flush().await;
@@ -353,7 +352,7 @@ fn id(buyer: &Buyer) -> OwnerToken {
     OwnerToken::drawn_from(&RandomSource::seeded(buyer.seed))
 }
 
-/// What a buyer is told, in words.
+/// Describes a buyer's outcome.
 fn told(receipt: &Receipt) -> String {
     let outcome: &str = receipt.outcome.into();
     match receipt.error() {

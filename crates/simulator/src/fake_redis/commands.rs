@@ -19,10 +19,10 @@ const NO_INTEGER: &str = "ERR value is not an integer or out of range";
 const NO_FLOAT: &str = "ERR value is not a valid float";
 const NO_SYNTAX: &str = "ERR syntax error";
 
-/// Carries out a command.
+/// Executes a command.
 ///
 /// # Errors
-/// What the server says if it cannot.
+/// The error reply.
 pub fn run(data: &mut Data, words: &[&str]) -> Result<Reply, String> {
     let count = |number: usize| Number(number as i64);
     let text = |text: Option<&String>| text.map_or(Nothing, |text| Text(text.clone()));
@@ -90,13 +90,13 @@ pub fn run(data: &mut Data, words: &[&str]) -> Result<Reply, String> {
                 Ok(OK)
             })?
         }
-        // As everywhere here, the first one that is found.
+        // Removes only the first match.
         ["LREM", key, "1", item] => {
             let place = |list: &mut List| list.iter().position(|it| it == item);
             let Some(at) = data.read::<List>(key)?.and_then(place) else { return Ok(Number(0)) };
             data.change(key, |list: &mut List| Ok(Number(list.remove(at).is_some().into())))?
         }
-        // Within a transaction, nobody waits.
+        // BLPOP does not block inside a transaction.
         ["BLPOP", ..] => NoList,
 
         ["ZADD", key, score, member] => {
@@ -134,13 +134,13 @@ pub fn run(data: &mut Data, words: &[&str]) -> Result<Reply, String> {
 }
 
 impl Data {
-    /// Deletes a key, unless it has expired. Says whether it was there.
+    /// Deletes a key, unless it has expired. Returns whether it existed.
     fn delete(&mut self, key: &str) -> bool {
         self.has(key) && self.remove(key)
     }
 }
 
-/// A number as Redis takes it: without a sign or zeros before it.
+/// Parses an integer as Redis does: no plus sign or leading zeros.
 fn integer(text: &str) -> Result<i64, String> {
     let number = text.parse::<i64>().ok().filter(|number| number.to_string() == text);
     number.ok_or_else(|| NO_INTEGER.to_owned())
@@ -169,7 +169,7 @@ fn add(data: &mut Data, key: &str, by: i64) -> Result<Reply, String> {
     })
 }
 
-/// The places from one to another, both included. Negative ones are counted from the end.
+/// An inclusive index range. Negative indices count from the end.
 fn range(from: i64, to: i64, length: usize) -> Range<usize> {
     let length = length as i64;
     let place = |at: i64| if at < 0 { at + length } else { at };

@@ -9,7 +9,7 @@ const WRONG_TYPE: &str = "WRONGTYPE Operation against a key holding the wrong ki
 /// The value of a key.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Value {
-    /// A text, which may be a number.
+    /// A string, which may be a number.
     Text(String),
     /// A hash.
     Fields(BTreeMap<String, String>),
@@ -19,13 +19,12 @@ pub enum Value {
     Ranked(BTreeMap<String, f64>),
 }
 
-/// A type of value that commands change in its place.
+/// A type of value that commands change in place.
 pub trait Kind: Default {
     /// This value, if it is of this type.
     fn of(value: &mut Value) -> Option<&mut Self>;
-    /// Makes it the value of a key.
     fn into_value(self) -> Value;
-    /// Whether there is nothing left of it, so that its key goes.
+    /// Whether the value is empty, so that its key is deleted.
     fn is_gone(&self) -> bool;
 }
 
@@ -62,7 +61,7 @@ struct Entry {
 #[derive(Debug, Clone, Default)]
 pub struct Data {
     entries: BTreeMap<String, Entry>,
-    /// The number of the last change of each key, for those who watch it.
+    /// The version of each key, for WATCH.
     changes: BTreeMap<String, u64>,
     changed: u64,
     /// The time by the clock of this server.
@@ -70,7 +69,7 @@ pub struct Data {
 }
 
 impl Data {
-    /// The key, if it is there and has not expired.
+    /// The key, if it exists and has not expired.
     fn entry(&mut self, key: &str) -> Option<&mut Entry> {
         let ends_ms = self.entries.get(key)?.ends_ms;
         if ends_ms.is_some_and(|ends_ms| ends_ms < self.now_ms) {
@@ -84,18 +83,17 @@ impl Data {
         self.changes.insert(key.to_owned(), self.changed);
     }
 
-    /// The number of the last change of a key. It changes when the key expires.
+    /// The version of a key. It also changes on expiry.
     pub fn last_change(&mut self, key: &str) -> u64 {
         self.has(key);
         self.changes.get(key).copied().unwrap_or_default()
     }
 
-    /// Whether a key is there.
     pub fn has(&mut self, key: &str) -> bool {
         self.entry(key).is_some()
     }
 
-    /// Deletes a key. Says whether it was there.
+    /// Deletes a key. Returns whether it existed.
     pub fn remove(&mut self, key: &str) -> bool {
         let is_there = self.entries.remove(key).is_some();
         if is_there {
@@ -113,7 +111,7 @@ impl Data {
         T::of(&mut entry.value).map(Some).ok_or_else(|| WRONG_TYPE.to_owned())
     }
 
-    /// Changes the value of a key, which is new if it was not there.
+    /// Changes the value of a key, creating it if needed.
     ///
     /// # Errors
     /// The value is of another type, or `change` fails.
@@ -146,7 +144,7 @@ impl Data {
         Ok(result)
     }
 
-    /// Gives a key a text, in the place of whatever was there.
+    /// Sets a key to a string, replacing any value.
     pub fn set(&mut self, key: &str, text: &str, ttl_ms: Option<u64>) {
         let ends_ms = ttl_ms.map(|ttl_ms| self.now_ms + ttl_ms);
         let entry = Entry { value: Value::Text(text.to_owned()), ends_ms };
@@ -154,7 +152,7 @@ impl Data {
         self.touch(key);
     }
 
-    /// Has a key expire after this time. Says whether it is there.
+    /// Sets a key's TTL. Returns whether the key exists.
     pub fn expire(&mut self, key: &str, ttl_ms: i64) -> bool {
         let ends_ms = self.now_ms.saturating_add_signed(ttl_ms);
         let Some(entry) = self.entry(key) else { return false };
@@ -166,7 +164,7 @@ impl Data {
         true
     }
 
-    /// What PTTL says of a key.
+    /// The reply to PTTL.
     pub fn left_ms(&mut self, key: &str) -> Reply {
         let now_ms = self.now_ms;
         Reply::Number(match self.entry(key) {

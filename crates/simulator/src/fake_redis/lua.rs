@@ -6,7 +6,7 @@ use mlua::{Function, Lua, LuaSerdeExt, Table, Value, Variadic};
 
 use super::{Store, resp::Reply};
 
-/// What Redis adds to Lua. An error of a command that was caught is a text, without a place.
+/// What Redis adds to Lua. A caught command error is a string without a source location.
 const PRELUDE: &str = "
     local run = ...
     redis = {
@@ -20,8 +20,7 @@ const PRELUDE: &str = "
     }
 ";
 
-/// The Lua of a thread, and the scripts that were compiled in it. All servers share them: a script
-/// keeps nothing from one call to the next.
+/// A thread's Lua state and compiled scripts. All servers share them, since scripts are stateless.
 struct Engine {
     lua: Lua,
     scripts: RefCell<HashMap<String, Function>>,
@@ -85,7 +84,7 @@ impl Engine {
     }
 }
 
-/// Runs a script on a store. `rest` are the arguments that are no keys.
+/// Runs a script on a store. `rest` are the arguments that are not keys.
 pub fn run(store: &mut Store, code: &str, keys: &[String], rest: &[String]) -> Reply {
     let engine = ENGINE.with(Result::clone);
     STORE.set(mem::take(store));
@@ -94,7 +93,7 @@ pub fn run(store: &mut Store, code: &str, keys: &[String], rest: &[String]) -> R
     reply.unwrap_or_else(|error| Reply::Error(words(&error)))
 }
 
-/// What a script has failed with, without the places that it was at.
+/// A script's error message, without the traceback.
 fn words(error: &mlua::Error) -> String {
     let said = match error {
         mlua::Error::RuntimeError(said) => said.clone(),
@@ -138,7 +137,7 @@ fn from_lua(value: Value) -> mlua::Result<Reply> {
     Ok(match value {
         Value::String(text) => Reply::Text(text.to_string_lossy()),
         Value::Integer(number) => Reply::Number(number),
-        // Redis leaves out what follows the point.
+        // Redis truncates the fraction.
         Value::Number(number) => Reply::Number(number as i64),
         Value::Boolean(true) => Reply::Number(1),
         Value::Table(table) => list(&table)?,

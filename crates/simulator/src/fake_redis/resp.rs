@@ -2,29 +2,29 @@
 
 use std::borrow::Cow;
 
-/// What a server answers.
+/// A RESP reply.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Reply {
-    /// A word such as `OK`.
+    /// A simple string, such as `OK`.
     Status(Cow<'static, str>),
     /// An error, which begins with its code.
     Error(String),
-    /// A number.
+    /// An integer.
     Number(i64),
-    /// A text.
+    /// A bulk string.
     Text(String),
-    /// Nothing, where there could be a text.
+    /// A null bulk string.
     Nothing,
-    /// Nothing, where there could be a list.
+    /// A null array.
     NoList,
-    /// Several answers.
+    /// An array.
     List(Vec<Self>),
 }
 
 pub const OK: Reply = Reply::Status(Cow::Borrowed("OK"));
 
 impl Reply {
-    /// Adds this answer to the bytes that a client gets.
+    /// Appends the encoded reply.
     pub fn write(&self, out: &mut Vec<u8>) {
         let mut line = |kind: char, text: &str| {
             out.push(kind as u8);
@@ -50,15 +50,14 @@ impl Reply {
     }
 }
 
-/// The first command among the bytes that have arrived, and how many bytes it has. `None` if the
-/// rest of it is still to come.
+/// Parses the first command, and returns it with its length in bytes. `None` if it is incomplete.
 #[must_use]
 pub fn command(bytes: &[u8]) -> Option<(Vec<String>, usize)> {
     let (count, mut at) = number(bytes, 0)?;
     let mut words = Vec::with_capacity(count);
     for _ in 0..count {
         let (length, begin) = number(bytes, at)?;
-        // The end of a line follows the word.
+        // Skip the trailing CRLF.
         at = begin + length + 2;
         let word = bytes.get(begin..at)?.get(..length)?;
         words.push(String::from_utf8_lossy(word).into_owned());

@@ -16,7 +16,7 @@ use tokio::{
 use super::{Link, Network, Parcel, SILENCE_MAX_MS};
 use crate::fake_redis::Connection;
 
-/// The way from a process to a server.
+/// The connector from a process to a server.
 pub(super) struct Way {
     pub(super) network: Network,
     pub(super) host: usize,
@@ -42,7 +42,7 @@ impl Connect for Way {
     }
 }
 
-/// The end of a connection that a client has.
+/// The client's end of a connection.
 struct End {
     network: Network,
     connection: Connection,
@@ -95,7 +95,7 @@ impl AsyncWrite for End {
 }
 
 impl Drop for End {
-    /// What is on its way still arrives. What a cut holds up never does: the kernel discards it.
+    /// Data in flight still arrives. Data delayed by a partition does not: the kernel discards it.
     fn drop(&mut self) {
         let now_ms = self.network.now_ms();
         let mut state = self.network.state.lock();
