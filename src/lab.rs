@@ -83,14 +83,14 @@ impl HttpLab {
         &self.app.races
     }
 
-    /// The servers for which this lab answers. A supervisor notes them here.
+    /// The server processes behind this lab, which a supervisor registers here.
     #[must_use]
     pub fn fleet(&self) -> &Arc<Fleet> {
         &self.app.fleet
     }
 
     /// Serves HTTP until the token that was given to [`Self::open`] is cancelled, and finishes the
-    /// requests under way. Returns the deadline for [`Self::close`].
+    /// requests in flight. Returns the deadline for [`Self::close`].
     pub async fn serve(&self, listener: TcpListener) -> Instant {
         let drawing =
             AbortOnDropHandle::new(tokio::spawn(http::ui::events::run(Arc::clone(&self.app))));
@@ -104,21 +104,20 @@ impl HttpLab {
         deadline
     }
 
-    /// Serves HTTP on a port that other servers share. What is about all of them is answered by
-    /// their `supervisor`.
+    /// Serves HTTP on a shared port. Requests that cover all servers go to `supervisor`.
     pub async fn serve_shared(&self, listener: TcpListener, supervisor: SocketAddr) {
         let service = http::Service::new(Arc::clone(&self.app), Some(supervisor));
         http::serve(listener, service, &self.app.draining, self.drain_timeout).await;
     }
 
-    /// How long this lab may take to end after it was told to stop.
+    /// The maximum duration of a shutdown.
     #[must_use]
     pub fn longest_end(&self) -> Duration {
         self.drain_timeout + 4 * self.release_timeout()
     }
 
-    /// Lets purchases finish until `deadline`, and cancels the others. Then closes the lab. True if
-    /// no purchase had to be cancelled, and no reset.
+    /// Lets purchases finish until `deadline`, and cancels the others. Then closes the lab. Returns
+    /// true if no purchase or reset was cancelled.
     pub async fn close(self, deadline: Instant) -> bool {
         let Self { inner, app, .. } = self;
         app.leaving.cancel();
@@ -127,8 +126,8 @@ impl HttpLab {
         // Also waits for purchases whose client has disconnected, which belong to no connection.
         time::timeout_at(deadline, app.purchases.wait()).await.ok();
         let abandoned = app.limiter.abandon();
-        // Resets go on, because one that breaks off leaves its product closed. But each of them may
-        // wait for a database, and for those before it.
+        // Let resets finish, because an interrupted one leaves its product closed. Each may wait
+        // for a database and for earlier resets.
         let resets = time::timeout(inner.release_timeout(), app.purchases.wait()).await;
         if resets.is_err() {
             tracing::warn!("reset aborted; its product is unavailable until the next reset");
@@ -140,8 +139,8 @@ impl HttpLab {
     }
 }
 
-/// What the handlers of requests share. `leaving` is cancelled when the server is told to stop, and
-/// `draining` when it takes no more purchases.
+/// The handlers' shared state. `leaving` is cancelled on the shutdown signal, and `draining` when
+/// the server stops accepting purchases.
 fn app(
     config: &Config,
     lab: &locklab_lab::Lab,

@@ -6,8 +6,8 @@ use mimalloc::MiMalloc;
 #[cfg(target_os = "linux")]
 use nix::sys::prctl;
 
-/// With the allocator of glibc, a purchase took a seventh more processor time. That was measured
-/// when several threads carried out a purchase, and not again since one does.
+/// With glibc's allocator, a purchase took a seventh more CPU time. That was measured with several
+/// worker threads, and not repeated with one.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
@@ -19,7 +19,7 @@ fn main() -> ExitCode {
 /// Disables transparent huge pages, here and in child processes. The allocator requests them, but
 /// they add 17 MB to an idle server and do not make purchases cheaper.
 fn small_pages() {
-    // An old kernel may refuse, and then all works as well.
+    // An old kernel may reject this, which is harmless.
     #[cfg(target_os = "linux")]
     prctl::set_thp_disable(true).ok();
 }

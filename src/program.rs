@@ -71,12 +71,12 @@ pub fn command_line() -> clap::Command {
 /// The minimum number of threads: runtime workers, and blocking threads for file I/O.
 const THREADS: usize = 8;
 
-/// Whether this user may start a few threads more. Otherwise, tokio would panic somewhere in the
-/// middle, without a word about the reason.
+/// Checks that this user may spawn a few more threads. Otherwise, tokio would panic later without
+/// naming the cause.
 fn may_start_threads() -> io::Result<()> {
     let gate = Mutex::new(());
     thread::scope(|scope| {
-        // Until it opens, each of them is there.
+        // The gate keeps all threads alive at the same time.
         let _closed = gate.lock();
         (0..THREADS).try_for_each(|_| {
             thread::Builder::new().spawn_scoped(scope, || drop(gate.lock())).map(drop)
@@ -137,8 +137,7 @@ async fn carry_out(cli: Cli, check_args: Option<&ArgMatches>) -> ExitCode {
     code.into()
 }
 
-/// Runs a scenario. A signal stops it: then it shows what it has found so far, and its processes
-/// and servers end.
+/// Runs a scenario. On a signal, it reports its results so far and stops its processes and servers.
 async fn show(
     config: &Config,
     run: impl AsyncFnOnce(&Config) -> Result<u8, ScenarioError>,
@@ -149,7 +148,7 @@ async fn show(
     config.stop = signals.first.clone();
     let is_late = async {
         signals.first.cancelled().await;
-        // On a terminal, the cursor may stand behind the progress.
+        // On a terminal, the cursor may be at the end of the progress line.
         let begin = if io::stderr().is_terminal() { "\n" } else { "" };
         let told = "stopping with partial results; a second signal exits immediately";
         writeln!(io::stderr(), "{begin}locklab: {told}").ok();
@@ -180,7 +179,7 @@ fn succeeded(done: Result<(), impl ToString>) -> Result<u8, (String, u8)> {
     done.map(|()| 0).map_err(|error| (error.to_string(), EXIT_FAILURE))
 }
 
-/// Writes to standard output. It is no error if the reader stops early, as `head` does.
+/// Writes to standard output. It is not an error if the reader stops early, as `head` does.
 fn print(text: &[u8]) -> io::Result<()> {
     let mut out = io::stdout().lock();
     match out.write_all(text).and_then(|()| out.flush()) {

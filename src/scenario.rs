@@ -11,11 +11,11 @@ use locklab_cli::Config;
 pub use locklab_scenarios::read_holds;
 pub use locklab_scenarios::{ScenarioError, run};
 
-/// Carries out the races that people ask for, one after the other, until `stop` is cancelled. If
-/// the server keeps too few records to judge a race, it refuses all of them.
+/// Runs requested races one at a time, until `stop` is cancelled. Rejects all of them if the
+/// history is too small to audit a race.
 ///
 /// # Cancellation
-/// Dropping the future ends the race under way, and its processes.
+/// Dropping the future ends the running race and its processes.
 pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
     if u64::from(config.history) < BUYERS_MAX {
         let (kept, needed) = (config.history, BUYERS_MAX);

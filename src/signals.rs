@@ -18,13 +18,13 @@ use tokio_util::sync::CancellationToken;
 
 use locklab_shop::measure::proc;
 
-/// The signals with which people, terminals and supervisors end a process.
+/// The shutdown signals.
 const SIGNALS: [Signal; 3] = [Signal::SIGHUP, Signal::SIGINT, Signal::SIGTERM];
-/// A signal that comes this soon after the first does not count as a second one. Wrappers repeat
-/// signals that the terminal has sent to everybody, and some supervisors send two at once.
+/// A signal this soon after the first is ignored as a duplicate. Wrappers forward signals that the
+/// terminal has already sent to the group, and some supervisors send two at once.
 const ECHO: Duration = Duration::from_millis(100);
 
-/// The signals that tell this process to end.
+/// The shutdown signal listener.
 #[derive(Clone, Default)]
 pub struct Signals {
     /// Cancelled by the first signal.
@@ -38,7 +38,7 @@ impl Signals {
     /// immediately.
     ///
     /// # Errors
-    /// The operating system refused to install a handler.
+    /// A handler could not be installed.
     pub fn listen() -> io::Result<Self> {
         let (sender, mut signals) = mpsc::channel(SIGNALS.len());
         for kind in SIGNALS {

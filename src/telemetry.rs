@@ -48,9 +48,8 @@ use locklab_shop::order::span;
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The minimum interval between warnings about a failing collector.
 const SILENCE: Duration = Duration::from_secs(60);
-/// What the library for OpenTelemetry logs of each batch of spans that is lost. There may be many
-/// in a second, and these events say neither where the collector is nor what is wrong with it.
-/// [`Collector::tell`] does.
+/// The events that OpenTelemetry logs for each lost batch. There may be many per second, and they
+/// name neither the collector nor the cause. [`Collector::tell`] does.
 const OF_EACH_BATCH: [&str; 5] = [
     "BatchSpanProcessor.ExportError",
     "BatchSpanProcessor.Shutdown.Timeout",
@@ -68,7 +67,7 @@ pub enum TelemetryError {
          info,locklab=debug"
     )]
     Log(#[from] ParseError),
-    /// The log filter is a single word, and no level.
+    /// The log filter is a single word that is not a level.
     #[error(
         "--log (LOCKLAB_LOG): {0} is not a log level; expected error, warn, info, debug, trace, or \
          a filter such as info,locklab=debug"
@@ -96,15 +95,15 @@ impl Telemetry {
     /// the number of this server if several of them log to the same place.
     ///
     /// # Errors
-    /// The configuration is not valid. A collector that does not answer is no error: spans that
-    /// cannot be sent are dropped, and the log says so.
+    /// The configuration is not valid. An unreachable collector is not an error: spans that cannot
+    /// be sent are dropped, with a warning.
     pub fn start(config: &Config, server: Option<u16>) -> Result<Self, TelemetryError> {
         let filter = filter(config.log.as_deref().unwrap_or("info"))?;
         let spans = config.otlp_endpoint.as_ref().map(|url| provider(url, config.otlp_sample));
         let spans = spans.transpose()?;
         let log = lines(config.log_format, server, io::stderr);
         let is_told = filter_fn(|metadata| !OF_EACH_BATCH.contains(&metadata.name()));
-        // Without this hint, events of every level would be looked at.
+        // Without this hint, events of every level would be evaluated.
         let filter = filter.and(is_told.with_max_level_hint(LevelFilter::TRACE));
         let ours = filter_fn(|metadata| metadata.is_span() && metadata.target() == span::TARGET);
         let layer = spans.as_ref().map(|spans| {
@@ -145,12 +144,11 @@ pub fn start_log(config: &Config) -> Result<(), TelemetryError> {
     Ok(())
 }
 
-/// Standard error, after clearing the progress from the last line of a terminal. The progress is
-/// soon drawn again, below what is written.
+/// Standard error, after clearing a terminal's progress line. It is soon redrawn below the output.
 fn above_progress() -> io::Stderr {
     let mut stderr = io::stderr();
     if stderr.is_terminal() {
-        // An error only means that nobody reads this output.
+        // An error only means that the output is closed.
         write!(stderr, "\r\x1b[2K").ok();
     }
     stderr
@@ -164,7 +162,7 @@ fn lines(
 ) -> Box<dyn Layer<Registry> + Send + Sync> {
     let log = tracing_subscriber::fmt::layer()
         .with_writer(move || Line { stderr: writer(), format, server })
-        // If the log cannot be written, nobody reads it, and the program goes on.
+        // A failed log write must not stop the program.
         .log_internal_errors(false);
     match format {
         LogFormat::Human => {
@@ -179,7 +177,7 @@ fn lines(
     }
 }
 
-/// Where a line of the log is written, which ends with the number of the server if there is one.
+/// The writer of a log line. It appends the server's number, if there is one.
 struct Line {
     stderr: io::Stderr,
     format: LogFormat,
@@ -205,7 +203,7 @@ impl Write for Line {
     }
 }
 
-/// Logs a panic. The standard library would write several lines that are no JSON.
+/// Logs a panic. The standard library would write several lines that are not JSON.
 fn log_panic(panic: &PanicHookInfo<'_>) {
     // This is empty unless RUST_BACKTRACE asks for it.
     let backtrace = Backtrace::capture();
@@ -214,8 +212,8 @@ fn log_panic(panic: &PanicHookInfo<'_>) {
     tracing::error!(backtrace, "{panic}");
 }
 
-/// Reads what is to be logged. A word that is no level, such as `warning`, would be the name of a
-/// library: nothing else would be logged, no error of this program either.
+/// Parses the log filter. A word that is not a level, such as `warning`, would be taken as a
+/// target, and would silence everything else, including errors.
 fn filter(text: &str) -> Result<EnvFilter, TelemetryError> {
     let filter = EnvFilter::try_new(log_target_aliases::with_current_targets(text))?;
     let is_word = !text.contains([',', '=', '[', ':']) && !text.starts_with("locklab");
@@ -225,9 +223,9 @@ fn filter(text: &str) -> Result<EnvFilter, TelemetryError> {
     Ok(filter)
 }
 
-/// Sends spans in batches from a bounded queue, and drops those for which there is no room. If a
-/// purchase came with a `traceparent` header, that header decides whether it is sampled; otherwise
-/// `sample` is the probability.
+/// Sends spans in batches from a bounded queue, and drops them when it is full. If a purchase came
+/// with a `traceparent` header, that header decides whether it is sampled; otherwise `sample` is
+/// the probability.
 fn provider(endpoint: &Secret, sample: f64) -> Result<SdkTracerProvider, TelemetryError> {
     let url = Url::parse(endpoint.expose()).ok();
     let url = url.filter(|url| url.scheme() == "http" && url.has_host());
@@ -260,7 +258,7 @@ struct Collector {
     host: String,
     port: u16,
     authorization: Option<HeaderValue>,
-    /// When the log last said that the collector takes no spans.
+    /// When the last warning about the collector was logged.
     told: Mutex<Option<Instant>>,
 }
 
@@ -271,8 +269,8 @@ impl Collector {
         let authorization = match (user, password) {
             ("", "") => None,
             _ => {
-                // The library for URLs has encoded what may not be in a URL, such as the `=` at the
-                // end of many tokens.
+                // The URL parser percent-encodes reserved characters, such as the `=` that ends
+                // many tokens.
                 let [user, password] =
                     [user, password].map(|text| percent_decode_str(text).collect::<Vec<u8>>());
                 let pair = BASE64_STANDARD.encode([user, password].join(&b':'));
@@ -290,7 +288,7 @@ impl Collector {
         })
     }
 
-    /// Logs why the collector has not taken a batch, unless the log has just said so.
+    /// Logs why a batch failed, with rate limiting.
     fn tell(&self, reason: &dyn fmt::Display) {
         let mut told = self.told.lock();
         if told.is_none_or(|told| told.elapsed() >= SILENCE) {
@@ -336,12 +334,12 @@ mod tests {
 
     use super::*;
 
-    /// A collector is told the password that was meant, whether it was written as in a URL or not.
+    /// The collector gets the intended password, whether or not it was percent-encoded.
     #[tokio::test]
     async fn a_password_may_hold_any_character() {
         for url in ["http://me:a=b%40c@localhost", "http://me:a%3Db%40c@localhost"] {
             let collector = Collector::at(&url.parse().unwrap()).unwrap();
-            // These are the words `me:a=b@c`.
+            // Base64 of `me:a=b@c`.
             assert_eq!(collector.authorization.unwrap(), "Basic bWU6YT1iQGM=", "{url}");
         }
     }

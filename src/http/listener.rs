@@ -40,10 +40,9 @@ const CONNECTIONS_MAX: usize = 10_000;
 const EXTRA_MAX: usize = 256;
 /// The value of `idle_since` while a request is in flight.
 const BUSY: u64 = u64::MAX;
-/// How long a client may take to send the head of its first request.
+/// The timeout for the headers of its first request.
 const FIRST_HEADER_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long a client may take to send the head of its next request. This also ends idle
-/// connections.
+/// The timeout for the headers of later requests. It also closes idle connections.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(60);
 /// Announces [`HEADER_TIMEOUT`], so that a client's pool can retire an idle connection before a
 /// request races its closing.
@@ -54,8 +53,8 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(20);
 const HEADER_MAX: usize = 64 * 1024;
 /// The backoff after a failed `accept`, such as when file descriptors have run out.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
-/// How long idle connections stay open when the server stops. A request that is on its way would
-/// find a closed connection otherwise.
+/// How long idle connections stay open on shutdown, so that a request in transit does not hit a
+/// closed connection.
 const LAST_REQUESTS: Duration = Duration::from_millis(500);
 
 /// Serves until `stop` is cancelled, then drains connections for at most `drain` and closes the
@@ -117,7 +116,7 @@ fn connected(listener: TcpListener) -> impl Iterator<Item = (TcpStream, SocketAd
 #[derive(Debug, Clone, Copy)]
 pub struct Client {
     pub address: IpAddr,
-    /// Whether there are so many other connections that this one is only for health checks.
+    /// Whether this connection is over the limit, and so only serves health checks.
     pub is_extra: bool,
 }
 
@@ -125,7 +124,7 @@ struct Connections {
     max: usize,
     since: Instant,
     open: Mutex<Open>,
-    /// Each of them serves a connection.
+    /// One task per connection.
     tasks: TaskTracker,
     /// Cancelled when clients are to send no more requests.
     stop: CancellationToken,
@@ -155,7 +154,7 @@ impl Connections {
     /// Spawns a task for a connection, if the limit allows.
     fn let_in(self: &Arc<Self>, service: &Service, (stream, address): (TcpStream, SocketAddr)) {
         let Some(seat) = self.enter(address.ip(), self.cut.child_token()) else { return };
-        // This fails only if the client has already gone, which the connection notices too.
+        // This fails only if the client has already disconnected, which the connection notices too.
         stream.set_nodelay(true).ok();
         let (seat, service) = (Arc::new(seat), service.clone());
         let taken = Arc::clone(&seat);
@@ -244,9 +243,9 @@ impl Open {
 
 struct Connection {
     client: Client,
-    /// Since when the server waits for a request, in µs from the start of the server, or [`BUSY`].
+    /// When the connection became idle, in µs since the server started, or [`BUSY`].
     idle_since: AtomicU64,
-    /// Whether the client has ever sent the head of a request.
+    /// Whether the client has ever sent the headers of a request.
     has_asked: AtomicBool,
     /// Cancelled when the connection is evicted, or the drain deadline has passed.
     closing: CancellationToken,
@@ -334,8 +333,8 @@ impl<B: Body + Unpin> Body for Sending<B> {
         Pin::new(&mut self.body).poll_frame(cx)
     }
 
-    /// Does not tell which piece is the last. hyper would drop the body as soon as it has that
-    /// piece, and a slow client may take minutes to read a long one.
+    /// Never reports the last chunk. hyper would drop the body as soon as it has that chunk, and a
+    /// slow client may take minutes to read a long one.
     fn is_end_stream(&self) -> bool {
         self.is_empty
     }
@@ -345,8 +344,8 @@ impl<B: Body + Unpin> Body for Sending<B> {
     }
 }
 
-/// How many files this process may open. Raises the limit first, as far as the system allows and we
-/// need, because shells set it to about a thousand.
+/// The open file limit, after raising it as far as needed and allowed: shells set it to about a
+/// thousand.
 fn files() -> Option<usize> {
     let (now, most) = getrlimit(Resource::RLIMIT_NOFILE).ok()?;
     let wanted = now.max(most.min(2 * CONNECTIONS_MAX as u64));

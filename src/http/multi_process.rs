@@ -29,7 +29,7 @@ pub struct Member {
     pub address: SocketAddr,
     /// The process. `None`: it has ended, and will be started again.
     pub pid: Option<Pid>,
-    /// Whether the process has said that it serves.
+    /// Whether the process has reported that it is ready.
     pub serves: bool,
     pub restarts: u32,
 }
@@ -54,7 +54,7 @@ pub enum ProcessState {
 }
 
 impl Member {
-    /// What the process does now.
+    /// The state of the process.
     pub fn does(&self) -> ProcessState {
         match self.pid {
             None => ProcessState::HasEnded,
@@ -64,7 +64,7 @@ impl Member {
         }
     }
 
-    /// Its metrics as text. `None`: it did not answer in time.
+    /// Its metrics as text. `None`: the scrape timed out.
     async fn metrics(&self, path: &'static str) -> Option<String> {
         let asked = http_client::ask(http_client::connect_address(self.address), Method::GET, path);
         let (status, text) = time::timeout(PATIENCE, asked).await.ok()?.ok()?;
@@ -72,7 +72,7 @@ impl Member {
     }
 }
 
-/// The server processes for which this process answers, if it is a supervisor.
+/// The server processes that this process supervises, if any.
 #[derive(Debug, Default)]
 pub struct Fleet {
     supervisor: OnceLock<SocketAddr>,
@@ -80,12 +80,12 @@ pub struct Fleet {
 }
 
 impl Fleet {
-    /// Makes this process the supervisor, which answers at this address.
+    /// Makes this process the supervisor, which listens at this address.
     pub fn supervise(&self, address: SocketAddr) {
         self.supervisor.get_or_init(|| address);
     }
 
-    /// Where the supervisor answers. `None`: this process is a server, and answers for itself.
+    /// The supervisor's address. `None` if this process is not a supervisor.
     pub fn supervisor(&self) -> Option<SocketAddr> {
         self.supervisor.get().copied()
     }
@@ -98,7 +98,7 @@ impl Fleet {
         self.members.lock().values().cloned().collect()
     }
 
-    /// The metrics of the servers that answer, each read at this path.
+    /// Scrapes this path on every server, omitting those that do not respond.
     pub async fn metrics(&self, path: &'static str) -> Vec<(Member, String)> {
         let serving = self.members().into_iter().filter(|it| it.does() == ProcessState::Serves);
         let asked = serving.map(async |member| Some((member.metrics(path).await?, member)));
@@ -107,14 +107,14 @@ impl Fleet {
     }
 }
 
-/// What is said of the metric that tells the metrics of some servers from those of all.
+/// The metadata of the metric that shows which servers were scraped.
 const UP: &str = "\
 # HELP locklab_server_up Whether the process answered in time. If 0, its metrics are omitted.
 # TYPE locklab_server_up gauge
 ";
 
-/// The metrics of several servers as one text, and which of `all` are among them. Every series has
-/// the number of its server as the label `server`, because a sum would be wrong for most gauges.
+/// Merges the servers' metrics, and reports which of `all` were scraped. Every series gets a
+/// `server` label, because a sum would be wrong for most gauges.
 pub fn together(all: &[Member], texts: &[(Member, String)]) -> String {
     // The exposition format requires a metric's series to be contiguous, after its metadata.
     let mut metrics: BTreeMap<&str, (Vec<&str>, String)> = BTreeMap::new();

@@ -24,9 +24,9 @@ pub struct App {
     pub exporter: Arc<Exporter>,
     /// The text of `/metrics`.
     pub scrapes: SharedText,
-    /// The last five minutes, and the pages that change while people look at them.
+    /// The last five minutes of metrics, and the live-updating pages.
     pub live: Live,
-    /// The servers for which this process answers, if it is their supervisor.
+    /// The server processes that this process supervises, if any.
     pub fleet: Arc<Fleet>,
     pub races: Races,
     pub http: HttpMetrics,
@@ -35,11 +35,11 @@ pub struct App {
     pub limiter: Arc<InFlightLimiter>,
     /// Limits how many requests read histories at once. The others wait.
     pub readers: Arc<Semaphore>,
-    /// Limits how much of the histories waits in memory for clients to read it.
+    /// Limits the memory of history responses that clients have not read yet.
     pub unsent: Arc<ClientQuota>,
     /// Logs purchases that fail or take long.
     pub log: PurchaseLog,
-    /// The purchases in flight, including those whose client has gone.
+    /// The purchases in flight, including those whose client has disconnected.
     pub purchases: TaskTracker,
     /// Cancelled on the shutdown signal. `/readyz` then fails, so that load balancers react before
     /// purchases are rejected.
@@ -47,7 +47,6 @@ pub struct App {
     /// Cancelled when the server takes no more purchases.
     pub draining: CancellationToken,
     pub guard: Guard,
-    /// The bearer token that `/reset` and other actions of admins need. `None`: everybody is an
-    /// admin.
+    /// The bearer token for `/reset` and other admin actions. `None`: no authentication.
     pub admin_token: Option<String>,
 }

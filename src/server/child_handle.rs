@@ -21,7 +21,7 @@ use super::child_process::SERVES;
 pub(super) struct Process {
     pub(super) pid: Pid,
     child: Child,
-    /// The process ends when its input does.
+    /// The process exits when its standard input closes.
     _alive: Option<ChildStdin>,
 }
 
@@ -29,10 +29,10 @@ impl Process {
     /// Starts a process. [`Self::until_it_serves`] waits for it.
     ///
     /// # Errors
-    /// The operating system refused to start it.
+    /// The process could not be spawned.
     pub(super) fn start(mut command: Command) -> io::Result<Self> {
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
-        // Ctrl-C in a terminal reaches only the supervisor, which then tells the others.
+        // Ctrl-C in a terminal reaches only the supervisor, which then signals the others.
         let mut child = command.process_group(0).kill_on_drop(true).spawn()?;
         let pid = child.id().and_then(|pid| i32::try_from(pid).ok());
         let pid = Pid::from_raw(pid.ok_or(io::ErrorKind::NotFound)?);
@@ -41,7 +41,7 @@ impl Process {
         Ok(Self { pid, child, _alive })
     }
 
-    /// Waits until the process serves. Gives how it has ended if it never does.
+    /// Waits until the process is ready. Returns its exit status if it exits first.
     pub(super) async fn until_it_serves(&mut self) -> io::Result<Result<(), ExitStatus>> {
         let stdout = self.child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
         let mut line = String::new();
@@ -49,10 +49,10 @@ impl Process {
         if line.trim() == SERVES { Ok(Ok(())) } else { Ok(Err(self.ended().await?)) }
     }
 
-    /// Waits until the process has ended by itself.
+    /// Waits until the process exits.
     ///
     /// # Cancellation
-    /// Safe: the next call gives how it ended.
+    /// Cancel-safe: the next call returns the exit status.
     pub(super) async fn ended(&mut self) -> io::Result<ExitStatus> {
         self.child.wait().await
     }

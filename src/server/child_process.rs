@@ -11,7 +11,7 @@ use tokio::time::Instant;
 use super::{error::ServerError, lifecycle::Serving, shared_port};
 use locklab_cli::{Config, EXIT_FAILURE, MemberArgs};
 
-/// The line on standard output that says to the supervisor that this process serves.
+/// The readiness line that the supervisor reads from standard output.
 pub(super) const SERVES: &str = "serves";
 
 /// Serves on the port that is shared, and on an address of its own.

@@ -20,7 +20,7 @@ pub enum ServerError {
     Listen {
         /// The address on which the server should listen.
         address: SocketAddr,
-        /// What the operating system said.
+        /// The OS error.
         source: io::Error,
     },
     /// The lab could not be opened.
@@ -32,21 +32,21 @@ pub enum ServerError {
          instead, run several instances on separate ports with the same --redis-url"
     )]
     OnlyOnLinux,
-    /// One of several server processes ended before it served.
+    /// One of several server processes exited during startup.
     #[error("server {number} did not start ({status}); see its error above")]
     Member {
         /// Its number.
         number: u16,
-        /// How the process ended.
+        /// The exit status.
         status: ExitStatus,
     },
-    /// When the server was told to stop, purchases or resets took too long, and were cancelled.
+    /// Purchases or resets outlasted the shutdown timeout, and were cancelled.
     #[error(
         "shutdown aborted unfinished requests. Check /audit for their purchases, and repeat any \
          aborted reset. To allow more time, raise --drain-timeout"
     )]
     Abandoned,
-    /// The operating system refused something else.
+    /// Another system call failed.
     #[error("{0}; check this user's permissions and limits (id, ulimit -a)")]
     System(#[from] io::Error),
 }

@@ -39,8 +39,8 @@ impl Serving {
         }
     }
 
-    /// Calls `serve`, which serves until the first signal and gives the deadline for what is under
-    /// way. Carries out the races that people start meanwhile. Then closes the lab.
+    /// Calls `serve`, which runs until the first signal and returns the drain deadline. Runs
+    /// requested races meanwhile. Then closes the lab.
     ///
     /// # Errors
     /// Purchases took too long, and were cancelled.
@@ -50,7 +50,7 @@ impl Serving {
         serve: impl AsyncFnOnce(&HttpLab) -> Instant,
     ) -> Result<(), ServerError> {
         let (lab, stop) = (Arc::new(self.lab), self.signals.first.clone());
-        // In boxes, because the compiler gives up on futures that are nested too deeply.
+        // Boxed, because deeply nested futures exceed the compiler's recursion limit.
         let races = Box::pin(async {
             scenario::host(Arc::clone(&lab), config, stop).await;
             future::pending::<()>().await;
@@ -89,6 +89,6 @@ pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
     if let Some(address) = lab.fleet().supervisor().map(http_client::connect_address) {
         banner += &format!("  all       http://{address}/live shows all processes\n");
     }
-    // Errors are ignored: they only mean that nobody reads this output.
+    // Errors are ignored: they only mean that the output is closed.
     writeln!(io::stdout(), "{banner}  try       curl '{url}/purchase?lock=safe'").ok();
 }

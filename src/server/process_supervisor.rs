@@ -49,7 +49,7 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
     let serve = async |lab: &HttpLab| {
         let token = config.admin_token.as_ref().map(Secret::expose).unwrap_or_default();
         lab.fleet().supervise(supervisor.address);
-        // If a name comes twice, its last value counts.
+        // For a duplicate name, the last value wins.
         let token = [("LOCKLAB_ADMIN_TOKEN", token.to_owned())];
         let crew = Crew {
             config,
@@ -62,7 +62,7 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
         };
         let keep = async {
             kept = crew.keep(lab, &own).await;
-            // Without servers, there is nothing to answer for.
+            // The supervisor has nothing to do without servers.
             stop.cancel();
         };
         join(lab.serve(here), keep).await.0
@@ -94,7 +94,7 @@ impl Crew<'_> {
             restarts: 0,
         });
         let start = posts.map(async |mut post| {
-            // Those that serve already when a signal comes are told to finish, as always.
+            // Servers that are already running when a signal arrives still shut down gracefully.
             let process = self.stop.run_until_cancelled(post.start()).await.transpose()?;
             Ok::<_, ServerError>(process.map(|process| (post, process)))
         });
@@ -138,8 +138,8 @@ impl Post<'_> {
         self.crew.fleet.note(Member { number, address, pid, serves, restarts });
     }
 
-    /// Keeps a process running, or the next one, until all have to stop. Returns whether the last
-    /// one finished everything.
+    /// Keeps a process running until shutdown, restarting it if it exits. Returns whether the last
+    /// one exited cleanly.
     async fn keep(mut self, mut process: Process) -> bool {
         let (stop, mut pause) = (self.crew.stop.clone(), PAUSE);
         loop {

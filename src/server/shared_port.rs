@@ -20,7 +20,7 @@ pub(super) struct Port {
 }
 
 impl Port {
-    /// Takes an address; port 0 takes a free one.
+    /// Reserves an address; port 0 picks a free one.
     ///
     /// # Errors
     /// The address is in use, or does not belong to this machine.
@@ -58,7 +58,7 @@ fn bind(address: SocketAddr, may_be_reused: bool) -> io::Result<TcpSocket> {
     Ok(socket)
 }
 
-/// Listens on an address that another process has taken as a [`Port`].
+/// Listens on an address that another process has reserved as a [`Port`].
 ///
 /// # Errors
 /// The address is in use.

@@ -157,7 +157,7 @@ fn unsent(app: &App, client: Option<&Client>, text: String) -> Result<Body, Prob
 
 fn lines(history: &[Record]) -> String {
     let mut events: Vec<EventReply<'_>> = history.iter().flat_map(replies).collect();
-    // This sorts by clock first, because times of different clocks are not in one order.
+    // Sorts by clock first, because times from different clocks are not comparable.
     events.sort_unstable();
     // An event may be there twice: if the store's reply was lost, its record was sent again.
     events.dedup();

@@ -36,7 +36,7 @@ use locklab_shop::{
     strategy::server::Store,
 };
 
-/// What became of a product whose lock could not be freed.
+/// The product's state, for the error when its lock could not be released.
 const LOCK_LEFT: &str = "the product was still reset, and other strategies can sell it, but the \
                          previous holder may keep this lock until it expires";
 
@@ -84,8 +84,8 @@ pub async fn reset(
     require_store(&app, strategy)?;
     // A client that disconnects while queued resets nothing, so abandoned resets cannot pile up.
     let turn = app.shop.reset_turn(&product).await;
-    // The reset runs in a task of its own, so that it goes on if the client hangs up. Otherwise,
-    // the product could stay closed.
+    // Spawn the reset, so that a client disconnect cannot interrupt it and leave the product
+    // closed.
     let (shop, of) = (Arc::clone(&app.shop), product.clone());
     let reset = async move { shop.reset_for(&turn, &of, stock, strategy, keep).await };
     let reset = app.purchases.spawn(reset).await;

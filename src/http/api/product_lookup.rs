@@ -35,13 +35,13 @@ use locklab_shop::{
     strategy::{StrategyId, server::Store},
 };
 
-/// Advice to clients, for when one of several stores does not answer.
+/// The hint for when one of several stores is down.
 pub const ONE_STORE: &str = "to use only one store, set lock= to one of its strategies";
 
 /// The concurrency limit for reading histories. Other requests wait, because 100,000 records take
 /// half a second of CPU time, which purchases need.
 pub const READERS_MAX: usize = 1;
-/// How long a request waits until it may read.
+/// How long a request waits for a reader permit.
 const READERS_WAIT: Duration = Duration::from_secs(10);
 
 parameters!(LookParameters: STORE_OF);
@@ -90,10 +90,10 @@ pub fn look_by_query(uri: &Uri, known: Parameters) -> Result<(Product, Fields<'_
     Ok((product, fields))
 }
 
-/// Finds the store to look at: that of `store_of`, or else the one that the product was sold from.
+/// Finds the store to read: that of `store_of`, or else the one that the product was sold from.
 ///
 /// # Errors
-/// The store is not configured or does not answer, or it is not clear which one is meant.
+/// The store is not configured or is down, or the choice is ambiguous.
 pub async fn find_store(
     app: &App,
     product: &Product,
@@ -118,8 +118,8 @@ pub fn require_store(app: &App, store_of: Option<StrategyId>) -> Result<(), Prob
 /// records, so only [`READERS_MAX`] requests do this at once, and `make` does not delay purchases.
 ///
 /// # Errors
-/// The product is not on sale there, the store does not answer, it is not clear which store is
-/// meant, or too many requests wait to read.
+/// The product is not on sale there, the store is down or ambiguous, or too many requests wait to
+/// read.
 pub async fn examine<T: Send + 'static>(
     app: &App,
     product: &Product,

@@ -245,7 +245,7 @@ impl PurchaseRequest {
         Ok(Self { order, is_cart, strict, understood })
     }
 
-    /// Makes the reply from the receipt of the order.
+    /// Builds the response from the order's receipt.
     fn reply(self, app: &App, receipt: Receipt) -> Result<Response, Problem> {
         let status = status(receipt.outcome, self.strict);
         let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
@@ -304,7 +304,7 @@ fn faults(
     Ok(Faults::new(faults, Arc::clone(&app.faults)))
 }
 
-/// The value of a header, if the request has it. Refuses a value that is not valid, and a repeated
+/// The value of a header, if the request has it. Rejects a value that is not valid, and a repeated
 /// header.
 fn header<T: FromStr>(
     headers: &HeaderMap,

@@ -188,7 +188,7 @@ pub async fn metrics(
     responses((status = 200, description = "The API description, as OpenAPI 3.1", body = Object))
 )]
 pub async fn openapi() -> Response {
-    // Most servers are never asked for it, and writing it takes as long as many purchases.
+    // Built lazily: it is rarely requested, and costs as much as many purchases.
     static TEXT: LazyLock<String> = LazyLock::new(|| description().to_json().unwrap_or_default());
     let text = task::spawn_blocking(|| TEXT.as_str()).await.unwrap_or_default();
     ([(header::CONTENT_TYPE, "application/json")], text).into_response()

@@ -18,9 +18,8 @@ use crate::http::response::problem::Problem;
 /// Limits compression to one response at a time, to leave CPU time for purchases.
 static PLACE: Semaphore = Semaphore::const_new(1);
 
-/// Compresses the replies of a route. It is for routes with long replies that are asked for often,
-/// such as `/metrics`: their text repeats itself, so a thirtieth of the size is left. All other
-/// replies are short or seldom asked for. It is not for replies whose text is still to come.
+/// Compresses a route's responses. Meant for large, frequent ones such as `/metrics`, which shrinks
+/// to a thirtieth; all others are small or rare. Not for streaming responses.
 pub fn compressed<S: Clone + Send + Sync + 'static>(
     (schemas, paths, route): UtoipaMethodRouter<S>,
 ) -> UtoipaMethodRouter<S> {
@@ -29,8 +28,8 @@ pub fn compressed<S: Clone + Send + Sync + 'static>(
     (schemas, paths, route.layer(middleware::from_fn(beside)))
 }
 
-/// Reads a reply to its end before it is sent, because only then it is compressed. This takes
-/// milliseconds, for which no purchase should wait.
+/// Buffers the response, because compression only runs as the body is read. That takes
+/// milliseconds, which must not delay purchases.
 async fn beside(request: Request, next: Next) -> Response {
     let reply = next.run(request).await;
     if !reply.headers().contains_key(header::CONTENT_ENCODING) {
@@ -69,7 +68,7 @@ mod tests {
         let reply = {
             let text = text.clone();
             move || async move {
-                // Whoever compresses the text is the one who reads it.
+                // Compression runs in the task that reads the body.
                 let piece = stream::once(async move {
                     sender.send(thread::current().id()).unwrap();
                     Ok::<_, Infallible>(text)

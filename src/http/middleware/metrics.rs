@@ -52,7 +52,7 @@ impl HttpMetrics {
         }
     }
 
-    /// The metric of a response. It is created if there is none yet, and then starts at 0.
+    /// The histogram for a response, created at 0 on first use.
     pub fn histogram(&self, method: &'static str, route: &'static str, status: u16) -> Histogram {
         let make = || {
             let labels = vec![
@@ -70,7 +70,7 @@ impl HttpMetrics {
         self.had_effects.swap(false, Ordering::Relaxed)
     }
 
-    /// Records how long a request took until it was answered, or until its client had gone.
+    /// Records a request's latency, until the response or the client's disconnect.
     pub fn response(&self, method: &'static str, route: &'static str, status: u16, took: Duration) {
         if EFFECTIVE.contains(&route) {
             self.had_effects.store(true, Ordering::Relaxed);

@@ -16,25 +16,23 @@ use crate::http::response::problem::Problem;
 /// Routes that change state even on GET.
 pub(in crate::http) const EFFECTIVE: [&str; 2] = ["/purchase", "/reset"];
 
-/// Routes that change nothing, and tell no secrets. Prometheus, load balancers and probes call a
-/// server by whatever name leads to it.
+/// Read-only routes without secrets, which accept any `Host`: Prometheus, load balancers and probes
+/// use whatever name reaches the server.
 const FOR_ANY_NAME: [&str; 3] = ["/livez", "/metrics", "/readyz"];
 
-/// The header in which a browser says whether a page of this site or of another site had the
-/// request sent. No script can change it.
+/// The header in which browsers mark a request as same-site or cross-site. Scripts cannot set it.
 const SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
 /// Headers that mark a prefetch. Browsers prefetch while the user is still typing a URL.
 const PURPOSES: [HeaderName; 4] = [
     HeaderName::from_static("sec-purpose"),
-    // What browsers said before that header was agreed on, and what Safari still says.
+    // Pre-standard headers, which Safari still sends.
     HeaderName::from_static("purpose"),
     HeaderName::from_static("x-purpose"),
     HeaderName::from_static("x-moz"),
 ];
 
-/// Headers that limit what browsers may do with a reply. If a reply has such a header already, it
-/// stays: the pages for people need a style, for example.
+/// Browser security headers. A response's own value is kept: HTML pages need styles, for example.
 const POLICIES: [(HeaderName, HeaderValue); 4] = [
     (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
     (header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff")),
@@ -57,15 +55,14 @@ pub struct Guard {
 }
 
 impl Guard {
-    /// Makes the guard of a server that listens on this address. A server on loopback is for this
-    /// machine only, so it refuses requests for any other name, unless the name is in `allowed`.
-    /// Other servers do this only if `allowed` has names.
+    /// Creates the guard for a listen address. On loopback, it rejects every non-local host name
+    /// that is not in `allowed`. On other addresses, it does so only if `allowed` is not empty.
     pub fn new(listen: IpAddr, allowed: &[String]) -> Self {
         let is_strict = listen.is_loopback() || !allowed.is_empty();
         Self { names: is_strict.then(|| allowed.to_vec()) }
     }
 
-    /// Checks whether the server takes a request.
+    /// Checks whether the server accepts a request.
     ///
     /// # Errors
     /// The host is foreign, missing or repeated, or a state-changing request is cross-site or a
@@ -93,9 +90,8 @@ impl Guard {
         Ok(())
     }
 
-    /// Whether a host is this server. The owner of a page can make the page's own name lead to this
-    /// server, and then read the replies (DNS rebinding). This does not work with addresses, so
-    /// every address is allowed.
+    /// Whether a host is this server. A page's owner can point its name at this server and read the
+    /// responses (DNS rebinding). That is impossible with IP addresses, so all are allowed.
     fn is_ours(&self, host: &str) -> bool {
         let Some(names) = &self.names else { return true };
         let host = host.trim_end_matches('.');
@@ -104,26 +100,26 @@ impl Guard {
             return true;
         }
         let is_local = |name: &str| name.eq_ignore_ascii_case("localhost");
-        // Whatever is below `localhost` is this machine, too.
+        // Subdomains of `localhost` are local too.
         host.rsplit('.').next().is_some_and(is_local)
             || names.iter().any(|name| name.eq_ignore_ascii_case(host))
     }
 }
 
-/// Adds the headers that limit what browsers may do with a reply.
+/// Adds the browser security headers.
 pub fn protect(response: &mut Response) {
     let headers = response.headers_mut();
     for (name, value) in POLICIES {
         headers.entry(name).or_insert(value);
     }
     if headers.get(header::CONTENT_TYPE).is_some_and(|it| it == "text/event-stream") {
-        // nginx would keep events until it has enough of them.
+        // Otherwise nginx would buffer the events.
         headers.insert("x-accel-buffering", HeaderValue::from_static("no"));
     }
 }
 
-/// The host that a request is for. A request that names no host or several has to be refused (RFC
-/// 9112, section 3.2), because a proxy on the way may have understood another host.
+/// The host that a request is for. A request that has no host or several must be rejected (RFC
+/// 9112, section 3.2), because a proxy may have used another host.
 pub(in crate::http) fn host(request: &Request) -> Result<Option<Authority>, Problem> {
     let mut named = request.headers().get_all(header::HOST).iter();
     let (first, second) = (named.next(), named.next());

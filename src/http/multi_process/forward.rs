@@ -27,15 +27,15 @@ use crate::http::{
 use locklab_lab::http_client;
 use locklab_locks::error::Cause;
 
-/// Routes about all servers together, with everything below them.
+/// Route prefixes that cover all servers.
 const OF_ALL: [&str; 7] =
     ["/races", "/live", "/events", "/problems", "/servers", "/targets", "/metrics"];
-/// The stream of the page about locks. Each server knows the orders that it carries out.
+/// The live-update stream of the locks page. Each server knows only its own orders.
 const OF_ONE: &str = "page=locks";
 /// The timeout for the supervisor's response headers, longer than the request body timeout. The
 /// kernel still accepts connections for a paused supervisor.
 const PATIENCE: Duration = Duration::from_secs(15);
-/// How long each server may take, if all are asked.
+/// The timeout per server in a broadcast.
 const PATIENCE_EACH: Duration = Duration::from_secs(10);
 
 /// Whether a request is about all servers together, or about an order that any of them may have.
@@ -49,8 +49,8 @@ pub fn is_of_all(method: &Method, uri: &Uri) -> bool {
     ends_lease || uri.path() == "/" || OF_ALL.iter().any(is_below) && !is_of_one
 }
 
-/// Passes a request on to the supervisor. When `stop` is cancelled, the streams of the supervisor's
-/// pages end here.
+/// Forwards a request to the supervisor. Forwarded live-update streams end when `stop` is
+/// cancelled.
 pub async fn pass(supervisor: SocketAddr, stop: &CancellationToken, request: Request) -> Response {
     let reply = time::timeout(PATIENCE, send(supervisor, request)).await;
     let reply = reply.unwrap_or_else(|_| Err("timed out".into()));
@@ -65,7 +65,7 @@ pub async fn pass(supervisor: SocketAddr, stop: &CancellationToken, request: Req
     if !is_stream {
         return reply;
     }
-    // The supervisor goes on when only this server ends, which would otherwise wait for it.
+    // The supervisor may outlive this server, whose shutdown would otherwise wait for the stream.
     reply.map(|body| {
         let parts = body.into_data_stream().take_until(stop.clone().cancelled_owned());
         Body::from_stream(parts)
@@ -102,7 +102,7 @@ pub async fn ask_each(fleet: &Fleet, request: Request) -> Response {
     failed.or(unknown).unwrap_or_else(|| Problem::silent(detail).into_response())
 }
 
-/// Sends a request on, and gives the reply as it comes: the streams of pages do not end.
+/// Forwards a request and streams the response, since live-update streams never end.
 async fn send(supervisor: SocketAddr, request: Request) -> Result<Response, Cause> {
     let stream = TokioIo::new(TcpStream::connect(supervisor).await?);
     let (mut sender, connection) = http1::handshake::<_, Body>(stream).await?;
@@ -120,7 +120,7 @@ mod tests {
 
     use super::*;
 
-    /// Browsers are told what they may do with this reply too, although no route has made it.
+    /// The security headers are set even though no route produced this response.
     #[tokio::test]
     async fn a_reply_without_the_supervisor_has_its_policies() {
         let nobody = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));

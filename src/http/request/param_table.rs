@@ -215,7 +215,7 @@ pub const SEED: Parameter<Seed> = Parameter::new(
 );
 
 impl AnyParameter {
-    /// The name of the parameter, and its second name if it has one.
+    /// The name of the parameter, and its alias if it has one.
     pub fn names(&self) -> impl Iterator<Item = &'static str> {
         [self.name].into_iter().chain(self.alias)
     }

@@ -27,7 +27,7 @@ use locklab_shop::{
 const DELAY_MAX: Duration = Duration::from_secs(60);
 /// The valid range of a product's idle expiry.
 const KEPT: RangeInclusive<Duration> = KEEP_MIN..=Duration::from_secs(365 * 86_400);
-/// The most extensions of a lease. Without a limit, one buyer could keep the lock for ever.
+/// The maximum number of lease extensions, so that one client cannot hold the lock forever.
 pub const EXTENSIONS_MAX: u64 = 10;
 
 pub trait Input: Sized {
@@ -65,7 +65,7 @@ pub type Seed = Whole<u64, 0, { u32::MAX as u64 }>;
 pub type Extensions = Whole<u32, 0, EXTENSIONS_MAX>;
 
 impl<T: TryFrom<u64>, const MIN: u64, const MAX: u64> Input for Whole<T, MIN, MAX> {
-    // Forms and typed clients may send every number as a text.
+    // Forms and typed clients may send every number as a string.
     const TYPES: &'static [Type] = &[Type::Integer, Type::String];
     const DECLARED: &'static [Type] = &[Type::Integer];
 
@@ -102,7 +102,7 @@ impl Input for Delay {
     }
 }
 
-/// A time of up to `MAX` seconds. With `IS_WHOLE`, it has whole milliseconds, and at least one.
+/// A duration of up to `MAX` seconds. With `IS_WHOLE`, whole milliseconds and at least 1.
 pub struct Time<const MAX: u64, const IS_WHOLE: bool>(pub Duration);
 
 /// How long a lease lasts. Redis measures leases in whole milliseconds.
@@ -317,7 +317,7 @@ pub fn text_of(value: &Value, types: &[Type]) -> Option<String> {
         Value::Bool(flag) if takes(Type::Boolean) => Some(flag.to_string()),
         Value::Number(number) if takes(Type::Integer) => {
             // JSON has one kind of number, so 1.0 is as valid as 1, up to the size at which a float
-            // is no longer exact. Negative and fractional numbers are refused here, because no
+            // is no longer exact. Negative and fractional numbers are rejected here, because no
             // parameter takes them, but their text could pass for the name of a product.
             const EXACT_MAX: f64 = 9_007_199_254_740_992.0;
             let whole = |float: &f64| float.fract() == 0.0 && (0.0..=EXACT_MAX).contains(float);

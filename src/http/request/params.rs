@@ -24,9 +24,8 @@ use crate::http::{
 };
 
 const BODY_MAX: usize = 16 * 1024;
-/// How long a body may take to arrive. A body that is too large is read to its end too, and the
-/// surplus is thrown away. If the connection were closed while the client still writes, the client
-/// would see an error of the connection, and not the reply that says what is wrong.
+/// The request body timeout. An oversized body is still drained and discarded: closing the
+/// connection mid-write would give the client a connection error instead of the error response.
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The field of a form that holds the admin token. Only a body may have it, so that the token is
@@ -40,7 +39,7 @@ pub type Given = Vec<(String, String)>;
 #[derive(Debug, Default)]
 pub struct Fields<'a> {
     query: Named<'a>,
-    /// Those that the query overrides have to be valid, too.
+    /// Body values are validated even if the query overrides them.
     body: Named<'a>,
     /// The members of the body that are `null`. They count as absent.
     nulls: Vec<String>,
@@ -51,7 +50,7 @@ type Named<'a> = Vec<(&'static str, Field<'a>)>;
 
 #[derive(Debug)]
 enum Field<'a> {
-    /// A text of a query, or of a form.
+    /// A string from a query or a form.
     Text(Cow<'a, str>),
     /// A member of a JSON body. It is an array if the parameter may have several values.
     Json(Value),
@@ -68,8 +67,7 @@ impl Field<'_> {
 }
 
 impl<'a> Fields<'a> {
-    /// Reads the parameters of a request. Refuses those that `known` does not list, and repeated
-    /// ones.
+    /// Reads the parameters of a request. Rejects repeated ones, and those not in `known`.
     ///
     /// # Errors
     /// The body or a parameter is not valid. The problem names the valid values. Nothing was
@@ -135,7 +133,7 @@ impl<'a> Fields<'a> {
         Ok(fields)
     }
 
-    /// The value that counts.
+    /// The effective value.
     fn find(&self, name: &str) -> Option<&Field<'a>> {
         let mut fields = self.query.iter().chain(&self.body);
         fields.find(|(it, _)| *it == name).map(|(_, field)| field)
@@ -261,7 +259,7 @@ pub fn pairs(text: &[u8]) -> Given {
     form_urlencoded::parse(text).into_owned().collect()
 }
 
-/// Cuts the text of a client, so that replies and logs do not repeat kilobytes of it.
+/// Truncates client input, so that responses and logs do not echo kilobytes of it.
 pub fn shorten(text: &str) -> String {
     const LONGEST: usize = 80;
     match text.char_indices().nth(LONGEST) {
@@ -308,7 +306,7 @@ fn compression(headers: &HeaderMap) -> Option<&'static str> {
 fn parse_members(bytes: &[u8]) -> Result<Vec<(String, Value)>, Problem> {
     // Strip a byte order mark.
     let bytes = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
-    // JSON has no zero byte, and every other byte is one where UTF-16 writes ASCII.
+    // JSON has no zero bytes, but ASCII text in UTF-16 has one in every pair.
     if bytes.iter().take(4).any(|byte| *byte == 0) {
         return Err(Problem::malformed_body("the body is in UTF-16 or UTF-32; send it in UTF-8"));
     }
@@ -319,8 +317,8 @@ fn parse_members(bytes: &[u8]) -> Result<Vec<(String, Value)>, Problem> {
     })
 }
 
-/// Reads the members of a JSON object in their order, with repeated ones: [`Fields`] refuses these
-/// by the names of their parameters.
+/// Reads the members of a JSON object in order, keeping duplicates, so that [`Fields`] can reject
+/// them by parameter name.
 struct Members;
 
 impl<'de> Visitor<'de> for Members {
@@ -346,7 +344,7 @@ fn has_type(headers: &HeaderMap, media_type: &str) -> bool {
 /// Reads a whole body.
 ///
 /// # Errors
-/// The body is too large, took too long, or broke off.
+/// The body is too large, took too long, or was truncated.
 pub async fn read_bytes(body: Body) -> Result<Vec<u8>, Problem> {
     if body.is_end_stream() {
         return Ok(Vec::new());

@@ -7,8 +7,8 @@ use axum::{
 
 use crate::http::response::problem::Problem;
 
-/// The only name in a path. If it is not valid UTF-8, nothing has this name, and the reply is a
-/// [`Problem`], as for every other mistake. axum alone would reply with a bare text.
+/// The only path parameter. Invalid UTF-8 matches no name and gets a [`Problem`], like any other
+/// error. axum's own rejection would be plain text.
 pub struct Named(pub String);
 
 impl<S: Send + Sync> FromRequestParts<S> for Named {

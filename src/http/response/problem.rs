@@ -22,7 +22,7 @@ use locklab_shop::{
 };
 
 const PROBLEM_JSON: &str = "application/problem+json";
-/// When clients should try again, in seconds. A backend that was down may be back by then.
+/// The `Retry-After` value, in seconds. A backend that was down may have recovered by then.
 const RETRY_AFTER: HeaderValue = HeaderValue::from_static("1");
 
 /// The valid values.
@@ -145,7 +145,7 @@ impl Problem {
         StatusCode::from_u16(self.status).unwrap_or_default()
     }
 
-    /// Says to people who sent a form why it was refused.
+    /// The error message for a rejected form.
     pub fn refusal(&self) -> String {
         match self.status() {
             StatusCode::UNAUTHORIZED => "That is not the admin token of this server.".to_owned(),
@@ -170,7 +170,7 @@ impl Problem {
         Self { valid: Some(Valid::OneOf(routes.to_vec())), ..Self::unknown_route(detail) }
     }
 
-    /// Makes the problem of a parameter that is not valid. `valid` says what would have been.
+    /// The problem for an invalid parameter. `valid` lists the accepted values.
     pub fn invalid(parameter: &str, detail: impl Into<String>, valid: impl Into<Valid>) -> Self {
         let (parameter, valid) = (Some(parameter.to_owned()), Some(valid.into()));
         Self { parameter, valid, ..Self::invalid_parameter(detail) }
@@ -186,8 +186,8 @@ impl Problem {
         Self { is_lasting: true, ..self }
     }
 
-    /// The problem of a product that is not on sale: under this strategy, or at all. Without a
-    /// strategy, a reset would also change what other stores have of the product.
+    /// The problem for a product that is not found under this strategy, or at all. A reset without
+    /// a strategy would also affect the product in other stores.
     pub fn absent(product: &Product, strategy: Option<StrategyId>) -> Self {
         let lock = strategy.map(|strategy| strategy.row().name);
         let under = lock.map(|lock| format!(" under `{lock}`")).unwrap_or_default();
@@ -279,9 +279,9 @@ pub fn describe_responses<T: ToSchema>(decided: &[(u16, &str)], problems: &[u16]
     responses.into_iter().map(|(status, response)| (status, RefOr::T(response))).collect()
 }
 
-/// Completes what a route says about its problems. Every route can refuse a request. Those that
-/// read a body or the admin token can refuse these, too. An error whose body is not described is a
-/// [`Problem`], and browsers get every problem as a page.
+/// Adds the common errors to a route's description: any route can reject a request, and some also a
+/// body or an admin token. An error without a described body is a [`Problem`], which browsers get
+/// as a page.
 pub fn describe_problems(operation: &mut openapi::path::Operation) {
     let mut problems = vec![400, 403, 503];
     if operation.security.is_some() {

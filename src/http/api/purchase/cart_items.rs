@@ -18,7 +18,7 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
     if !fields.has(&ITEMS) {
         let product = fields.take(&PRODUCT)?.unwrap_or_default();
         let quantity = fields.take(&QUANTITY)?.map_or(1, |quantity| quantity.0);
-        // With one item, the order of locks means nothing, but its value has to be valid.
+        // With one item, lock order is irrelevant, but its value is still validated.
         fields.take(&ORDER)?;
         return Ok((vec![Item { product, quantity }], false));
     }
@@ -29,7 +29,7 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
     let mut items: Vec<Item> = Vec::new();
     for item in fields.take_all(&ITEMS)? {
         match items.iter_mut().find(|it| it.product == item.product) {
-            // A buyer who locked a product twice would wait for its own lock.
+            // An order that locked a product twice would wait for its own lock.
             Some(same) => same.quantity += item.quantity,
             None => items.push(item),
         }
@@ -55,7 +55,7 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
     Ok((items, true))
 }
 
-/// Refuses items that the strategy cannot sell together.
+/// Rejects items that the strategy cannot sell together.
 ///
 /// # Errors
 /// The store is a Redis Cluster that has the items in different slots.

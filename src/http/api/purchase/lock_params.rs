@@ -14,7 +14,7 @@ use crate::http::{
 use locklab_locks::{lock::redlock::validity, wait::RetryOptions};
 use locklab_shop::strategy::{StrategyId, server::Backend};
 
-/// The ttl of the leases. Refuses a ttl that is too long or too short for the strategy's backend.
+/// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy's backend.
 pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Duration, Problem> {
     let ttl = fields.take(&TTL)?.map_or(Duration::from_secs(5), |ttl| ttl.0);
     let is_voted_on = strategy.row().backend == Backend::Redlock;
@@ -33,7 +33,7 @@ pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Durat
     }
 }
 
-/// How often leases may be extended. Refuses extensions if the strategy cannot extend leases.
+/// How often leases may be extended. Rejects extensions if the strategy cannot extend leases.
 pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Problem> {
     let extensions = fields.take(&EXTENSIONS)?.map_or(0, |most| most.0);
     if extensions == 0 || strategy.row().extends_leases {

@@ -15,7 +15,7 @@ use locklab_shop::{
     stock::ledger::ItemResult,
 };
 
-/// The id of this process. The operating system is asked once, and not for each reply.
+/// The process id, cached to avoid a system call per response.
 static PROCESS_ID: LazyLock<u32> = LazyLock::new(std::process::id);
 
 /// The result of a purchase.
@@ -105,7 +105,7 @@ impl IntoResponses for PurchaseReply {
 }
 
 impl PurchaseReply {
-    /// Makes the reply from the receipt of an order.
+    /// Builds the response from an order's receipt.
     pub fn new(order: &Order, is_cart: bool, receipt: Receipt) -> Self {
         let single = if is_cart { ItemResult::default() } else { receipt.line() };
         let (stock_before, stock_after) = single.told();
@@ -169,7 +169,7 @@ pub fn server_timing(receipt: &Receipt) -> Option<HeaderValue> {
         (", backend;dur=", backend),
     ] {
         timing.extend_from_slice(part.as_bytes());
-        // JSON writes numbers several times faster than `format!` does, but 5 as 5.0.
+        // serde_json formats numbers several times faster than `format!`, but writes 5 as 5.0.
         serde_json::to_writer(&mut timing, &millis(time)).ok()?;
         if timing.ends_with(b".0") {
             timing.truncate(timing.len() - 2);

@@ -18,7 +18,7 @@ fn head(query: &str) -> Parts {
     request.body(()).unwrap().into_parts().0
 }
 
-/// A body that never ends is given up after the time that the reply names.
+/// An endless body times out, and the error states the timeout.
 #[tokio::test(start_paused = true)]
 async fn slow_body_times_out() {
     let endless = Body::from_stream(stream::pending::<Result<Vec<u8>, Infallible>>());
@@ -26,7 +26,7 @@ async fn slow_body_times_out() {
     assert!(read.expect("it is not waited for any more").is_err());
 }
 
-/// A mistake in the body is told at once, and not only when the query no longer hides it.
+/// An invalid body value is reported even if the query overrides it.
 #[tokio::test]
 async fn values_that_the_query_overrides_are_checked_too() {
     let head = head("fault=crash@write");
@@ -56,7 +56,7 @@ async fn a_body_is_read_as_programs_write_it() {
     assert!(read(b"\x1f\x8b\x08\0", Some("gzip")).await.unwrap_err().contains("Content-Encoding"));
 }
 
-/// The reply says how a number without a unit was understood: it must be the number that counts.
+/// The assumed unit must be reported for the effective value.
 #[tokio::test]
 async fn the_number_in_the_query_counts_and_is_told() {
     let head = head("delay=5");
