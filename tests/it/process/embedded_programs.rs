@@ -1,4 +1,4 @@
-//! Which programs are started as embedded servers, and in which surroundings.
+//! How the executables of embedded servers are found, and the environment that they run in.
 
 use std::{
     env,

@@ -1,4 +1,5 @@
-//! `queue`: bounded, one consumer across servers, fenced, idempotent by ticket.
+//! The `queue` strategy: a bounded queue with one elected consumer across all instances. Stale
+//! consumers are fenced, and a redelivered ticket is sold only once.
 
 mod replies;
 

@@ -1,4 +1,4 @@
-//! A PostgreSQL standby responds, but sells nothing until it is promoted.
+//! Purchases on a read-only PostgreSQL standby fail until it is promoted to primary.
 
 use std::process::{Child, Command, Stdio};
 
