@@ -4,30 +4,30 @@
 # Only one apt-get at a time.
 .NOTPARALLEL:
 
-# The k6 that scripts/k6 installs, when there is no other; and where Debian keeps some servers, which is off
-# the path of those who are not root.
+# Adds the fallback k6 that scripts/k6 installs, and the directory of some Debian servers, which is
+# not in the PATH of non-root users.
 export PATH := $(PATH):$(CURDIR)/.venv/bin:/usr/sbin
 
-# How many tests run at once: they mostly wait, for leases to end and for servers to start.
+# Test parallelism. Tests mostly wait for leases to expire and for servers to start.
 export RUST_TEST_THREADS ?= $(shell expr 3 '*' $$(getconf _NPROCESSORS_ONLN))
 
-# A failed test says where it failed. Who wants all that was called asks for it: make test RUST_BACKTRACE=1
+# A failed test prints only its location. For a backtrace: make test RUST_BACKTRACE=1
 export RUST_BACKTRACE := 0
 
 help: ## what can be made
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 24
 
-# What the other targets have installed. Packages come without what they recommend: what is needed of that
-# is named, too. scripts/bare-machine shows that it is enough.
+# Dependencies of the other targets. Recommended packages are not installed, so those that are needed
+# are listed. scripts/bare-machine checks that the list is complete.
 install-run:
 	@scripts/need cc build-essential
 	@command -v valkey-server >/dev/null || scripts/need redis-server redis-server
 
-# What everything is built with.
+# The build toolchain.
 install-build: install-run
 	@scripts/protoc
 
-# What every strategy needs, and what steps the clock of a server.
+# The backends of all strategies, and libfaketime for clock steps.
 install-backends: install-build
 	@scripts/need redis-server redis-server
 	@scripts/need etcd etcd-server
@@ -41,18 +41,18 @@ install-backends: install-build
 install-servers: install-backends
 	@[ ! -x target/release/locklab ] || [ -e target/release/.all ] || $(MAKE) build
 
-# What the pages are looked at with, and drives it.
+# The browser and its driver, for page tests.
 install-browser:
 	@scripts/need chromium chromium
 	@scripts/need chromedriver chromium-driver
 
-# What deploy/kubernetes is rendered and checked with.
+# Tools that render and validate deploy/kubernetes.
 install-kubernetes:
 	@scripts/kubectl
 	@scripts/k6
 	@scripts/pypi kubernetes_validate kubernetes-validate==1.37.0
 
-# What docker-compose.yml is started with.
+# Tools that run docker-compose.yml.
 install-compose: install-backends
 	@scripts/need dockerd docker.io
 	@scripts/need docker-compose docker-compose
@@ -106,8 +106,8 @@ install-bench: install-build
 	@scripts/need jq jq
 	@scripts/need curl curl
 
-# Without etcd and ZooKeeper, the first build is shorter, and needs no protoc. They are built as soon as somebody asks
-# for such a server, and from then on.
+# Without etcd and ZooKeeper, the first build is shorter and needs no protoc. Once either backend is
+# requested, they are included in every later build.
 ALL := $(strip $(EMBED)$(LOCKLAB_EMBED)$(ETCD_ENDPOINTS)$(ZOOKEEPER_HOSTS)$(wildcard target/release/.all))
 
 QUICK := --release --locked --config scripts/quick-build.toml
@@ -119,15 +119,15 @@ build: install-build ## build target/release/locklab with everything, as command
 	cargo build $(QUICK)
 	@touch target/release/.all
 
-# What these were called in earlier versions.
+# Former target names.
 run-all:
 	$(MAKE) run EMBED=all
 servers: install-servers
 
-# One build finds the lints and makes the programs that are tested.
+# One build both lints and produces the binaries under test.
 test-build test test-slow test-current: export RUSTC_WORKSPACE_WRAPPER := $(CURDIR)/scripts/lint
 
-# No test binary can hang for ever.
+# The timeout keeps a test binary from hanging forever.
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
 test test-slow: export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 
@@ -147,7 +147,7 @@ test-slow: install-test-all kubernetes-check ## the slow tests, the JavaScript l
 	cargo deny --locked check bans licenses sources
 	cargo test --quiet --locked --workspace --test it -- --ignored
 	@echo 'locklab nemesis: one thing after the other breaks, for two minutes'
-	@# A busy machine may keep something from being measured (exit code 2). Then it is measured again, twice at most.
+	@# A busy machine may make a run inconclusive (exit code 2). It is retried at most twice.
 	@for try in 1 2 3; do \
 	  target/debug/locklab nemesis --for 120s --rate 100 --seed 1 >target/nemesis.txt 2>&1; code=$$?; \
 	  [ $$code -eq 2 ] || break; \
@@ -174,10 +174,10 @@ compose-check: install-compose test-build ## start every profile of docker-compo
 	.venv/bin/python tests/compose/check.py target/debug/locklab
 
 nemesis: install-servers build ## sell while one thing after the other breaks; FOR says how long, SEED in which order
-	@# Without a rate, buyers leave the judge hardly any processor, and few things break in that time.
+	@# Without a rate limit, clients starve the checker of CPU, and few faults are injected.
 	target/release/locklab nemesis --for $(or $(FOR),120s) --rate $(or $(RATE),150) $(if $(SEED),--seed $(SEED))
 
-# What is measured is built as what is published.
+# Benchmarks use the same profile as releases.
 DIST := cargo build --quiet --profile dist --locked
 
 soak: install-backends ## sell at a steady pace, and see whether memory, files, connections or waits grow; FOR says how long
@@ -195,7 +195,7 @@ docs: install-backends install-browser install-check ## run every command that t
 bench: install-backends install-bench ## what every strategy costs, and whether anything grows under load; writes docs/benchmarks.md
 	@scripts/k6
 	$(DIST) --package locklab --package twin --package scaling
-	@# A workspace of its own, which can use what was built for this one.
+	@# A separate workspace, which reuses the build artifacts of this one.
 	$(DIST) --manifest-path benches/peers/Cargo.toml --target-dir target
 	benches/purchases docs/benchmarks.md
 	target/dist/scaling docs/benchmarks.md
