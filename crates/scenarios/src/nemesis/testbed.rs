@@ -48,7 +48,7 @@ const SESSION: Duration = Duration::from_secs(2);
 /// The interval of an action that is repeated during a fault.
 const AGAIN: Duration = Duration::from_millis(250);
 /// The reason for skipping a fault whose backend is not running.
-const UNUSED: &str = "none of the strategies uses the server that it would hit";
+const UNUSED: &str = "no selected strategy uses this backend; add one with --lock";
 
 /// All servers.
 pub struct Testbed {
@@ -137,7 +137,7 @@ impl Testbed {
     pub async fn until_available(&self, lock: StrategyId) -> Result<(), ScenarioError> {
         let name = lock.row().name;
         for server in &self.locklabs {
-            poll(&format!("{name} can be used"), async || {
+            poll(&format!("`{name}` is available"), async || {
                 let reply = ask(server.address(), Method::GET, "/strategies").await;
                 let (_, body) = reply.map_err(io::Error::other)?;
                 let reply: Value = serde_json::from_slice(&body).map_err(io::Error::other)?;
@@ -170,7 +170,10 @@ impl Testbed {
             return self.lose_locklabs(effect.act, victim, ends).await;
         };
         let Some((_, nodes)) = self.nodes.iter_mut().find(|(it, _)| *it == backend) else {
-            return Err(ScenarioError::NotMeasured(format!("{}: no such server", name.name())));
+            return Err(ScenarioError::NotMeasured(format!(
+                "{}: its backend is not running",
+                name.name()
+            )));
         };
         match effect.act {
             Act::Go(most, how) => {
@@ -268,7 +271,10 @@ impl Testbed {
     /// Waits until every Locklab instance is ready. Returns false on timeout.
     pub async fn is_well(&self) -> bool {
         let ready = self.locklabs.iter().map(|server| async {
-            poll("it is ready", async || Ok(http_client::check(server.address()).await.ok())).await
+            poll("the instance is ready", async || {
+                Ok(http_client::check(server.address()).await.ok())
+            })
+            .await
         });
         join_all(ready).await.iter().all(Result::is_ok)
     }

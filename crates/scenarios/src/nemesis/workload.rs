@@ -177,10 +177,10 @@ impl Workload {
                     last = format!("{status}: {}", String::from_utf8_lossy(&body));
                 }
                 Ok(Err(error)) => last = error.to_string(),
-                Err(_) => last = "no answer".to_owned(),
+                Err(_) => last = "request timed out".to_owned(),
             }
             time::sleep(Duration::from_millis(100)).await;
         }
-        Err(ScenarioError::NotMeasured(format!("{path}: {last}")))
+        Err(ScenarioError::NotMeasured(format!("GET {path} failed: {last}")))
     }
 }
