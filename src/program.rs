@@ -90,7 +90,7 @@ fn may_start_threads() -> io::Result<()> {
 
 /// How long a scenario may take to show its results after a signal has stopped it. Another signal
 /// ends it at once.
-const SUMS_UP: Duration = Duration::from_secs(5);
+const REPORT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Builds the Tokio runtime for the command.
 fn runtime(cli: &Cli) -> io::Result<Runtime> {
@@ -152,7 +152,7 @@ async fn show(
         let begin = if io::stderr().is_terminal() { "\n" } else { "" };
         let told = "stopping with partial results; a second signal exits immediately";
         writeln!(io::stderr(), "{begin}locklab: {told}").ok();
-        time::sleep(SUMS_UP).await;
+        time::sleep(REPORT_TIMEOUT).await;
     };
     let shown = tokio::select! {
         biased;

@@ -18,7 +18,7 @@ use locklab_lab::http_client;
 use locklab_shop::measure::proc;
 
 /// The timeout for scraping one server. A slower one is omitted from that scrape.
-const PATIENCE: Duration = Duration::from_secs(1);
+const SCRAPE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A server process that shares its port with others.
 #[derive(Debug, Clone)]
@@ -67,7 +67,7 @@ impl Member {
     /// Its metrics as text. `None`: the scrape timed out.
     async fn metrics(&self, path: &'static str) -> Option<String> {
         let asked = http_client::ask(http_client::connect_address(self.address), Method::GET, path);
-        let (status, text) = time::timeout(PATIENCE, asked).await.ok()?.ok()?;
+        let (status, text) = time::timeout(SCRAPE_TIMEOUT, asked).await.ok()?.ok()?;
         (status == StatusCode::OK).then(|| String::from_utf8_lossy(&text).into_owned())
     }
 }

@@ -24,11 +24,11 @@ use crate::{
 use locklab_cli::{Config, Secret};
 use locklab_lab::http_client;
 
-/// The initial restart backoff. It doubles each time, up to [`PAUSE_MAX`].
-const PAUSE: Duration = Duration::from_millis(100);
-const PAUSE_MAX: Duration = Duration::from_secs(30);
+/// The initial restart backoff. It doubles each time, up to [`BACKOFF_MAX`].
+const BACKOFF: Duration = Duration::from_millis(100);
+const BACKOFF_MAX: Duration = Duration::from_secs(30);
 /// The uptime after which the backoff is reset.
-const STEADY: Duration = Duration::from_secs(10);
+const BACKOFF_RESET: Duration = Duration::from_secs(10);
 
 /// Starts the servers, and keeps them running until the first signal.
 ///
@@ -51,17 +51,17 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
         lab.fleet().supervise(supervisor.address);
         // For a duplicate name, the last value wins.
         let token = [("LOCKLAB_ADMIN_TOKEN", token.to_owned())];
-        let crew = Crew {
+        let group = ProcessGroup {
             config,
             environment: [config.environment().as_slice(), lab.reach.as_slice(), &token].concat(),
             port: port.address,
             supervisor: http_client::connect_address(supervisor.address),
             fleet: lab.fleet(),
-            patience: config.drain_delay + lab.longest_end(),
+            shutdown_timeout: config.drain_delay + lab.longest_end(),
             stop: stop.clone(),
         };
         let keep = async {
-            kept = crew.keep(lab, &own).await;
+            kept = group.keep(lab, &own).await;
             // The supervisor has nothing to do without servers.
             stop.cancel();
         };
@@ -72,7 +72,7 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
 }
 
 /// What all servers have in common.
-struct Crew<'a> {
+struct ProcessGroup<'a> {
     config: &'a Config,
     environment: Vec<(&'static str, String)>,
     /// The port that they share.
@@ -80,50 +80,50 @@ struct Crew<'a> {
     supervisor: SocketAddr,
     fleet: &'a Fleet,
     /// The shutdown timeout of a server process.
-    patience: Duration,
+    shutdown_timeout: Duration,
     stop: CancellationToken,
 }
 
-impl Crew<'_> {
+impl ProcessGroup<'_> {
     /// Starts a server for each of these addresses, and keeps them running until `stop`.
     async fn keep(&self, lab: &HttpLab, own: &[Port]) -> Result<(), ServerError> {
-        let posts = (1..).zip(own).map(|(number, own)| Post {
-            crew: self,
+        let slots = (1..).zip(own).map(|(number, own)| Slot {
+            group: self,
             number,
             address: own.address,
             restarts: 0,
         });
-        let start = posts.map(async |mut post| {
+        let start = slots.map(async |mut slot| {
             // Servers that are already running when a signal arrives still shut down gracefully.
-            let process = self.stop.run_until_cancelled(post.start()).await.transpose()?;
-            Ok::<_, ServerError>(process.map(|process| (post, process)))
+            let process = self.stop.run_until_cancelled(slot.start()).await.transpose()?;
+            Ok::<_, ServerError>(process.map(|process| (slot, process)))
         });
         let started: Vec<_> = try_join_all(start).await?.into_iter().flatten().collect();
         if !self.stop.is_cancelled() {
             announce(self.config, lab, self.port);
         }
-        let ended = started.into_iter().map(|(post, process)| post.keep(process));
+        let ended = started.into_iter().map(|(slot, process)| slot.keep(process));
         let have_finished = join_all(ended).await.into_iter().all(|has_finished| has_finished);
         if have_finished { Ok(()) } else { Err(ServerError::Abandoned) }
     }
 }
 
 /// The slot of one server, which outlives restarts of its process.
-struct Post<'a> {
-    crew: &'a Crew<'a>,
+struct Slot<'a> {
+    group: &'a ProcessGroup<'a>,
     number: u16,
     address: SocketAddr,
     restarts: u32,
 }
 
-impl Post<'_> {
+impl Slot<'_> {
     /// Starts a process, and waits until it serves.
     async fn start(&mut self) -> Result<Process, ServerError> {
-        let mut command = Command::from(locklab_cli::again(&self.crew.environment)?);
-        command.args(["member", "--listen", &self.crew.port.to_string()]);
+        let mut command = Command::from(locklab_cli::again(&self.group.environment)?);
+        command.args(["member", "--listen", &self.group.port.to_string()]);
         command.args(["--number", &self.number.to_string()]);
         command.args(["--own", &self.address.to_string()]);
-        command.args(["--supervisor", &self.crew.supervisor.to_string()]);
+        command.args(["--supervisor", &self.group.supervisor.to_string()]);
         let mut process = Process::start(command)?;
         self.note(Some(process.pid), false);
         if let Err(status) = process.until_it_serves().await? {
@@ -135,20 +135,20 @@ impl Post<'_> {
 
     fn note(&self, pid: Option<Pid>, serves: bool) {
         let Self { number, address, restarts, .. } = *self;
-        self.crew.fleet.note(Member { number, address, pid, serves, restarts });
+        self.group.fleet.note(Member { number, address, pid, serves, restarts });
     }
 
     /// Keeps a process running until shutdown, restarting it if it exits. Returns whether the last
     /// one exited cleanly.
     async fn keep(mut self, mut process: Process) -> bool {
-        let (stop, mut pause) = (self.crew.stop.clone(), PAUSE);
+        let (stop, mut pause) = (self.group.stop.clone(), BACKOFF);
         loop {
             let since = Instant::now();
             let Some(ended) = stop.run_until_cancelled(process.ended()).await else {
-                return process.finish(self.crew.patience).await;
+                return process.finish(self.group.shutdown_timeout).await;
             };
-            if since.elapsed() > STEADY {
-                pause = PAUSE;
+            if since.elapsed() > BACKOFF_RESET {
+                pause = BACKOFF;
             }
             let (server, pid) = (self.number, process.pid.as_raw());
             let how = ended.map_or_else(|error| error.to_string(), |status| status.to_string());
@@ -165,7 +165,7 @@ impl Post<'_> {
         loop {
             self.note(None, false);
             time::sleep(*pause).await;
-            *pause = PAUSE_MAX.min(*pause * 2);
+            *pause = BACKOFF_MAX.min(*pause * 2);
             self.restarts = self.restarts.saturating_add(1);
             match self.start().await {
                 Ok(process) => return process,

@@ -126,14 +126,14 @@ pub async fn purchase(
     State(app): State<Arc<App>>,
     request: Request<Body>,
 ) -> Result<Response, Problem> {
-    let begun = begin(&app, request).await?;
-    begun.purchase.await.unwrap_or_else(|error| {
+    let in_flight = begin(&app, request).await?;
+    in_flight.purchase.await.unwrap_or_else(|error| {
         if error.is_cancelled() {
             return Err(Problem::draining("the server shut down during the purchase"));
         }
-        let lock = begun.strategy.row().name;
-        tracing::error!(%error, lock, product = %begun.product, "purchase task panicked");
-        app.shop.metrics().strategies[begun.strategy].purchases[Outcome::Error].increment(1);
+        let lock = in_flight.strategy.row().name;
+        tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
+        app.shop.metrics().strategies[in_flight.strategy].purchases[Outcome::Error].increment(1);
         Err(Problem::internal("the purchase failed; see the server log"))
     })
 }
@@ -156,7 +156,7 @@ pub async fn purchase_by_url(
 
 /// The handler's view of a purchase in flight. It is dropped if the client disconnects, which
 /// cancels a purchase that is still waiting for its lock.
-struct Begun {
+struct InFlightPurchase {
     strategy: StrategyId,
     product: Product,
     purchase: JoinHandle<Result<Response, Problem>>,
@@ -165,7 +165,7 @@ struct Begun {
 
 /// Spawns the purchase, so that dropping the handler cannot interrupt its critical section. The
 /// request is not retained, because thousands of purchases may wait for a lock.
-async fn begin(app: &Arc<App>, request: Request<Body>) -> Result<Begun, Problem> {
+async fn begin(app: &Arc<App>, request: Request<Body>) -> Result<InFlightPurchase, Problem> {
     let (parts, body) = request.into_parts();
     let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
     let headers = &parts.headers;
@@ -204,7 +204,7 @@ async fn begin(app: &Arc<App>, request: Request<Body>) -> Result<Begun, Problem>
     };
     let purchase = app.purchases.spawn(purchase.instrument(span));
     awaited.note_task(purchase.abort_handle());
-    Ok(Begun { strategy, product, purchase, _client: (gone, awaited) })
+    Ok(InFlightPurchase { strategy, product, purchase, _client: (gone, awaited) })
 }
 
 /// A parsed purchase request.

@@ -34,9 +34,9 @@ const OF_ALL: [&str; 7] =
 const OF_ONE: &str = "page=locks";
 /// The timeout for the supervisor's response headers, longer than the request body timeout. The
 /// kernel still accepts connections for a paused supervisor.
-const PATIENCE: Duration = Duration::from_secs(15);
+const FORWARD_TIMEOUT: Duration = Duration::from_secs(15);
 /// The timeout per server in a broadcast.
-const PATIENCE_EACH: Duration = Duration::from_secs(10);
+const BROADCAST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Whether a request is about all servers together, or about an order that any of them may have.
 pub fn is_of_all(method: &Method, uri: &Uri) -> bool {
@@ -52,7 +52,7 @@ pub fn is_of_all(method: &Method, uri: &Uri) -> bool {
 /// Forwards a request to the supervisor. Forwarded live-update streams end when `stop` is
 /// cancelled.
 pub async fn pass(supervisor: SocketAddr, stop: &CancellationToken, request: Request) -> Response {
-    let reply = time::timeout(PATIENCE, send(supervisor, request)).await;
+    let reply = time::timeout(FORWARD_TIMEOUT, send(supervisor, request)).await;
     let reply = reply.unwrap_or_else(|_| Err("timed out".into()));
     let reply = reply.unwrap_or_else(|error| {
         let detail = format!("the supervisor is not responding: {error}");
@@ -84,7 +84,7 @@ pub async fn ask_each(fleet: &Fleet, request: Request) -> Response {
         async move {
             let reply = send(http_client::connect_address(member.address), request);
             let reply = (member.does() == ProcessState::Serves)
-                .then(|| time::timeout(PATIENCE_EACH, reply));
+                .then(|| time::timeout(BROADCAST_TIMEOUT, reply));
             reply?.await.ok()?.ok()
         }
     };
@@ -134,7 +134,8 @@ mod tests {
         let silent = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
         let (address, stop) = (silent.local_addr().unwrap(), CancellationToken::new());
         let passed = pass(address, &stop, Request::new(Body::empty()));
-        let reply = time::timeout(PATIENCE * 2, passed).await.expect("nobody waits for ever");
+        let reply =
+            time::timeout(FORWARD_TIMEOUT * 2, passed).await.expect("nobody waits for ever");
         assert_eq!(reply.status(), StatusCode::SERVICE_UNAVAILABLE);
     }
 
