@@ -36,9 +36,9 @@ const RECORDS_MAX: u32 = 1_000;
 /// How many buyers may wait in a queue.
 pub const QUEUE_MAX: u32 = 100;
 /// The backend timeout.
-const ANSWERS_MAX: Duration = Duration::from_millis(100);
+const COMMAND_TIMEOUT: Duration = Duration::from_millis(100);
 /// The timeout of a Redlock node.
-const VOTES_MAX: Duration = Duration::from_millis(50);
+const NODE_TIMEOUT: Duration = Duration::from_millis(50);
 
 /// A process of the shop.
 pub struct Process {
@@ -83,7 +83,7 @@ impl Process {
             let ways: Vec<_> = (1..setting.servers).map(|it| network.way(number, it)).collect();
             let urls = (1..setting.servers).map(|_| URL);
             let options = RedlockOptions {
-                timeout: VOTES_MAX,
+                timeout: NODE_TIMEOUT,
                 restart_delay: setting.restart_delay,
                 are_new: true,
                 ..RedlockOptions::new(urls)
@@ -130,7 +130,7 @@ impl Process {
 
 /// The clients of a process. Only the stock's client is simulated for every strategy.
 async fn clients(network: &Network, number: usize) -> Result<Backends, Box<dyn Error>> {
-    let options = RedisOptions { timeout: ANSWERS_MAX, ..RedisOptions::new(URL) };
+    let options = RedisOptions { timeout: COMMAND_TIMEOUT, ..RedisOptions::new(URL) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
     let redis = RedisClient::connect_through(network.way(number, 0), &options, metrics).await?;
     Ok(Backends {

@@ -39,7 +39,7 @@ use crate::{
 };
 
 /// How long a buyer waits for the lock.
-const PATIENCE: Duration = Duration::from_secs(20);
+const LOCK_TIMEOUT: Duration = Duration::from_secs(20);
 /// The deadline for the last buyer in a run without faults: before a leaked lease would expire.
 const CALM: Duration = Duration::from_millis(2_000);
 /// How long a Redlock node does not vote after losing its data.
@@ -193,9 +193,9 @@ impl<'a> Simulation<'a> {
             policy: buyer.policy,
             base: Duration::from_millis(20),
             // A waiter that is notified polls only this rarely for a missed notification.
-            cap: if is_told { PATIENCE } else { Duration::from_millis(100) },
+            cap: if is_told { LOCK_TIMEOUT } else { Duration::from_millis(100) },
             max_retries: 1_000,
-            wait: PATIENCE,
+            wait: LOCK_TIMEOUT,
             seed: buyer.seed,
             ..RetryOptions::default()
         };
