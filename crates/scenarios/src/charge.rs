@@ -12,7 +12,7 @@ use serde::Serialize;
 use serde_json::json;
 use tokio::time::{self, Duration, Instant};
 
-use self::inventory::{Keys, Shelf, Tables};
+use self::inventory::{Inventory, Keys, Tables};
 use crate::{Harness, Progress, ScenarioError};
 use locklab_cli::{ChargeArgs, Config};
 use locklab_locks::error::BackendError;
@@ -128,7 +128,7 @@ async fn open(
     harness: &Harness,
     store: Store,
     units: i64,
-) -> Result<Arc<dyn Shelf>, ScenarioError> {
+) -> Result<Arc<dyn Inventory>, ScenarioError> {
     let backends = harness.lab.backends();
     let database = match store {
         Store::Redis => return Ok(Arc::new(Keys::create(&backends.redis, units).await?)),
@@ -153,7 +153,11 @@ impl Sold {
 }
 
 /// Runs all buyers. If `ends`, expired reservations are released.
-async fn sell(shelf: &Arc<dyn Shelf>, args: &ChargeArgs, ends: bool) -> Result<Sold, BackendError> {
+async fn sell(
+    store: &Arc<dyn Inventory>,
+    args: &ChargeArgs,
+    ends: bool,
+) -> Result<Sold, BackendError> {
     let closes = Instant::now() + OPEN;
     let buyers = (0..args.concurrency).map(async |number| {
         let mut rng = SmallRng::seed_from_u64(args.seed.wrapping_add(number.into()));
@@ -162,13 +166,13 @@ async fn sell(shelf: &Arc<dyn Shelf>, args: &ChargeArgs, ends: bool) -> Result<S
         if fate == Fate::Pays {
             time::sleep(Duration::from_millis(rng.random_range(200..400))).await;
         }
-        let ended = buy(shelf, &format!("order-{number}"), fate, rng, closes).await?;
+        let ended = buy(store, &format!("order-{number}"), fate, rng, closes).await?;
         Ok::<_, BackendError>((fate, ended))
     });
     let give_back = async {
         while ends && Instant::now() < closes {
-            for id in shelf.expired().await? {
-                shelf.give_back(&id).await?;
+            for id in store.expired().await? {
+                store.give_back(&id).await?;
             }
             time::sleep(AGAIN).await;
         }
@@ -176,7 +180,7 @@ async fn sell(shelf: &Arc<dyn Shelf>, args: &ChargeArgs, ends: bool) -> Result<S
     };
     let (buyers, given) = tokio::join!(join_all(buyers), give_back);
     given?;
-    let count = shelf.count().await?;
+    let count = store.count().await?;
     let buyers = buyers.into_iter().collect::<Result<_, _>>()?;
     Ok(Sold { left: count.left, paid: count.paid, buyers })
 }
@@ -193,13 +197,13 @@ fn fate(number: u32) -> Fate {
 
 /// Reserves a unit, then pays or not according to the buyer's fate.
 async fn buy(
-    shelf: &Arc<dyn Shelf>,
+    store: &Arc<dyn Inventory>,
     id: &str,
     fate: Fate,
     mut rng: SmallRng,
     closes: Instant,
 ) -> Result<Ended, BackendError> {
-    while !shelf.take(id).await? {
+    while !store.take(id).await? {
         // Do not reserve a unit if the reservation could outlast the run.
         if Instant::now() + LATE > closes {
             return Ok(Ended::SoldOut);
@@ -208,17 +212,17 @@ async fn buy(
     }
     // Retry as if the reply had been lost: the order must still have only one unit.
     if rng.random_bool(0.5) {
-        shelf.take(id).await?;
+        store.take(id).await?;
     }
     let payment = if fate == Fate::PaysLate { LATE } else { AGAIN };
     time::sleep(payment).await;
     Ok(match fate {
         Fate::Vanishes => Ended::Vanished,
         Fate::IsRefused => {
-            shelf.give_back(id).await?;
+            store.give_back(id).await?;
             Ended::Refused
         }
-        Fate::Pays | Fate::PaysLate if shelf.keep(id).await? => Ended::Paid,
+        Fate::Pays | Fate::PaysLate if store.keep(id).await? => Ended::Paid,
         Fate::Pays | Fate::PaysLate => Ended::Refunded,
     })
 }

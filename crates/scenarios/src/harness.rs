@@ -27,7 +27,7 @@ use locklab_report::{Part, Report, Run};
 use locklab_shop::{backends::version::ServerVersion, product::Product, strategy::StrategyId};
 
 /// The timeout for any wait in a scenario.
-pub const PATIENCE: Duration = Duration::from_secs(60);
+pub const STEP_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long servers may take to become ready after their start: a busy machine is slow.
 const SETTLING: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
@@ -206,17 +206,17 @@ pub async fn note_versions(lab: &Lab, noted: &Mutex<Vec<ServerVersion>>) {
     }
 }
 
-/// Polls until the condition holds, for at most [`PATIENCE`].
+/// Polls until the condition holds, for at most [`STEP_TIMEOUT`].
 pub async fn until(what: &str, is_so: impl AsyncFn() -> bool) -> Result<(), ScenarioError> {
     poll(what, async || Ok(is_so().await.then_some(()))).await
 }
 
-/// Polls `look` until it returns a value, for at most [`PATIENCE`].
+/// Polls `look` until it returns a value, for at most [`STEP_TIMEOUT`].
 pub async fn poll<T>(
     what: &str,
     look: impl AsyncFn() -> Result<Option<T>, ScenarioError>,
 ) -> Result<T, ScenarioError> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + STEP_TIMEOUT;
     loop {
         if let Some(seen) = time::timeout_at(deadline, look()).await.unwrap_or(Ok(None))? {
             return Ok(seen);
@@ -224,7 +224,7 @@ pub async fn poll<T>(
         if Instant::now() >= deadline {
             return Err(ScenarioError::NotMeasured(format!(
                 "timed out after {} s waiting until {what}; {AGAIN}",
-                PATIENCE.as_secs()
+                STEP_TIMEOUT.as_secs()
             )));
         }
         time::sleep(POLL_INTERVAL).await;

@@ -40,8 +40,8 @@ pub use self::{
 };
 // The scenarios import these from here.
 use self::harness::{
-    AGAIN, Harness, PATIENCE, RunContext, final_state::Recorded, note_versions, output::tell, poll,
-    progress::Progress, until,
+    AGAIN, Harness, RunContext, STEP_TIMEOUT, final_state::Recorded, note_versions, output::tell,
+    poll, progress::Progress, until,
 };
 use futures_util::future::LocalBoxFuture;
 use locklab_cli::{Config, Scenario};

@@ -30,7 +30,7 @@ use self::{
     testbed::Testbed,
     workload::{StrategyProducts, Workload},
 };
-use crate::{PATIENCE, Progress, ScenarioError, until};
+use crate::{Progress, STEP_TIMEOUT, ScenarioError, until};
 use locklab_cli::{Config, FaultName, NemesisArgs, each_once};
 use locklab_report::{
     Part, Report, counted,
@@ -57,7 +57,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         Testbed::open(config, &each_once(&args.lock), &args.faults()).await?;
     let workload = Arc::clone(&testbed.workload);
     let servers = std::mem::take(&mut testbed.versions);
-    let strategies = counted(workload.stalls.len() as u64, "strategy", "strategies");
+    let strategies = counted(workload.strategies.len() as u64, "strategy", "strategies");
     let clients = counted(args.buyers.into(), "client", "clients");
     let mut part = Part::new(format!(
         "Chaos test: {strategies}, {clients} per strategy, {} Locklab instances, {:?}",
@@ -67,15 +67,16 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     for (_, why) in absent {
         part.unknown("every backend is available", why);
     }
-    let available = workload.stalls.iter().map(|stall| testbed.until_available(stall.lock));
+    let available =
+        workload.strategies.iter().map(|products| testbed.until_available(products.lock));
     for error in join_all(available).await.into_iter().filter_map(Result::err) {
         part.unknown("every strategy is available", error);
     }
     renew(&workload, None).await?;
     let enough = CancellationToken::new();
     let mut buyers = send(args, &workload, &enough);
-    let record = |stall: &StrategyProducts| Record { lock: stall.lock, ..Record::default() };
-    let mut records: Vec<Record> = workload.stalls.iter().map(record).collect();
+    let record = |products: &StrategyProducts| Record { lock: products.lock, ..Record::default() };
+    let mut records: Vec<Record> = workload.strategies.iter().map(record).collect();
     let (mut phases, ends) = (Vec::new(), Instant::now() + args.duration);
     let mut found = Ok(());
     until_all_sell(&workload).await;
@@ -109,7 +110,9 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     // shown.
     if found.is_ok() && !config.stop.is_cancelled() {
         progress.say("Waiting for in-flight purchases");
-        time::timeout(PATIENCE, async { while buyers.join_next().await.is_some() {} }).await.ok();
+        time::timeout(STEP_TIMEOUT, async { while buyers.join_next().await.is_some() {} })
+            .await
+            .ok();
         let settled = async {
             renew(&workload, None).await?;
             settle(&workload, &mut records).await?;
@@ -146,14 +149,16 @@ fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<Faul
 /// Starts the clients, which run until `enough` is cancelled.
 fn send(args: &NemesisArgs, workload: &Arc<Workload>, enough: &CancellationToken) -> JoinSet<()> {
     let (mut buyers, mut rng) = (JoinSet::new(), SmallRng::seed_from_u64(args.seed));
-    let all = workload.stalls.len() as u32 * args.buyers;
-    for stall in (0..workload.stalls.len()).flat_map(|stall| (0..args.buyers).map(move |_| stall)) {
+    let all = workload.strategies.len() as u32 * args.buyers;
+    for products in
+        (0..workload.strategies.len()).flat_map(|products| (0..args.buyers).map(move |_| products))
+    {
         let pace = args.rate.map(|rate| {
             let mut pace = time::interval(Duration::from_secs(all.into()) / rate);
             pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
             pace
         });
-        let buyer = Buyer::new(workload, stall, rng.random());
+        let buyer = Buyer::new(workload, products, rng.random());
         buyers.spawn(buyer.buy(pace, enough.clone()));
     }
     buyers
@@ -161,12 +166,12 @@ fn send(args: &NemesisArgs, workload: &Arc<Workload>, enough: &CancellationToken
 
 /// Puts a new product on sale under every strategy.
 async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), ScenarioError> {
-    let renewals = workload.stalls.iter().map(async |stall| {
+    let renewals = workload.strategies.iter().map(async |products| {
         // A product that a client resets meanwhile still belongs to the previous fault.
-        while !workload.renew(stall, &stall.batch(), fault).await? {}
+        while !workload.renew(products, &products.batch(), fault).await? {}
         Ok::<_, ScenarioError>(())
     });
-    let renewed = time::timeout(PATIENCE, try_join_all(renewals)).await;
+    let renewed = time::timeout(STEP_TIMEOUT, try_join_all(renewals)).await;
     let late =
         |_| ScenarioError::NotMeasured("timed out creating a new product with /reset".to_owned());
     renewed.map_err(late)?.map(drop)
@@ -175,13 +180,15 @@ async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), Scen
 /// Waits until every strategy has made a sale, except those whose lock may leak. Returns the
 /// recovery times.
 async fn until_all_sell(workload: &Workload) -> Vec<Option<Duration>> {
-    for stall in &workload.stalls {
-        *stall.healed.lock() = Some((Instant::now(), None));
+    for products in &workload.strategies {
+        *products.healed.lock() = Some((Instant::now(), None));
     }
     let recovery =
-        |stall: &StrategyProducts| stall.healed.lock().and_then(|(_, recovery)| recovery);
-    let sells = |stall: &StrategyProducts| recovery(stall).is_some() || may_stick(stall.lock.row());
+        |products: &StrategyProducts| products.healed.lock().and_then(|(_, recovery)| recovery);
+    let sells = |products: &StrategyProducts| {
+        recovery(products).is_some() || may_stick(products.lock.row())
+    };
     // A strategy that times out here has no recovery time.
-    until("every strategy makes a sale", async || workload.stalls.iter().all(sells)).await.ok();
-    workload.stalls.iter().map(recovery).collect()
+    until("every strategy makes a sale", async || workload.strategies.iter().all(sells)).await.ok();
+    workload.strategies.iter().map(recovery).collect()
 }

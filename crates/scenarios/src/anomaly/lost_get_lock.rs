@@ -10,7 +10,7 @@ use super::{
     purchase_checks::ExpectedResult,
     scratch_tables::{Awaited, Ledger, Writes},
 };
-use crate::{AGAIN, PATIENCE, ScenarioError, harness, poll};
+use crate::{AGAIN, STEP_TIMEOUT, ScenarioError, harness, poll};
 use locklab_lab::Lab;
 use locklab_locks::clients::sql::Dialect;
 use locklab_report::Part;
@@ -35,7 +35,7 @@ enum Works {
 /// Asks which session holds a named lock.
 const HOLDER: &str = "SELECT CAST(IS_USED_LOCK(?) AS SIGNED)";
 /// How long the first buyer works, unless it learns that its lock is lost.
-const WORK: Duration = PATIENCE;
+const WORK: Duration = STEP_TIMEOUT;
 /// The TTL of the lease. The strategy checks its lock every third of this time.
 const TTL: Duration = Duration::from_secs(3);
 
@@ -92,7 +92,7 @@ async fn race(
         Ok::<_, ScenarioError>(before)
     };
     let waits = async {
-        let values = [lock.as_str().into(), (PATIENCE.as_secs() as i64).into()];
+        let values = [lock.as_str().into(), (STEP_TIMEOUT.as_secs() as i64).into()];
         Ok(second.number("SELECT CAST(GET_LOCK(?, ?) AS SIGNED)", &values).await?)
     };
     let (before, granted) = tokio::try_join!(strikes, waits)?;

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 use tokio::time::{self, Duration};
 
 use super::purchase_checks::{ExpectedResult, Purchase, PurchaseResult, StockRead};
-use crate::{PATIENCE, ScenarioError, harness::scratch_tables, poll};
+use crate::{STEP_TIMEOUT, ScenarioError, harness::scratch_tables, poll};
 use locklab_locks::{
     clients::{
         metrics::Op,
@@ -210,7 +210,7 @@ impl Buyer<'_> {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<Option<i64>, BackendError> {
-        let rows = self.session.rows_within(PATIENCE, Op::LockRow, sql, values).await;
+        let rows = self.session.rows_within(STEP_TIMEOUT, Op::LockRow, sql, values).await;
         let answer = rows.map(|rows: Vec<(Option<i64>,)>| rows.first().and_then(|(it,)| *it));
         self.note(sql, values, answer.as_ref().map(|number| json!(number)));
         answer
@@ -218,7 +218,7 @@ impl Buyer<'_> {
 
     /// Sends a statement that may wait for a lock, and returns the matched row count.
     pub async fn send(&mut self, sql: &str, values: &[Value<'_>]) -> Result<u64, BackendError> {
-        let answer = self.session.change(PATIENCE, Op::Write, sql, values).await;
+        let answer = self.session.change(STEP_TIMEOUT, Op::Write, sql, values).await;
         self.note(sql, values, answer.as_ref().map(|rows| json!({ "rows": rows })));
         answer
     }

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use redis::Script;
 use tokio::time::Instant;
 
-use crate::{PATIENCE, ScenarioError, harness::scratch_tables};
+use crate::{STEP_TIMEOUT, ScenarioError, harness::scratch_tables};
 use locklab_locks::{
     clients::{
         metrics::Op,
@@ -32,7 +32,7 @@ pub struct Count {
 
 /// A store with reservations. Every call is idempotent, keyed by the order id.
 #[async_trait]
-pub trait Shelf: Send + Sync {
+pub trait Inventory: Send + Sync {
     /// Reserves a unit for an order. Returns false if sold out.
     async fn take(&self, id: &str) -> Result<bool, BackendError>;
     /// Marks an order as paid. Returns false if its reservation was already released.
@@ -79,7 +79,7 @@ impl Tables {
 
     /// A pooled connection. All buyers arrive at once, so some have to wait.
     async fn session(&self) -> Result<Session, BackendError> {
-        self.client.session(Instant::now() + PATIENCE).await
+        self.client.session(Instant::now() + STEP_TIMEOUT).await
     }
 
     /// The statements below a heading, for these tables. The reservation TTL is shortened.
@@ -124,7 +124,7 @@ impl Tables {
                 continue;
             }
             let (sql, values) = filled(&statement, id);
-            if session.change(PATIENCE, Op::Write, &sql, &values).await? == 0 {
+            if session.change(STEP_TIMEOUT, Op::Write, &sql, &values).await? == 0 {
                 return Ok(false);
             }
         }
@@ -157,7 +157,7 @@ fn filled<'a>(statement: &str, id: &'a str) -> (String, Vec<Value<'a>>) {
 }
 
 #[async_trait]
-impl Shelf for Tables {
+impl Inventory for Tables {
     async fn take(&self, id: &str) -> Result<bool, BackendError> {
         loop {
             match self.carry_out("Reserve", id).await {
@@ -251,7 +251,7 @@ impl Keys {
 }
 
 #[async_trait]
-impl Shelf for Keys {
+impl Inventory for Keys {
     async fn take(&self, id: &str) -> Result<bool, BackendError> {
         self.has_done("Reserve", id).await
     }

@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use serde::Serialize;
 use tokio::time::{self, Duration};
 
-use crate::{AGAIN, Harness, PATIENCE, Recorded, ScenarioError};
+use crate::{AGAIN, Harness, Recorded, STEP_TIMEOUT, ScenarioError};
 use locklab_locks::token::OwnerToken;
 use locklab_shop::{
     order::{Order, receipt::Receipt},
@@ -73,9 +73,9 @@ async fn buy(
     loop {
         let work = queue.lock().next().copied();
         let Some(work) = work else { return Ok(purchases) };
-        let receipt = time::timeout(work + PATIENCE, buy_when_free(shop, order, work)).await;
+        let receipt = time::timeout(work + STEP_TIMEOUT, buy_when_free(shop, order, work)).await;
         let receipt = receipt.map_err(|_| {
-            let seconds = (work + PATIENCE).as_secs();
+            let seconds = (work + STEP_TIMEOUT).as_secs();
             ScenarioError::NotMeasured(format!(
                 "a purchase did not finish within {seconds} s; {AGAIN}"
             ))

@@ -8,7 +8,7 @@ use tokio::time::Duration;
 
 use super::{Context, primary_timeline::PrimaryTimeline};
 use crate::{
-    PATIENCE, Recorded, ScenarioError,
+    Recorded, STEP_TIMEOUT, ScenarioError,
     harness::{
         holder_process::asking,
         product,
@@ -97,7 +97,7 @@ impl Pair {
 
     /// Starts the first buyer, and pauses it at this step until [`First::end`].
     pub async fn first(&self, step: Step) -> Result<First, ScenarioError> {
-        First::come(&self.labs[0], self.order.clone(), step, PATIENCE).await
+        First::come(&self.labs[0], self.order.clone(), step, STEP_TIMEOUT).await
     }
 
     /// Retries the second buyer until its outcome is final. `busy` is final if the lock is held,

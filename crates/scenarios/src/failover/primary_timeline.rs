@@ -5,7 +5,7 @@ use std::io;
 use nix::sys::signal::Signal;
 use tokio::time;
 
-use crate::PATIENCE;
+use crate::STEP_TIMEOUT;
 use locklab_embedded::Embedded;
 use locklab_report::timeline::{Lane, Mark, Shade, Span, Timeline};
 use locklab_shop::measure::clock;
@@ -48,7 +48,7 @@ impl PrimaryTimeline {
             process.signal(Signal::SIGKILL)?;
         }
         for (server, process) in servers {
-            time::timeout(PATIENCE, process.ended()).await?;
+            time::timeout(STEP_TIMEOUT, process.ended()).await?;
             self.end(*server);
             self.mark(*server, KILLED);
         }

@@ -13,7 +13,7 @@ use super::{
     sentinel_deployment::Replicated,
 };
 use crate::{
-    PATIENCE, Progress, ScenarioError,
+    Progress, STEP_TIMEOUT, ScenarioError,
     harness::two_buyers::{First, Meeting},
 };
 use locklab_cli::Config;
@@ -63,7 +63,7 @@ async fn meet(context: &Context<'_>, case: Case) -> Result<(Meeting, [f64; 2]), 
     cut.iter().for_each(|&replica| redis.cut(replica));
     let ttl = if works_on { SHORT } else { TTL };
     let first = if works_on {
-        let order = Order { ttl, delay: PATIENCE, ..pair.order.clone() };
+        let order = Order { ttl, delay: STEP_TIMEOUT, ..pair.order.clone() };
         First::come(&pair.labs[0], order, Step::Work, Duration::ZERO).await?
     } else {
         pair.first(Step::Work).await?

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use super::PATIENCE;
+use super::STEP_TIMEOUT;
 use crate::ScenarioError;
 use locklab_locks::{
     clients::{
@@ -55,5 +55,5 @@ pub async fn remove(client: &Arc<SqlClient>, tables: &[String]) -> Result<(), Sc
 
 async fn drop_if_exists(client: &Arc<SqlClient>, tables: &[String]) -> Result<(), BackendError> {
     let sql = format!("DROP TABLE IF EXISTS {}", tables.join(", "));
-    client.session_soon().await?.change(PATIENCE, Op::Reset, &sql, &[]).await.map(drop)
+    client.session_soon().await?.change(STEP_TIMEOUT, Op::Reset, &sql, &[]).await.map(drop)
 }

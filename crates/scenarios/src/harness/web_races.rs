@@ -16,7 +16,7 @@ use locklab_report::Report;
 /// How long a race may take before it is stopped.
 const LONGEST: Duration = Duration::from_secs(60);
 /// How long a stopped race may take to write its report.
-const SUMS_UP: Duration = Duration::from_secs(2);
+const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Runs a command line's scenario in an open lab. If it takes too long, it is stopped, and the
 /// report shows what was found until then.
@@ -48,7 +48,7 @@ pub fn carry_out<'a>(
         let is_late = async {
             time::timeout(LONGEST, stop.cancelled()).await.ok();
             stop.cancel();
-            time::sleep(SUMS_UP).await;
+            time::sleep(REPORT_TIMEOUT).await;
         };
         let mut report = tokio::select! {
             report = &mut shown => report?,

@@ -9,7 +9,7 @@ use crate::{
     harness::race::{
         buyer_plan::Plan,
         worker_pool::BuyerProcesses,
-        worker_process::{Said, Told},
+        worker_process::{WorkerCommand, WorkerEvent},
     },
 };
 use locklab_report::timeline::Mark;
@@ -89,9 +89,9 @@ impl Election {
     async fn join(&mut self) -> Result<(), ScenarioError> {
         let index = self.candidates.hire()?;
         self.marks.push(Vec::new());
-        self.candidates.say(index, &Said::Plans(vec![self.plan.clone()])).await?;
+        self.candidates.say(index, &WorkerCommand::Plans(vec![self.plan.clone()])).await?;
         self.until("a candidate is ready", |by, _, career| by == index && career.is_none()).await?;
-        self.candidates.say(index, &Said::Start { at_ns: clock::now_ns() }).await
+        self.candidates.say(index, &WorkerCommand::Start { at_ns: clock::now_ns() }).await
     }
 
     /// Waits for a message that `is_it` accepts. It gets the candidate's number, the time and the
@@ -104,7 +104,7 @@ impl Election {
         let leader = &mut self.leader;
         let see = |by, told| {
             let (at_ns, career) = match told {
-                Told::Career { at_ns, career } => (at_ns, Some(career)),
+                WorkerEvent::Career { at_ns, career } => (at_ns, Some(career)),
                 _ => (0, None),
             };
             if matches!(career, Some(LeaderEvent::Elected { .. })) {

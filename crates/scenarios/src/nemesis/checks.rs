@@ -46,9 +46,9 @@ pub struct Record {
 
 /// Audits every product that is no longer on sale.
 pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<(), ScenarioError> {
-    let settled = records.iter_mut().zip(&workload.stalls).enumerate();
-    let settled = settled.map(async |(number, (record, stall))| {
-        let past = std::mem::take(&mut *stall.past.lock());
+    let settled = records.iter_mut().zip(&workload.strategies).enumerate();
+    let settled = settled.map(async |(number, (record, products))| {
+        let past = std::mem::take(&mut *products.past.lock());
         let last = past.len().saturating_sub(1);
         for (at, batch) in past.into_iter().enumerate() {
             if batch.count.lock().all == 0 {
@@ -61,11 +61,11 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                 record.unjudged.push(why);
                 continue;
             }
-            let row = stall.lock.row();
+            let row = products.lock.row();
             if at == last && row.family == Family::Lock && !may_stick(row) {
                 // The lock has no holder any more, so acquiring it must succeed.
                 let mut buyer = Buyer::new(workload, number, 0);
-                if buyer.purchase(stall, &batch, HELD_MAX).await
+                if buyer.purchase(products, &batch, HELD_MAX).await
                     == PurchaseResult::Not(Outcome::Busy)
                 {
                     record.stuck.push(format!("{}: {}", row.name, under(&batch)));

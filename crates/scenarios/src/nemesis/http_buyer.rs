@@ -69,31 +69,31 @@ struct Problem {
 pub struct Buyer {
     pub workload: Arc<Workload>,
     /// The index of its strategy in the workload.
-    pub stall: usize,
+    pub products: usize,
     pub rng: SmallRng,
     connections: HashMap<SocketAddr, Connection>,
 }
 
 impl Buyer {
-    pub fn new(workload: &Arc<Workload>, stall: usize, seed: u64) -> Self {
+    pub fn new(workload: &Arc<Workload>, products: usize, seed: u64) -> Self {
         let (workload, rng) = (Arc::clone(workload), SmallRng::seed_from_u64(seed));
-        Self { workload, stall, rng, connections: HashMap::new() }
+        Self { workload, products, rng, connections: HashMap::new() }
     }
 
     /// Buys in a loop until `enough` is cancelled.
     pub async fn buy(mut self, mut pace: Option<Interval>, enough: CancellationToken) {
         let workload = Arc::clone(&self.workload);
-        let stall = &workload.stalls[self.stall];
+        let products = &workload.strategies[self.products];
         while !enough.is_cancelled() {
             if let Some(pace) = &mut pace {
                 pace.tick().await;
             }
-            let batch = stall.batch();
-            let told = self.purchase(stall, &batch, Duration::from_secs(1)).await;
+            let batch = products.batch();
+            let told = self.purchase(products, &batch, Duration::from_secs(1)).await;
             match told {
                 PurchaseResult::Sold { .. } => {}
                 PurchaseResult::Not(Outcome::SoldOut) | PurchaseResult::Absent => {
-                    let renewed = workload.renew(stall, &batch, batch.fault);
+                    let renewed = workload.renew(products, &batch, batch.fault);
                     // This fails only for an invalid product name, which the client can ignore.
                     enough.run_until_cancelled(renewed).await;
                 }
@@ -105,7 +105,7 @@ impl Buyer {
     /// Makes one purchase, waiting at most `wait` for the lock, and returns its final outcome.
     pub async fn purchase(
         &mut self,
-        stall: &StrategyProducts,
+        products: &StrategyProducts,
         batch: &Batch,
         wait: Duration,
     ) -> PurchaseResult {
@@ -116,7 +116,7 @@ impl Buyer {
             "/purchase?product={}&lock={}&ttl={}ms&retry={retry}&base=2ms&cap=50ms&wait={}ms\
              &max_retries=1000&delay={}ms",
             batch.product,
-            stall.lock.row().name,
+            products.lock.row().name,
             TTL.as_millis(),
             wait.as_millis(),
             work.as_millis()
@@ -142,8 +142,10 @@ impl Buyer {
         {
             let again = self.ask(batch, &path, key.as_ref()).await;
             let effect = batch.fault.map(FaultEffect::of);
-            let is_forgotten = effect.is_some_and(|effect| effect.loses_ledger(stall.lock.row()));
-            let is_rewound = effect.is_some_and(|effect| effect.rewinds_ledger(stall.lock.row()));
+            let is_forgotten =
+                effect.is_some_and(|effect| effect.loses_ledger(products.lock.row()));
+            let is_rewound =
+                effect.is_some_and(|effect| effect.rewinds_ledger(products.lock.row()));
             let is_same = match &again {
                 _ if is_rewound => true,
                 PurchaseResult::Sold { sale: again, repeated } => again == sale && *repeated,
@@ -162,7 +164,7 @@ impl Buyer {
                 count.unheard += u64::from(was_unsure && *repeated);
                 count.sell(sale.clone());
                 drop(count);
-                stall.note_sale(began);
+                products.note_sale(began);
             }
             PurchaseResult::Unsure => count.unknown += 1,
             // An earlier attempt with an unknown outcome may have sold before the store lost the

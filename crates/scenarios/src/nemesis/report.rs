@@ -237,11 +237,11 @@ fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
     let (from_ns, until_ns) = (phases.first()?.span.from_ns, phases.last()?.span.until_ns);
     let lane = |name: &str, spans| Lane { name: name.to_owned(), spans, marks: Vec::new() };
     let faults = lane("faults", phases.iter().map(|phase| phase.span).collect());
-    let stalls = workload.stalls.iter().map(|stall| {
-        let sales = stall.sales.lock().clone();
+    let strategies = workload.strategies.iter().map(|products| {
+        let sales = products.sales.lock().clone();
         let spans = sales.into_iter().filter(|span| span.until_ns >= from_ns);
         let spans = spans.map(|span| Span { from_ns: span.from_ns.max(from_ns), ..span });
-        lane(stall.lock.row().name, spans.collect())
+        lane(products.lock.row().name, spans.collect())
     });
     Some(Timeline {
         title: "Sales during faults".to_owned(),
@@ -249,7 +249,7 @@ fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
         until_ns,
         legend: vec![(Shade::Overlap, "fault active"), (Shade::Granted, "selling")],
         letters: Vec::new(),
-        lanes: iter::once(faults).chain(stalls).collect(),
+        lanes: iter::once(faults).chain(strategies).collect(),
     })
 }
 

@@ -40,7 +40,7 @@ const STRETCH_NS: u64 = 250_000_000;
 pub struct Workload {
     /// The addresses of the Locklab servers. One that was killed comes back at another address.
     pub servers: RwLock<Vec<SocketAddr>>,
-    pub stalls: Vec<StrategyProducts>,
+    pub strategies: Vec<StrategyProducts>,
     ledgers: Semaphore,
     /// The number of audit requests, for round-robin over the instances.
     asked: AtomicUsize,
@@ -114,10 +114,10 @@ impl StrategyProducts {
 impl Workload {
     /// A workload without servers, whose products are not on sale yet.
     pub fn new(locks: &[StrategyId]) -> Result<Self, ScenarioError> {
-        let stalls =
+        let strategies =
             locks.iter().map(|&lock| StrategyProducts::new(lock)).collect::<Result<_, _>>()?;
         let (ledgers, asked) = (Semaphore::new(LEDGERS_AT_ONCE), AtomicUsize::new(0));
-        Ok(Self { servers: RwLock::default(), stalls, ledgers, asked })
+        Ok(Self { servers: RwLock::default(), strategies, ledgers, asked })
     }
 
     pub fn server(&self, number: usize) -> SocketAddr {
@@ -128,20 +128,20 @@ impl Workload {
     /// Puts the next product of a strategy on sale. False if another task already has.
     pub async fn renew(
         &self,
-        stall: &StrategyProducts,
+        products: &StrategyProducts,
         old: &Arc<Batch>,
         fault: Option<FaultName>,
     ) -> Result<bool, ScenarioError> {
-        let _turn = stall.turn.lock().await;
-        if !Arc::ptr_eq(old, &stall.batch.read()) {
+        let _turn = products.turn.lock().await;
+        if !Arc::ptr_eq(old, &products.batch.read()) {
             return Ok(false);
         }
-        let (lock, mut number) = (stall.lock.row().name, 0);
-        let units = UNITS * (stall.past.lock().len() + 1).min(TIMES_MAX) as u64;
+        let (lock, mut number) = (products.lock.row().name, 0);
+        let units = UNITS * (products.past.lock().len() + 1).min(TIMES_MAX) as u64;
         // A reset whose reply was lost may still run after purchases have begun, so each attempt
         // uses a new product.
         let next = loop {
-            let next = Batch::new(stall.lock, fault, units)?;
+            let next = Batch::new(products.lock, fault, units)?;
             let path = format!("/reset?product={}&stock={units}&lock={lock}", next.product);
             let reset = ask(self.server(number), Method::POST, &path);
             if let Ok(Ok((StatusCode::OK, _))) = time::timeout(QUESTION, reset).await {
@@ -150,8 +150,8 @@ impl Workload {
             number += 1;
             time::sleep(Duration::from_millis(20)).await;
         };
-        *stall.batch.write() = next;
-        stall.past.lock().push(Arc::clone(old));
+        *products.batch.write() = next;
+        products.past.lock().push(Arc::clone(old));
         Ok(true)
     }
 

@@ -6,7 +6,7 @@ use tokio::time::Duration;
 
 use super::Context;
 use crate::{
-    AGAIN, PATIENCE, Progress, Recorded, ScenarioError,
+    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError,
     harness::{
         faults::{faulty_server::Node, proxy::Passes},
         holder_process::asking,
@@ -63,7 +63,7 @@ async fn meet(
         let mut config = context.config.with_servers(&[(Backend::Redis, url)]);
         config.stock = 0;
         if !gives_up {
-            config.command_timeout = PATIENCE;
+            config.command_timeout = STEP_TIMEOUT;
         }
         labs.push(Lab::open(&config).await?);
     }
@@ -71,14 +71,14 @@ async fn meet(
     labs[1].shop().reset(&product, 1, Some(lock)).await?;
     // The first buyer has checked its lease, and pauses until the partition begins.
     let order = Order { ttl: TTL, ..Order::of(lock, product.clone()) };
-    let first = First::come(&labs[0], order, Step::Write, PATIENCE).await?;
+    let first = First::come(&labs[0], order, Step::Write, STEP_TIMEOUT).await?;
     if !first.has_come {
         let why = format!("the first buyer did not reach its write; {AGAIN}");
         return Err(ScenarioError::NotMeasured(why));
     }
     stock.pass(Passes::Nothing).await?;
     labs[0].faults().end_pauses();
-    let order = Order { patience: asking(BASE, PATIENCE), ..Order::of(lock, product.clone()) };
+    let order = Order { patience: asking(BASE, STEP_TIMEOUT), ..Order::of(lock, product.clone()) };
     let second = labs[1].shop().purchase(&order).await;
     let redis = &labs[0].backends().redis;
     if !gives_up {

@@ -13,7 +13,7 @@ use super::{
     workload::{Attempt, Clients, sold},
 };
 use crate::{
-    AGAIN, PATIENCE, Progress, Recorded, ScenarioError,
+    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError,
     harness::faults::faulty_server::{Node, SERVERS, ensemble, leader},
     note_versions, poll, until,
 };
@@ -151,7 +151,7 @@ impl Ensemble {
         poll("the product can be reset", reset).await?;
         let patience = || RetryOptions {
             policy: RetryPolicy::Notify,
-            wait: PATIENCE,
+            wait: STEP_TIMEOUT,
             ..RetryOptions::default()
         };
         let mut clients = Clients::send(&[shop], args, lock, patience).await?;

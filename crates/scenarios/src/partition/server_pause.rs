@@ -11,7 +11,7 @@ use tokio::time::{self, Duration};
 
 use super::{Context, fenced, testbed::Wanted};
 use crate::{
-    AGAIN, PATIENCE, Progress, Recorded, ScenarioError, harness::holder_process::asking, poll,
+    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, harness::holder_process::asking, poll,
 };
 use locklab_embedded::{Embedded, locklab};
 use locklab_lab::http_client::{self, ask};
@@ -55,12 +55,12 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     until_paused(&stale, locks.len()).await?;
     stale.signal(Signal::SIGSTOP).map_err(io::Error::from)?;
     let sales = locks.iter().map(async |&lock| {
-        let (ttl, patience) = (context.args.ttl, asking(BASE, PATIENCE));
+        let (ttl, patience) = (context.args.ttl, asking(BASE, STEP_TIMEOUT));
         fresh.purchase(&Order { ttl, patience, ..Order::of(lock, product(lock)) }).await
     });
     let sales = join_all(sales).await;
     stale.signal(Signal::SIGCONT).map_err(io::Error::from)?;
-    let replies = time::timeout(PATIENCE, join_all(purchases)).await.map_err(|_| {
+    let replies = time::timeout(STEP_TIMEOUT, join_all(purchases)).await.map_err(|_| {
         let why = format!("the paused instance did not respond after it resumed; {AGAIN}");
         ScenarioError::NotMeasured(why)
     })?;

@@ -9,7 +9,7 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use crate::{AGAIN, PATIENCE, ScenarioError};
+use crate::{AGAIN, STEP_TIMEOUT, ScenarioError};
 use locklab_cli::PartitionArgs;
 use locklab_locks::{lock::Votes, wait::RetryOptions};
 use locklab_shop::{
@@ -94,7 +94,7 @@ impl Clients {
             seen = see(attempts);
             seen.is_some()
         });
-        time::timeout(PATIENCE, is_seen).await.ok();
+        time::timeout(STEP_TIMEOUT, is_seen).await.ok();
         seen.ok_or_else(|| self.in_vain(what))
     }
 
@@ -113,7 +113,7 @@ impl Clients {
         let mut count = 0;
         loop {
             let more = self.attempts.wait_for(|all| sold(all).count() > count);
-            let more = time::timeout(PATIENCE, more).await;
+            let more = time::timeout(STEP_TIMEOUT, more).await;
             match more.map(|seen| seen.map(|all| sold(&all).count())) {
                 Ok(Ok(now)) => count = now,
                 // All buyers have finished.

@@ -10,7 +10,7 @@ use super::{
     netns::Namespace,
     proxy::{Passes, Proxy},
 };
-use crate::{PATIENCE, ScenarioError, poll};
+use crate::{STEP_TIMEOUT, ScenarioError, poll};
 use locklab_cli::How;
 use locklab_embedded::{Embedded, fake_clock::Clock, redis as server};
 use locklab_shop::strategy::server::Backend;
@@ -167,7 +167,7 @@ impl Node {
             How::Kill => {
                 self.signal(Signal::SIGKILL)?;
                 if let Some(server) = self.server.take() {
-                    time::timeout(PATIENCE, server.ended()).await?;
+                    time::timeout(STEP_TIMEOUT, server.ended()).await?;
                 }
                 Ok(())
             }

@@ -20,7 +20,7 @@ const FIRST: u32 = u32::from_be_bytes([198, 18, 0, 0]);
 /// third is the server's.
 const NETWORKS: u32 = 1 << 15;
 /// How long one command may take.
-const PATIENCE: Duration = Duration::from_secs(5);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(5);
 /// The name of the device in the namespace.
 const INSIDE: &str = "node";
 
@@ -48,7 +48,7 @@ impl Namespace {
             .map_err(|error| named("unshare", &error))?;
         let stdout = keeper.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
         let (mut line, mut stdout) = (String::new(), BufReader::new(stdout));
-        if time::timeout(PATIENCE, stdout.read_line(&mut line)).await?? == 0 {
+        if time::timeout(COMMAND_TIMEOUT, stdout.read_line(&mut line)).await?? == 0 {
             return Err(io::Error::other("unshare --net is not permitted: it requires root"));
         }
         let pid = keeper.id().ok_or(io::ErrorKind::NotFound)?.to_string();
@@ -102,7 +102,7 @@ async fn run(program: &str, arguments: &[&str]) -> io::Result<()> {
     // A clean environment keeps the output in English, for callers that match on it.
     let mut command = Command::from(clean_env::command(program));
     command.args(arguments).stdin(Stdio::null()).kill_on_drop(true);
-    let output = time::timeout(PATIENCE, command.output()).await?;
+    let output = time::timeout(COMMAND_TIMEOUT, command.output()).await?;
     let output = output.map_err(|error| named(program, &error))?;
     if output.status.success() {
         return Ok(());

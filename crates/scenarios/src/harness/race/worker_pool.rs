@@ -16,14 +16,14 @@ use tokio::{
 
 use super::{
     buyer_plan::Plan,
-    worker_process::{Said, Told},
+    worker_process::{WorkerCommand, WorkerEvent},
 };
 use crate::{AGAIN, Harness, ScenarioError};
 use locklab_report::RunEntry;
 use locklab_shop::measure::{clock, proc};
 
 /// The message timeout: several times what the slowest lock needs to become free.
-const PATIENCE: Duration = Duration::from_secs(60);
+const MESSAGE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The error if a worker exits early. Its own standard error has the cause.
 const GONE: &str = "a worker process exited early";
 /// The start delay, which lets the start message reach all workers.
@@ -37,8 +37,8 @@ pub struct BuyerProcesses {
     patience: Duration,
     /// The number of buyers that have not finished.
     out: usize,
-    sender: mpsc::Sender<(usize, Option<Told>)>,
-    told: mpsc::Receiver<(usize, Option<Told>)>,
+    sender: mpsc::Sender<(usize, Option<WorkerEvent>)>,
+    told: mpsc::Receiver<(usize, Option<WorkerEvent>)>,
 }
 
 struct Member {
@@ -56,7 +56,7 @@ impl BuyerProcesses {
             // For a duplicate name the last value wins, which is that of an embedded server.
             environment: [&harness.config.environment()[..], &harness.lab.reach[..]].concat(),
             members: Vec::new(),
-            patience: PATIENCE,
+            patience: MESSAGE_TIMEOUT,
             out: 0,
             sender,
             told,
@@ -102,14 +102,14 @@ impl BuyerProcesses {
     /// Gives each process its plans, and waits until all are ready.
     pub async fn deal(&mut self, hands: Vec<Vec<Plan>>) -> Result<(), ScenarioError> {
         let longest = hands.iter().flatten().map(Plan::longest).max();
-        self.patience = PATIENCE + longest.unwrap_or_default();
+        self.patience = MESSAGE_TIMEOUT + longest.unwrap_or_default();
         let mut unready = hands.len();
         for (index, plans) in hands.into_iter().enumerate() {
             self.out += plans.len();
-            self.say(index, &Said::Plans(plans)).await?;
+            self.say(index, &WorkerCommand::Plans(plans)).await?;
         }
         let are_ready = |_, told| {
-            unready -= usize::from(matches!(told, Told::Ready));
+            unready -= usize::from(matches!(told, WorkerEvent::Ready));
             (unready == 0).then_some(())
         };
         self.until("all worker processes are ready", are_ready).await
@@ -119,7 +119,7 @@ impl BuyerProcesses {
     pub async fn go(&mut self) -> Result<(), ScenarioError> {
         let at_ns = clock::now_ns() + START.as_nanos() as u64;
         for index in 0..self.members.len() {
-            self.say(index, &Said::Start { at_ns }).await?;
+            self.say(index, &WorkerCommand::Start { at_ns }).await?;
         }
         Ok(())
     }
@@ -131,7 +131,7 @@ impl BuyerProcesses {
     }
 
     /// Sends a message to a process, in one line.
-    pub async fn say(&mut self, index: usize, what: &Said) -> Result<(), ScenarioError> {
+    pub async fn say(&mut self, index: usize, what: &WorkerCommand) -> Result<(), ScenarioError> {
         let mut line = serde_json::to_vec(what).map_err(io::Error::from)?;
         line.push(b'\n');
         if let Some(stdin) = &mut self.members[index].child.stdin {
@@ -144,7 +144,7 @@ impl BuyerProcesses {
     pub async fn until<S>(
         &mut self,
         what: &str,
-        mut see: impl FnMut(usize, Told) -> Option<S>,
+        mut see: impl FnMut(usize, WorkerEvent) -> Option<S>,
     ) -> Result<S, ScenarioError> {
         let Self { told, members, patience, .. } = self;
         let seen = async {
@@ -169,9 +169,9 @@ impl BuyerProcesses {
     /// Waits until a buyer is paused by an injected fault.
     pub async fn standing(&mut self) -> Result<(), ScenarioError> {
         let see = |_, told| match told {
-            Told::Standing => Some(Ok(())),
-            Told::Ended(entries) => Some(Err(entries)),
-            Told::Ready | Told::Career { .. } => None,
+            WorkerEvent::Standing => Some(Ok(())),
+            WorkerEvent::Ended(entries) => Some(Err(entries)),
+            WorkerEvent::Ready | WorkerEvent::Career { .. } => None,
         };
         self.until("the holder is paused", see).await?.map_err(|entries| {
             let ended: &str = entries.last().map_or("nothing", |entry| entry.outcome.into());
@@ -184,7 +184,7 @@ impl BuyerProcesses {
     pub async fn entries(&mut self) -> Result<Vec<RunEntry>, ScenarioError> {
         let (mut entries, mut out) = (Vec::new(), std::mem::take(&mut self.out));
         let have_ended = |_, told| {
-            if let Told::Ended(of_one) = told {
+            if let WorkerEvent::Ended(of_one) = told {
                 entries.extend(of_one);
                 out -= 1;
             }
@@ -227,7 +227,7 @@ impl BuyerProcesses {
         // Drain the workers' output, or they could not exit.
         let drain = tokio::spawn(async move { while self.told.recv().await.is_some() {} });
         for Member { mut child, pid, .. } in self.members {
-            let ended = time::timeout(PATIENCE, child.wait()).await;
+            let ended = time::timeout(MESSAGE_TIMEOUT, child.wait()).await;
             ended.map_err(|_| {
                 ScenarioError::NotMeasured(format!("process {pid} did not exit; {AGAIN}"))
             })??;

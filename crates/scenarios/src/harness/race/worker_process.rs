@@ -38,7 +38,7 @@ const REST: Duration = Duration::from_millis(1);
 /// A message to a worker process.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Said {
+pub enum WorkerCommand {
     Plans(Vec<Plan>),
     Start {
         /// The time, in nanoseconds by the machine's clock.
@@ -49,7 +49,7 @@ pub enum Said {
 /// A message from a worker process.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Told {
+pub enum WorkerEvent {
     /// The process has its plans, and its servers can be used.
     Ready,
     /// A buyer is paused by an injected fault.
@@ -71,7 +71,7 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
     // A dedicated thread reads the input, so that a blocked read cannot prevent an exit.
     thread::spawn(move || {
         for line in io::stdin().lock().lines().map_while(Result::ok) {
-            let Ok(said) = serde_json::from_str::<Said>(&line) else { return };
+            let Ok(said) = serde_json::from_str::<WorkerCommand>(&line) else { return };
             if sender.blocking_send(said).is_err() {
                 return;
             }
@@ -84,16 +84,16 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
         while pauses.changed().await.is_ok() {
             // The process may be killed now, so its records are sent to the store first.
             shop.flush().await;
-            tell(&Told::Standing);
+            tell(&WorkerEvent::Standing);
         }
     });
     while let Some(said) = said.recv().await {
         match said {
-            Said::Plans(those) => {
+            WorkerCommand::Plans(those) => {
                 plans = those;
-                tell(&Told::Ready);
+                tell(&WorkerEvent::Ready);
             }
-            Said::Start { at_ns } => {
+            WorkerCommand::Start { at_ns } => {
                 let start =
                     Instant::now() + Duration::from_nanos(at_ns.saturating_sub(clock::now_ns()));
                 for mut plan in std::mem::take(&mut plans) {
@@ -104,7 +104,7 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
                         continue;
                     }
                     buyers.spawn(async move {
-                        tell(&Told::Ended(buy(&shop, &metrics, plan, start).await));
+                        tell(&WorkerEvent::Ended(buy(&shop, &metrics, plan, start).await));
                     });
                 }
             }
@@ -119,7 +119,7 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
 }
 
 /// Writes a message to standard output, in one line, at once.
-fn tell(what: &Told) {
+fn tell(what: &WorkerEvent) {
     let mut out = io::stdout().lock();
     // If the parent has closed the output, standard input closes too.
     if let Ok(line) = serde_json::to_string(what) {
@@ -130,7 +130,7 @@ fn tell(what: &Told) {
 /// Campaigns and leads in a loop, until the order is cancelled.
 async fn lead(shop: &Shop, order: &Order) -> Result<(), BackendError> {
     let Some(manager) = shop.leader_lock(order.strategy) else { return Ok(()) };
-    let tell = |career| tell(&Told::Career { at_ns: clock::now_ns(), career });
+    let tell = |career| tell(&WorkerEvent::Career { at_ns: clock::now_ns(), career });
     shop.lead(&manager, order, tell).await
 }
 
