@@ -299,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn a_circle_is_one_lock_each_while_everybody_asks_for_another() {
+    fn circular_wait_needs_overlapping_leases() {
         // Each lease is its owner, its beginning and its end, in ms.
         let is_circle = |leases: [(&'static str, u64, u64); 2]| {
             stood_at_once(

@@ -90,7 +90,7 @@ mod tests {
 
     /// Each expected result matches its own evidence and no other.
     #[test]
-    fn each_end_is_told_from_the_others() {
+    fn expected_results_are_mutually_exclusive() {
         let right = purchase(1, 1, PurchaseResult::Sold);
         let stale = purchase(1, 0, PurchaseResult::Sold);
         let away = purchase(0, 0, PurchaseResult::TurnedAway);

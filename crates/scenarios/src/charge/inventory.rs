@@ -286,7 +286,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_where_their_names_were() {
+    fn named_parameters_are_bound_in_order() {
         let (sql, values) = filled("SET a = 1 WHERE id = :id AND p = :product", "7");
         assert_eq!((sql.as_str(), values.len()), ("SET a = 1 WHERE id = ? AND p = ?", 2));
     }

@@ -338,7 +338,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bounds_are_rounded_away_from_what_they_bound() {
+    fn bounds_are_rounded_outward() {
         let shown = [0.0, 0.000_001_2, 0.009_936, 0.07, 0.5, 0.912_34, 1.0].map(at_most);
         let least = ["0%", "0.0002%", "1.00%", "7.0%", "50.0%", "91.3%", "100.0%"];
         assert_eq!(shown, least);

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rare_things_take_many_samples() {
+    fn high_quantiles_need_many_samples() {
         // These numbers are from Wilks, Annals of Mathematical Statistics 12, 1941.
         assert_eq!([samples_for(0.5), samples_for(0.9), samples_for(0.95)], [5, 29, 59]);
         assert_eq!([samples_for(0.99), samples_for(0.999)], [299, 2_995]);
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_improbable_is_not_plausible() {
+    fn improbable_share_is_implausible() {
         let plausible = |k, range| Share { k, n: 100 }.is_plausible(range, 1e-4);
         assert!(plausible(50, (0.5, 0.5)) && plausible(66, (0.5, 0.5)));
         assert!(!plausible(75, (0.5, 0.5)) && !plausible(25, (0.5, 0.5)));

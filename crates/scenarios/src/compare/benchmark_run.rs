@@ -239,7 +239,7 @@ mod tests {
 
     /// Clients start no purchase after 100 ns.
     #[test]
-    fn who_waits_beyond_the_end_has_waited_for_all_that_time() {
+    fn wait_past_the_deadline_counts_in_full() {
         assert_eq!(longest_gap(10, vec![90, 30], 100), 60);
         assert_eq!(longest_gap(10, vec![30, 250], 250), 220);
         assert_eq!(longest_gap(10, Vec::new(), 300), 290, "it gave up");

@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lease_that_nobody_comes_after_is_not_expected_to_fail() {
+    fn uncontended_expiry_is_not_expected_to_oversell() {
         let [work, ttl, short, long] = [3_000, 2_000, 500, 2_500].map(Duration::from_millis);
         let promised = |duration, policies: &[RetryPolicy]| {
             let load =

@@ -42,7 +42,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_known_is_not_counted() {
+    fn incomplete_handoffs_are_skipped() {
         let (first, next) = (held("a", 1, Some(10)), held("b", 12, Some(25)));
         let elsewhere = Record { clock: "of another machine".into(), ..next.clone() };
         let mut shared = first.clone();

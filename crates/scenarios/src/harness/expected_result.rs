@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_listed_depends_on_the_conditions() {
+    fn guarantee_depends_on_the_workload() {
         let spread = Race { processes: 2, ..race() };
         let alone = Race { work: Duration::from_secs(6), ..race() };
         let patience = RetryOptions { policy: RetryPolicy::Fixed, ..RetryOptions::default() };
@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn several_runs_are_told_in_ranges() {
+    fn several_runs_are_reported_as_ranges() {
         assert_eq!(tell(&[run(1, true)]), "1 sold, stock 1, 0 oversold, audit passed");
         let told = tell(&[run(1, true), run(3, false), run(0, true)]);
         assert_eq!(told, "3 runs: 0 to 3 sold, stock 1, 0 to 2 oversold, audit failed in 1");

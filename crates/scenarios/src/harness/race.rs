@@ -129,7 +129,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn buyers_are_told_in_a_sentence() {
+    fn title_describes_buyers_and_processes() {
         let who = |buyers, processes| who(buyers, processes, ["buyer", "buyers"]);
         assert_eq!(who(1, 1), "1 buyer");
         assert_eq!(who(1, 2), "1 buyer");

@@ -148,7 +148,7 @@ mod tests {
     use locklab_report::CheckResult;
 
     #[test]
-    fn what_dropped_records_may_have_shown_is_unknown() {
+    fn dropped_records_make_checks_inconclusive() {
         let met = |is_met, certain, dropped| {
             let mut part = Part::new("an election");
             check(&mut part, "a claim", "so".to_owned(), (is_met, certain), dropped);

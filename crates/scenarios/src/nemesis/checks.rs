@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn many_wrong_answers_do_not_hide_a_unit_that_was_sold_twice() {
+    fn invalid_responses_do_not_hide_an_oversell() {
         let mut record = Record::default();
         for number in 0..=TOLD_MAX {
             record.note(Violation::Told, number.to_string());

@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_unknown_may_be_either() {
+    fn unknown_outcomes_may_be_sold_or_not() {
         for ledger in 7..=9 {
             assert_eq!(breaches(&count(7, 2), Some(&audited(ledger, 10 - ledger, true))), []);
         }
@@ -146,7 +146,7 @@ mod tests {
 
     /// The control: each kind of finding is planted, and found.
     #[test]
-    fn planted_breaches_are_found() {
+    fn injected_violations_are_detected() {
         let found =
             |count: &Count, ledger, stock, ok| breaches(count, Some(&audited(ledger, stock, ok)));
         assert_eq!(found(&count(7, 2), 6, 4, true), [Violation::Ledger], "a sale was forgotten");

@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn what_never_happened_is_unknown() {
+    fn missing_coverage_is_inconclusive() {
         let met = |lock, faults: &[FaultName], came: &[FaultName], unheard| {
             let phase = |&name: &FaultName| Phase {
                 drawn: Drawn { name, victim: 0, length: Duration::ZERO },

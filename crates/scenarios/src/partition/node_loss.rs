@@ -174,7 +174,7 @@ mod tests {
     use locklab_report::CheckResult;
 
     #[test]
-    fn what_was_sold_before_shows_nothing() {
+    fn sales_before_the_fault_are_inconclusive() {
         let met = |outcomes: &[Outcome]| {
             let now = Instant::now();
             let attempt = |&outcome: &Outcome| {

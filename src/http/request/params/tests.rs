@@ -58,7 +58,7 @@ async fn a_body_is_read_as_programs_write_it() {
 
 /// The assumed unit must be reported for the effective value.
 #[tokio::test]
-async fn the_number_in_the_query_counts_and_is_told() {
+async fn assumed_unit_is_reported_for_the_query_value() {
     let head = head("delay=5");
     let body = Body::from(json!({ "delay": 7 }).to_string());
     let mut fields = Fields::read(&head, body, KNOWN).await.unwrap();
