@@ -150,15 +150,15 @@ fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<Faul
 fn send(args: &NemesisArgs, workload: &Arc<Workload>, enough: &CancellationToken) -> JoinSet<()> {
     let (mut buyers, mut rng) = (JoinSet::new(), SmallRng::seed_from_u64(args.seed));
     let all = workload.strategies.len() as u32 * args.buyers;
-    for products in
-        (0..workload.strategies.len()).flat_map(|products| (0..args.buyers).map(move |_| products))
+    for index in
+        (0..workload.strategies.len()).flat_map(|index| (0..args.buyers).map(move |_| index))
     {
         let pace = args.rate.map(|rate| {
             let mut pace = time::interval(Duration::from_secs(all.into()) / rate);
             pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
             pace
         });
-        let buyer = Buyer::new(workload, products, rng.random());
+        let buyer = Buyer::new(workload, index, rng.random());
         buyers.spawn(buyer.buy(pace, enough.clone()));
     }
     buyers

@@ -69,21 +69,21 @@ struct Problem {
 pub struct Buyer {
     pub workload: Arc<Workload>,
     /// The index of its strategy in the workload.
-    pub products: usize,
+    pub strategy_index: usize,
     pub rng: SmallRng,
     connections: HashMap<SocketAddr, Connection>,
 }
 
 impl Buyer {
-    pub fn new(workload: &Arc<Workload>, products: usize, seed: u64) -> Self {
+    pub fn new(workload: &Arc<Workload>, strategy_index: usize, seed: u64) -> Self {
         let (workload, rng) = (Arc::clone(workload), SmallRng::seed_from_u64(seed));
-        Self { workload, products, rng, connections: HashMap::new() }
+        Self { workload, strategy_index, rng, connections: HashMap::new() }
     }
 
     /// Buys in a loop until `enough` is cancelled.
     pub async fn buy(mut self, mut pace: Option<Interval>, enough: CancellationToken) {
         let workload = Arc::clone(&self.workload);
-        let products = &workload.strategies[self.products];
+        let products = &workload.strategies[self.strategy_index];
         while !enough.is_cancelled() {
             if let Some(pace) = &mut pace {
                 pace.tick().await;
