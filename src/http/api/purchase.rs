@@ -126,14 +126,14 @@ pub async fn purchase(
     State(app): State<Arc<App>>,
     request: Request<Body>,
 ) -> Result<Response, Problem> {
-    let in_flight = begin(&app, request).await?;
-    in_flight.purchase.await.unwrap_or_else(|error| {
+    let started = begin(&app, request).await?;
+    started.purchase.await.unwrap_or_else(|error| {
         if error.is_cancelled() {
             return Err(Problem::draining("the server shut down during the purchase"));
         }
-        let lock = in_flight.strategy.row().name;
-        tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
-        app.shop.metrics().strategies[in_flight.strategy].purchases[Outcome::Error].increment(1);
+        let lock = started.strategy.row().name;
+        tracing::error!(%error, lock, product = %started.product, "purchase task panicked");
+        app.shop.metrics().strategies[started.strategy].purchases[Outcome::Error].increment(1);
         Err(Problem::internal("the purchase failed; see the server log"))
     })
 }
