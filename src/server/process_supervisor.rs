@@ -170,7 +170,7 @@ impl Slot<'_> {
             match self.start().await {
                 Ok(process) => return process,
                 Err(error) => {
-                    tracing::error!(%error, "restart failed; retrying in {} ms", pause.as_millis())
+                    tracing::error!(%error, "restart failed; retrying in {} ms", pause.as_millis());
                 }
             }
         }
