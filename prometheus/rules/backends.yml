@@ -1,11 +1,11 @@
-# The servers that hold the locks and the stock.
+# The backends that hold the locks and the stock.
 
 groups:
   - name: backends
     interval: 5s
     rules:
-      # Whoever wants a row, or a lock in the database's own queue, waits for other buyers: that says nothing
-      # of how fast the database is.
+      # Excludes operations that wait for a row or a database lock, which measure contention, not database
+      # latency.
       - record: job_backend:locklab_backend_request_duration_seconds:p99_rate1m
         expr: |
           histogram_quantile(
@@ -22,35 +22,34 @@ groups:
         expr: |
           histogram_quantile(0.99, sum without (instance) (rate(locklab_pool_wait_seconds_bucket[1m]))) >= 0
 
-      # Probed every second. A process that starts has not probed yet, hence not at once.
+      # Health checks run every second. `for` covers startup, before the first check.
       - alert: BackendDown
         expr: locklab_backend_up{backend!~"redlock-.+"} == 0
         for: 10s
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.backend }} cannot be used'
+          summary: '{{ $labels.backend }} is down'
           description: >-
-            {{ $labels.backend }} has failed the probes of {{ $labels.instance }} for 10 seconds: it is away, or
-            refuses what is asked of it. What needs it gets a 503, and /readyz says why.
+            {{ $labels.backend }} has failed health checks from {{ $labels.instance }} for 10 seconds. It is
+            unreachable, or rejects commands. Purchases that need it get a 503, and /readyz shows the reason.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#backenddown
           dashboard: http://127.0.0.1:3000/d/locklab-backends
-      # Redlock is there to do without some of its nodes.
+      # Redlock tolerates the loss of a minority of its nodes.
       - alert: BackendDown
         expr: locklab_backend_up{backend=~"redlock-.+"} == 0
         for: 10s
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.backend }} cannot be used'
+          summary: '{{ $labels.backend }} is down'
           description: >-
-            {{ $labels.backend }} has failed the probes of {{ $labels.instance }} for 10 seconds: one node fewer
-            that Redlock may lose before it grants nothing.
+            {{ $labels.backend }} has failed health checks from {{ $labels.instance }} for 10 seconds. Redlock can
+            now tolerate one fewer node failure.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#backenddown
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # A node that may have forgotten grants is up and does not vote. Without Redlock there are no nodes, and
-      # nothing to compare with.
+      # A node that may have lost its locks is up, but does not vote. Without Redlock, the right side is empty.
       - alert: RedlockNoMajority
         expr: |
           locklab_redlock_voters
@@ -59,10 +58,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'redlock cannot be granted'
+          summary: 'Redlock has no quorum'
           description: >-
-            For 10 seconds, {{ $value }} of the nodes that {{ $labels.instance }} asks have voted, which is no
-            majority: purchases under lock=redlock get a 503.
+            {{ $labels.instance }} has had no Redlock quorum for 10 seconds (voting nodes: {{ $value }}). Purchases
+            with lock=redlock get a 503.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#redlocknomajority
           dashboard: http://127.0.0.1:3000/d/locklab-strategies?var-lock=redlock
 
@@ -82,10 +81,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.backend }} answers slowly'
+          summary: '{{ $labels.backend }} is slow'
           description: >-
-            One exchange in a hundred with {{ $labels.backend }} took about {{ $value | humanizeDuration }} or longer in
-            the last minute. Every lock and every sale waits for several.
+            The p99 latency of {{ $labels.backend }} was about {{ $value | humanizeDuration }} in the last minute.
+            Each purchase waits for several backend requests.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#backendslow
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
@@ -98,28 +97,28 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'commands queue for connections to {{ $labels.backend }}'
+          summary: 'The {{ $labels.backend }} connection pool is saturated'
           description: >-
-            One command in a hundred waited about {{ $value | humanizeDuration }} or longer for a connection to
-            {{ $labels.backend }} in the last minute: the pool is the queue, not the lock.
+            The p99 wait for a {{ $labels.backend }} connection was about {{ $value | humanizeDuration }} in the
+            last minute. The pool is the bottleneck, not the lock.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#poolsaturated
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # Without a minimum: whoever got no connection has bought nothing.
+      # No minimum count, because every timeout is a failed purchase.
       - alert: PoolTimeouts
         expr: sum without (instance) (increase(locklab_pool_timeouts_total[1m])) > 0
         labels:
           severity: warning
         annotations:
-          summary: 'the pool of {{ $labels.backend }} is exhausted'
+          summary: 'The {{ $labels.backend }} connection pool is exhausted'
           description: >-
-            Checkouts that got no connection to {{ $labels.backend }} in time, within a minute: about
-            {{ printf "%.0f" $value }}. All connections are in use, or kept by who waits for a row or a lock.
+            Requests timed out waiting for a {{ $labels.backend }} connection (about {{ printf "%.0f" $value }} in
+            the last minute). All connections are busy, or held by requests that wait for a row or a lock.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#pooltimeouts
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # It is open for half a second at a time, which a scrape may miss: the counter does not. Without
-      # traffic nobody tries it, and it stays open.
+      # The breaker opens for half a second at a time, which the counter catches and a scrape may miss. Without
+      # traffic, it stays open.
       - alert: CircuitOpen
         expr: |
           sum without (to) (increase(locklab_circuit_transitions_total{to="open"}[1m])) > 0
@@ -128,14 +127,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'commands to {{ $labels.backend }} are refused without being sent'
+          summary: 'The circuit breaker for {{ $labels.backend }} is open'
           description: >-
-            {{ $labels.instance }} opened its circuit to {{ $labels.backend }} within the last minute, after
-            several commands in a row without an answer, or has it open still.
+            {{ $labels.instance }} opened its circuit breaker for {{ $labels.backend }} after several commands in a
+            row got no reply. It is still open, or was in the last minute.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#circuitopen
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # A full one is down as well: this is the time before, in which something can be done.
+      # An early warning. A full backend fires BackendDown.
       - alert: BackendAlmostFull
         expr: locklab_backend_fullness_ratio > 0.8
         for: 10s
@@ -144,12 +143,12 @@ groups:
         annotations:
           summary: '{{ $labels.backend }} is almost full'
           description: >-
-            {{ $labels.backend }} has used {{ $value | humanizePercentage }} of the space that it may use. When it
-            is full, nobody can buy with it.
+            {{ $labels.backend }} has used {{ $value | humanizePercentage }} of its memory limit or storage quota.
+            When it is full, purchases that need it fail.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#backendalmostfull
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # A young process is asked for all that it has counted: correctness.yml says why.
+      # A young process uses the raw counter: see correctness.yml.
       - alert: BackendEvictions
         expr: |
           locklab_backend_evicted_keys_total > 0
@@ -160,14 +159,14 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.backend }} threw keys away'
+          summary: '{{ $labels.backend }} evicted keys'
           description: >-
-            Keys that {{ $labels.backend }} evicted within 5 minutes to save memory: about
-            {{ printf "%.0f" $value }}. One may be a lock that nobody released, or a part of the ledger.
+            {{ $labels.backend }} evicted keys to free memory (about {{ printf "%.0f" $value }} in the last 5
+            minutes). They may include a held lock, or part of the ledger.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#backendevictions
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # Nobody can tell from here whether the old primary had told its replicas everything.
+      # Locklab cannot tell whether the old primary had replicated everything.
       - alert: RedisFailedOver
         expr: |
           locklab_redis_failovers_total > 0
@@ -178,15 +177,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'a replica took over from the Redis of the stock'
+          summary: 'Redis failed over to a replica'
           description: >-
-            {{ $labels.instance }} found another primary within 5 minutes. Locks and sales are gone that this
-            one had not heard of, so a lock may have had two holders.
+            {{ $labels.instance }} detected a new primary in the last 5 minutes. Locks and sales that were not
+            replicated are lost, so a lock may have had two holders.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#redisfailedover
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # The range is shorter than `for`: one write, or a replica that is started again, is no reason to call
-      # anybody. After a minute, a primary gives up replicas that hang, and it is BackendDown that fires.
+      # The range is shorter than `for`, so one write or a replica restart does not fire it. After a minute, the
+      # primary drops hung replicas, and BackendDown fires instead.
       - alert: ReplicasDoNotConfirm
         expr: |
           rate(locklab_redis_ack_shortfalls_total[15s])
@@ -199,23 +198,23 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'too few replicas confirm what is written'
+          summary: 'Too few Redis replicas acknowledge writes'
           description: >-
-            For 30 seconds, too few replicas have confirmed writes of {{ $labels.instance }} in time: of the
-            last ones, {{ $value | humanizePercentage }} were not. Their buyers get a 503.
+            For 30 seconds, too few replicas have acknowledged writes from {{ $labels.instance }} in time
+            ({{ $value | humanizePercentage }} of recent writes). Those purchases get a 503.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#replicasdonotconfirm
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
-      # A busy Redis is some kilobytes ahead of its replicas, for some milliseconds.
+      # Normal lag under load is a few kilobytes, for a few milliseconds.
       - alert: ReplicaFallsBehind
         expr: locklab_redis_replicas_behind_bytes > 1e6
         for: 10s
         labels:
           severity: warning
         annotations:
-          summary: 'a replica has not heard of the latest locks and sales'
+          summary: 'A Redis replica is lagging'
           description: >-
-            For 10 seconds, a replica of the Redis of {{ $labels.instance }} has been {{ $value | humanize1024 }}B
-            behind. They are lost if it takes over.
+            A replica of the Redis that {{ $labels.instance }} uses has lagged for 10 seconds, currently by
+            {{ $value | humanize1024 }}B. Those writes are lost if it is promoted.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#replicafallsbehind
           dashboard: http://127.0.0.1:3000/d/locklab-backends

@@ -1,21 +1,20 @@
-# Whether what was promised was kept. One event is enough, so no alert here waits: a race is over in a
-# second. docs/alerts.md says what each means.
+# Violations of a strategy's guarantee. One event is enough, and a race is over in a second, so no alert here
+# has a `for` clause. docs/alerts.md explains each alert.
 #
-# All rules are valid for Prometheus 2.42 and later, and for 3.x, which stores le="1" as le="1.0" and
-# leaves the oldest sample out of a range: no bucket is named, and no result hangs on one sample.
+# All rules work in Prometheus 2.42 and later, including 3.x, which stores le="1" as le="1.0" and excludes the
+# oldest sample of a range. So no rule names a bucket or depends on a single sample.
 
 groups:
   - name: correctness
-    # As often as is scraped: an oversell is on the screen within a second.
+    # The scrape interval, so that an oversell shows within a second.
     interval: 1s
     rules:
-      # The strategies that may oversell. Alerts subtract this set instead of adding one of exact
-      # strategies: a strategy of which nothing is known counts as exact, and is not overlooked.
+      # Strategies that may oversell. Alerts exclude this set, so an unknown strategy counts as safe and still
+      # alerts.
       #
-      # `mutex` promises to be exact while one server sells. It is in the set once two servers of the job
-      # answered: before that, what it oversells is a defect, or another server that nobody scrapes. All
-      # looks back as far as the increases below, so that an oversell does not change its class when the
-      # servers end.
+      # `mutex` is correct in one process only, so it joins the set once two instances of the job are up. Before
+      # that, an oversell means a bug or an unscraped instance. The lookback matches the increases below, so
+      # that an oversell is not reclassified when instances stop.
       - record: instance_lock:locklab_strategy_info:may_oversell
         expr: |
           last_over_time(locklab_strategy_info{expected=~"oversells.*"}[5m])
@@ -23,8 +22,8 @@ groups:
           last_over_time(locklab_strategy_info{expected="exact_on_one_server"}[5m])
             and on (job) count without (instance) (max_over_time(up[5m]) == 1) > 1
 
-      # `increase` needs two samples, so what a process counted before its first scrape is lost to it. All
-      # that a process younger than the range has counted happened within the range.
+      # `increase` needs two samples, so it misses events before the first scrape. For a process younger than
+      # the range, the raw counter is the exact increase.
       - record: instance_lock:locklab_units_oversold:increase5m
         expr: |
           locklab_units_oversold_total > 0
@@ -60,10 +59,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.lock }} sold more than there was'
+          summary: '{{ $labels.lock }} oversold'
           description: >-
-            Units sold too many under lock={{ $labels.lock }} at {{ $labels.instance }} within 5 minutes: about
-            {{ printf "%.0f" $value }}. This strategy is expected to sell exactly what there is.
+            lock={{ $labels.lock }} oversold by about {{ printf "%.0f" $value }} on {{ $labels.instance }} in the
+            last 5 minutes. This strategy guarantees no overselling.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#oversold
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -74,15 +73,14 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: '{{ $labels.lock }} oversold, as it is expected to'
+          summary: '{{ $labels.lock }} oversold, as expected'
           description: >-
-            Units sold too many under lock={{ $labels.lock }} at {{ $labels.instance }} within 5 minutes: about
-            {{ printf "%.0f" $value }}. This strategy is there to show that.
+            lock={{ $labels.lock }} oversold by about {{ printf "%.0f" $value }} on {{ $labels.instance }} in the
+            last 5 minutes. This strategy is deliberately unsafe.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
-      # Two rules: with a store behind it that refuses who comes late (fencing, layers), an overlap is no harm
-      # yet.
+      # Two severities, because an overlap is harmless if the store rejects stale writes (fencing, `layered`).
       - alert: MutualExclusionBroken
         expr: |
           instance_lock:locklab_critical_section_overlaps:increase5m > 0
@@ -93,11 +91,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.lock }} let two in at once'
+          summary: '{{ $labels.lock }} broke mutual exclusion'
           description: >-
-            Purchases that began their critical section under lock={{ $labels.lock }} at
-            {{ $labels.instance }} within 5 minutes while another was in it: about {{ printf "%.0f" $value }}.
-            Nothing behind this lock stops the two from selling the same unit.
+            Critical sections overlapped under lock={{ $labels.lock }} on {{ $labels.instance }} (about
+            {{ printf "%.0f" $value }} in the last 5 minutes). Only the lock protects the stock, so two requests can
+            sell the same unit.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
       - alert: MutualExclusionBroken
@@ -108,11 +106,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.lock }} let two in at once, with the store behind it'
+          summary: '{{ $labels.lock }} broke mutual exclusion, but the store protects the stock'
           description: >-
-            Purchases that began their critical section under lock={{ $labels.lock }} at
-            {{ $labels.instance }} within 5 minutes while another was in it: about {{ printf "%.0f" $value }}.
-            The store refuses a sale that it should not make.
+            Critical sections overlapped under lock={{ $labels.lock }} on {{ $labels.instance }} (about
+            {{ printf "%.0f" $value }} in the last 5 minutes). The store rejects invalid writes.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -124,10 +121,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.lock }} put sold units back into the stock'
+          summary: '{{ $labels.lock }} lost updates'
           description: >-
-            Writes under lock={{ $labels.lock }} at {{ $labels.instance }} overwrote sales of others. Sold units
-            put back into the stock within 5 minutes: about {{ printf "%.0f" $value }}.
+            Writes under lock={{ $labels.lock }} on {{ $labels.instance }} overwrote other sales, and returned sold
+            units to stock (about {{ printf "%.0f" $value }} in the last 5 minutes).
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#lostupdates
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -136,14 +133,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'leases of {{ $labels.lock }} ended before the work did'
+          summary: '{{ $labels.lock }} leases expired before the work finished'
           description: >-
-            Holders of lock={{ $labels.lock }} at {{ $labels.instance }} whose lease ended before their work
-            did, within 5 minutes: about {{ printf "%.0f" $value }}.
+            Leases of lock={{ $labels.lock }} on {{ $labels.instance }} expired before the work finished (about
+            {{ printf "%.0f" $value }} in the last 5 minutes).
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ttlviolations
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
-      # Ten at least: a single slow purchase that somebody tries by hand is 100 %. A process that was started
-      # again has counted fewer leases than the range has: the greater number is that of all.
+      # At least ten, because one slow manual request would be 100%. After a restart, the raw lease count is
+      # below the increase, so the larger of the two is used.
       - alert: TtlViolations
         expr: |
           (
@@ -160,10 +157,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'the ttl of {{ $labels.lock }} is too short for its work'
+          summary: 'The TTL of {{ $labels.lock }} is too short for the work'
           description: >-
-            {{ $value | humanizePercentage }} of the leases of lock={{ $labels.lock }} at
-            {{ $labels.instance }} ended before the work did, within 5 minutes.
+            {{ $value | humanizePercentage }} of lock={{ $labels.lock }} leases on {{ $labels.instance }} expired
+            before the work finished in the last 5 minutes.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ttlviolations
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -176,9 +173,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'the store refused late holders of {{ $labels.lock }}'
+          summary: 'The store rejected stale {{ $labels.lock }} holders'
           description: >-
-            Holders of lock={{ $labels.lock }} at {{ $labels.instance }} who came to write after a newer one,
-            within 5 minutes: about {{ printf "%.0f" $value }}. Fencing prevented the harm.
+            The store rejected writes with stale fencing tokens under lock={{ $labels.lock }} on
+            {{ $labels.instance }} (about {{ printf "%.0f" $value }} in the last 5 minutes). Fencing kept the stock
+            correct.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#fencingrejections
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}

@@ -1,8 +1,8 @@
-# What locks cost those who want them, over all servers of a job: they share the locks.
+# Lock contention and latency, summed over the instances of a job, because they share the locks.
 #
-# The range is a minute: a 10 s burst stays in it long enough for `for: 15s`, and its ratios and quantiles
-# are not diluted, since an idle server adds no samples. Rates are: 10 s at 60/s count as 10/s. A ratio
-# of nothing is left out, not 0.
+# A one-minute range keeps a 10 s burst long enough for `for: 15s`. Idle time adds no samples, so it does not
+# dilute ratios and quantiles. It does dilute rates: 10 s at 60/s count as 10/s. A ratio without samples is
+# absent, not 0.
 
 groups:
   - name: locks
@@ -22,7 +22,7 @@ groups:
           sum without (instance) (rate(locklab_lock_acquisition_retries_sum[1m]))
           / (job_lock_retry:locklab_lock_acquisition_retries_count:rate1m > 0)
 
-      # `>= 0` drops the NaN that a quantile of no samples is.
+      # `>= 0` drops the NaN of a quantile without samples.
       - record: job_lock_le:locklab_lock_wait_seconds_bucket:rate1m
         expr: sum without (instance, outcome) (rate(locklab_lock_wait_seconds_bucket[1m]))
       - record: job_lock:locklab_lock_wait_seconds:p50_rate1m
@@ -43,8 +43,8 @@ groups:
           histogram_quantile(0.99, sum without (instance) (rate(locklab_lock_hold_ttl_ratio_bucket[1m])))
           >= 0
 
-      # 0.75 is a bound of the buckets, so whether the p99 is above it is exact. Holds are no measure of how
-      # many samples it has: buyers who hand a lease over hold it one by one, and its age is measured once.
+      # 0.75 is a bucket boundary, so the comparison is exact. The sample count comes from this histogram, not
+      # from holds, because a lease that is handed over has many holds but one age.
       - alert: HoldNearTtl
         expr: |
           job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
@@ -54,15 +54,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'leases of {{ $labels.lock }} are held almost until they end'
+          summary: '{{ $labels.lock }} hold times are close to the TTL'
           description: >-
-            One lease in a hundred of lock={{ $labels.lock }} was held for {{ $value | humanizePercentage }} of
-            its ttl or longer in the last minute. At 100 % the next buyer comes in during the work.
+            The p99 hold time of lock={{ $labels.lock }} was {{ $value | humanizePercentage }} of the TTL in the
+            last minute. At 100%, another request can acquire the lock during the work.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#holdnearttl
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
-      # Unusual among the holds of the same minute: hour against hour would only tell one experiment from
-      # the next. Equal work gives a p99 of two or three times the median.
+      # Compares holds within one minute, because a longer baseline would only compare different experiments.
+      # Uniform work gives a p99 of two or three times the median.
       - alert: HoldTimesUnusual
         expr: |
           job_lock:locklab_lock_hold_seconds:p99_rate1m > 0.1
@@ -75,10 +75,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'some holders of {{ $labels.lock }} take far longer than most'
+          summary: '{{ $labels.lock }} hold times have a long tail'
           description: >-
-            One holder in a hundred of lock={{ $labels.lock }} kept it for about {{ $value | humanizeDuration }} or
-            longer in the last minute, more than ten times as long as half of the holders did.
+            The p99 hold time of lock={{ $labels.lock }} was about {{ $value | humanizeDuration }} in the last
+            minute, more than ten times the median.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -91,10 +91,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'almost every attempt at {{ $labels.lock }} finds it taken'
+          summary: 'High contention on {{ $labels.lock }}'
           description: >-
-            {{ $value | humanizePercentage }} of the attempts to acquire lock={{ $labels.lock }} in the last
-            minute found it taken: the lock is what limits the sales.
+            {{ $value | humanizePercentage }} of attempts to acquire lock={{ $labels.lock }} found it held in the
+            last minute. The lock limits throughput.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#highcontention
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -107,15 +107,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'buyers under {{ $labels.lock }} retry again and again'
+          summary: 'Retry storm on {{ $labels.lock }}'
           description: >-
-            With retry={{ $labels.retry }}, a buyer under lock={{ $labels.lock }} retried
-            {{ printf "%.1f" $value }} times on average in the last minute.
+            Requests with lock={{ $labels.lock }} and retry={{ $labels.retry }} averaged {{ printf "%.1f" $value }}
+            retries in the last minute.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#retrystorm
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
-      # Only a steady load has a past to compare with. After ten minutes of buyers at half of this rate or
-      # more, more retries are news; at the beginning of a burst they are not. One retry more is noise.
+      # Needs a baseline of ten minutes at half this request rate or more, so the start of a burst does not fire
+      # it. One extra retry is noise.
       - alert: RetryPatternChanged
         expr: |
           job_lock_retry:locklab_lock_acquisition_retries:mean_rate1m
@@ -130,11 +130,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'buyers under {{ $labels.lock }} retry more than before, under the same load'
+          summary: 'Retries on {{ $labels.lock }} doubled under the same load'
           description: >-
-            With retry={{ $labels.retry }}, a buyer under lock={{ $labels.lock }} retried
-            {{ printf "%.1f" $value }} times on average in the last minute: more than twice as often as in the
-            ten minutes before, though there are about as many buyers.
+            Requests with lock={{ $labels.lock }} and retry={{ $labels.retry }} averaged {{ printf "%.1f" $value }}
+            retries in the last minute. That is more than twice the average of the previous ten minutes, at a
+            similar request rate.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -147,14 +147,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'buyers wait long for {{ $labels.lock }}'
+          summary: 'Long lock waits on {{ $labels.lock }}'
           description: >-
-            One buyer in a hundred waited about {{ $value | humanizeDuration }} or longer for lock={{ $labels.lock }},
-            or to be told that it is taken, in the last minute.
+            The p99 wait for lock={{ $labels.lock }}, granted or not, was about {{ $value | humanizeDuration }} in
+            the last minute.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#lockwaithigh
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
-      # A young process is asked for all that it has counted: correctness.yml says why.
+      # A young process uses the raw counter: see correctness.yml.
       - alert: OrphanedLocks
         expr: |
           locklab_lock_orphans_total > 0
@@ -164,11 +164,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'purchases left locks of {{ $labels.lock }} behind'
+          summary: 'Orphaned {{ $labels.lock }} locks'
           description: >-
-            Purchases under lock={{ $labels.lock }} at {{ $labels.instance }} that did not release what they
-            held, or may have held, within 5 minutes: about {{ printf "%.0f" $value }}
-            (cause: {{ $labels.cause }}).
+            Purchases under lock={{ $labels.lock }} on {{ $labels.instance }} did not release a lock that they held,
+            or may have held (about {{ printf "%.0f" $value }} in the last 5 minutes, cause: {{ $labels.cause }}).
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#orphanedlocks
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -181,9 +180,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'nobody knows whether {{ $labels.lock }} was granted'
+          summary: '{{ $labels.lock }} acquires have an unknown result'
           description: >-
-            Acquires of lock={{ $labels.lock }} at {{ $labels.instance }} whose reply was lost within 5 minutes:
-            about {{ printf "%.0f" $value }}. The lock may have been granted to somebody who does not know it.
+            Replies to acquires of lock={{ $labels.lock }} on {{ $labels.instance }} were lost (about
+            {{ printf "%.0f" $value }} in the last 5 minutes). The lock may have been granted without the client
+            knowing.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ambiguousacquires
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}

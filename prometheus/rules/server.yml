@@ -1,5 +1,5 @@
-# The Locklab servers. What other programs count under these names too, such as `up`, is asked of the job
-# `locklab` alone: their Prometheus may be the one that reads this.
+# Locklab instances. Generic metrics such as `up` are limited to the job `locklab`, because this Prometheus may
+# also monitor other programs.
 
 groups:
   - name: server
@@ -7,7 +7,7 @@ groups:
     rules:
       - record: job_lock_outcome:locklab_purchases:rate1m
         expr: sum without (instance) (rate(locklab_purchases_total[1m]))
-      # Without what Prometheus and health checks ask for: it would dilute the errors of a quiet server.
+      # Excludes scrapes and health checks, which would dilute the error rate of a quiet instance.
       - record: job:http_server_request_duration_seconds_count:rate1m
         expr: |
           sum without (instance, http_request_method, http_route, http_response_status_code) (
@@ -33,10 +33,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'some requests fail'
+          summary: 'HTTP error rate above 1%'
           description: >-
-            {{ $value | humanizePercentage }} of the requests to {{ $labels.job }} got a 5xx in the last minute.
-            Losing a race is a 200.
+            {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
+            a race returns 200, so these are real failures.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#httperrors
           dashboard: http://127.0.0.1:3000/d/locklab-overview
       - alert: HttpErrors
@@ -48,27 +48,27 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'many requests fail'
+          summary: 'HTTP error rate above 5%'
           description: >-
-            {{ $value | humanizePercentage }} of the requests to {{ $labels.job }} got a 5xx in the last minute.
-            Losing a race is a 200.
+            {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
+            a race returns 200, so these are real failures.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#httperrors
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
-      # A server that ends turns purchases away on purpose.
+      # A draining instance rejects purchases on purpose.
       - alert: RequestsShed
         expr: increase(locklab_requests_shed_total{reason!="draining"}[1m]) > 0
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} turns purchases away'
+          summary: '{{ $labels.instance }} is shedding load'
           description: >-
-            Purchases that {{ $labels.instance }} turned away in the last minute: about
-            {{ printf "%.0f" $value }} (reason: {{ $labels.reason }}). Latencies are those of the others.
+            {{ $labels.instance }} rejected purchases (about {{ printf "%.0f" $value }} in the last minute, reason:
+            {{ $labels.reason }}). Latencies cover only admitted requests.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#requestsshed
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
-      # A young process is asked for all that it has counted: correctness.yml says why.
+      # A young process uses the raw counter: see correctness.yml.
       - alert: HistoryDropped
         expr: |
           locklab_history_dropped_records_total > 0
@@ -78,15 +78,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'the history has gaps'
+          summary: 'History records were dropped'
           description: >-
-            Records of {{ $labels.instance }} that may not have come into a history within 5 minutes: about
-            {{ printf "%.0f" $value }}. A verdict that lacks them says so in its gaps.
+            {{ $labels.instance }} may have lost history records (about {{ printf "%.0f" $value }} in the last 5
+            minutes). An affected audit lists them under gaps.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#historydropped
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
-      # A consumer resigns when nobody waits, so an election for every purchase is normal. More elections
-      # than purchases are consumers that serve nobody.
+      # A consumer resigns when its queue is empty, so one election per purchase is normal. More than that means
+      # that consumers serve no requests.
       - alert: QueueElectionsFlapping
         expr: |
           sum without (instance) (rate(locklab_queue_elections_total[1m])) > 1
@@ -98,10 +98,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'consumers of queues come and go'
+          summary: 'Queue consumer elections are flapping'
           description: >-
-            {{ $labels.job }} elected {{ printf "%.1f" $value }} consumers of queues per second in the last
-            minute, more than two for each purchase: they lose their leases before they serve.
+            {{ $labels.job }} elected {{ printf "%.1f" $value }} queue consumers per second in the last minute, more
+            than two per purchase. Consumers lose their leases before they serve a request.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#queueelectionsflapping
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock=queue
 
@@ -111,14 +111,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} is about to run out of files'
+          summary: '{{ $labels.instance }} is running out of file descriptors'
           description: >-
-            {{ $labels.instance }} ({{ $labels.job }}) has {{ $value | humanizePercentage }} of the files open
-            that it may. Each connection is one: at 100 % it accepts no more.
+            {{ $labels.instance }} ({{ $labels.job }}) uses {{ $value | humanizePercentage }} of its file descriptor
+            limit. Each connection takes one, so at 100% it stops accepting connections.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#filesnearlimit
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
-      # Longer than the scrape or two that a machine under full load may miss.
+      # Tolerates the one or two scrapes that an overloaded machine may miss.
       - alert: TargetDown
         expr: up{job="locklab"} == 0
         for: 10s
@@ -127,23 +127,23 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot be scraped'
           description: >-
-            {{ $labels.instance }} ({{ $labels.job }}) has not answered a scrape for 10 seconds. What it does is
-            not known: all other alerts about it are silent or stale.
+            Scrapes of {{ $labels.instance }} ({{ $labels.job }}) have failed for 10 seconds. All other alerts about
+            it are silent or stale.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#targetdown
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
-      # A pod that is gone, or for which no node has room, is no target, and so has no `up` that could be 0.
-      # Longer than the 30 s that one pod may take to end before the next one starts.
+      # A deleted or unschedulable pod is not a target, so it has no `up` series. `for` exceeds the 30 s that a
+      # pod may take to terminate before its replacement starts.
       - alert: NoTargets
         expr: absent(up{job="locklab"})
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: 'Prometheus finds no server of {{ $labels.job }}'
+          summary: 'Prometheus has no {{ $labels.job }} target'
           description: >-
-            Prometheus has found no server of {{ $labels.job }} for a minute. If none runs, nothing can be sold,
-            and the link to the runbook does not open: read docs/alerts.md in the sources of Locklab.
+            Prometheus has had no {{ $labels.job }} target for a minute. If no instance is running, nothing can be
+            sold, and the runbook link does not open. Read docs/alerts.md in the Locklab repository instead.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#notargets
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
@@ -152,7 +152,8 @@ groups:
         labels:
           severity: none
         annotations:
-          summary: 'alerts work'
-          description: Fires always. Where it is missing, alerts do not arrive.
+          summary: 'Alerting works'
+          description: >-
+            This alert always fires. If it is missing, alerts are not being delivered.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#watchdog
           dashboard: http://127.0.0.1:3000/d/locklab-overview

@@ -16,8 +16,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', backend: redis}
             exp_annotations:
-              summary: 'redis cannot be used'
-              description: 'redis has failed the probes of a:8080 for 10 seconds: it is away, or refuses what is asked of it. What needs it gets a 503, and /readyz says why.'
+              summary: 'redis is down'
+              description: 'redis has failed health checks from a:8080 for 10 seconds. It is unreachable, or rejects commands. Purchases that need it get a 503, and /readyz shows the reason.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backenddown'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 35s, alertname: BackendDown}
@@ -37,8 +37,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', backend: redlock-1}
             exp_annotations:
-              summary: 'redlock-1 cannot be used'
-              description: 'redlock-1 has failed the probes of a:8080 for 10 seconds: one node fewer that Redlock may lose before it grants nothing.'
+              summary: 'redlock-1 is down'
+              description: 'redlock-1 has failed health checks from a:8080 for 10 seconds. Redlock can now tolerate one fewer node failure.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backenddown'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 25s, alertname: RedlockNoMajority}
@@ -48,8 +48,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'redlock cannot be granted'
-              description: 'For 10 seconds, 1 of the nodes that a:8080 asks have voted, which is no majority: purchases under lock=redlock get a 503.'
+              summary: 'Redlock has no quorum'
+              description: 'a:8080 has had no Redlock quorum for 10 seconds (voting nodes: 1). Purchases with lock=redlock get a 503.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#redlocknomajority'
               dashboard: 'http://127.0.0.1:3000/d/locklab-strategies?var-lock=redlock'
 
@@ -69,8 +69,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'b:8080'}
             exp_annotations:
-              summary: 'redlock cannot be granted'
-              description: 'For 10 seconds, 2 of the nodes that b:8080 asks have voted, which is no majority: purchases under lock=redlock get a 503.'
+              summary: 'Redlock has no quorum'
+              description: 'b:8080 has had no Redlock quorum for 10 seconds (voting nodes: 2). Purchases with lock=redlock get a 503.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#redlocknomajority'
               dashboard: 'http://127.0.0.1:3000/d/locklab-strategies?var-lock=redlock'
 
@@ -98,8 +98,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'redis answers slowly'
-              description: 'One exchange in a hundred with redis took about 75ms or longer in the last minute. Every lock and every sale waits for several.'
+              summary: 'redis is slow'
+              description: 'The p99 latency of redis was about 75ms in the last minute. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - eval_time: 110s
@@ -107,8 +107,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'redis answers slowly'
-              description: 'One exchange in a hundred with redis took about 75ms or longer in the last minute. Every lock and every sale waits for several.'
+              summary: 'redis is slow'
+              description: 'The p99 latency of redis was about 75ms in the last minute. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 200s, alertname: BackendSlow}
@@ -162,8 +162,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: mysql}
             exp_annotations:
-              summary: 'mysql answers slowly'
-              description: 'One exchange in a hundred with mysql took about 99.5ms or longer in the last minute. Every lock and every sale waits for several.'
+              summary: 'mysql is slow'
+              description: 'The p99 latency of mysql was about 99.5ms in the last minute. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
 
@@ -182,8 +182,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'commands queue for connections to redis'
-              description: 'One command in a hundred waited about 175ms or longer for a connection to redis in the last minute: the pool is the queue, not the lock.'
+              summary: 'The redis connection pool is saturated'
+              description: 'The p99 wait for a redis connection was about 175ms in the last minute. The pool is the bottleneck, not the lock.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - eval_time: 110s
@@ -191,8 +191,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'commands queue for connections to redis'
-              description: 'One command in a hundred waited about 175ms or longer for a connection to redis in the last minute: the pool is the queue, not the lock.'
+              summary: 'The redis connection pool is saturated'
+              description: 'The p99 wait for a redis connection was about 175ms in the last minute. The pool is the bottleneck, not the lock.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 200s, alertname: PoolSaturated}
@@ -209,8 +209,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: postgres}
             exp_annotations:
-              summary: 'the pool of postgres is exhausted'
-              description: 'Checkouts that got no connection to postgres in time, within a minute: about 3. All connections are in use, or kept by who waits for a row or a lock.'
+              summary: 'The postgres connection pool is exhausted'
+              description: 'Requests timed out waiting for a postgres connection (about 3 in the last minute). All connections are busy, or held by requests that wait for a row or a lock.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#pooltimeouts'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 90s, alertname: PoolTimeouts}
@@ -248,8 +248,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', backend: redis}
             exp_annotations:
-              summary: 'commands to redis are refused without being sent'
-              description: 'a:8080 opened its circuit to redis within the last minute, after several commands in a row without an answer, or has it open still.'
+              summary: 'The circuit breaker for redis is open'
+              description: 'a:8080 opened its circuit breaker for redis after several commands in a row got no reply. It is still open, or was in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#circuitopen'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - eval_time: 60s
@@ -257,8 +257,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', backend: redis}
             exp_annotations:
-              summary: 'commands to redis are refused without being sent'
-              description: 'a:8080 opened its circuit to redis within the last minute, after several commands in a row without an answer, or has it open still.'
+              summary: 'The circuit breaker for redis is open'
+              description: 'a:8080 opened its circuit breaker for redis after several commands in a row got no reply. It is still open, or was in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#circuitopen'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 80s, alertname: CircuitOpen}
@@ -280,8 +280,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', backend: redis}
             exp_annotations:
-              summary: 'commands to redis are refused without being sent'
-              description: 'a:8080 opened its circuit to redis within the last minute, after several commands in a row without an answer, or has it open still.'
+              summary: 'The circuit breaker for redis is open'
+              description: 'a:8080 opened its circuit breaker for redis after several commands in a row got no reply. It is still open, or was in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#circuitopen'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
 
@@ -310,7 +310,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', backend: redis}
             exp_annotations:
               summary: 'redis is almost full'
-              description: 'redis has used 81% of the space that it may use. When it is full, nobody can buy with it.'
+              description: 'redis has used 81% of its memory limit or storage quota. When it is full, purchases that need it fail.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendalmostfull'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 50s, alertname: BackendAlmostFull}
@@ -327,8 +327,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', backend: redis}
             exp_annotations:
-              summary: 'redis threw keys away'
-              description: 'Keys that redis evicted within 5 minutes to save memory: about 1. One may be a lock that nobody released, or a part of the ledger.'
+              summary: 'redis evicted keys'
+              description: 'redis evicted keys to free memory (about 1 in the last 5 minutes). They may include a held lock, or part of the ledger.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendevictions'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - eval_time: 500s
@@ -336,8 +336,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', backend: redis}
             exp_annotations:
-              summary: 'redis threw keys away'
-              description: 'Keys that redis evicted within 5 minutes to save memory: about 1. One may be a lock that nobody released, or a part of the ledger.'
+              summary: 'redis evicted keys'
+              description: 'redis evicted keys to free memory (about 1 in the last 5 minutes). They may include a held lock, or part of the ledger.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendevictions'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 620s, alertname: BackendEvictions}
@@ -354,8 +354,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'a replica took over from the Redis of the stock'
-              description: 'a:8080 found another primary within 5 minutes. Locks and sales are gone that this one had not heard of, so a lock may have had two holders.'
+              summary: 'Redis failed over to a replica'
+              description: 'a:8080 detected a new primary in the last 5 minutes. Locks and sales that were not replicated are lost, so a lock may have had two holders.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#redisfailedover'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 620s, alertname: RedisFailedOver}
@@ -378,14 +378,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'too few replicas confirm what is written'
-              description: 'For 30 seconds, too few replicas have confirmed writes of a:8080 in time: of the last ones, 100% were not. Their buyers get a 503.'
+              summary: 'Too few Redis replicas acknowledge writes'
+              description: 'For 30 seconds, too few replicas have acknowledged writes from a:8080 in time (100% of recent writes). Those purchases get a 503.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#replicasdonotconfirm'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
           - exp_labels: {severity: critical, job: locklab, instance: 'b:8080'}
             exp_annotations:
-              summary: 'too few replicas confirm what is written'
-              description: 'For 30 seconds, too few replicas have confirmed writes of b:8080 in time: of the last ones, 6% were not. Their buyers get a 503.'
+              summary: 'Too few Redis replicas acknowledge writes'
+              description: 'For 30 seconds, too few replicas have acknowledged writes from b:8080 in time (6% of recent writes). Those purchases get a 503.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#replicasdonotconfirm'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 150s, alertname: ReplicasDoNotConfirm}
@@ -402,8 +402,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'a replica has not heard of the latest locks and sales'
-              description: 'For 10 seconds, a replica of the Redis of a:8080 has been 2MiB behind. They are lost if it takes over.'
+              summary: 'A Redis replica is lagging'
+              description: 'A replica of the Redis that a:8080 uses has lagged for 10 seconds, currently by 2MiB. Those writes are lost if it is promoted.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#replicafallsbehind'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 40s, alertname: ReplicaFallsBehind}

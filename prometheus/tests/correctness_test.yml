@@ -20,8 +20,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe sold more than there was'
-              description: 'Units sold too many under lock=safe at a:8080 within 5 minutes: about 7. This strategy is expected to sell exactly what there is.'
+              summary: 'safe oversold'
+              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -30,8 +30,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe sold more than there was'
-              description: 'Units sold too many under lock=safe at a:8080 within 5 minutes: about 7. This strategy is expected to sell exactly what there is.'
+              summary: 'safe oversold'
+              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 615s, alertname: Oversold}
@@ -56,20 +56,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: atomic}
             exp_annotations:
-              summary: 'atomic sold more than there was'
-              description: 'Units sold too many under lock=atomic at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'atomic oversold'
+              description: 'lock=atomic oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=atomic'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced sold more than there was'
-              description: 'Units sold too many under lock=fenced at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'fenced oversold'
+              description: 'lock=fenced oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: watchdog}
             exp_annotations:
-              summary: 'watchdog sold more than there was'
-              description: 'Units sold too many under lock=watchdog at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'watchdog oversold'
+              description: 'lock=watchdog oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=watchdog'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -78,20 +78,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: atomic}
             exp_annotations:
-              summary: 'atomic put sold units back into the stock'
-              description: 'Writes under lock=atomic at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 1.'
+              summary: 'atomic lost updates'
+              description: 'Writes under lock=atomic on a:8080 overwrote other sales, and returned sold units to stock (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=atomic'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced put sold units back into the stock'
-              description: 'Writes under lock=fenced at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 1.'
+              summary: 'fenced lost updates'
+              description: 'Writes under lock=fenced on a:8080 overwrote other sales, and returned sold units to stock (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: watchdog}
             exp_annotations:
-              summary: 'watchdog put sold units back into the stock'
-              description: 'Writes under lock=watchdog at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 1.'
+              summary: 'watchdog lost updates'
+              description: 'Writes under lock=watchdog on a:8080 overwrote other sales, and returned sold units to stock (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=watchdog'
 
@@ -111,14 +111,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: none}
             exp_annotations:
-              summary: 'none oversold, as it is expected to'
-              description: 'Units sold too many under lock=none at a:8080 within 5 minutes: about 7. This strategy is there to show that.'
+              summary: 'none oversold, as expected'
+              description: 'lock=none oversold by about 7 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=none'
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: naive}
             exp_annotations:
-              summary: 'naive oversold, as it is expected to'
-              description: 'Units sold too many under lock=naive at a:8080 within 5 minutes: about 2. This strategy is there to show that.'
+              summary: 'naive oversold, as expected'
+              description: 'lock=naive oversold by about 2 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=naive'
       - {eval_time: 10s, alertname: Oversold}
@@ -136,8 +136,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: new}
             exp_annotations:
-              summary: 'new sold more than there was'
-              description: 'Units sold too many under lock=new at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'new oversold'
+              description: 'lock=new oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=new'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -159,8 +159,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex sold more than there was'
-              description: 'Units sold too many under lock=mutex at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'mutex oversold'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -169,8 +169,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex put sold units back into the stock'
-              description: 'Writes under lock=mutex at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 1.'
+              summary: 'mutex lost updates'
+              description: 'Writes under lock=mutex on a:8080 overwrote other sales, and returned sold units to stock (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - eval_time: 10s
@@ -178,8 +178,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex let two in at once'
-              description: 'Purchases that began their critical section under lock=mutex at a:8080 within 5 minutes while another was in it: about 1. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'mutex broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=mutex on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
 
@@ -201,8 +201,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex oversold, as it is expected to'
-              description: 'Units sold too many under lock=mutex at a:8080 within 5 minutes: about 1. This strategy is there to show that.'
+              summary: 'mutex oversold, as expected'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - eval_time: 10s
@@ -210,8 +210,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe sold more than there was'
-              description: 'Units sold too many under lock=safe at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'safe oversold'
+              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -219,8 +219,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex oversold, as it is expected to'
-              description: 'Units sold too many under lock=mutex at a:8080 within 5 minutes: about 1. This strategy is there to show that.'
+              summary: 'mutex oversold, as expected'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - {eval_time: 200s, alertname: LostUpdates}
@@ -243,8 +243,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex sold more than there was'
-              description: 'Units sold too many under lock=mutex at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'mutex oversold'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - eval_time: 350s
@@ -252,8 +252,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex put sold units back into the stock'
-              description: 'Writes under lock=mutex at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 1.'
+              summary: 'mutex lost updates'
+              description: 'Writes under lock=mutex on a:8080 overwrote other sales, and returned sold units to stock (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - eval_time: 350s
@@ -261,8 +261,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex let two in at once'
-              description: 'Purchases that began their critical section under lock=mutex at a:8080 within 5 minutes while another was in it: about 1. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'mutex broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=mutex on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
 
@@ -285,14 +285,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex sold more than there was'
-              description: 'Units sold too many under lock=mutex at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'mutex oversold'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: none}
             exp_annotations:
-              summary: 'none sold more than there was'
-              description: 'Units sold too many under lock=none at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'none oversold'
+              description: 'lock=none oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=none'
       - eval_time: 350s
@@ -300,8 +300,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced let two in at once'
-              description: 'Purchases that began their critical section under lock=fenced at a:8080 within 5 minutes while another was in it: about 1. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'fenced broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
 
@@ -324,14 +324,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: none}
             exp_annotations:
-              summary: 'none oversold, as it is expected to'
-              description: 'Units sold too many under lock=none at a:8080 within 5 minutes: about 7. This strategy is there to show that.'
+              summary: 'none oversold, as expected'
+              description: 'lock=none oversold by about 7 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=none'
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex oversold, as it is expected to'
-              description: 'Units sold too many under lock=mutex at a:8080 within 5 minutes: about 1. This strategy is there to show that.'
+              summary: 'mutex oversold, as expected'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - {eval_time: 200s, alertname: Oversold}
@@ -341,8 +341,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced let two in at once, with the store behind it'
-              description: 'Purchases that began their critical section under lock=fenced at a:8080 within 5 minutes while another was in it: about 1. The store refuses a sale that it should not make.'
+              summary: 'fenced broke mutual exclusion, but the store protects the stock'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - eval_time: 30s
@@ -350,14 +350,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: none}
             exp_annotations:
-              summary: 'none oversold, as it is expected to'
-              description: 'Units sold too many under lock=none at a:8080 within 5 minutes: about 7. This strategy is there to show that.'
+              summary: 'none oversold, as expected'
+              description: 'lock=none oversold by about 7 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=none'
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex oversold, as it is expected to'
-              description: 'Units sold too many under lock=mutex at a:8080 within 5 minutes: about 1. This strategy is there to show that.'
+              summary: 'mutex oversold, as expected'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - {eval_time: 30s, alertname: Oversold}
@@ -367,8 +367,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced let two in at once, with the store behind it'
-              description: 'Purchases that began their critical section under lock=fenced at a:8080 within 5 minutes while another was in it: about 1. The store refuses a sale that it should not make.'
+              summary: 'fenced broke mutual exclusion, but the store protects the stock'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
 
@@ -391,8 +391,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe sold more than there was'
-              description: 'Units sold too many under lock=safe at a:8080 within 5 minutes: about 1. This strategy is expected to sell exactly what there is.'
+              summary: 'safe oversold'
+              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 5s
@@ -400,8 +400,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe put sold units back into the stock'
-              description: 'Writes under lock=safe at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 1.'
+              summary: 'safe lost updates'
+              description: 'Writes under lock=safe on a:8080 overwrote other sales, and returned sold units to stock (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 5s
@@ -409,8 +409,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe let two in at once'
-              description: 'Purchases that began their critical section under lock=safe at a:8080 within 5 minutes while another was in it: about 1. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'safe broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=safe on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
     promql_expr_test:
@@ -477,8 +477,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: locklab, instance: 'a:8080', lock: none}
             exp_annotations:
-              summary: 'none oversold, as it is expected to'
-              description: 'Units sold too many under lock=none at a:8080 within 5 minutes: about 7. This strategy is there to show that.'
+              summary: 'none oversold, as expected'
+              description: 'lock=none oversold by about 7 on a:8080 in the last 5 minutes. This strategy is deliberately unsafe.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#unsafestrategyoversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=none'
       - {eval_time: 15s, alertname: Oversold}
@@ -519,26 +519,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe let two in at once'
-              description: 'Purchases that began their critical section under lock=safe at a:8080 within 5 minutes while another was in it: about 3. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'safe broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=safe on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mysql-lock}
             exp_annotations:
-              summary: 'mysql-lock let two in at once'
-              description: 'Purchases that began their critical section under lock=mysql-lock at a:8080 within 5 minutes while another was in it: about 3. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'mysql-lock broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=mysql-lock on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mysql-lock'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced let two in at once, with the store behind it'
-              description: 'Purchases that began their critical section under lock=fenced at a:8080 within 5 minutes while another was in it: about 1. The store refuses a sale that it should not make.'
+              summary: 'fenced broke mutual exclusion, but the store protects the stock'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: layered}
             exp_annotations:
-              summary: 'layered let two in at once, with the store behind it'
-              description: 'Purchases that began their critical section under lock=layered at a:8080 within 5 minutes while another was in it: about 1. The store refuses a sale that it should not make.'
+              summary: 'layered broke mutual exclusion, but the store protects the stock'
+              description: 'Critical sections overlapped under lock=layered on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=layered'
       - eval_time: 500s
@@ -546,14 +546,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe let two in at once'
-              description: 'Purchases that began their critical section under lock=safe at a:8080 within 5 minutes while another was in it: about 3. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'safe broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=safe on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mysql-lock}
             exp_annotations:
-              summary: 'mysql-lock let two in at once'
-              description: 'Purchases that began their critical section under lock=mysql-lock at a:8080 within 5 minutes while another was in it: about 3. Nothing behind this lock stops the two from selling the same unit.'
+              summary: 'mysql-lock broke mutual exclusion'
+              description: 'Critical sections overlapped under lock=mysql-lock on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mysql-lock'
       - {eval_time: 615s, alertname: MutualExclusionBroken}
@@ -575,8 +575,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe put sold units back into the stock'
-              description: 'Writes under lock=safe at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 4.'
+              summary: 'safe lost updates'
+              description: 'Writes under lock=safe on a:8080 overwrote other sales, and returned sold units to stock (about 4 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 500s
@@ -584,8 +584,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe put sold units back into the stock'
-              description: 'Writes under lock=safe at a:8080 overwrote sales of others. Sold units put back into the stock within 5 minutes: about 4.'
+              summary: 'safe lost updates'
+              description: 'Writes under lock=safe on a:8080 overwrote other sales, and returned sold units to stock (about 4 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lostupdates'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 615s, alertname: LostUpdates}
@@ -606,8 +606,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'leases of safe ended before the work did'
-              description: 'Holders of lock=safe at a:8080 whose lease ended before their work did, within 5 minutes: about 1.'
+              summary: 'safe leases expired before the work finished'
+              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -615,8 +615,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'leases of safe ended before the work did'
-              description: 'Holders of lock=safe at a:8080 whose lease ended before their work did, within 5 minutes: about 1.'
+              summary: 'safe leases expired before the work finished'
+              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 320s, alertname: TtlViolations}
@@ -634,14 +634,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'leases of safe ended before the work did'
-              description: 'Holders of lock=safe at a:8080 whose lease ended before their work did, within 5 minutes: about 11.'
+              summary: 'safe leases expired before the work finished'
+              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 11 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'the ttl of safe is too short for its work'
-              description: '1.1% of the leases of lock=safe at a:8080 ended before the work did, within 5 minutes.'
+              summary: 'The TTL of safe is too short for the work'
+              description: '1.1% of lock=safe leases on a:8080 expired before the work finished in the last 5 minutes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -649,14 +649,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'leases of safe ended before the work did'
-              description: 'Holders of lock=safe at a:8080 whose lease ended before their work did, within 5 minutes: about 11.'
+              summary: 'safe leases expired before the work finished'
+              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 11 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'the ttl of safe is too short for its work'
-              description: '1.1% of the leases of lock=safe at a:8080 ended before the work did, within 5 minutes.'
+              summary: 'The TTL of safe is too short for the work'
+              description: '1.1% of lock=safe leases on a:8080 expired before the work finished in the last 5 minutes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -672,14 +672,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'leases of safe ended before the work did'
-              description: 'Holders of lock=safe at a:8080 whose lease ended before their work did, within 5 minutes: about 10.'
+              summary: 'safe leases expired before the work finished'
+              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 10 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'the ttl of safe is too short for its work'
-              description: '10% of the leases of lock=safe at a:8080 ended before the work did, within 5 minutes.'
+              summary: 'The TTL of safe is too short for the work'
+              description: '10% of lock=safe leases on a:8080 expired before the work finished in the last 5 minutes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -703,26 +703,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'leases of safe ended before the work did'
-              description: 'Holders of lock=safe at a:8080 whose lease ended before their work did, within 5 minutes: about 9.'
+              summary: 'safe leases expired before the work finished'
+              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 9 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: watchdog}
             exp_annotations:
-              summary: 'leases of watchdog ended before the work did'
-              description: 'Holders of lock=watchdog at a:8080 whose lease ended before their work did, within 5 minutes: about 18.'
+              summary: 'watchdog leases expired before the work finished'
+              description: 'Leases of lock=watchdog on a:8080 expired before the work finished (about 18 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=watchdog'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: naive}
             exp_annotations:
-              summary: 'leases of naive ended before the work did'
-              description: 'Holders of lock=naive at a:8080 whose lease ended before their work did, within 5 minutes: about 50.'
+              summary: 'naive leases expired before the work finished'
+              description: 'Leases of lock=naive on a:8080 expired before the work finished (about 50 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=naive'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'leases of fenced ended before the work did'
-              description: 'Holders of lock=fenced at a:8080 whose lease ended before their work did, within 5 minutes: about 12.'
+              summary: 'fenced leases expired before the work finished'
+              description: 'Leases of lock=fenced on a:8080 expired before the work finished (about 12 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
 
@@ -738,8 +738,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'the store refused late holders of fenced'
-              description: 'Holders of lock=fenced at a:8080 who came to write after a newer one, within 5 minutes: about 1. Fencing prevented the harm.'
+              summary: 'The store rejected stale fenced holders'
+              description: 'The store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - eval_time: 200s
@@ -747,8 +747,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'the store refused late holders of fenced'
-              description: 'Holders of lock=fenced at a:8080 who came to write after a newer one, within 5 minutes: about 1. Fencing prevented the harm.'
+              summary: 'The store rejected stale fenced holders'
+              description: 'The store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - {eval_time: 320s, alertname: FencingRejections}

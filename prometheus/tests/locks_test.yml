@@ -20,8 +20,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'leases of safe are held almost until they end'
-              description: 'One lease in a hundred of lock=safe was held for 82.5% of its ttl or longer in the last minute. At 100 % the next buyer comes in during the work.'
+              summary: 'safe hold times are close to the TTL'
+              description: 'The p99 hold time of lock=safe was 82.5% of the TTL in the last minute. At 100%, another request can acquire the lock during the work.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdnearttl'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 110s
@@ -29,8 +29,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'leases of safe are held almost until they end'
-              description: 'One lease in a hundred of lock=safe was held for 82.5% of its ttl or longer in the last minute. At 100 % the next buyer comes in during the work.'
+              summary: 'safe hold times are close to the TTL'
+              description: 'The p99 hold time of lock=safe was 82.5% of the TTL in the last minute. At 100%, another request can acquire the lock during the work.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdnearttl'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 200s, alertname: HoldNearTtl}
@@ -79,14 +79,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: fenced}
             exp_annotations:
-              summary: 'some holders of fenced take far longer than most'
-              description: 'One holder in a hundred of lock=fenced kept it for about 175ms or longer in the last minute, more than ten times as long as half of the holders did.'
+              summary: 'fenced hold times have a long tail'
+              description: 'The p99 hold time of lock=fenced was about 175ms in the last minute, more than ten times the median.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'some holders of safe take far longer than most'
-              description: 'One holder in a hundred of lock=safe kept it for about 900ms or longer in the last minute, more than ten times as long as half of the holders did.'
+              summary: 'safe hold times have a long tail'
+              description: 'The p99 hold time of lock=safe was about 900ms in the last minute, more than ten times the median.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 110s
@@ -94,14 +94,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: fenced}
             exp_annotations:
-              summary: 'some holders of fenced take far longer than most'
-              description: 'One holder in a hundred of lock=fenced kept it for about 175ms or longer in the last minute, more than ten times as long as half of the holders did.'
+              summary: 'fenced hold times have a long tail'
+              description: 'The p99 hold time of lock=fenced was about 175ms in the last minute, more than ten times the median.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'some holders of safe take far longer than most'
-              description: 'One holder in a hundred of lock=safe kept it for about 900ms or longer in the last minute, more than ten times as long as half of the holders did.'
+              summary: 'safe hold times have a long tail'
+              description: 'The p99 hold time of lock=safe was about 900ms in the last minute, more than ten times the median.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 200s, alertname: HoldTimesUnusual}
@@ -144,8 +144,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'almost every attempt at safe finds it taken'
-              description: '94.74% of the attempts to acquire lock=safe in the last minute found it taken: the lock is what limits the sales.'
+              summary: 'High contention on safe'
+              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 115s
@@ -153,8 +153,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'almost every attempt at safe finds it taken'
-              description: '94.74% of the attempts to acquire lock=safe in the last minute found it taken: the lock is what limits the sales.'
+              summary: 'High contention on safe'
+              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 130s, alertname: HighContention}
@@ -194,8 +194,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'almost every attempt at safe finds it taken'
-              description: '95% of the attempts to acquire lock=safe in the last minute found it taken: the lock is what limits the sales.'
+              summary: 'High contention on safe'
+              description: '95% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 60s
@@ -203,8 +203,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'almost every attempt at safe finds it taken'
-              description: '95% of the attempts to acquire lock=safe in the last minute found it taken: the lock is what limits the sales.'
+              summary: 'High contention on safe'
+              description: '95% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -220,8 +220,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'buyers under safe retry again and again'
-              description: 'With retry=jitter, a buyer under lock=safe retried 6.0 times on average in the last minute.'
+              summary: 'Retry storm on safe'
+              description: 'Requests with lock=safe and retry=jitter averaged 6.0 retries in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrystorm'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 115s
@@ -229,8 +229,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'buyers under safe retry again and again'
-              description: 'With retry=jitter, a buyer under lock=safe retried 6.0 times on average in the last minute.'
+              summary: 'Retry storm on safe'
+              description: 'Requests with lock=safe and retry=jitter averaged 6.0 retries in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrystorm'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 130s, alertname: RetryStorm}
@@ -270,8 +270,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'buyers under safe retry more than before, under the same load'
-              description: 'With retry=jitter, a buyer under lock=safe retried 2.5 times on average in the last minute: more than twice as often as in the ten minutes before, though there are about as many buyers.'
+              summary: 'Retries on safe doubled under the same load'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 1000s
@@ -279,8 +279,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'buyers under safe retry more than before, under the same load'
-              description: 'With retry=jitter, a buyer under lock=safe retried 2.5 times on average in the last minute: more than twice as often as in the ten minutes before, though there are about as many buyers.'
+              summary: 'Retries on safe doubled under the same load'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -295,8 +295,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'buyers under safe retry more than before, under the same load'
-              description: 'With retry=jitter, a buyer under lock=safe retried 2.5 times on average in the last minute: more than twice as often as in the ten minutes before, though there are about as many buyers.'
+              summary: 'Retries on safe doubled under the same load'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 1000s
@@ -304,8 +304,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'buyers under safe retry more than before, under the same load'
-              description: 'With retry=jitter, a buyer under lock=safe retried 2.2 times on average in the last minute: more than twice as often as in the ten minutes before, though there are about as many buyers.'
+              summary: 'Retries on safe doubled under the same load'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.2 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 1080s, alertname: RetryPatternChanged}
@@ -348,8 +348,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'buyers under safe retry more than before, under the same load'
-              description: 'With retry=jitter, a buyer under lock=safe retried 2.5 times on average in the last minute: more than twice as often as in the ten minutes before, though there are about as many buyers.'
+              summary: 'Retries on safe doubled under the same load'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -400,8 +400,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'buyers wait long for safe'
-              description: 'One buyer in a hundred waited about 2s or longer for lock=safe, or to be told that it is taken, in the last minute.'
+              summary: 'Long lock waits on safe'
+              description: 'The p99 wait for lock=safe, granted or not, was about 2s in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockwaithigh'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 110s
@@ -409,8 +409,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
-              summary: 'buyers wait long for safe'
-              description: 'One buyer in a hundred waited about 2s or longer for lock=safe, or to be told that it is taken, in the last minute.'
+              summary: 'Long lock waits on safe'
+              description: 'The p99 wait for lock=safe, granted or not, was about 2s in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockwaithigh'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 200s, alertname: LockWaitHigh}
@@ -513,8 +513,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe, cause: unknown}
             exp_annotations:
-              summary: 'purchases left locks of safe behind'
-              description: 'Purchases under lock=safe at a:8080 that did not release what they held, or may have held, within 5 minutes: about 1 (cause: unknown).'
+              summary: 'Orphaned safe locks'
+              description: 'Purchases under lock=safe on a:8080 did not release a lock that they held, or may have held (about 1 in the last 5 minutes, cause: unknown).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#orphanedlocks'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -522,8 +522,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe, cause: unknown}
             exp_annotations:
-              summary: 'purchases left locks of safe behind'
-              description: 'Purchases under lock=safe at a:8080 that did not release what they held, or may have held, within 5 minutes: about 1 (cause: unknown).'
+              summary: 'Orphaned safe locks'
+              description: 'Purchases under lock=safe on a:8080 did not release a lock that they held, or may have held (about 1 in the last 5 minutes, cause: unknown).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#orphanedlocks'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 320s, alertname: OrphanedLocks}
@@ -540,8 +540,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'nobody knows whether safe was granted'
-              description: 'Acquires of lock=safe at a:8080 whose reply was lost within 5 minutes: about 1. The lock may have been granted to somebody who does not know it.'
+              summary: 'safe acquires have an unknown result'
+              description: 'Replies to acquires of lock=safe on a:8080 were lost (about 1 in the last 5 minutes). The lock may have been granted without the client knowing.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ambiguousacquires'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -549,8 +549,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'nobody knows whether safe was granted'
-              description: 'Acquires of lock=safe at a:8080 whose reply was lost within 5 minutes: about 1. The lock may have been granted to somebody who does not know it.'
+              summary: 'safe acquires have an unknown result'
+              description: 'Replies to acquires of lock=safe on a:8080 were lost (about 1 in the last 5 minutes). The lock may have been granted without the client knowing.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ambiguousacquires'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 320s, alertname: AmbiguousAcquires}

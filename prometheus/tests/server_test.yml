@@ -18,8 +18,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
-              summary: 'some requests fail'
-              description: '4.545% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 1%'
+              description: '4.545% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 115s
@@ -27,8 +27,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
-              summary: 'some requests fail'
-              description: '4.545% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 1%'
+              description: '4.545% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 130s, alertname: HttpErrors}
@@ -45,8 +45,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
-              summary: 'some requests fail'
-              description: '1.5% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 1%'
+              description: '1.5% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
 
@@ -62,8 +62,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab}
             exp_annotations:
-              summary: 'many requests fail'
-              description: '8.333% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 5%'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 35s
@@ -71,14 +71,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
-              summary: 'some requests fail'
-              description: '8.333% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 1%'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
           - exp_labels: {severity: critical, job: locklab}
             exp_annotations:
-              summary: 'many requests fail'
-              description: '8.333% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 5%'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 115s
@@ -86,14 +86,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
-              summary: 'some requests fail'
-              description: '8.333% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 1%'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
           - exp_labels: {severity: critical, job: locklab}
             exp_annotations:
-              summary: 'many requests fail'
-              description: '8.333% of the requests to locklab got a 5xx in the last minute. Losing a race is a 200.'
+              summary: 'HTTP error rate above 5%'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 130s, alertname: HttpErrors}
@@ -159,8 +159,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', reason: overload}
             exp_annotations:
-              summary: 'a:8080 turns purchases away'
-              description: 'Purchases that a:8080 turned away in the last minute: about 1 (reason: overload). Latencies are those of the others.'
+              summary: 'a:8080 is shedding load'
+              description: 'a:8080 rejected purchases (about 1 in the last minute, reason: overload). Latencies cover only admitted requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#requestsshed'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 60s
@@ -168,8 +168,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', reason: overload}
             exp_annotations:
-              summary: 'a:8080 turns purchases away'
-              description: 'Purchases that a:8080 turned away in the last minute: about 1 (reason: overload). Latencies are those of the others.'
+              summary: 'a:8080 is shedding load'
+              description: 'a:8080 rejected purchases (about 1 in the last minute, reason: overload). Latencies cover only admitted requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#requestsshed'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 80s, alertname: RequestsShed}
@@ -186,8 +186,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'the history has gaps'
-              description: 'Records of a:8080 that may not have come into a history within 5 minutes: about 1. A verdict that lacks them says so in its gaps.'
+              summary: 'History records were dropped'
+              description: 'a:8080 may have lost history records (about 1 in the last 5 minutes). An affected audit lists them under gaps.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#historydropped'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 200s
@@ -195,8 +195,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'the history has gaps'
-              description: 'Records of a:8080 that may not have come into a history within 5 minutes: about 1. A verdict that lacks them says so in its gaps.'
+              summary: 'History records were dropped'
+              description: 'a:8080 may have lost history records (about 1 in the last 5 minutes). An affected audit lists them under gaps.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#historydropped'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 320s, alertname: HistoryDropped}
@@ -215,8 +215,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
-              summary: 'consumers of queues come and go'
-              description: 'locklab elected 1.5 consumers of queues per second in the last minute, more than two for each purchase: they lose their leases before they serve.'
+              summary: 'Queue consumer elections are flapping'
+              description: 'locklab elected 1.5 queue consumers per second in the last minute, more than two per purchase. Consumers lose their leases before they serve a request.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#queueelectionsflapping'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=queue'
       - eval_time: 115s
@@ -224,8 +224,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
-              summary: 'consumers of queues come and go'
-              description: 'locklab elected 1.5 consumers of queues per second in the last minute, more than two for each purchase: they lose their leases before they serve.'
+              summary: 'Queue consumer elections are flapping'
+              description: 'locklab elected 1.5 queue consumers per second in the last minute, more than two per purchase. Consumers lose their leases before they serve a request.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#queueelectionsflapping'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=queue'
       - {eval_time: 130s, alertname: QueueElectionsFlapping}
@@ -262,8 +262,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'a:8080 is about to run out of files'
-              description: 'a:8080 (locklab) has 90% of the files open that it may. Each connection is one: at 100 % it accepts no more.'
+              summary: 'a:8080 is running out of file descriptors'
+              description: 'a:8080 (locklab) uses 90% of its file descriptor limit. Each connection takes one, so at 100% it stops accepting connections.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#filesnearlimit'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 70s
@@ -271,8 +271,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
             exp_annotations:
-              summary: 'a:8080 is about to run out of files'
-              description: 'a:8080 (locklab) has 90% of the files open that it may. Each connection is one: at 100 % it accepts no more.'
+              summary: 'a:8080 is running out of file descriptors'
+              description: 'a:8080 (locklab) uses 90% of its file descriptor limit. Each connection takes one, so at 100% it stops accepting connections.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#filesnearlimit'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 100s, alertname: FilesNearLimit}
@@ -291,7 +291,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080'}
             exp_annotations:
               summary: 'a:8080 cannot be scraped'
-              description: 'a:8080 (locklab) has not answered a scrape for 10 seconds. What it does is not known: all other alerts about it are silent or stale.'
+              description: 'Scrapes of a:8080 (locklab) have failed for 10 seconds. All other alerts about it are silent or stale.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#targetdown'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 35s, alertname: TargetDown}
@@ -319,8 +319,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab}
             exp_annotations:
-              summary: 'Prometheus finds no server of locklab'
-              description: 'Prometheus has found no server of locklab for a minute. If none runs, nothing can be sold, and the link to the runbook does not open: read docs/alerts.md in the sources of Locklab.'
+              summary: 'Prometheus has no locklab target'
+              description: 'Prometheus has had no locklab target for a minute. If no instance is running, nothing can be sold, and the runbook link does not open. Read docs/alerts.md in the Locklab repository instead.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#notargets'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 85s, alertname: TargetDown}
@@ -357,8 +357,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: none}
             exp_annotations:
-              summary: 'alerts work'
-              description: 'Fires always. Where it is missing, alerts do not arrive.'
+              summary: 'Alerting works'
+              description: 'This alert always fires. If it is missing, alerts are not being delivered.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#watchdog'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 5s
@@ -366,8 +366,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: none}
             exp_annotations:
-              summary: 'alerts work'
-              description: 'Fires always. Where it is missing, alerts do not arrive.'
+              summary: 'Alerting works'
+              description: 'This alert always fires. If it is missing, alerts are not being delivered.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#watchdog'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
 

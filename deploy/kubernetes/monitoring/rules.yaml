@@ -5,14 +5,14 @@ kind: PrometheusRule
 metadata:
   name: locklab-backends
 spec:
-  # The servers that hold the locks and the stock.
+  # The backends that hold the locks and the stock.
 
   groups:
     - name: backends
       interval: 5s
       rules:
-        # Whoever wants a row, or a lock in the database's own queue, waits for other buyers: that says nothing
-        # of how fast the database is.
+        # Excludes operations that wait for a row or a database lock, which measure contention, not database
+        # latency.
         - record: job_backend:locklab_backend_request_duration_seconds:p99_rate1m
           expr: |
             histogram_quantile(
@@ -29,35 +29,34 @@ spec:
           expr: |
             histogram_quantile(0.99, sum without (instance) (rate(locklab_pool_wait_seconds_bucket[1m]))) >= 0
 
-        # Probed every second. A process that starts has not probed yet, hence not at once.
+        # Health checks run every second. `for` covers startup, before the first check.
         - alert: BackendDown
           expr: locklab_backend_up{backend!~"redlock-.+"} == 0
           for: 10s
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.backend }} cannot be used'
+            summary: '{{ $labels.backend }} is down'
             description: >-
-              {{ $labels.backend }} has failed the probes of {{ $labels.instance }} for 10 seconds: it is away, or
-              refuses what is asked of it. What needs it gets a 503, and /readyz says why.
+              {{ $labels.backend }} has failed health checks from {{ $labels.instance }} for 10 seconds. It is
+              unreachable, or rejects commands. Purchases that need it get a 503, and /readyz shows the reason.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#backenddown
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
-        # Redlock is there to do without some of its nodes.
+        # Redlock tolerates the loss of a minority of its nodes.
         - alert: BackendDown
           expr: locklab_backend_up{backend=~"redlock-.+"} == 0
           for: 10s
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.backend }} cannot be used'
+            summary: '{{ $labels.backend }} is down'
             description: >-
-              {{ $labels.backend }} has failed the probes of {{ $labels.instance }} for 10 seconds: one node fewer
-              that Redlock may lose before it grants nothing.
+              {{ $labels.backend }} has failed health checks from {{ $labels.instance }} for 10 seconds. Redlock can
+              now tolerate one fewer node failure.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#backenddown
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # A node that may have forgotten grants is up and does not vote. Without Redlock there are no nodes, and
-        # nothing to compare with.
+        # A node that may have lost its locks is up, but does not vote. Without Redlock, the right side is empty.
         - alert: RedlockNoMajority
           expr: |
             locklab_redlock_voters
@@ -66,10 +65,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'redlock cannot be granted'
+            summary: 'Redlock has no quorum'
             description: >-
-              For 10 seconds, {{ $value }} of the nodes that {{ $labels.instance }} asks have voted, which is no
-              majority: purchases under lock=redlock get a 503.
+              {{ $labels.instance }} has had no Redlock quorum for 10 seconds (voting nodes: {{ $value }}). Purchases
+              with lock=redlock get a 503.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#redlocknomajority
             dashboard: http://grafana.monitoring.svc/d/locklab-strategies?var-lock=redlock
 
@@ -89,10 +88,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.backend }} answers slowly'
+            summary: '{{ $labels.backend }} is slow'
             description: >-
-              One exchange in a hundred with {{ $labels.backend }} took about {{ $value | humanizeDuration }} or longer in
-              the last minute. Every lock and every sale waits for several.
+              The p99 latency of {{ $labels.backend }} was about {{ $value | humanizeDuration }} in the last minute.
+              Each purchase waits for several backend requests.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#backendslow
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
@@ -105,28 +104,28 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'commands queue for connections to {{ $labels.backend }}'
+            summary: 'The {{ $labels.backend }} connection pool is saturated'
             description: >-
-              One command in a hundred waited about {{ $value | humanizeDuration }} or longer for a connection to
-              {{ $labels.backend }} in the last minute: the pool is the queue, not the lock.
+              The p99 wait for a {{ $labels.backend }} connection was about {{ $value | humanizeDuration }} in the
+              last minute. The pool is the bottleneck, not the lock.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#poolsaturated
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # Without a minimum: whoever got no connection has bought nothing.
+        # No minimum count, because every timeout is a failed purchase.
         - alert: PoolTimeouts
           expr: sum without (instance) (increase(locklab_pool_timeouts_total[1m])) > 0
           labels:
             severity: warning
           annotations:
-            summary: 'the pool of {{ $labels.backend }} is exhausted'
+            summary: 'The {{ $labels.backend }} connection pool is exhausted'
             description: >-
-              Checkouts that got no connection to {{ $labels.backend }} in time, within a minute: about
-              {{ printf "%.0f" $value }}. All connections are in use, or kept by who waits for a row or a lock.
+              Requests timed out waiting for a {{ $labels.backend }} connection (about {{ printf "%.0f" $value }} in
+              the last minute). All connections are busy, or held by requests that wait for a row or a lock.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#pooltimeouts
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # It is open for half a second at a time, which a scrape may miss: the counter does not. Without
-        # traffic nobody tries it, and it stays open.
+        # The breaker opens for half a second at a time, which the counter catches and a scrape may miss. Without
+        # traffic, it stays open.
         - alert: CircuitOpen
           expr: |
             sum without (to) (increase(locklab_circuit_transitions_total{to="open"}[1m])) > 0
@@ -135,14 +134,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'commands to {{ $labels.backend }} are refused without being sent'
+            summary: 'The circuit breaker for {{ $labels.backend }} is open'
             description: >-
-              {{ $labels.instance }} opened its circuit to {{ $labels.backend }} within the last minute, after
-              several commands in a row without an answer, or has it open still.
+              {{ $labels.instance }} opened its circuit breaker for {{ $labels.backend }} after several commands in a
+              row got no reply. It is still open, or was in the last minute.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#circuitopen
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # A full one is down as well: this is the time before, in which something can be done.
+        # An early warning. A full backend fires BackendDown.
         - alert: BackendAlmostFull
           expr: locklab_backend_fullness_ratio > 0.8
           for: 10s
@@ -151,12 +150,12 @@ spec:
           annotations:
             summary: '{{ $labels.backend }} is almost full'
             description: >-
-              {{ $labels.backend }} has used {{ $value | humanizePercentage }} of the space that it may use. When it
-              is full, nobody can buy with it.
+              {{ $labels.backend }} has used {{ $value | humanizePercentage }} of its memory limit or storage quota.
+              When it is full, purchases that need it fail.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#backendalmostfull
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # A young process is asked for all that it has counted: correctness.yml says why.
+        # A young process uses the raw counter: see correctness.yml.
         - alert: BackendEvictions
           expr: |
             locklab_backend_evicted_keys_total > 0
@@ -167,14 +166,14 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.backend }} threw keys away'
+            summary: '{{ $labels.backend }} evicted keys'
             description: >-
-              Keys that {{ $labels.backend }} evicted within 5 minutes to save memory: about
-              {{ printf "%.0f" $value }}. One may be a lock that nobody released, or a part of the ledger.
+              {{ $labels.backend }} evicted keys to free memory (about {{ printf "%.0f" $value }} in the last 5
+              minutes). They may include a held lock, or part of the ledger.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#backendevictions
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # Nobody can tell from here whether the old primary had told its replicas everything.
+        # Locklab cannot tell whether the old primary had replicated everything.
         - alert: RedisFailedOver
           expr: |
             locklab_redis_failovers_total > 0
@@ -185,15 +184,15 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'a replica took over from the Redis of the stock'
+            summary: 'Redis failed over to a replica'
             description: >-
-              {{ $labels.instance }} found another primary within 5 minutes. Locks and sales are gone that this
-              one had not heard of, so a lock may have had two holders.
+              {{ $labels.instance }} detected a new primary in the last 5 minutes. Locks and sales that were not
+              replicated are lost, so a lock may have had two holders.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#redisfailedover
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # The range is shorter than `for`: one write, or a replica that is started again, is no reason to call
-        # anybody. After a minute, a primary gives up replicas that hang, and it is BackendDown that fires.
+        # The range is shorter than `for`, so one write or a replica restart does not fire it. After a minute, the
+        # primary drops hung replicas, and BackendDown fires instead.
         - alert: ReplicasDoNotConfirm
           expr: |
             rate(locklab_redis_ack_shortfalls_total[15s])
@@ -206,24 +205,24 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'too few replicas confirm what is written'
+            summary: 'Too few Redis replicas acknowledge writes'
             description: >-
-              For 30 seconds, too few replicas have confirmed writes of {{ $labels.instance }} in time: of the
-              last ones, {{ $value | humanizePercentage }} were not. Their buyers get a 503.
+              For 30 seconds, too few replicas have acknowledged writes from {{ $labels.instance }} in time
+              ({{ $value | humanizePercentage }} of recent writes). Those purchases get a 503.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#replicasdonotconfirm
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
-        # A busy Redis is some kilobytes ahead of its replicas, for some milliseconds.
+        # Normal lag under load is a few kilobytes, for a few milliseconds.
         - alert: ReplicaFallsBehind
           expr: locklab_redis_replicas_behind_bytes > 1e6
           for: 10s
           labels:
             severity: warning
           annotations:
-            summary: 'a replica has not heard of the latest locks and sales'
+            summary: 'A Redis replica is lagging'
             description: >-
-              For 10 seconds, a replica of the Redis of {{ $labels.instance }} has been {{ $value | humanize1024 }}B
-              behind. They are lost if it takes over.
+              A replica of the Redis that {{ $labels.instance }} uses has lagged for 10 seconds, currently by
+              {{ $value | humanize1024 }}B. Those writes are lost if it is promoted.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#replicafallsbehind
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 ---
@@ -232,24 +231,23 @@ kind: PrometheusRule
 metadata:
   name: locklab-correctness
 spec:
-  # Whether what was promised was kept. One event is enough, so no alert here waits: a race is over in a
-  # second. docs/alerts.md says what each means.
+  # Violations of a strategy's guarantee. One event is enough, and a race is over in a second, so no alert here
+  # has a `for` clause. docs/alerts.md explains each alert.
   #
-  # All rules are valid for Prometheus 2.42 and later, and for 3.x, which stores le="1" as le="1.0" and
-  # leaves the oldest sample out of a range: no bucket is named, and no result hangs on one sample.
+  # All rules work in Prometheus 2.42 and later, including 3.x, which stores le="1" as le="1.0" and excludes the
+  # oldest sample of a range. So no rule names a bucket or depends on a single sample.
 
   groups:
     - name: correctness
-      # As often as is scraped: an oversell is on the screen within a second.
+      # The scrape interval, so that an oversell shows within a second.
       interval: 1s
       rules:
-        # The strategies that may oversell. Alerts subtract this set instead of adding one of exact
-        # strategies: a strategy of which nothing is known counts as exact, and is not overlooked.
+        # Strategies that may oversell. Alerts exclude this set, so an unknown strategy counts as safe and still
+        # alerts.
         #
-        # `mutex` promises to be exact while one server sells. It is in the set once two servers of the job
-        # answered: before that, what it oversells is a defect, or another server that nobody scrapes. All
-        # looks back as far as the increases below, so that an oversell does not change its class when the
-        # servers end.
+        # `mutex` is correct in one process only, so it joins the set once two instances of the job are up. Before
+        # that, an oversell means a bug or an unscraped instance. The lookback matches the increases below, so
+        # that an oversell is not reclassified when instances stop.
         - record: instance_lock:locklab_strategy_info:may_oversell
           expr: |
             last_over_time(locklab_strategy_info{expected=~"oversells.*"}[5m])
@@ -257,8 +255,8 @@ spec:
             last_over_time(locklab_strategy_info{expected="exact_on_one_server"}[5m])
               and on (job) count without (instance) (max_over_time(up[5m]) == 1) > 1
 
-        # `increase` needs two samples, so what a process counted before its first scrape is lost to it. All
-        # that a process younger than the range has counted happened within the range.
+        # `increase` needs two samples, so it misses events before the first scrape. For a process younger than
+        # the range, the raw counter is the exact increase.
         - record: instance_lock:locklab_units_oversold:increase5m
           expr: |
             locklab_units_oversold_total > 0
@@ -294,10 +292,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.lock }} sold more than there was'
+            summary: '{{ $labels.lock }} oversold'
             description: >-
-              Units sold too many under lock={{ $labels.lock }} at {{ $labels.instance }} within 5 minutes: about
-              {{ printf "%.0f" $value }}. This strategy is expected to sell exactly what there is.
+              lock={{ $labels.lock }} oversold by about {{ printf "%.0f" $value }} on {{ $labels.instance }} in the
+              last 5 minutes. This strategy guarantees no overselling.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#oversold
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -308,15 +306,14 @@ spec:
           labels:
             severity: info
           annotations:
-            summary: '{{ $labels.lock }} oversold, as it is expected to'
+            summary: '{{ $labels.lock }} oversold, as expected'
             description: >-
-              Units sold too many under lock={{ $labels.lock }} at {{ $labels.instance }} within 5 minutes: about
-              {{ printf "%.0f" $value }}. This strategy is there to show that.
+              lock={{ $labels.lock }} oversold by about {{ printf "%.0f" $value }} on {{ $labels.instance }} in the
+              last 5 minutes. This strategy is deliberately unsafe.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#unsafestrategyoversold
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
-        # Two rules: with a store behind it that refuses who comes late (fencing, layers), an overlap is no harm
-        # yet.
+        # Two severities, because an overlap is harmless if the store rejects stale writes (fencing, `layered`).
         - alert: MutualExclusionBroken
           expr: |
             instance_lock:locklab_critical_section_overlaps:increase5m > 0
@@ -327,11 +324,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.lock }} let two in at once'
+            summary: '{{ $labels.lock }} broke mutual exclusion'
             description: >-
-              Purchases that began their critical section under lock={{ $labels.lock }} at
-              {{ $labels.instance }} within 5 minutes while another was in it: about {{ printf "%.0f" $value }}.
-              Nothing behind this lock stops the two from selling the same unit.
+              Critical sections overlapped under lock={{ $labels.lock }} on {{ $labels.instance }} (about
+              {{ printf "%.0f" $value }} in the last 5 minutes). Only the lock protects the stock, so two requests can
+              sell the same unit.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#mutualexclusionbroken
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
         - alert: MutualExclusionBroken
@@ -342,11 +339,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.lock }} let two in at once, with the store behind it'
+            summary: '{{ $labels.lock }} broke mutual exclusion, but the store protects the stock'
             description: >-
-              Purchases that began their critical section under lock={{ $labels.lock }} at
-              {{ $labels.instance }} within 5 minutes while another was in it: about {{ printf "%.0f" $value }}.
-              The store refuses a sale that it should not make.
+              Critical sections overlapped under lock={{ $labels.lock }} on {{ $labels.instance }} (about
+              {{ printf "%.0f" $value }} in the last 5 minutes). The store rejects invalid writes.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#mutualexclusionbroken
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -358,10 +354,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.lock }} put sold units back into the stock'
+            summary: '{{ $labels.lock }} lost updates'
             description: >-
-              Writes under lock={{ $labels.lock }} at {{ $labels.instance }} overwrote sales of others. Sold units
-              put back into the stock within 5 minutes: about {{ printf "%.0f" $value }}.
+              Writes under lock={{ $labels.lock }} on {{ $labels.instance }} overwrote other sales, and returned sold
+              units to stock (about {{ printf "%.0f" $value }} in the last 5 minutes).
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#lostupdates
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -370,14 +366,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'leases of {{ $labels.lock }} ended before the work did'
+            summary: '{{ $labels.lock }} leases expired before the work finished'
             description: >-
-              Holders of lock={{ $labels.lock }} at {{ $labels.instance }} whose lease ended before their work
-              did, within 5 minutes: about {{ printf "%.0f" $value }}.
+              Leases of lock={{ $labels.lock }} on {{ $labels.instance }} expired before the work finished (about
+              {{ printf "%.0f" $value }} in the last 5 minutes).
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#ttlviolations
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
-        # Ten at least: a single slow purchase that somebody tries by hand is 100 %. A process that was started
-        # again has counted fewer leases than the range has: the greater number is that of all.
+        # At least ten, because one slow manual request would be 100%. After a restart, the raw lease count is
+        # below the increase, so the larger of the two is used.
         - alert: TtlViolations
           expr: |
             (
@@ -394,10 +390,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'the ttl of {{ $labels.lock }} is too short for its work'
+            summary: 'The TTL of {{ $labels.lock }} is too short for the work'
             description: >-
-              {{ $value | humanizePercentage }} of the leases of lock={{ $labels.lock }} at
-              {{ $labels.instance }} ended before the work did, within 5 minutes.
+              {{ $value | humanizePercentage }} of lock={{ $labels.lock }} leases on {{ $labels.instance }} expired
+              before the work finished in the last 5 minutes.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#ttlviolations
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -410,10 +406,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'the store refused late holders of {{ $labels.lock }}'
+            summary: 'The store rejected stale {{ $labels.lock }} holders'
             description: >-
-              Holders of lock={{ $labels.lock }} at {{ $labels.instance }} who came to write after a newer one,
-              within 5 minutes: about {{ printf "%.0f" $value }}. Fencing prevented the harm.
+              The store rejected writes with stale fencing tokens under lock={{ $labels.lock }} on
+              {{ $labels.instance }} (about {{ printf "%.0f" $value }} in the last 5 minutes). Fencing kept the stock
+              correct.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#fencingrejections
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 ---
@@ -422,11 +419,11 @@ kind: PrometheusRule
 metadata:
   name: locklab-locks
 spec:
-  # What locks cost those who want them, over all servers of a job: they share the locks.
+  # Lock contention and latency, summed over the instances of a job, because they share the locks.
   #
-  # The range is a minute: a 10 s burst stays in it long enough for `for: 15s`, and its ratios and quantiles
-  # are not diluted, since an idle server adds no samples. Rates are: 10 s at 60/s count as 10/s. A ratio
-  # of nothing is left out, not 0.
+  # A one-minute range keeps a 10 s burst long enough for `for: 15s`. Idle time adds no samples, so it does not
+  # dilute ratios and quantiles. It does dilute rates: 10 s at 60/s count as 10/s. A ratio without samples is
+  # absent, not 0.
 
   groups:
     - name: locks
@@ -446,7 +443,7 @@ spec:
             sum without (instance) (rate(locklab_lock_acquisition_retries_sum[1m]))
             / (job_lock_retry:locklab_lock_acquisition_retries_count:rate1m > 0)
 
-        # `>= 0` drops the NaN that a quantile of no samples is.
+        # `>= 0` drops the NaN of a quantile without samples.
         - record: job_lock_le:locklab_lock_wait_seconds_bucket:rate1m
           expr: sum without (instance, outcome) (rate(locklab_lock_wait_seconds_bucket[1m]))
         - record: job_lock:locklab_lock_wait_seconds:p50_rate1m
@@ -467,8 +464,8 @@ spec:
             histogram_quantile(0.99, sum without (instance) (rate(locklab_lock_hold_ttl_ratio_bucket[1m])))
             >= 0
 
-        # 0.75 is a bound of the buckets, so whether the p99 is above it is exact. Holds are no measure of how
-        # many samples it has: buyers who hand a lease over hold it one by one, and its age is measured once.
+        # 0.75 is a bucket boundary, so the comparison is exact. The sample count comes from this histogram, not
+        # from holds, because a lease that is handed over has many holds but one age.
         - alert: HoldNearTtl
           expr: |
             job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
@@ -478,15 +475,15 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'leases of {{ $labels.lock }} are held almost until they end'
+            summary: '{{ $labels.lock }} hold times are close to the TTL'
             description: >-
-              One lease in a hundred of lock={{ $labels.lock }} was held for {{ $value | humanizePercentage }} of
-              its ttl or longer in the last minute. At 100 % the next buyer comes in during the work.
+              The p99 hold time of lock={{ $labels.lock }} was {{ $value | humanizePercentage }} of the TTL in the
+              last minute. At 100%, another request can acquire the lock during the work.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#holdnearttl
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
-        # Unusual among the holds of the same minute: hour against hour would only tell one experiment from
-        # the next. Equal work gives a p99 of two or three times the median.
+        # Compares holds within one minute, because a longer baseline would only compare different experiments.
+        # Uniform work gives a p99 of two or three times the median.
         - alert: HoldTimesUnusual
           expr: |
             job_lock:locklab_lock_hold_seconds:p99_rate1m > 0.1
@@ -499,10 +496,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'some holders of {{ $labels.lock }} take far longer than most'
+            summary: '{{ $labels.lock }} hold times have a long tail'
             description: >-
-              One holder in a hundred of lock={{ $labels.lock }} kept it for about {{ $value | humanizeDuration }} or
-              longer in the last minute, more than ten times as long as half of the holders did.
+              The p99 hold time of lock={{ $labels.lock }} was about {{ $value | humanizeDuration }} in the last
+              minute, more than ten times the median.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#holdtimesunusual
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -515,10 +512,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'almost every attempt at {{ $labels.lock }} finds it taken'
+            summary: 'High contention on {{ $labels.lock }}'
             description: >-
-              {{ $value | humanizePercentage }} of the attempts to acquire lock={{ $labels.lock }} in the last
-              minute found it taken: the lock is what limits the sales.
+              {{ $value | humanizePercentage }} of attempts to acquire lock={{ $labels.lock }} found it held in the
+              last minute. The lock limits throughput.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#highcontention
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -531,15 +528,15 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'buyers under {{ $labels.lock }} retry again and again'
+            summary: 'Retry storm on {{ $labels.lock }}'
             description: >-
-              With retry={{ $labels.retry }}, a buyer under lock={{ $labels.lock }} retried
-              {{ printf "%.1f" $value }} times on average in the last minute.
+              Requests with lock={{ $labels.lock }} and retry={{ $labels.retry }} averaged {{ printf "%.1f" $value }}
+              retries in the last minute.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#retrystorm
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
-        # Only a steady load has a past to compare with. After ten minutes of buyers at half of this rate or
-        # more, more retries are news; at the beginning of a burst they are not. One retry more is noise.
+        # Needs a baseline of ten minutes at half this request rate or more, so the start of a burst does not fire
+        # it. One extra retry is noise.
         - alert: RetryPatternChanged
           expr: |
             job_lock_retry:locklab_lock_acquisition_retries:mean_rate1m
@@ -554,11 +551,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'buyers under {{ $labels.lock }} retry more than before, under the same load'
+            summary: 'Retries on {{ $labels.lock }} doubled under the same load'
             description: >-
-              With retry={{ $labels.retry }}, a buyer under lock={{ $labels.lock }} retried
-              {{ printf "%.1f" $value }} times on average in the last minute: more than twice as often as in the
-              ten minutes before, though there are about as many buyers.
+              Requests with lock={{ $labels.lock }} and retry={{ $labels.retry }} averaged {{ printf "%.1f" $value }}
+              retries in the last minute. That is more than twice the average of the previous ten minutes, at a
+              similar request rate.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#retrypatternchanged
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -571,14 +568,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'buyers wait long for {{ $labels.lock }}'
+            summary: 'Long lock waits on {{ $labels.lock }}'
             description: >-
-              One buyer in a hundred waited about {{ $value | humanizeDuration }} or longer for lock={{ $labels.lock }},
-              or to be told that it is taken, in the last minute.
+              The p99 wait for lock={{ $labels.lock }}, granted or not, was about {{ $value | humanizeDuration }} in
+              the last minute.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#lockwaithigh
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
-        # A young process is asked for all that it has counted: correctness.yml says why.
+        # A young process uses the raw counter: see correctness.yml.
         - alert: OrphanedLocks
           expr: |
             locklab_lock_orphans_total > 0
@@ -588,11 +585,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'purchases left locks of {{ $labels.lock }} behind'
+            summary: 'Orphaned {{ $labels.lock }} locks'
             description: >-
-              Purchases under lock={{ $labels.lock }} at {{ $labels.instance }} that did not release what they
-              held, or may have held, within 5 minutes: about {{ printf "%.0f" $value }}
-              (cause: {{ $labels.cause }}).
+              Purchases under lock={{ $labels.lock }} on {{ $labels.instance }} did not release a lock that they held,
+              or may have held (about {{ printf "%.0f" $value }} in the last 5 minutes, cause: {{ $labels.cause }}).
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#orphanedlocks
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -605,10 +601,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'nobody knows whether {{ $labels.lock }} was granted'
+            summary: '{{ $labels.lock }} acquires have an unknown result'
             description: >-
-              Acquires of lock={{ $labels.lock }} at {{ $labels.instance }} whose reply was lost within 5 minutes:
-              about {{ printf "%.0f" $value }}. The lock may have been granted to somebody who does not know it.
+              Replies to acquires of lock={{ $labels.lock }} on {{ $labels.instance }} were lost (about
+              {{ printf "%.0f" $value }} in the last 5 minutes). The lock may have been granted without the client
+              knowing.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#ambiguousacquires
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 ---
@@ -617,8 +614,8 @@ kind: PrometheusRule
 metadata:
   name: locklab-server
 spec:
-  # The Locklab servers. What other programs count under these names too, such as `up`, is asked of the job
-  # `locklab` alone: their Prometheus may be the one that reads this.
+  # Locklab instances. Generic metrics such as `up` are limited to the job `locklab`, because this Prometheus may
+  # also monitor other programs.
 
   groups:
     - name: server
@@ -626,7 +623,7 @@ spec:
       rules:
         - record: job_lock_outcome:locklab_purchases:rate1m
           expr: sum without (instance) (rate(locklab_purchases_total[1m]))
-        # Without what Prometheus and health checks ask for: it would dilute the errors of a quiet server.
+        # Excludes scrapes and health checks, which would dilute the error rate of a quiet instance.
         - record: job:http_server_request_duration_seconds_count:rate1m
           expr: |
             sum without (instance, http_request_method, http_route, http_response_status_code) (
@@ -652,10 +649,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'some requests fail'
+            summary: 'HTTP error rate above 1%'
             description: >-
-              {{ $value | humanizePercentage }} of the requests to {{ $labels.job }} got a 5xx in the last minute.
-              Losing a race is a 200.
+              {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
+              a race returns 200, so these are real failures.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#httperrors
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
         - alert: HttpErrors
@@ -667,27 +664,27 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'many requests fail'
+            summary: 'HTTP error rate above 5%'
             description: >-
-              {{ $value | humanizePercentage }} of the requests to {{ $labels.job }} got a 5xx in the last minute.
-              Losing a race is a 200.
+              {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
+              a race returns 200, so these are real failures.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#httperrors
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
-        # A server that ends turns purchases away on purpose.
+        # A draining instance rejects purchases on purpose.
         - alert: RequestsShed
           expr: increase(locklab_requests_shed_total{reason!="draining"}[1m]) > 0
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} turns purchases away'
+            summary: '{{ $labels.instance }} is shedding load'
             description: >-
-              Purchases that {{ $labels.instance }} turned away in the last minute: about
-              {{ printf "%.0f" $value }} (reason: {{ $labels.reason }}). Latencies are those of the others.
+              {{ $labels.instance }} rejected purchases (about {{ printf "%.0f" $value }} in the last minute, reason:
+              {{ $labels.reason }}). Latencies cover only admitted requests.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#requestsshed
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
-        # A young process is asked for all that it has counted: correctness.yml says why.
+        # A young process uses the raw counter: see correctness.yml.
         - alert: HistoryDropped
           expr: |
             locklab_history_dropped_records_total > 0
@@ -697,15 +694,15 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'the history has gaps'
+            summary: 'History records were dropped'
             description: >-
-              Records of {{ $labels.instance }} that may not have come into a history within 5 minutes: about
-              {{ printf "%.0f" $value }}. A verdict that lacks them says so in its gaps.
+              {{ $labels.instance }} may have lost history records (about {{ printf "%.0f" $value }} in the last 5
+              minutes). An affected audit lists them under gaps.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#historydropped
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
-        # A consumer resigns when nobody waits, so an election for every purchase is normal. More elections
-        # than purchases are consumers that serve nobody.
+        # A consumer resigns when its queue is empty, so one election per purchase is normal. More than that means
+        # that consumers serve no requests.
         - alert: QueueElectionsFlapping
           expr: |
             sum without (instance) (rate(locklab_queue_elections_total[1m])) > 1
@@ -717,10 +714,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'consumers of queues come and go'
+            summary: 'Queue consumer elections are flapping'
             description: >-
-              {{ $labels.job }} elected {{ printf "%.1f" $value }} consumers of queues per second in the last
-              minute, more than two for each purchase: they lose their leases before they serve.
+              {{ $labels.job }} elected {{ printf "%.1f" $value }} queue consumers per second in the last minute, more
+              than two per purchase. Consumers lose their leases before they serve a request.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#queueelectionsflapping
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock=queue
 
@@ -730,14 +727,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} is about to run out of files'
+            summary: '{{ $labels.instance }} is running out of file descriptors'
             description: >-
-              {{ $labels.instance }} ({{ $labels.job }}) has {{ $value | humanizePercentage }} of the files open
-              that it may. Each connection is one: at 100 % it accepts no more.
+              {{ $labels.instance }} ({{ $labels.job }}) uses {{ $value | humanizePercentage }} of its file descriptor
+              limit. Each connection takes one, so at 100% it stops accepting connections.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#filesnearlimit
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
-        # Longer than the scrape or two that a machine under full load may miss.
+        # Tolerates the one or two scrapes that an overloaded machine may miss.
         - alert: TargetDown
           expr: up{job="locklab"} == 0
           for: 10s
@@ -746,23 +743,23 @@ spec:
           annotations:
             summary: '{{ $labels.instance }} cannot be scraped'
             description: >-
-              {{ $labels.instance }} ({{ $labels.job }}) has not answered a scrape for 10 seconds. What it does is
-              not known: all other alerts about it are silent or stale.
+              Scrapes of {{ $labels.instance }} ({{ $labels.job }}) have failed for 10 seconds. All other alerts about
+              it are silent or stale.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#targetdown
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
-        # A pod that is gone, or for which no node has room, is no target, and so has no `up` that could be 0.
-        # Longer than the 30 s that one pod may take to end before the next one starts.
+        # A deleted or unschedulable pod is not a target, so it has no `up` series. `for` exceeds the 30 s that a
+        # pod may take to terminate before its replacement starts.
         - alert: NoTargets
           expr: absent(up{job="locklab"})
           for: 1m
           labels:
             severity: critical
           annotations:
-            summary: 'Prometheus finds no server of {{ $labels.job }}'
+            summary: 'Prometheus has no {{ $labels.job }} target'
             description: >-
-              Prometheus has found no server of {{ $labels.job }} for a minute. If none runs, nothing can be sold,
-              and the link to the runbook does not open: read docs/alerts.md in the sources of Locklab.
+              Prometheus has had no {{ $labels.job }} target for a minute. If no instance is running, nothing can be
+              sold, and the runbook link does not open. Read docs/alerts.md in the Locklab repository instead.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#notargets
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
@@ -771,7 +768,8 @@ spec:
           labels:
             severity: none
           annotations:
-            summary: 'alerts work'
-            description: Fires always. Where it is missing, alerts do not arrive.
+            summary: 'Alerting works'
+            description: >-
+              This alert always fires. If it is missing, alerts are not being delivered.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#watchdog
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
