@@ -1,35 +1,35 @@
-# Locklab with the servers that it needs, Prometheus and Grafana, each within reach of this machine only.
-# It takes Compose 2.20.2 or later, and BuildKit:
+# Locklab, its backends, Prometheus and Grafana. All ports are published on 127.0.0.1 only.
+# Requires Compose 2.20.2 or later, and BuildKit:
 #
 #   docker compose up --build --wait
 #
-#   http://127.0.0.1:8080  Locklab      http://127.0.0.1:3000  Grafana, opens on our dashboard
+#   http://127.0.0.1:8080  Locklab      http://127.0.0.1:3000  Grafana, with the overview dashboard
 #   http://127.0.0.1:9090  Prometheus
 #
-#   docker compose run --rm k6 run oversell-test.js     k6, against it; see load-tests/README.md
+#   docker compose run --rm k6 run oversell-test.js     runs a load test: see load-tests/README.md
 #
-# The profile says which servers that are; `.env` has the default, and what the shell exports wins:
+# The profile selects the backends. `.env` sets the default, and an exported variable overrides it:
 #
-#   COMPOSE_PROFILES=all        Redis, five nodes of Redlock, etcd, ZooKeeper, PostgreSQL, MySQL
+#   COMPOSE_PROFILES=all        Redis, five Redlock nodes, etcd, ZooKeeper, PostgreSQL, MySQL
 #   COMPOSE_PROFILES=minimal    one Redis
 #   COMPOSE_PROFILES=failover   a Redis with two replicas and three Sentinels
-#   COMPOSE_PROFILES=cluster    a Redis Cluster: three primaries, and a replica of each
+#   COMPOSE_PROFILES=cluster    a Redis Cluster: three primaries with one replica each
 #
-# `docker compose --profile '*' down --volumes` removes every trace of all of them.
+# `docker compose --profile '*' down --volumes` removes the containers and data of all profiles.
 
-# Every service runs with what it needs and no more. A container that wants more says so itself.
+# Least privilege for every service. A service that needs more overrides these settings.
 x-hardened: &hardened
-  # Reaps orphans and passes signals on, which a server run as process 1 need not do.
+  # Reaps orphaned processes and forwards signals, which a server running as PID 1 may not do.
   init: true
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  # Against processes that multiply without end. Threads count too, and a machine may have a hundred processors:
-  # ZooKeeper starts two threads for each, and every process in Go may start one.
+  # Stops fork bombs. The limit is high because threads count too: ZooKeeper starts two per CPU, and a Go
+  # process may start one per CPU.
   pids_limit: 4096
 
-# Whoever mounts files of this checkout has to be able to read them, and they may be for their owner alone
-# (umask 077): root may do so with this capability, and has no other.
+# For services that mount files of this checkout, which may be readable only by their owner (umask 077). They
+# run as root, with only the capability to bypass file permissions.
 x-reader: &reader
   <<: *hardened
   user: "0:0"
@@ -43,12 +43,12 @@ x-app: &app
       LOCKLAB_REVISION: ${LOCKLAB_REVISION:-unknown}
   image: locklab:local
   ports:
-    # One container takes one port. To sell from three servers, which is what `mutex` fails at:
+    # Each container needs its own port. To run three instances, under which `mutex` oversells:
     # LOCKLAB_PORT=8080-8089 docker compose up --scale app=3
-    # No range by default: Docker would take the next port of it at each start. Prometheus asks any one of
-    # the three at each scrape, unless you change prometheus.yml: it says how.
+    # The default is not a range, because Docker would pick the next port at each start. To scrape all three
+    # instances, see prometheus.yml.
     - "127.0.0.1:${LOCKLAB_PORT:-8080}:8080"
-  # By this name, Prometheus and k6 find it in every profile.
+  # Prometheus and k6 use this name in every profile.
   networks:
     default:
       aliases: [app]
@@ -58,23 +58,22 @@ x-app: &app
     timeout: 3s
     retries: 3
     start_period: 10s
-  # Longer than the drain, so that purchases in flight end and their leases are released.
+  # Longer than the drain, so that in-flight purchases finish and release their leases.
   stop_grace_period: 20s
   tmpfs:
     - /tmp:mode=1777,size=64m
   mem_limit: 512m
-  # One file per client connection: recent Docker releases give a container 1024, fewer than k6 opens.
-  # No higher, because a rootless Docker may not raise it past its own limit.
+  # Each client connection takes a file descriptor, and k6 opens more than recent Docker's default of 1024. Not
+  # higher, because rootless Docker cannot exceed its own limit.
   ulimits:
     nofile: ${LOCKLAB_NOFILE:-16384}
 
 x-app-environment: &app-environment
-  # What Prometheus and k6 call it. Other names are refused: a web page could have its own lead here.
+  # The host name that Prometheus and k6 use. Other names are rejected, to prevent DNS rebinding.
   LOCKLAB_ALLOWED_HOSTS: app
-  # None, unless the shell that runs `docker compose` has it.
+  # Unset, unless it is exported in the shell that runs `docker compose`.
   LOCKLAB_ADMIN_TOKEN: ${LOCKLAB_ADMIN_TOKEN:-}
-  # What docs/experiments.md and docs/alerts.md have people set for some commands. If it is empty, Locklab's
-  # default counts.
+  # Settings used in docs/experiments.md and docs/alerts.md. An empty value means Locklab's default.
   LOCKLAB_MAX_IN_FLIGHT: ${LOCKLAB_MAX_IN_FLIGHT:-}
   LOCKLAB_QUEUE_MAX: ${LOCKLAB_QUEUE_MAX:-}
   LOCKLAB_REDIS_MODE: ${LOCKLAB_REDIS_MODE:-}
@@ -86,10 +85,9 @@ x-redis: &redis
   image: redis:8.10.2-alpine
   # The image's own redis user.
   user: "999:1000"
-  # Not the image's entry point, which would load modules that nobody uses here, and take their memory. No
-  # persistence: it would add the disk to what is measured, and bring back locks that were released since
-  # the snapshot. noeviction: an evicted key is a lock that nobody released. No protected mode: there is no
-  # password, as everywhere here, and its port is published nowhere.
+  # Bypasses the image's entrypoint, which loads unused modules. Persistence is off, because it would add disk
+  # latency to measurements and restore locks released since the snapshot. noeviction keeps held locks from
+  # being evicted. Protected mode is off, because there is no password and the port is not published.
   entrypoint:
     - redis-server
     - --save
@@ -102,32 +100,32 @@ x-redis: &redis
     - "no"
   command: [--maxmemory, 256mb]
   healthcheck:
-    # -e: an error reply counts as a failure too.
+    # -e: fail on an error reply.
     test: [CMD, redis-cli, -e, ping]
     interval: 2s
     timeout: 2s
     retries: 5
-  # The image declares a volume at /data: this keeps each `up` from leaving an unnamed one behind.
+  # The image declares a volume at /data. A tmpfs keeps each `up` from leaving an anonymous volume behind.
   tmpfs:
     - /data:uid=999,gid=1000,mode=0700,size=16m
-  # maxmemory counts the data; buffers and fragmentation come on top.
+  # maxmemory covers only the data, not buffers and fragmentation.
   mem_limit: 384m
 
-# One of the independent Redis that grant a Redlock together.
+# One independent Redlock node.
 x-node: &node
   <<: *redis
   profiles: [all]
   command: [--maxmemory, 32mb]
   mem_limit: 64m
 
-# Watches the Redis of the profile `failover`. When the primary has been silent for two seconds, two Sentinels
-# that agree make a replica the primary: `docker compose kill redis-1` shows it, and `docker compose start
-# redis-1` brings the old one back as a replica.
+# A Sentinel of the `failover` profile. When the primary is unreachable for two seconds, a quorum of two
+# promotes a replica. Try `docker compose kill redis-1`. `docker compose start redis-1` brings it back as a
+# replica.
 x-sentinel: &sentinel
   <<: *redis
   profiles: [failover]
   networks: [failover]
-  # It writes down in its settings what it learns.
+  # Sentinel rewrites its configuration file, so the file must be writable.
   entrypoint: [sh, -euc]
   command:
     - |
@@ -146,16 +144,15 @@ x-sentinel: &sentinel
     redis-3:
       condition: service_healthy
   healthcheck:
-    # An error until it knows enough others to replace the primary.
+    # Fails until this Sentinel knows enough others to run a failover.
     test: [CMD, redis-cli, -e, -p, "26379", sentinel, ckquorum, locklab]
     interval: 2s
     timeout: 2s
     retries: 15
   mem_limit: 64m
 
-# A node of the Redis Cluster of the profile `cluster`. When a primary has been silent for five seconds, its
-# replica takes its place: `docker compose kill cluster-1` shows it, and `docker compose start cluster-1`
-# brings the old one back as a replica.
+# A Redis Cluster node of the `cluster` profile. When a primary is unreachable for five seconds, its replica is
+# promoted. Try `docker compose kill cluster-1`. `docker compose start cluster-1` brings it back as a replica.
 x-cluster: &cluster
   <<: *redis
   profiles: [cluster]
@@ -168,22 +165,21 @@ x-cluster: &cluster
     - "yes"
     - --cluster-node-timeout
     - "5000"
-    # While one primary is away, the others go on selling.
+    # Keep serving the other slots while one primary is down.
     - --cluster-require-full-coverage
     - "no"
-  # Each has a volume instead, in which it writes down the other nodes: without that, one that was started
-  # again would belong to no cluster.
+  # Each node keeps its cluster state in a volume instead, so that it rejoins after a restart.
   tmpfs: []
   mem_limit: 128m
 
-# A member of the etcd cluster; which one, its command says.
+# An etcd member. Each service sets its own name and URLs.
 x-member: &member
   <<: *hardened
   profiles: [all]
   image: quay.io/coreos/etcd:v3.6.16
   environment: &member-environment
     ETCD_DATA_DIR: /data/etcd
-    # Every purchase leaves two revisions that nobody asks for any more.
+    # Every purchase leaves two obsolete revisions.
     ETCD_AUTO_COMPACTION_MODE: periodic
     ETCD_AUTO_COMPACTION_RETENTION: 1m
     ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
@@ -191,7 +187,7 @@ x-member: &member
     ETCD_INITIAL_CLUSTER: "etcd-1=http://etcd-1:2380,etcd-2=http://etcd-2:2380,etcd-3=http://etcd-3:2380"
     ETCD_LOG_LEVEL: warn
   healthcheck:
-    # Answered by a member that sees a majority.
+    # Passes only if the member has a quorum.
     test: [CMD, etcdctl, endpoint, health]
     interval: 2s
     timeout: 2s
@@ -208,13 +204,13 @@ services:
       ETCD_ENDPOINTS: "http://etcd-1:2379,http://etcd-2:2379,http://etcd-3:2379"
       ZOOKEEPER_HOSTS: zookeeper:2181
       POSTGRES_URL: postgres://postgres@postgres/locklab
-      # Without TLS, which MySQL offers and PostgreSQL does not: the two are to be compared.
+      # TLS is off, as it is for PostgreSQL, so that the two are comparable.
       MYSQL_URL: mysql://root@mysql/locklab?ssl-mode=DISABLED
       REDLOCK_URLS: "redis://redlock-1,redis://redlock-2,redis://redlock-3,redis://redlock-4,redis://redlock-5"
-      # They forget everything when they start, and vote after this time, which bounds the ttl under
-      # redlock: short, so that the first minute need not be waited for.
+      # A restarted node has lost its locks, and votes only after this delay, which also caps the TTL of
+      # `redlock`. It is short, to avoid waiting a minute at startup.
       LOCKLAB_REDLOCK_RESTART_DELAY: 10s
-    # Every server that a URL names: whoever starts this one, such as k6, can use all strategies at once.
+    # Wait for every backend, so that all strategies are available as soon as Locklab is healthy.
     depends_on:
       redis: &healthy
         condition: service_healthy
@@ -271,7 +267,7 @@ services:
       cluster-4: *healthy
       cluster-5: *healthy
       cluster-6: *healthy
-      # `docker compose up --wait` fails when a container ends, unless somebody waits for its end.
+      # `docker compose up --wait` fails when a container exits, unless a service depends on its completion.
       cluster-create:
         condition: service_completed_successfully
 
@@ -349,7 +345,7 @@ services:
     volumes:
       - cluster-6-data:/data
 
-  # Makes the nodes a cluster, and ends. At each later start, it finds that they are one.
+  # Creates the cluster and exits. It does nothing if the cluster already exists.
   cluster-create:
     <<: *redis
     profiles: [cluster]
@@ -407,18 +403,17 @@ services:
     volumes:
       - etcd-3-data:/data
 
-  # One server: it shows what the lock does, and not what a majority does, as the members of etcd do.
+  # A single server. It demonstrates the lock, but not quorum loss: use etcd for that.
   zookeeper:
     <<: *reader
     profiles: [all]
     image: zookeeper:3.8.6
-    # Not the image's entry point, which changes user, and so would not be able to read its settings.
+    # Bypasses the image's entrypoint, which switches to a user that cannot read the configuration.
     entrypoint: [zkServer.sh, start-foreground]
     environment:
       JVMFLAGS: -Xmx128m
     healthcheck:
-      # `zkServer.sh status` asks the same, but starts a Java each time, which takes the processor from what
-      # is measured.
+      # `zkServer.sh status` checks the same, but starts a JVM each time, which takes CPU from the measurements.
       test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && grep ^Mode: <&3"]
       interval: 5s
       timeout: 5s
@@ -433,8 +428,8 @@ services:
       - /logs:mode=0700,size=16m
     mem_limit: 512m
 
-  # No password, as everywhere here: its port is published nowhere. What makes it durable is as its makers
-  # left it, and so is what that costs.
+  # No password, because the port is not published. Durability settings are the defaults, so commit latency is
+  # realistic.
   postgres:
     <<: *hardened
     profiles: [all]
@@ -446,21 +441,21 @@ services:
       POSTGRES_HOST_AUTH_METHOD: trust
       POSTGRES_DB: locklab
     healthcheck:
-      # By address: while the image creates the database, a server answers on its socket alone.
+      # Over TCP, because a temporary server listens on the Unix socket while the image creates the database.
       test: [CMD, pg_isready, -q, -h, 127.0.0.1, -U, postgres, -d, locklab]
       interval: 2s
       timeout: 2s
       retries: 15
       start_period: 60s
     volumes:
-      # With a folder for each major version in it, since 18.
+      # Since PostgreSQL 18, this holds one directory per major version.
       - postgres-18-data:/var/lib/postgresql
     tmpfs:
       - /var/run/postgresql:uid=70,gid=70,mode=0775,size=1m
       - /tmp:mode=1777,size=64m
     mem_limit: 512m
 
-  # The same. The image insists on a password or on being told that none is wanted.
+  # Set up like PostgreSQL. The image requires an explicit opt-in to an empty password.
   mysql:
     <<: *hardened
     profiles: [all]
@@ -485,7 +480,7 @@ services:
       interval: 2s
       timeout: 2s
       retries: 15
-      # It starts twice when its volume is new, which takes a minute where the disk is slow.
+      # With a new volume, MySQL starts twice, which takes a minute on a slow disk.
       start_period: 120s
     volumes:
       - mysql-data:/var/lib/mysql
@@ -502,14 +497,14 @@ services:
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=2d
       - --storage.tsdb.retention.size=2GB
-      # Takes what `k6 run -o experimental-prometheus-rw` sends, on the loopback port below.
+      # Receives the metrics of `k6 run -o experimental-prometheus-rw`, on the loopback port below.
       - --web.enable-remote-write-receiver
     ports:
       - "127.0.0.1:9090:9090"
-    # The host, for a target there: only Docker Desktop knows it by itself.
+    # For scraping a Locklab on the host. Only Docker Desktop defines this name by default.
     extra_hosts: ["host.docker.internal:host-gateway"]
     healthcheck:
-      # 127.0.0.1, because localhost may mean ::1, where nothing listens.
+      # 127.0.0.1, because localhost may resolve to ::1, where nothing listens.
       test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:9090/-/ready"]
       interval: 5s
       timeout: 3s
@@ -517,9 +512,9 @@ services:
       start_period: 10s
     volumes:
       - ./prometheus.yml:/etc/prometheus/prometheus.yml:ro
-      # Where prometheus.yml, beside which they are, looks for them.
+      # prometheus.yml loads the rules from this relative path.
       - ./prometheus/rules:/etc/prometheus/prometheus/rules:ro
-      # The only state kept: graphs of the last two days survive a restart.
+      # The last two days of metrics survive a restart.
       - prometheus-data:/prometheus
     mem_limit: 1g
 
@@ -527,21 +522,21 @@ services:
     <<: *reader
     image: grafana/grafana:13.2.7
     environment:
-      # Whoever reaches the port may look, nobody may sign in: there is no password to guess.
+      # Anonymous read-only access, with login disabled, so there is no password to guess.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
       GF_AUTH_BASIC_ENABLED: "false"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_USERS_ALLOW_SIGN_UP: "false"
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/overview.json
-      # Nothing is fetched or reported: the lab works without the Internet.
+      # No downloads or telemetry, so the stack works offline.
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
       GF_NEWS_NEWS_FEED_ENABLED: "false"
       GF_PLUGINS_PREINSTALL_DISABLED: "true"
-      # The data source for Prometheus is a plugin that comes with the image. To update it, Grafana would
-      # first stop it, and then find that it cannot write here.
+      # The Prometheus data source is a bundled plugin. An update would stop it, and then fail on the read-only
+      # file system.
       GF_PLUGINS_PREINSTALL_AUTO_UPDATE: "false"
     ports:
       - "127.0.0.1:3000:3000"
@@ -554,18 +549,18 @@ services:
       retries: 12
       start_period: 20s
     volumes:
-      # One by one, so that the image's other provisioning folders stay and Grafana does not miss them.
+      # Mounted separately, to keep the image's other provisioning directories, which Grafana expects.
       - ./grafana/provisioning/datasources:/etc/grafana/provisioning/datasources:ro
       - ./grafana/provisioning/dashboards:/etc/grafana/provisioning/dashboards:ro
       - ./grafana/dashboards:/etc/grafana/dashboards:ro
-    # All that it shows comes from the files above, so its database may go with the container.
+    # Everything is provisioned from the files above, so Grafana's database need not persist.
     tmpfs:
       - /var/lib/grafana:mode=0770,size=128m
       - /tmp:mode=1777,size=64m
-    # Each data source that comes with it is a process.
+    # Each bundled data source runs as a separate process.
     mem_limit: 1g
 
-  # Not part of `up`: one run at a time, whose series Prometheus gets while it runs.
+  # Not started by `up`. Each run streams its metrics to Prometheus.
   #
   #   docker compose run --rm k6 run oversell-test.js
   #   docker compose run --rm k6 run -e LOCK=none oversell-test.js
@@ -577,19 +572,19 @@ services:
     command: [run, smoke-test.js]
     environment:
       BASE_URL: http://app:8080
-      # For the links in a summary. It may be a range, which a URL cannot hold.
+      # The port for links in the summary. It is passed separately because it may be a range.
       LINK_PORT: ${LOCKLAB_PORT:-8080}
       ADMIN_TOKEN: ${LOCKLAB_ADMIN_TOKEN:-}
       K6_OUT: experimental-prometheus-rw
       K6_PROMETHEUS_RW_SERVER_URL: http://prometheus:9090/api/v1/write
-      # k6 alone would send p(99) only. load-tests/README.md names the series.
+      # By default, k6 sends only p(99). load-tests/README.md lists the series.
       K6_PROMETHEUS_RW_TREND_STATS: p(50),p(95),p(99),min,max,avg
-      # And that every five seconds: too seldom for a race, which is over in two.
+      # The default of five seconds is too slow for a race, which is over in two.
       K6_PROMETHEUS_RW_PUSH_INTERVAL: 1s
-      # As for Grafana: nothing is fetched or reported.
+      # No telemetry.
       K6_NO_USAGE_REPORT: "true"
     depends_on:
-      # The one of the profile, which waits for its servers.
+      # Only the active profile's Locklab starts, and it waits for its backends.
       app: &chosen
         condition: service_healthy
         required: false
@@ -600,15 +595,14 @@ services:
     volumes:
       - ./load-tests:/load-tests:ro
     mem_limit: 1g
-    # One file per connection, and each VU has one.
+    # Each VU's connection takes a file descriptor.
     ulimits:
       nofile: 16384
 
 networks:
   default: {}
-  # Sentinels know Redis by its address, and so do the nodes of a cluster. It has to be the same after a
-  # restart, and while it is down its name is unknown. This range is reserved for measurements, so no other
-  # network has it.
+  # Sentinel and Redis Cluster track nodes by IP address. Addresses must survive a restart, and a stopped
+  # container's name does not resolve. This range is reserved for benchmarking, so no other network uses it.
   failover:
     ipam:
       config:

@@ -1,7 +1,7 @@
-# The dashboards as the sidecar of Grafana's Helm chart finds them: by their label, in any namespace that it
-# watches. Each has a ConfigMap of its own, because `kubectl apply` takes no more than 256 KiB at a time.
+# Dashboards for the sidecar of Grafana's Helm chart, which finds them by label in the namespaces that it
+# watches. Each has its own ConfigMap, because `kubectl apply` limits an object to 256 KiB.
 #
-# This file is here because kustomize reads no files from outside its own folder.
+# This file is here because kustomize cannot read files outside its directory.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 generatorOptions:

@@ -5,8 +5,8 @@ metadata:
   labels:
     app.kubernetes.io/name: locklab
 spec:
-  # One pod: each would have a Redis, and so a stock, of its own. For the same reason,
-  # the old pod ends before the new one starts.
+  # One pod, because each has its own embedded Redis, and so its own stock. For the same reason, the old pod
+  # stops before the new one starts.
   replicas: 1
   strategy:
     type: Recreate
@@ -22,10 +22,10 @@ spec:
       automountServiceAccountToken: false
       # Otherwise, Kubernetes adds variables such as LOCKLAB_PORT, which look like settings.
       enableServiceLinks: false
-      # Process 1 is then one that reaps orphans. Races that kill a server leave some.
+      # Makes PID 1 a process that reaps orphans. Races that kill an instance leave some behind.
       shareProcessNamespace: true
-      # Longer than LOCKLAB_DRAIN_DELAY, the drain after it (LOCKLAB_DRAIN_TIMEOUT, 10 s) and the end of the
-      # private Redis (5 s) together, so that purchases in flight end and their leases are released.
+      # Longer than LOCKLAB_DRAIN_DELAY, LOCKLAB_DRAIN_TIMEOUT (10 s) and the shutdown of the embedded Redis (5
+      # s) together, so that in-flight purchases finish and release their leases.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -40,37 +40,37 @@ spec:
             - name: http
               containerPort: 8080
           env:
-            # What pods of this namespace call it, and what alerts link to. Addresses and localhost are allowed
-            # anyway; other names are refused, because a web page could have its own lead here.
+            # The host names that pods in this namespace and alert links use. IP addresses and localhost are
+            # always allowed. Other names are rejected, to prevent DNS rebinding.
             - name: LOCKLAB_ALLOWED_HOSTS
               value: locklab,locklab.locklab.svc
-            # None, unless there is this Secret.
+            # Unset, unless this Secret exists.
             - name: LOCKLAB_ADMIN_TOKEN
               valueFrom:
                 secretKeyRef:
                   name: locklab-admin
                   key: ADMIN_TOKEN
                   optional: true
-            # A Service needs a moment to notice that a pod ends: until then, it still sends purchases.
+            # A Service keeps routing requests to a terminating pod for a moment.
             - name: LOCKLAB_DRAIN_DELAY
               value: 5s
             - name: LOCKLAB_LOG_FORMAT
               value: json
-          # Nothing is answered before the private Redis is there, which may take a minute on a busy node.
+          # Locklab responds only once the embedded Redis is up, which may take a minute on a busy node.
           startupProbe:
             httpGet:
               path: /livez
               port: http
             periodSeconds: 1
             failureThreshold: 90
-          # 503 while Redis is away or the server drains.
+          # Returns 503 while Redis is down or the instance drains.
           readinessProbe:
             httpGet:
               path: /readyz
               port: http
             periodSeconds: 5
             timeoutSeconds: 2
-          # Asks no other server: a restart would not bring one back. A server under full load may be late.
+          # Checks no backend, because a restart would not fix one. An overloaded instance may respond slowly.
           livenessProbe:
             httpGet:
               path: /livez
@@ -81,8 +81,8 @@ spec:
             requests:
               cpu: 500m
               memory: 256Mi
-            # Memory for the private Redis too, which takes up to 512 MB. No limit of the processor: it makes
-            # processes stand still, and a holder that stands still loses its lock.
+            # Includes up to 512 MB for the embedded Redis. There is no CPU limit, because throttling pauses
+            # processes, and a paused holder loses its lock.
             limits:
               memory: 1280Mi
           securityContext:
@@ -94,7 +94,7 @@ spec:
             - name: tmp
               mountPath: /tmp
       volumes:
-        # The socket and the log of the private Redis.
+        # The socket and log of the embedded Redis.
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi

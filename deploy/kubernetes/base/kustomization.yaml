@@ -1,8 +1,8 @@
-# One Locklab, which starts a Redis of its own:
+# One Locklab instance with an embedded Redis:
 #
 #   kubectl apply -k deploy/kubernetes/base
 #
-# docs/running.md says how the cluster gets the image.
+# docs/running.md explains how to get the image into the cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: locklab

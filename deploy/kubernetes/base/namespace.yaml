@@ -3,5 +3,5 @@ kind: Namespace
 metadata:
   name: locklab
   labels:
-    # Kubernetes refuses pods here that ask for more rights than those of this folder do.
+    # Pod Security admission rejects pods that need more privileges than these manifests do.
     pod-security.kubernetes.io/enforce: restricted

@@ -1,5 +1,5 @@
-# Locklab has no accounts: whoever reaches it can buy, and reset. `kubectl port-forward` works whatever a
-# policy says.
+# Locklab has no user accounts, so any client that reaches it can purchase and reset. Network policies do not
+# affect `kubectl port-forward`.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -10,10 +10,10 @@ spec:
       app.kubernetes.io/name: locklab
   policyTypes: [Ingress, Egress]
   ingress:
-    # Every pod of this namespace, such as those of k6.
+    # All pods in this namespace, such as k6 runners.
     - from:
         - podSelector: {}
       ports:
         - port: 8080
-  # Its private Redis is in the same pod.
+  # The embedded Redis runs in the same pod.
   egress: []

@@ -1,5 +1,5 @@
-# What Prometheus and Grafana need to watch Locklab in a cluster that has the operator of Prometheus. Many a
-# Prometheus takes only what has a label of its own: docs/running.md says how to give it that.
+# Scrape configuration, alerts and dashboards for a cluster with the Prometheus Operator. Many installations
+# select these resources by label: docs/running.md explains how to add one.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -1,4 +1,4 @@
-# Added to what the policy `locklab` allows.
+# Extends the `locklab` policy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -9,7 +9,7 @@ spec:
       app.kubernetes.io/name: locklab
   policyTypes: [Ingress]
   ingress:
-    # Where Prometheus runs.
+    # The namespace of Prometheus.
     - from:
         - namespaceSelector:
             matchLabels:

@@ -9,11 +9,11 @@ spec:
   endpoints:
     - port: http
       path: /metrics
-      # A race is over in a second; prometheus.yml says more.
+      # A race is over in a second: see prometheus.yml.
       interval: 1s
       scrapeTimeout: 1s
       relabelings:
-        # Rules and dashboards add servers up "without (instance)": no other label may tell them apart.
+        # Rules and dashboards aggregate "without (instance)", so no other label may differ between instances.
         - sourceLabels: [__meta_kubernetes_pod_name]
           targetLabel: instance
         - action: labeldrop

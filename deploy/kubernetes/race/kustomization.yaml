@@ -1,4 +1,4 @@
-# Fifty buyers race for one unit at the Locklab that runs in the cluster. Needs the operator of k6:
+# 50 k6 VUs race for one unit on the Locklab in the cluster. Requires the k6 Operator:
 #
 #   kubectl apply -k deploy/kubernetes/race
 #   kubectl -n locklab wait testrun/race --for=jsonpath='{.status.stage}'=finished --timeout=5m

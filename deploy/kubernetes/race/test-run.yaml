@@ -3,28 +3,28 @@ kind: TestRun
 metadata:
   name: race
 spec:
-  # Buyers of one product have to come from one runner: load-tests/README.md, about --execution-segment.
+  # All VUs for a product must run on one runner: see --execution-segment in load-tests/README.md.
   parallelism: 1
-  # The name of this run on the dashboard of k6: the operator's own tags would take it away.
+  # Names this run on the k6 dashboard. The operator's own tags would otherwise replace the name.
   arguments: --tag testid=race
   script:
-    # Any other of load-tests/ is there as well.
+    # Every script in load-tests/ is available.
     localFile: /load-tests/oversell-test.js
   runner:
     image: grafana/k6:2.2.0
-    # The variables that load-tests/README.md lists.
+    # load-tests/README.md lists the variables.
     env:
       - name: BASE_URL
         value: http://locklab:8080
-      # What the links of the summary begin with: where `kubectl port-forward` makes it reachable.
+      # The base URL for links in the summary, as reached through `kubectl port-forward`.
       - name: LINK_URL
         value: http://127.0.0.1:8080
       - name: LOCK
         value: safe
       - name: K6_NO_USAGE_REPORT
         value: "true"
-      # With these as well, Grafana shows the run on the dashboard of k6. The Prometheus in the namespace
-      # `monitoring` then needs `enableRemoteWriteReceiver: true`.
+      # Add these to show the run on the k6 dashboard. The Prometheus in the `monitoring` namespace then needs
+      # `enableRemoteWriteReceiver: true`.
       #
       #   - name: K6_OUT
       #     value: experimental-prometheus-rw
@@ -34,7 +34,7 @@ spec:
       #     value: p(50),p(95),p(99),min,max,avg
       #   - name: K6_PROMETHEUS_RW_PUSH_INTERVAL
       #     value: 1s
-    # The token of administrators, if there is one. From `env`, the operator would put it into arguments.
+    # The admin token, if one is set. Under `env`, the operator would expose it in command-line arguments.
     envFrom:
       - secretRef:
           name: locklab-admin
@@ -60,7 +60,7 @@ spec:
     volumeMounts:
       - name: load-tests
         mountPath: /load-tests
-      # The operator has k6 pack the script there first, to see what it needs.
+      # The operator first runs k6 to archive the script there, and inspects its requirements.
       - name: tmp
         mountPath: /tmp
     volumes:
@@ -95,7 +95,7 @@ spec:
                   - {key: text.js, path: lib/text.js}
                   - {key: verdicts.js, path: lib/verdicts.js}
                   - {key: winner.js, path: lib/winner.js}
-  # The pod that gives the start signal.
+  # The pod that starts the runners.
   starter:
     automountServiceAccountToken: "false"
     securityContext: *pod

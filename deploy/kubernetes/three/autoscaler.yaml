@@ -1,4 +1,4 @@
-# At least three servers. More are started under load, if the cluster has a metrics-server.
+# At least three instances. Scaling up under load requires metrics-server.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:

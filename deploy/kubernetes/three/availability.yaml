@@ -1,17 +1,17 @@
-# Whoever drains nodes takes one server at a time.
+# A node drain evicts one instance at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: locklab
 spec:
   maxUnavailable: 1
-  # A pod that is not ready anyway does not hold a drain up.
+  # An unready pod does not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       app.kubernetes.io/name: locklab
 ---
-# Two of three members are a majority.
+# Two of three members are a quorum.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

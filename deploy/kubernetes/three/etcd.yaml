@@ -1,4 +1,4 @@
-# Three members, each with a name of its own: Locklab has to know them all, and not one address for them.
+# Three members, each with its own DNS name, because Locklab needs every endpoint.
 apiVersion: v1
 kind: Service
 metadata:
@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: etcd
 spec:
   clusterIP: None
-  # Members look for each other before any of them is ready.
+  # Members must discover each other before any is ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: etcd
@@ -28,7 +28,7 @@ metadata:
 spec:
   serviceName: etcd
   replicas: 3
-  # All at once: none is ready without another.
+  # Start in parallel, because no member is ready without a quorum.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -74,10 +74,10 @@ spec:
               value: http://0.0.0.0:2380
             - name: ETCD_LISTEN_CLIENT_URLS
               value: http://0.0.0.0:2379
-            # For the probes, which are answered here however busy the other port is.
+            # A separate port for probes, which responds even when the client port is busy.
             - name: ETCD_LISTEN_METRICS_URLS
               value: http://0.0.0.0:2381
-            # Every purchase leaves two revisions that nobody asks for any more.
+            # Every purchase leaves two obsolete revisions.
             - name: ETCD_AUTO_COMPACTION_MODE
               value: periodic
             - name: ETCD_AUTO_COMPACTION_RETENTION
@@ -97,7 +97,7 @@ spec:
               port: probes
             periodSeconds: 2
             failureThreshold: 60
-          # Only a member that sees a majority is ready.
+          # A member is ready only if it has a quorum.
           readinessProbe:
             httpGet:
               path: /readyz
@@ -125,7 +125,7 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data
-  # A member that forgot its votes could help to grant a lock twice, so it keeps them when its pod moves.
+  # Persistent, because a member that lost its votes could help grant a lock twice.
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,8 +1,8 @@
-# Three Locklabs, which sell the stock of one Redis under locks of Redis and etcd, with what watches them:
+# Three Locklab instances that share one Redis and an etcd cluster, with monitoring:
 #
 #   kubectl apply -k deploy/kubernetes/three
 #
-# The cluster needs a default StorageClass for the volumes of etcd, whose pods stay Pending without one.
+# The cluster needs a default StorageClass. Without one, the etcd pods stay Pending.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: locklab
@@ -16,7 +16,7 @@ resources:
   - redis.yaml
   - etcd.yaml
   - network-policies.yaml
-# Needs the operator of Prometheus.
+# Requires the Prometheus Operator.
 components:
   - ../monitoring
 patches:

@@ -1,4 +1,4 @@
-# What is different from the one server of ../base.
+# Changes to the single instance of ../base.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -6,7 +6,7 @@ metadata:
 spec:
   # autoscaler.yaml sets the number of pods.
   replicas: null
-  # All sell the same stock, so a new pod can take over before an old one ends.
+  # All instances share the stock, so a new pod can start before an old one stops.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -14,7 +14,7 @@ spec:
       maxSurge: 1
   template:
     spec:
-      # On different nodes where there are several, and in different zones.
+      # Spread pods across nodes and zones, where possible.
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -35,7 +35,7 @@ spec:
           env:
             - name: REDIS_URL
               value: redis://redis:6379
-            # All members, so that one may be away.
+            # List every member, so that one can be down.
             - name: ETCD_ENDPOINTS
               value: http://etcd-0.etcd:2379,http://etcd-1.etcd:2379,http://etcd-2.etcd:2379
           resources:

@@ -1,5 +1,5 @@
-# Neither Redis nor etcd asks for a password here: only who needs them can reach them, if the network of the
-# cluster carries out such policies.
+# Redis and etcd have no password here, so only their clients may reach them. This requires a network plugin
+# that enforces NetworkPolicy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -47,14 +47,14 @@ spec:
               app.kubernetes.io/name: etcd
       ports:
         - port: 2380
-    # DNS, which clusters have in different places.
+    # DNS, whose location varies between clusters.
     - ports:
         - port: 53
           protocol: UDP
         - port: 53
           protocol: TCP
 ---
-# Added to what the policy `locklab` allows.
+# Extends the `locklab` policy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

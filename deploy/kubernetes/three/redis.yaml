@@ -1,4 +1,4 @@
-# The stock and its locks. Image and arguments are those of docker-compose.yml, which says why.
+# Stores the stock and its locks. docker-compose.yml uses the same image and arguments, and explains them.
 apiVersion: v1
 kind: Service
 metadata:
@@ -20,7 +20,7 @@ metadata:
   labels:
     app.kubernetes.io/name: redis
 spec:
-  # Two at once would have two stocks.
+  # Two concurrent pods would each have their own stock.
   strategy:
     type: Recreate
   revisionHistoryLimit: 5
@@ -59,11 +59,11 @@ spec:
               containerPort: 6379
           readinessProbe:
             exec:
-              # -e: an error reply counts as a failure too.
+              # -e: fail on an error reply.
               command: [redis-cli, -e, ping]
             periodSeconds: 5
             timeoutSeconds: 2
-          # Only whether it accepts connections: a restart loses the stock.
+          # Checks only that Redis accepts connections, because a restart loses the stock.
           livenessProbe:
             tcpSocket:
               port: redis
@@ -85,7 +85,7 @@ spec:
             - name: data
               mountPath: /data
       volumes:
-        # Where Redis runs. It writes nothing there.
+        # The working directory of Redis. Nothing is written to it.
         - name: data
           emptyDir:
             sizeLimit: 16Mi

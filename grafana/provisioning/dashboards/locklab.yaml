@@ -5,7 +5,7 @@ providers:
     type: file
     folder: Locklab
     folderUid: locklab
-    # The files are the truth: what is changed in the browser would be gone with the container.
+    # Edit the files instead: changes made in the browser would be lost with the container.
     allowUiUpdates: false
     disableDeletion: true
     # An edited file shows within ten seconds, without a restart.

@@ -10,9 +10,9 @@ datasources:
     isDefault: true
     editable: false
     jsonData:
-      # The scrape interval of prometheus.yml. $__rate_interval is computed from it: four times this at
-      # least. Larger hides bursts; smaller than the real interval leaves gaps in every rate.
+      # Must equal scrape_interval in prometheus.yml. $__rate_interval is at least four times this value. A
+      # larger value hides bursts, and a smaller one leaves gaps in every rate.
       timeInterval: 1s
-      # The queries are longer than some proxies let a URL be.
+      # Some queries exceed the URL length limit of proxies.
       httpMethod: POST
       prometheusType: Prometheus
