@@ -1,8 +1,9 @@
-//! The commands of `docs/experiments.md` that generate data for the dashboards.
+//! The shell setup of `docs/experiments.md` works, and no command hits an unrelated process.
 
 use std::{
     fmt::Write,
     fs,
+    path::Path,
     process::{Command, Output, Stdio},
 };
 
@@ -10,11 +11,21 @@ use tokio::io::{AsyncBufReadExt, BufReader};
 
 use crate::support::{
     binary::{command, output, text},
-    repository::read,
+    repository::{files, read, root},
 };
 
-/// With what `experiments.md` has people paste first, private servers let clients in, and no
-/// password is among the arguments of these clients, which everybody can read.
+/// Runs a script in bash, after the documented setup without Docker.
+async fn after_setup(folder: &Path, script: &str) -> Output {
+    assert!(read("docs/experiments.md").contains("`source scripts/experiments-env.sh`"));
+    let mut bash = Command::new("bash");
+    bash.args(["-c", &format!("source \"$SETUP\"; {script}")]);
+    bash.env("SETUP", root().join("scripts/experiments-env.sh"));
+    bash.current_dir(folder).stdin(Stdio::null());
+    output(bash).await
+}
+
+/// The clients log in to the embedded servers, with no password in their arguments, which every
+/// user of the machine can read.
 #[tokio::test]
 async fn documented_clients_can_log_in() {
     let mut locklab = command(&["--listen", "127.0.0.1:0", "--embed", "postgres,mysql"]);
@@ -30,15 +41,10 @@ async fn documented_clients_can_log_in() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("locklab.txt"), &banner).unwrap();
 
-    let page = read("docs/experiments.md");
-    let pasted = page.split("```").find_map(|block| block.strip_prefix("sh\nof() ")).unwrap();
     let ask = r#"redis-cli -u "$R" ping; psql "$P" -Atc "SELECT 1"; mariadb "$M" -Ne "SELECT 2""#;
     // The second time, the arguments are shown, and no client runs.
-    let script =
-        format!("of() {pasted}\nask() {{ {ask}; }}; ask; command() {{ echo \"$@\"; }}; ask");
-    let mut bash = Command::new("bash");
-    bash.args(["-c", &script]).current_dir(folder.path()).stdin(Stdio::null());
-    let Output { stdout, stderr, .. } = output(bash).await;
+    let script = format!("ask() {{ {ask}; }}; ask; command() {{ echo \"$@\"; }}; ask");
+    let Output { stdout, stderr, .. } = after_setup(folder.path(), &script).await;
     let said = text(&stdout);
     let is_let_in = said.starts_with("PONG\n1\n2\nredis-cli ") && said.lines().count() == 6;
     assert!(is_let_in, "{said}{}", text(&stderr));
@@ -46,4 +52,27 @@ async fn documented_clients_can_log_in() {
     let passwords: Vec<&str> = logins.map(|(_, password)| password).collect();
     assert_eq!(passwords.len(), 3, "{banner}");
     assert!(!passwords.iter().any(|password| said.contains(password)), "{said}");
+}
+
+/// Without a URL, a client would connect to its default port, where the user's own server may be.
+#[tokio::test]
+async fn documented_clients_do_not_run_without_a_url() {
+    let folder = tempfile::tempdir().unwrap();
+    let script = r#"command() { echo "ran $1"; }
+        redis-cli -u "$R" ping || echo 1; psql "$P" || echo 2; mariadb "$M" || echo 3"#;
+    let Output { stdout, stderr, .. } = after_setup(folder.path(), script).await;
+    assert_eq!(text(&stdout), "1\n2\n3\n");
+    assert!(text(&stderr).contains("make run EMBED=all | tee locklab.txt"), "{}", text(&stderr));
+}
+
+/// A name, a pattern or a job number can match a process that the reader started for other work.
+#[test]
+fn documented_commands_signal_only_their_own_processes() {
+    for (path, page) in files("docs", "md") {
+        for line in page.lines() {
+            let words = ["pkill", "killall", "pidof", "kill %"];
+            assert!(!words.iter().any(|word| line.contains(word)), "{path}: {line}");
+            assert_eq!(line.contains("pgrep"), line.contains("pgrep -P $"), "{path}: {line}");
+        }
+    }
 }
