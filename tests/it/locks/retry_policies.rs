@@ -47,6 +47,30 @@ async fn every_retry_policy_eventually_acquires() {
     assert_eq!(acquired, (policies * BUYERS) as f64);
 }
 
+/// A request that gives up counts as `failed`. A strategy without a lock does not count.
+#[tokio::test]
+async fn waits_are_recorded_by_retry_policy() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    let buy = async |query: &str| server.post(&format!("/purchase?product=p&{query}")).await;
+    server.reset("p", 9).await;
+    for lock in ["safe", "mutex", "none", "atomic"] {
+        buy(&format!("lock={lock}&retry=jitter")).await.ended("sold");
+    }
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
+    buy("lock=safe&retry=fixed&base=20ms&max_retries=3&wait=60s").await.ended("busy");
+
+    let metric = async |part: &str, retry: &str, outcome: &str| {
+        let labels = format!("retry=\"{retry}\",outcome=\"{outcome}\"");
+        server.metric(&format!("locklab_retry_policy_wait_seconds_{part}{{{labels}}}")).await
+    };
+    for (retry, acquired, failed) in [("jitter", 2.0, 0.0), ("fixed", 0.0, 1.0), ("fifo", 0.0, 0.0)]
+    {
+        assert_eq!(metric("count", retry, "acquired").await, acquired, "{retry}");
+        assert_eq!(metric("count", retry, "failed").await, failed, "{retry}");
+    }
+    assert!(metric("sum", "fixed", "failed").await >= 0.06);
+}
+
 /// A deadline, and a number of retries, end the wait: the loser is busy, and says how often it
 /// tried and how long.
 #[tokio::test]

@@ -64,6 +64,8 @@ definitions! {
         "Requests currently waiting for a lock.";
     LOCK_WAIT: "locklab_lock_wait_seconds", LOCK_SECONDS,
         "Time until a request acquired the lock or gave up.";
+    RETRY_POLICY_WAIT: "locklab_retry_policy_wait_seconds", LOCK_SECONDS,
+        "Lock wait by retry policy, over all strategies.";
     LOCK_HANDOFF: "locklab_lock_handoff_seconds", LOCK_SECONDS,
         "Time from the start of a release until the next waiter on this instance holds the lock. \
          Recorded only if one was waiting.";

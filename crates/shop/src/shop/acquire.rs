@@ -187,7 +187,11 @@ impl LockedPurchase<'_> {
             }
         };
         metrics.acquisitions[ended].increment(1);
-        metrics.wait[ended].record(started.elapsed());
+        let waited = started.elapsed();
+        metrics.wait[ended].record(waited);
+        if order.strategy.row().has_lock() {
+            shop.metrics.record_wait(patience.policy, ended, waited);
+        }
         metrics.retries[patience.policy].record(f64::from(tried.retries));
         Span::current().record("retries", i64::from(tried.retries));
         let (leased, asked) = won?;

@@ -3,6 +3,7 @@
 use enum_map::{Enum, EnumMap};
 use metrics::{Counter, Gauge, Histogram};
 use strum::IntoStaticStr;
+use tokio::time::Duration;
 
 use super::contention::{ContentionTracker, registry_of_locks};
 use crate::{
@@ -40,6 +41,14 @@ impl Attempted {
             _ => Self::Error,
         }
     }
+}
+
+/// Whether a wait ended with the lock. Coarser than [`Attempted`], to keep the series few.
+#[derive(Clone, Copy, Enum, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+enum WaitOutcome {
+    Acquired,
+    Failed,
 }
 
 /// The metrics of one strategy.
@@ -126,6 +135,7 @@ pub struct ShopMetrics {
     pub repeated: Counter,
     /// Leases that were revoked.
     pub ended_by_force: Counter,
+    policy_waits: EnumMap<RetryPolicy, EnumMap<WaitOutcome, Histogram>>,
     resets: Counter,
     last_reset: Gauge,
 }
@@ -139,9 +149,19 @@ impl ShopMetrics {
             presence: ContentionTracker::new(&of),
             repeated: def::PURCHASES_REPEATED.counter(registry, &[]),
             ended_by_force: def::LEASES_ENDED_BY_FORCE.counter(registry, &[]),
+            policy_waits: EnumMap::from_fn(|policy: RetryPolicy| {
+                def::RETRY_POLICY_WAIT.histograms(registry, &[("retry", policy.into())], "outcome")
+            }),
             resets: def::RESETS.counter(registry, &[]),
             last_reset: def::LAST_RESET_TIMESTAMP.gauge(registry, &[]),
         }
+    }
+
+    /// Records a lock wait under its retry policy.
+    pub(super) fn record_wait(&self, policy: RetryPolicy, ended: Attempted, wait: Duration) {
+        let outcome =
+            if ended == Attempted::Acquired { WaitOutcome::Acquired } else { WaitOutcome::Failed };
+        self.policy_waits[policy][outcome].record(wait);
     }
 
     /// Counts a reset, and notes its time.

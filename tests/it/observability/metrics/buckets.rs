@@ -27,6 +27,7 @@ fn every_histogram_covers_the_longest_request() {
         let (released, largest) = match name {
             "http_server_request_duration_seconds" => (&SECONDS[3..17], PURCHASE),
             "locklab_lock_wait_seconds"
+            | "locklab_retry_policy_wait_seconds"
             | "locklab_lock_handoff_seconds"
             | "locklab_lock_hold_seconds" => (&SECONDS[1..], PURCHASE),
             // A wait that times out ends just after its limit.
