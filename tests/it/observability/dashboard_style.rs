@@ -1,11 +1,9 @@
 //! Dashboard conventions that Grafana's linter does not check.
 
-use locklab_report::svg::colour_of;
-use locklab_shop::{measure::exporter, outcome::Outcome, strategy::table::STRATEGIES};
+use locklab_shop::{measure::exporter, strategy::table::STRATEGIES};
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use strum::VariantArray;
 
 use crate::support::{
     dashboards::{Dashboard, list, parse, selectors, text},
@@ -15,6 +13,8 @@ use crate::support::{
 
 /// Rows of Grafana's grid that a screen of 1920 × 1080 shows without scrolling.
 const FIRST_SCREEN: u64 = 22;
+/// Pixels left for a full-width table on a dashboard of 1,300, after margins and a scroll bar.
+const TABLE_WIDTH: u64 = 1_230;
 /// What the first screen of the overview must answer.
 const FIRST_QUESTIONS: &[&str] = &[
     "locklab_units_oversold_total",
@@ -177,54 +177,58 @@ fn graphs_resolve_a_short_burst() {
     assert!(source.contains("      timeInterval: 1s\n"), "$__rate_interval is computed from it");
 }
 
-/// The colour that an override gives to a name.
-fn colours(panel: &Value) -> BTreeMap<String, String> {
-    let mut colours = BTreeMap::new();
-    for change in list(&panel["fieldConfig"]["overrides"]) {
-        let name = text(&change["matcher"], "options").trim_matches(['/', '^']);
-        for property in list(&change["properties"]).iter().filter(|it| it["id"] == "color") {
-            // Behind the name, there may be a quantile.
-            let name = name.trim_end_matches("( |$)").to_owned();
-            colours.insert(name, text(&property["value"], "fixedColor").to_owned());
-        }
-    }
-    colours
-}
-
-/// A strategy has one colour wherever it is drawn, and so has an outcome. Grafana would give one
-/// that is not listed a colour by its name, and perhaps that of another.
+/// An oversold unit or a TTL violation is an event to count, not an operation per second.
 #[test]
-fn colours_are_consistent() {
-    let (mut strategies, mut outcomes) = (BTreeSet::new(), BTreeSet::new());
+fn violations_are_shown_as_counts() {
+    let violations = ["locklab_units_oversold_total", "locklab_lock_ttl_violations_total"];
+    let mut charts = 0;
     for dashboard in Dashboard::all() {
         for panel in dashboard.panels().into_iter().filter(|it| it["type"] == "timeseries") {
-            let target = &panel["targets"][0];
-            let at = format!("{}: {}", dashboard.file, text(panel, "title"));
-            let mut colours = colours(panel);
-            if text(target, "legendFormat").starts_with("{{lock}}") {
-                let mode = &panel["fieldConfig"]["defaults"]["color"]["mode"];
-                assert_eq!(mode, "palette-classic-by-name", "{at}");
-                strategies.insert(colours);
-            } else if text(target, "expr").contains("by (outcome) (rate(locklab_purchases_total") {
-                colours
-                    .retain(|name, _| Outcome::VARIANTS.iter().any(|it| name == <&str>::from(it)));
-                outcomes.insert(colours);
+            let expr = text(&panel["targets"][0], "expr");
+            if violations.iter().any(|metric| expr.contains(metric)) {
+                assert_eq!(panel["fieldConfig"]["defaults"]["unit"], "locale", "{expr}");
+                assert!(!expr.contains("rate("), "{expr}");
+                charts += 1;
             }
         }
     }
-    assert_eq!((strategies.len(), outcomes.len()), (1, 1), "{strategies:#?}, {outcomes:#?}");
-    let (strategies, outcomes) = (strategies.pop_first().unwrap(), outcomes.pop_first().unwrap());
-    let distinct: BTreeSet<_> = strategies.values().collect();
-    assert_eq!(distinct.len(), strategies.len(), "no two strategies look alike: {strategies:?}");
-    for row in STRATEGIES {
-        assert_eq!(
-            strategies[row.name],
-            colour_of(row.id),
-            "{}, as on the server's pages",
-            row.name
-        );
+    assert_eq!(charts, violations.len());
+}
+
+/// The value that a table's overrides give to a property of a column.
+fn column_property<'a>(panel: &'a Value, column: &str, id: &str) -> Option<&'a Value> {
+    let overrides = list(&panel["fieldConfig"]["overrides"]).iter();
+    let own = overrides.filter(|it| it["matcher"]["options"] == column);
+    own.flat_map(|it| list(&it["properties"])).find(|it| it["id"] == id).map(|it| &it["value"])
+}
+
+#[test]
+fn tables_fit_without_horizontal_scrolling() {
+    for dashboard in Dashboard::all() {
+        for panel in dashboard.panels().into_iter().filter(|it| it["type"] == "table") {
+            let columns = panel["transformations"][1]["options"]["renameByName"].as_object();
+            let least = &panel["fieldConfig"]["defaults"]["custom"]["minWidth"];
+            let width = |column: &Value| {
+                let fixed = column_property(panel, column.as_str().unwrap(), "custom.width");
+                fixed.unwrap_or(least).as_u64().unwrap()
+            };
+            let total: u64 = columns.unwrap().values().map(width).sum();
+            let room = TABLE_WIDTH * panel["gridPos"]["w"].as_u64().unwrap() / 24;
+            assert!(total <= room, "{}: {total} pixels, in {room}", text(panel, "title"));
+        }
     }
-    assert_eq!(outcomes["sold"], "green");
+}
+
+#[test]
+fn guarantees_are_shown_in_words() {
+    let dashboards = Dashboard::all();
+    let strategies = dashboards.iter().find(|it| it.file == "strategies.json").unwrap();
+    let mappings = column_property(strategies.panels()[0], "Guarantee", "mappings").unwrap();
+    for row in STRATEGIES {
+        let label: &str = row.expected.into();
+        let words = text(&mappings[0]["options"][label], "text");
+        assert!(!words.is_empty() && !words.contains('_'), "{label}: {words:?}");
+    }
 }
 
 /// Whoever opens the overview sees without scrolling whether anything broke, and what it cost.

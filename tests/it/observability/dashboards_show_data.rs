@@ -3,7 +3,7 @@
 
 use std::{collections::BTreeSet, process::Stdio, time::Duration};
 
-use locklab_locks::fault;
+use locklab_locks::{fault, wait::RetryPolicy};
 use strum::VariantArray;
 use tokio::process::Command;
 
@@ -177,6 +177,7 @@ async fn every_panel_shows_data() {
     assert!(fault("sum(").await.unwrap().contains("parse error"));
 
     every_run_is_shown(&lab, &queries).await;
+    every_retry_policy_is_compared(&lab, &queries).await;
     alerts_were_right(&lab).await;
 }
 
@@ -193,7 +194,7 @@ async fn unseen_faults(lab: &Lab, queries: &[Query]) -> Vec<&'static str> {
 
 /// Of a race, k6 sends each counter once: there is no second sample for a rate.
 async fn every_run_is_shown(lab: &Lab, queries: &[Query]) {
-    let panel = queries.iter().find(|query| query.at == "k6.json: Purchases by outcome, k6 (A)");
+    let panel = queries.iter().find(|query| query.at == "k6.json: Throughput by outcome (A)");
     let expr = interpolate(panel.unwrap(), SCRAPE).replace("by (outcome)", "by (testid)");
     let runs = async |expr: &str| -> BTreeSet<String> {
         let series = lab.prometheus.since_start(expr).await.unwrap();
@@ -202,6 +203,22 @@ async fn every_run_is_shown(lab: &Lab, queries: &[Query]) {
     let shown = runs(&format!("{expr} > 0")).await;
     assert!(!shown.is_empty());
     assert_eq!(shown, runs("sum by (testid) (k6_purchases_total)").await);
+}
+
+/// The overview has a bar for each policy, from the server's metrics alone, and the bars differ.
+async fn every_retry_policy_is_compared(lab: &Lab, queries: &[Query]) {
+    let policies: BTreeSet<&str> = RetryPolicy::VARIANTS.iter().map(|it| it.name()).collect();
+    let is_chart = |it: &&Query| it.at.starts_with("overview.json") && it.labels == ["retry"];
+    let charts: Vec<&Query> = queries.iter().filter(is_chart).collect();
+    assert_eq!(charts.len(), 4);
+    for chart in charts {
+        assert!(!chart.expr.contains("k6_"), "{}", chart.at);
+        let bars = lab.answer(chart).await.unwrap();
+        let shown: BTreeSet<&str> =
+            bars.iter().map(|it| it.labels["retry"].as_str().unwrap()).collect();
+        assert_eq!(shown, policies, "{}", chart.at);
+        assert!(bars.iter().any(|it| it.values != bars[0].values), "{}", chart.at);
+    }
 }
 
 /// Without a lock it was oversold, as is expected, and that is what was said; nobody was accused of

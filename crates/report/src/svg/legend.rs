@@ -26,32 +26,32 @@ const DASHES: [Option<&str>; 3] = [None, Some("8 5"), Some("2 4")];
 /// The number of distinct line styles.
 pub const STROKES: usize = COLOURS.len() * DASHES.len();
 
-/// The colour of a strategy, here and on the dashboards. Each store has a hue, and what oversells
-/// is red to yellow. All can be seen on white and on black.
+/// The colour of a strategy, on pages and dashboards. `safe`, `watchdog` and `fenced` are compared
+/// most often, so they stand apart from all others, also with red-green colour blindness.
 pub fn colour_of(strategy: StrategyId) -> &'static str {
     use StrategyId::*;
     match strategy {
         None => "#e23532",
-        Mutex => "#bc9200",
-        Naive => "#e06d00",
-        Safe => "#209939",
-        Watchdog => "#5da920",
-        Fenced => "#1c7f4c",
-        Redlock => "#8b9c33",
-        Etcd => "#e670ac",
-        Zookeeper => "#bf308f",
-        PostgresAdvisory => "#4299dc",
-        MysqlLock => "#ae7ee2",
-        Layered => "#877f73",
-        Optimistic => "#009b97",
-        Atomic => "#15ad95",
-        Queue => "#00787d",
-        PostgresRow => "#2d69de",
-        MysqlRow => "#9442d9",
-        PostgresOptimistic => "#8693d6",
-        MysqlOptimistic => "#c26cc7",
-        PostgresAtomic => "#3757df",
-        MysqlAtomic => "#9041a7",
+        Mutex => "#a36120",
+        Naive => "#d65f00",
+        Safe => "#0072b2",
+        Watchdog => "#e69f00",
+        Fenced => "#cc79a7",
+        Redlock => "#988311",
+        Etcd => "#008618",
+        Zookeeper => "#047651",
+        PostgresAdvisory => "#3fa0ff",
+        MysqlLock => "#b030f0",
+        Layered => "#74705a",
+        Optimistic => "#009874",
+        Atomic => "#659517",
+        Queue => "#657100",
+        PostgresRow => "#5452ff",
+        MysqlRow => "#d400cd",
+        PostgresOptimistic => "#8381ff",
+        MysqlOptimistic => "#b667ff",
+        PostgresAtomic => "#8137e7",
+        MysqlAtomic => "#c8106a",
     }
 }
 
