@@ -14,7 +14,7 @@ export RUST_TEST_THREADS ?= $(shell expr 3 '*' $$(getconf _NPROCESSORS_ONLN))
 # A failed test prints only its location. For a backtrace: make test RUST_BACKTRACE=1
 export RUST_BACKTRACE := 0
 
-help: ## what can be made
+help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 24
 
 # Dependencies of the other targets. Recommended packages are not installed, so those that are needed
@@ -112,10 +112,10 @@ ALL := $(strip $(EMBED)$(LOCKLAB_EMBED)$(ETCD_ENDPOINTS)$(ZOOKEEPER_HOSTS)$(wild
 
 QUICK := --release --locked --config scripts/quick-build.toml
 
-run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build Locklab and start it on 127.0.0.1:8080, with a Redis of its own; SERVERS=3: three behind one port; EMBED=all: with all other servers too
+run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
 	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
 
-build: install-build ## build target/release/locklab with everything, as commands for etcd and ZooKeeper need it
+build: install-build ## build target/release/locklab with all features, which etcd and ZooKeeper need
 	cargo build $(QUICK)
 	@touch target/release/.all
 
@@ -135,14 +135,14 @@ test test-slow: export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 test-build: install-build
 	cargo test --quiet --locked --workspace --no-run
 
-test: install-test test-build ## format, lints, unit tests, and most integration tests on real servers
+test: install-test test-build ## check formatting and lints, and run unit tests and most integration tests on real servers
 	cargo fmt --all --check
 	scripts/lint-scripts
 	@scripts/test
 
-test-all: install-test-all test test-slow ## `make test` and `make test-slow`
+test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
 
-test-slow: install-test-all kubernetes-check ## the slow tests, the JavaScript lints, licences, and two minutes of faults
+test-slow: install-test-all kubernetes-check ## run the slow tests, JavaScript lints, licence checks, and two minutes of nemesis
 	oxlint --quiet
 	cargo deny --locked check bans licenses sources
 	cargo test --quiet --locked --workspace --test it -- --ignored
@@ -154,45 +154,45 @@ test-slow: install-test-all kubernetes-check ## the slow tests, the JavaScript l
 	done; \
 	if [ $$code -eq 0 ]; then grep '^nemesis: ' target/nemesis.txt; else cat target/nemesis.txt; exit $$code; fi
 
-test-current: install-current ## the tests that depend on server versions, on current MySQL, PostgreSQL, Valkey and etcd
+test-current: install-current ## run the version-dependent tests on current MySQL, PostgreSQL, Valkey and etcd
 	@scripts/test-current
 
-lint: install-build ## what `make test-all` leaves out: the documentation of the code, each feature alone, and the packages
+lint: install-build ## check what `make test-all` does not: rustdoc, each cargo feature alone, and packaging
 	RUSTDOCFLAGS="--deny warnings" cargo doc --quiet --locked --workspace --no-deps
 	cargo clippy --quiet --locked --no-default-features -- --deny warnings
 	for server in redis etcd zookeeper postgres mysql; do cargo clippy --quiet --locked --package locklab-locks \
 	  --no-default-features --features $$server -- --deny warnings || exit 1; done
 	cargo package --quiet --locked --workspace --no-verify --allow-dirty
 
-kubernetes-check: install-kubernetes ## hold deploy/kubernetes to the schemas of Kubernetes, without a cluster
+kubernetes-check: install-kubernetes ## validate deploy/kubernetes against the Kubernetes schemas, without a cluster
 	.venv/bin/python tests/kubernetes/check.py
 
-kubernetes-rules: ## write prometheus/rules down as the operator of Prometheus reads them; LOCKLAB and GRAFANA say where alerts link to
+kubernetes-rules: ## generate PrometheusRule manifests from prometheus/rules. LOCKLAB and GRAFANA set the URLs that alerts link to
 	scripts/prometheus-rules '$(LOCKLAB)' '$(GRAFANA)' >deploy/kubernetes/monitoring/rules.yaml
 
-compose-check: install-compose test-build ## start every profile of docker-compose.yml, with programs of this machine instead of images
+compose-check: install-compose test-build ## start every profile of docker-compose.yml, with local programs in place of the images
 	.venv/bin/python tests/compose/check.py target/debug/locklab
 
-nemesis: install-servers build ## sell while one thing after the other breaks; FOR says how long, SEED in which order
+nemesis: install-servers build ## run the chaos test. FOR sets the duration, and SEED the order of faults
 	@# Without a rate limit, clients starve the checker of CPU, and few faults are injected.
 	target/release/locklab nemesis --for $(or $(FOR),120s) --rate $(or $(RATE),150) $(if $(SEED),--seed $(SEED))
 
 # Benchmarks use the same profile as releases.
 DIST := cargo build --quiet --profile dist --locked
 
-soak: install-backends ## sell at a steady pace, and see whether memory, files, connections or waits grow; FOR says how long
+soak: install-backends ## check that memory, file descriptors, connections and waits stay flat under steady load. FOR sets the duration
 	$(DIST) --package locklab --package scaling
 	target/dist/scaling soak
 
-fuzz: install-build ## send inputs that nobody thought of, to what reads them; FOR says how many seconds each
+fuzz: install-build ## fuzz the input parsers. FOR sets the seconds for each
 	@command -v cargo-fuzz >/dev/null || cargo install --quiet --locked --root .venv cargo-fuzz@0.13.1
 	fuzz/run $(or $(FOR),60)
 
-docs: install-backends install-browser install-check ## run every command that the pages in docs/ show, and write down what it prints
+docs: install-backends install-browser install-check ## rerun the commands shown in docs/, and update their output
 	$(DIST)
 	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it -- --include-ignored docs::
 
-bench: install-backends install-bench ## what every strategy costs, and whether anything grows under load; writes docs/benchmarks.md
+bench: install-backends install-bench ## benchmark every strategy, run the soak test, and update docs/benchmarks.md
 	@scripts/k6
 	$(DIST) --package locklab --package twin --package scaling
 	@# A separate workspace, which reuses the build artifacts of this one.
@@ -201,15 +201,15 @@ bench: install-backends install-bench ## what every strategy costs, and whether 
 	target/dist/scaling docs/benchmarks.md
 	target/dist/scaling soak docs/benchmarks.md
 
-bench-locks: install-backends install-bench ## what each distributed lock costs a purchase, side by side
+bench-locks: install-backends install-bench ## compare the cost of the distributed locks
 	$(DIST)
 	benches/locks
 
-bench-databases: install-backends install-bench ## a Redis lock, locks of databases, and none, side by side
+bench-databases: install-backends install-bench ## compare a Redis lock, database locks, and no lock
 	$(DIST)
 	benches/databases
 
-bench-scaling: install-backends ## what limits each strategy, what more servers should sell, and what they do; MINUTES says how long
+bench-scaling: install-backends ## find each strategy's bottleneck, and compare predicted and measured scaling. MINUTES sets the duration
 	@scripts/k6
 	$(DIST) --package locklab --package scaling
 	target/dist/scaling
