@@ -13,7 +13,7 @@ use tokio::{
 };
 use tokio_util::task::AbortOnDropHandle;
 
-use super::pool::{Lent, Link};
+use super::{pool::Lent, probe::Connection};
 
 /// How long a holder may be silent. Postgres's keepalive settings allow the same time.
 const SILENCE_MAX: Duration = Duration::from_secs(20);
@@ -32,14 +32,6 @@ pub(crate) fn wait_timeout(ttl: Duration) -> u64 {
 /// A connection that a session shares with its heartbeat. It is closed on drop unless it was taken.
 pub(super) struct SharedLink(pub(super) Option<Box<dyn Lent>>);
 
-impl Drop for SharedLink {
-    fn drop(&mut self) {
-        if let Some(link) = self.0.take() {
-            link.into_link().close();
-        }
-    }
-}
-
 /// Pings the server whenever the connection is idle, until the result is dropped.
 pub(super) fn start(link: &Arc<Mutex<SharedLink>>) -> AbortOnDropHandle<()> {
     AbortOnDropHandle::new(tokio::spawn(run(Arc::downgrade(link))))
@@ -51,7 +43,8 @@ async fn run(link: Weak<Mutex<SharedLink>>) {
         let Some(link) = link.upgrade() else { return };
         // `wait_timeout` does not apply while a statement runs.
         let Ok(mut link) = link.try_lock() else { continue };
-        let Some(Link::MySql(connection)) = link.0.as_mut().map(|link| link.link()) else { return };
+        let Some(link) = link.0.as_mut().map(|link| link.link()) else { return };
+        let Connection::MySql(connection) = &mut link.connection else { return };
         // No timeout: the session's next statement has one, and reports a broken connection.
         // Not COM_PING, which proxies such as ProxySQL answer themselves.
         if connection.execute("DO 0").await.is_err() {

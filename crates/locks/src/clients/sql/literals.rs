@@ -49,6 +49,27 @@ pub(super) async fn rows<T: for<'r> FromRow<'r, PgRow>>(
 
 /// The statement with a value for each `?`.
 pub(super) fn filled(sql: &str, values: &[Value<'_>]) -> Result<String, sqlx::Error> {
+    fill(sql, values, write)
+}
+
+/// Like [`filled`], for MySQL, which cannot prepare a message of several statements. Sessions set a
+/// `sql_mode` in which a backslash escapes.
+pub(super) fn filled_for_mysql(sql: &str, values: &[Value<'_>]) -> Result<String, sqlx::Error> {
+    fill(sql, values, |value, sql| {
+        match value {
+            Value::Number(None) | Value::Text(None) => sql.push_str("NULL"),
+            Value::Number(Some(number)) => sql.push_str(&number.to_string()),
+            Value::Text(Some(text)) => quote(text, sql),
+        }
+        Ok(())
+    })
+}
+
+fn fill(
+    sql: &str,
+    values: &[Value<'_>],
+    write: impl Fn(&Value<'_>, &mut String) -> Result<(), sqlx::Error>,
+) -> Result<String, sqlx::Error> {
     let mut filled = String::with_capacity(sql.len() + 48 * values.len());
     let mut values = values.iter();
     for (number, part) in sql.split('?').enumerate() {
@@ -86,17 +107,24 @@ fn write(value: &Value<'_>, sql: &mut String) -> Result<(), sqlx::Error> {
             return Err(unfit("PostgreSQL text cannot contain a NUL byte"));
         }
         Value::Text(Some(text)) => {
-            sql.push_str("CAST(E'");
-            for character in text.chars() {
-                if matches!(character, '\'' | '\\') {
-                    sql.push(character);
-                }
-                sql.push(character);
-            }
-            sql.push_str("' AS TEXT)");
+            sql.push_str("CAST(E");
+            quote(text, sql);
+            sql.push_str(" AS TEXT)");
         }
     }
     Ok(())
+}
+
+/// Writes a string literal, with its quotes and backslashes doubled.
+fn quote(text: &str, sql: &mut String) {
+    sql.push('\'');
+    for character in text.chars() {
+        if matches!(character, '\'' | '\\') {
+            sql.push(character);
+        }
+        sql.push(character);
+    }
+    sql.push('\'');
 }
 
 #[cfg(test)]

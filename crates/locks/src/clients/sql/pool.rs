@@ -1,206 +1,362 @@
-//! The SQL connection pool, a wrapper around the pool of sqlx.
+//! The SQL connection pool.
+//!
+//! The pool of sqlx is not used, for two reasons. It pings every connection that is returned, which
+//! doubles the round trips of a single statement. And it connects within the caller's future, so
+//! callers that time out faster than a handshake completes never get a connection, and only add to
+//! the server's load. Here, a few handshakes at a time run in tasks of their own, and each new
+//! connection goes to whichever caller has waited longest.
 
-use std::sync::Arc;
-
-use futures_util::future::{BoxFuture, ready, select_ok};
-use parking_lot::Mutex;
-use sqlx::{
-    Connection, MySql, Postgres,
-    pool::{PoolConnection, PoolOptions},
+use std::{
+    collections::VecDeque,
+    io::ErrorKind,
+    sync::{Arc, Weak},
 };
-use tokio::time::{self, Duration, Instant};
+
+use futures_util::future::{BoxFuture, select_ok};
+use parking_lot::Mutex;
+use sqlx::Connection as _;
+use tokio::{
+    runtime::Handle,
+    sync::oneshot,
+    time::{self, Duration, Instant},
+};
+use tokio_util::sync::CancellationToken;
 
 use super::{
     Requirements,
     connection_url::Target,
     error::{FULL, has_code},
+    probe::Connection,
     session_settings,
 };
 use crate::clients::metrics::BackendMetrics;
 
-/// A connection that has been idle for longer than this is pinged before use.
+/// A connection whose last reply is older than this is pinged before use.
 const TRUSTED: Duration = Duration::from_secs(1);
-const FREED_INTERVAL: Duration = Duration::from_millis(50);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
+const LIFETIME: Duration = Duration::from_secs(30 * 60);
 /// How long an urgent checkout waits for the pool before it opens an extra connection.
 const SOON: Duration = Duration::from_millis(200);
-/// How long a connection may take to go back to its pool.
-const RETURN: Duration = Duration::from_millis(5);
-/// The acquire timeout of sqlx. Never reached, because every caller has its own deadline.
-const ACQUIRE_MAX: Duration = Duration::from_secs(3_600);
+/// The most concurrent handshakes of a pool.
+const HANDSHAKES_MAX: usize = 4;
+/// The timeout of a handshake, unless the client's timeout is longer.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
+/// The backoff after a transient connect error. It doubles up to [`BACKOFF_DOUBLINGS`] times.
+const BACKOFF: Duration = Duration::from_millis(8);
+const BACKOFF_DOUBLINGS: u32 = 5;
 
 /// A pool of connections to either database.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub(super) struct Pool {
-    kind: Kind,
-    /// One more connection, which ends sessions that keep all others. It is closed after use.
-    aside: Kind,
-    since: Since,
+    main: Arc<Shared>,
+    /// One extra connection, to terminate the sessions that have exhausted `main`.
+    extra: Arc<Shared>,
+}
+
+struct Shared {
+    target: Target,
+    needs: Requirements,
+    size: usize,
+    /// If false, each connection is closed after its first use.
+    reuses: bool,
     timeout: Duration,
+    runtime: Handle,
+    /// Dropping a [`Link`] locks this, so none may be dropped while it is locked.
+    state: Mutex<State>,
 }
 
-#[derive(Debug, Clone)]
-enum Kind {
-    Postgres(sqlx::Pool<Postgres>),
-    MySql(sqlx::Pool<MySql>),
+#[derive(Default)]
+struct State {
+    /// A stack: the most recently used connection needs no ping, and surplus ones expire.
+    idle: Vec<Link>,
+    /// Callers in FIFO order, including some that have given up. Empty unless `idle` is.
+    waiters: VecDeque<oneshot::Sender<Result<Link, sqlx::Error>>>,
+    /// Connections that are idle, in use, or in their handshake.
+    slots: usize,
+    /// Connect tasks, including those that are backing off.
+    connecting: usize,
+    /// Consecutive failed handshakes.
+    failures: u32,
+    /// Cancelled and replaced to discard all current connections and handshakes.
+    epoch: CancellationToken,
 }
 
-/// Connections that were made before this time are not used again.
-type Since = Arc<Mutex<Instant>>;
-
-/// A connection that is checked out.
-pub(super) enum Link {
-    Postgres(PoolConnection<Postgres>),
-    MySql(PoolConnection<MySql>),
+/// A connection of the pool. Dropping it closes it abruptly: the server rolls back its transaction,
+/// and frees its locks.
+pub(super) struct Link {
+    pub(super) connection: Connection,
+    /// When the server last replied on it.
+    pub(super) replied: Instant,
+    /// Whether another connection has failed since then.
+    is_suspect: bool,
+    opened: Instant,
+    epoch: CancellationToken,
+    slot: Slot,
 }
 
-/// Whether an idle connection may be used.
-fn check<C: Connection<Database: sqlx::Database<Connection = C>>>(
-    connection: &mut C,
-    is_left: bool,
-    idle_for: Duration,
-) -> BoxFuture<'_, Result<bool, sqlx::Error>> {
-    Box::pin(async move {
-        if is_left {
-            return Ok(false);
-        }
-        if idle_for > TRUSTED {
-            connection.ping().await?;
-        }
-        Ok(true)
-    })
-}
+/// A connection's share of the pool size. Dropping it makes room for a new connection.
+struct Slot(Weak<Shared>);
 
-/// The options of a pool that connects when it is first asked. Unless a connection `lasts`, it is
-/// closed after its first use.
-fn options<D: sqlx::Database>(size: u32, lasts: bool, since: &Since) -> PoolOptions<D>
-where
-    D::Connection: Connection<Database = D>,
-{
-    let since = Arc::clone(since);
-    PoolOptions::new()
-        .max_connections(size)
-        .acquire_timeout(ACQUIRE_MAX)
-        .acquire_slow_threshold(ACQUIRE_MAX)
-        .test_before_acquire(false)
-        .after_release(move |_, _| Box::pin(ready(Ok(lasts))))
-        .before_acquire(move |connection, metadata| {
-            let is_left = metadata.age > since.lock().elapsed();
-            check(connection, is_left, metadata.idle_for)
-        })
-}
-
-/// Gives a connection back to its pool, which first asks the server whether it still answers. sqlx
-/// itself would wait for that answer until the operating system gives the connection up: for a
-/// quarter of an hour on Linux, if the server's machine has vanished. Until then, no other
-/// connection could be made in its place.
-fn give_back<D: sqlx::Database>(mut connection: PoolConnection<D>, timeout: Duration) {
-    let returned = connection.return_to_pool();
-    tokio::spawn(async move { time::timeout(timeout, returned).await.ok() });
-}
-
-/// Acquires a connection. If the server has no room for as many connections as the pool, the caller
-/// waits for one of those that exist. sqlx would ask for another one again and again, whatever
-/// comes free meanwhile.
-async fn acquire<D: sqlx::Database>(
-    pool: &sqlx::Pool<D>,
-    timeout: Duration,
-) -> Result<PoolConnection<D>, sqlx::Error> {
-    let freed = async || {
-        let free = loop {
-            time::sleep(FREED_INTERVAL).await;
-            // A connection that another caller is waiting for does not count as free.
-            if let Some(free) = pool.try_acquire() {
-                break free;
-            }
-        };
-        // The connection goes back to the pool in a task of its own.
-        give_back(free, timeout);
-        time::sleep(RETURN).await;
-    };
-    loop {
-        tokio::select! {
-            biased;
-            acquired = pool.acquire() => match acquired {
-                Err(error) if has_code(&error, FULL) && pool.size() > 0 => freed().await,
-                acquired => return acquired,
-            },
-            () = freed() => {}
+impl Drop for Slot {
+    fn drop(&mut self) {
+        if let Some(pool) = self.0.upgrade() {
+            pool.state.lock().slots -= 1;
+            pool.grow();
         }
     }
 }
 
-impl Kind {
-    async fn acquire(&self, timeout: Duration) -> Result<Link, sqlx::Error> {
-        Ok(match self {
-            Self::Postgres(pool) => Link::Postgres(acquire(pool, timeout).await?),
-            Self::MySql(pool) => Link::MySql(acquire(pool, timeout).await?),
-        })
+/// A place in the queue. On drop, it passes on a connection that it was given.
+struct Waiter(oneshot::Receiver<Result<Link, sqlx::Error>>);
+
+impl Drop for Waiter {
+    fn drop(&mut self) {
+        self.0.close();
+        if let Ok(Ok(link)) = self.0.try_recv() {
+            link.release();
+        }
+    }
+}
+
+impl Link {
+    fn is_expired(&self) -> bool {
+        self.epoch.is_cancelled()
+            || self.opened.elapsed() > LIFETIME
+            || self.replied.elapsed() > IDLE_TIMEOUT
+    }
+
+    /// Whether the server still replies. A recent reply is proof enough.
+    async fn is_alive(&mut self) -> bool {
+        if !self.is_suspect && self.replied.elapsed() <= TRUSTED {
+            return true;
+        }
+        let is_alive = self.connection.ping().await.is_ok();
+        (self.replied, self.is_suspect) = (Instant::now(), false);
+        is_alive
+    }
+
+    fn release(self) {
+        let Some(pool) = self.slot.0.upgrade() else { return };
+        if pool.reuses && !self.is_expired() { pool.offer(self) } else { pool.close(self) }
+    }
+}
+
+impl Shared {
+    async fn check_out(self: &Arc<Self>) -> Result<Link, sqlx::Error> {
+        loop {
+            let mut link = match self.pop_or_enqueue() {
+                Ok(link) => link,
+                Err(mut waiter) => {
+                    self.grow();
+                    (&mut waiter.0).await.map_err(|_| sqlx::Error::PoolClosed)??
+                }
+            };
+            if link.is_expired() {
+                self.close(link);
+            } else if link.is_alive().await {
+                return Ok(link);
+            }
+        }
+    }
+
+    fn pop_or_enqueue(&self) -> Result<Link, Waiter> {
+        let mut state = self.state.lock();
+        if let Some(link) = state.idle.pop() {
+            return Ok(link);
+        }
+        // Bounds the queue while no connection is returned.
+        if state.waiters.len() == state.waiters.capacity() {
+            state.waiters.retain(|waiter| !waiter.is_closed());
+        }
+        let (sender, receiver) = oneshot::channel();
+        state.waiters.push_back(sender);
+        Err(Waiter(receiver))
+    }
+
+    /// Gives a connection to the first waiter, or keeps it for the next caller.
+    fn offer(&self, mut link: Link) {
+        loop {
+            let mut state = self.state.lock();
+            let waiter = match state.waiters.pop_front() {
+                Some(waiter) => waiter,
+                None if self.reuses => return state.idle.push(link),
+                None => break,
+            };
+            drop(state);
+            match waiter.send(Ok(link)) {
+                Err(Ok(declined)) => link = declined,
+                _ => return,
+            }
+        }
+        self.close(link);
+    }
+
+    /// Closes a connection gracefully, so that the server logs no aborted connection.
+    fn close(&self, Link { connection, slot, .. }: Link) {
+        let timeout = self.timeout;
+        self.runtime.spawn(async move {
+            match connection {
+                Connection::Postgres(it) => time::timeout(timeout, it.close()).await.ok(),
+                Connection::MySql(it) => time::timeout(timeout, it.close()).await.ok(),
+            };
+            drop(slot);
+        });
+    }
+
+    /// Closes the idle connections that have expired.
+    fn close_expired(&self) {
+        let expired: Vec<Link> =
+            self.state.lock().idle.extract_if(.., |link| link.is_expired()).collect();
+        for link in expired {
+            self.close(link);
+        }
+    }
+
+    /// Starts a handshake for each waiter, as far as the limits allow.
+    fn grow(self: &Arc<Self>) {
+        loop {
+            let mut state = self.state.lock();
+            let limit = if state.failures == 0 { HANDSHAKES_MAX } else { 1 };
+            if state.slots >= self.size || state.connecting >= limit {
+                return;
+            }
+            state.waiters.retain(|waiter| !waiter.is_closed());
+            if state.connecting >= state.waiters.len() {
+                return;
+            }
+            state.slots += 1;
+            state.connecting += 1;
+            let epoch = state.epoch.clone();
+            drop(state);
+            self.runtime.spawn(Arc::clone(self).connect(Slot(Arc::downgrade(self)), epoch));
+        }
+    }
+
+    /// Opens a connection for the pool, even if the caller that needed it gives up meanwhile.
+    async fn connect(self: Arc<Self>, slot: Slot, epoch: CancellationToken) {
+        let handshake = time::timeout(self.timeout.max(HANDSHAKE_TIMEOUT), self.handshake());
+        let connected = epoch.run_until_cancelled(handshake).await;
+        match connected {
+            Some(Ok(Ok(connection))) => {
+                self.state.lock().failures = 0;
+                let (opened, replied) = (Instant::now(), Instant::now());
+                self.offer(Link { connection, replied, is_suspect: false, opened, epoch, slot });
+            }
+            Some(Ok(Err(error))) => {
+                let backoff = self.record_failure();
+                drop(slot);
+                if self.is_transient(&error) {
+                    time::sleep(backoff).await;
+                } else {
+                    self.fail_first_waiter(error);
+                }
+            }
+            // Waiters have deadlines of their own.
+            Some(Err(_)) | None => drop(slot),
+        }
+        self.state.lock().connecting -= 1;
+        self.grow();
+    }
+
+    async fn handshake(&self) -> Result<Connection, sqlx::Error> {
+        let mut connection = Connection::open(&self.target, self.timeout).await?;
+        // Each transaction on tables sends its own settings.
+        if let Connection::Postgres(connection) = &mut connection
+            && !matches!(self.needs, Requirements::Tables(_))
+        {
+            session_settings::tell_postgres(connection, self.timeout).await?;
+        }
+        Ok(connection)
+    }
+
+    /// Counts a failed handshake, and returns the backoff for it.
+    fn record_failure(&self) -> Duration {
+        let mut state = self.state.lock();
+        state.failures = state.failures.saturating_add(1);
+        BACKOFF * 2_u32.pow(state.failures.min(BACKOFF_DOUBLINGS))
+    }
+
+    /// Whether callers should keep waiting: the server is starting, or it is at its connection
+    /// limit and they can share the connections that exist.
+    fn is_transient(&self, error: &sqlx::Error) -> bool {
+        match error {
+            sqlx::Error::Io(error) => error.kind() == ErrorKind::ConnectionRefused,
+            sqlx::Error::Database(reply) if reply.is_transient_in_connect_phase() => true,
+            _ => has_code(error, FULL) && self.state.lock().slots > 0,
+        }
+    }
+
+    fn fail_first_waiter(&self, error: sqlx::Error) {
+        let mut state = self.state.lock();
+        state.waiters.retain(|waiter| !waiter.is_closed());
+        if let Some(waiter) = state.waiters.pop_front() {
+            waiter.send(Err(error)).ok();
+        }
     }
 }
 
 impl Pool {
-    /// A pool that connects when it is first asked.
+    /// Creates a pool that connects on demand.
     pub(super) fn new(target: &Target, size: u32, timeout: Duration, needs: Requirements) -> Self {
-        let since = Arc::new(Mutex::new(Instant::now()));
-        let kind = |size, lasts: bool| match target {
-            Target::Postgres(target) => {
-                let told = options(size, lasts, &since).after_connect(move |connection, _| {
-                    Box::pin(async move {
-                        match needs {
-                            // Each transaction on tables brings its settings along.
-                            Requirements::Tables(_) => Ok(()),
-                            _ => session_settings::tell_postgres(connection, timeout).await,
-                        }
-                    })
-                });
-                Kind::Postgres(told.connect_lazy_with((**target).clone()))
-            }
-            Target::MySql(target) => {
-                let told = options(size, lasts, &since).after_connect(move |connection, _| {
-                    Box::pin(session_settings::tell_mysql(connection, timeout))
-                });
-                Kind::MySql(told.connect_lazy_with((**target).clone()))
-            }
+        let shared = |size, reuses| {
+            let (target, runtime, state) = (target.clone(), Handle::current(), Mutex::default());
+            Arc::new(Shared { target, needs, size, reuses, timeout, runtime, state })
         };
-        Self { kind: kind(size, true), aside: kind(1, false), since, timeout }
+        Self { main: shared(size as usize, true), extra: shared(1, false) }
     }
 
-    /// From now on, connections that exist by now are not used again.
+    /// Discards all connections and handshakes. Connections in use are closed when they return.
     pub(super) fn renew(&self) {
-        *self.since.lock() = Instant::now();
+        for pool in [&self.main, &self.extra] {
+            let epoch = std::mem::take(&mut pool.state.lock().epoch);
+            epoch.cancel();
+        }
     }
 
-    /// Checks a connection out. If it `is_urgent`, and none comes soon, another one is made.
-    pub(super) async fn check_out(&self, is_urgent: bool) -> Result<Link, sqlx::Error> {
-        let shared = self.kind.acquire(self.timeout);
-        if !is_urgent {
-            return shared.await;
+    /// Closes the idle connections that are too old, or that [`Self::renew`] has discarded.
+    pub(super) fn close_expired(&self) {
+        self.main.close_expired();
+    }
+
+    /// Has every idle connection pinged before its next use. What has broken one connection, such
+    /// as a server restart, has often broken them all.
+    pub(super) fn suspect_idle(&self) {
+        for link in &mut self.main.state.lock().idle {
+            link.is_suspect = true;
         }
-        let aside = async {
+    }
+
+    /// Checks a connection out. If it `is_urgent` and none is free soon, opens an extra one.
+    pub(super) async fn check_out(&self, is_urgent: bool) -> Result<Link, sqlx::Error> {
+        let main = self.main.check_out();
+        if !is_urgent {
+            return main.await;
+        }
+        let extra = async {
             time::sleep(SOON).await;
-            self.aside.acquire(self.timeout).await
+            self.extra.check_out().await
         };
-        // The server may have no room for another one. Then one of the pool may still come free.
-        let either: [BoxFuture<'_, _>; 2] = [Box::pin(shared), Box::pin(aside)];
+        // If the server rejects the extra connection, a pooled one may still become free.
+        let either: [BoxFuture<'_, _>; 2] = [Box::pin(main), Box::pin(extra)];
         select_ok(either).await.map(|(link, _)| link)
     }
 
     /// Records how many connections are in use, and how many are idle.
     pub(super) fn count(&self, metrics: &BackendMetrics) {
-        let (all, idle) = match &self.kind {
-            Kind::Postgres(pool) => (pool.size(), pool.num_idle()),
-            Kind::MySql(pool) => (pool.size(), pool.num_idle()),
-        };
-        let idle = u32::try_from(idle).unwrap_or(all).min(all);
-        metrics.pool_connections(all - idle, idle);
+        let state = self.main.state.lock();
+        let (used, idle) = (state.slots - state.idle.len(), state.idle.len());
+        drop(state);
+        metrics.pool_connections(used as u32, idle as u32);
     }
 }
 
-/// A link whose kind others cannot see. So their packages need not compile how one is dropped,
-/// which is most of the client of a database.
+/// A type-erased [`Link`], so that other packages need not compile its drop code, which is most of
+/// a database driver.
 pub(super) trait Lent: Send {
     fn link(&mut self) -> &mut Link;
-    fn into_link(self: Box<Self>) -> Link;
+    /// Returns the connection to its pool, without a round trip. Every statement must have been
+    /// answered, and the session must hold nothing.
+    fn give_back(self: Box<Self>);
 }
 
 impl Lent for Link {
@@ -208,26 +364,7 @@ impl Lent for Link {
         self
     }
 
-    fn into_link(self: Box<Self>) -> Link {
-        *self
-    }
-}
-
-impl Link {
-    /// Gives the connection back to the pool, unless the server does not answer within `timeout`.
-    pub(super) fn give_back(self, timeout: Duration) {
-        match self {
-            Self::Postgres(connection) => give_back(connection, timeout),
-            Self::MySql(connection) => give_back(connection, timeout),
-        }
-    }
-
-    /// Closes the connection without a word: the server rolls back what is open, and frees what the
-    /// session held.
-    pub(super) fn close(self) {
-        match self {
-            Self::Postgres(connection) => drop(connection.detach()),
-            Self::MySql(connection) => drop(connection.detach()),
-        }
+    fn give_back(self: Box<Self>) {
+        self.release();
     }
 }

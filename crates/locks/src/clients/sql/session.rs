@@ -20,6 +20,7 @@ use super::{
     heartbeat::{self, SharedLink},
     literals::{self, Value},
     pool::Link,
+    probe::Connection,
     session_settings,
 };
 use crate::{clients::metrics::Op, error::BackendError};
@@ -55,16 +56,16 @@ pub struct Session {
     pub(super) holds: bool,
     /// For how long the open transaction waits for each lock.
     lock_wait: Duration,
-    /// What Postgres has to be told before the next statement of the open transaction.
-    news: String,
+    /// Statements that are sent in one message with the next one. Each ends with a semicolon.
+    deferred: String,
 }
 
 impl Session {
     pub(super) fn new(link: Link, client: Arc<SqlClient>) -> Self {
         client.sessions.lock().change(1);
-        let (lock_wait, news) = (Duration::ZERO, String::new());
+        let (lock_wait, deferred) = (Duration::ZERO, String::new());
         let link = Arc::new(Mutex::new(SharedLink(Some(Box::new(link)))));
-        Self { link, heartbeat: None, client, in_doubt: false, holds: false, lock_wait, news }
+        Self { link, heartbeat: None, client, in_doubt: false, holds: false, lock_wait, deferred }
     }
 
     /// The kind of database that the session is connected to.
@@ -107,8 +108,8 @@ impl Session {
         sql: &'a str,
     ) -> BoxFuture<'a, Result<Rows, BackendError>> {
         Box::pin(self.observe(op, wait, async move |link| match link {
-            Link::Postgres(it) => it.fetch_all(AssertSqlSafe(sql)).await.map(Rows::Postgres),
-            Link::MySql(it) => it.fetch_all(AssertSqlSafe(sql)).await.map(Rows::MySql),
+            Connection::Postgres(it) => it.fetch_all(AssertSqlSafe(sql)).await.map(Rows::Postgres),
+            Connection::MySql(it) => it.fetch_all(AssertSqlSafe(sql)).await.map(Rows::MySql),
         }))
     }
 
@@ -137,7 +138,23 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<Vec<T>, BackendError> {
-        let rows = self.fetch(wait, op, sql, values).await?;
+        let rows = self.fetch(wait, op, sql, values, false).await?;
+        self.decode(rows)
+    }
+
+    /// Like [`Self::rows_within`], for several statements in one message.
+    ///
+    /// # Errors
+    /// See [`BackendError`]. The statements after a failed one are not executed.
+    #[doc(hidden)]
+    pub async fn rows_of_batch<T: Row>(
+        &mut self,
+        wait: Duration,
+        op: Op,
+        sql: &str,
+        values: &[Value<'_>],
+    ) -> Result<Vec<T>, BackendError> {
+        let rows = self.fetch(wait, op, sql, values, true).await?;
         self.decode(rows)
     }
 
@@ -157,16 +174,21 @@ impl Session {
         op: Op,
         sql: &'a str,
         values: &'a [Value<'a>],
+        is_batch: bool,
     ) -> BoxFuture<'a, Result<Rows, BackendError>> {
         let before = self.before();
         Box::pin(self.observe(op, wait, async move |link| match link {
-            Link::Postgres(connection) => {
+            Connection::Postgres(connection) => {
                 let sql = before + &literals::filled(sql, values)?;
                 connection.fetch_all(AssertSqlSafe(sql)).await.map(Rows::Postgres)
             }
-            Link::MySql(connection) => {
+            Connection::MySql(connection) if is_batch || !before.is_empty() => {
+                let sql = before + &literals::filled_for_mysql(sql, values)?;
+                connection.fetch_all(AssertSqlSafe(sql)).await.map(Rows::MySql)
+            }
+            Connection::MySql(connection) => {
                 let query = query_with(AssertSqlSafe(sql), arguments(values)?);
-                query.fetch_all(&mut **connection).await.map(Rows::MySql)
+                query.fetch_all(&mut *connection).await.map(Rows::MySql)
             }
         }))
     }
@@ -196,13 +218,17 @@ impl Session {
     ) -> BoxFuture<'a, Result<u64, BackendError>> {
         let before = self.before();
         Box::pin(self.observe(op, wait, async move |link| match link {
-            Link::Postgres(connection) => {
+            Connection::Postgres(connection) => {
                 let sql = before + &literals::filled(sql, values)?;
                 Ok(connection.execute(AssertSqlSafe(sql)).await?.rows_affected())
             }
-            Link::MySql(connection) => {
+            Connection::MySql(connection) if !before.is_empty() => {
+                let sql = before + &literals::filled_for_mysql(sql, values)?;
+                Ok(connection.execute(AssertSqlSafe(sql)).await?.rows_affected())
+            }
+            Connection::MySql(connection) => {
                 let values = arguments(values)?;
-                let query = query_with(AssertSqlSafe(sql), values).execute(&mut **connection);
+                let query = query_with(AssertSqlSafe(sql), values).execute(&mut *connection);
                 Ok(query.await?.rows_affected())
             }
         }))
@@ -213,11 +239,12 @@ impl Session {
     /// # Errors
     /// See [`BackendError`]: not sent, reply lost, or refused.
     pub async fn run(&mut self, op: Op, sql: &str) -> Result<(), BackendError> {
+        let mut message = mem::take(&mut self.deferred) + sql;
         // The end of a transaction also ends the short `wait_timeout` that `begin` has set.
         if self.heartbeat.is_some() && matches!(sql, "COMMIT" | "ROLLBACK") {
-            return self.execute_all(op, &format!("{sql}; {}", heartbeat::RESTORE)).await;
+            message = message + "; " + heartbeat::RESTORE;
         }
-        self.execute_all(op, sql).await
+        self.execute_all(op, &message).await
     }
 
     /// Carries out several statements. For the box, see [`Self::fetch`].
@@ -227,8 +254,12 @@ impl Session {
         sql: &'a str,
     ) -> BoxFuture<'a, Result<(), BackendError>> {
         Box::pin(self.observe(op, Duration::ZERO, async move |link| match link {
-            Link::Postgres(connection) => connection.execute(AssertSqlSafe(sql)).await.map(|_| ()),
-            Link::MySql(connection) => connection.execute(AssertSqlSafe(sql)).await.map(|_| ()),
+            Connection::Postgres(connection) => {
+                connection.execute(AssertSqlSafe(sql)).await.map(|_| ())
+            }
+            Connection::MySql(connection) => {
+                connection.execute(AssertSqlSafe(sql)).await.map(|_| ())
+            }
         }))
     }
 
@@ -243,6 +274,13 @@ impl Session {
         isolation: Isolation,
         wait: Duration,
     ) -> Result<(), BackendError> {
+        self.defer_begin(isolation, wait);
+        self.flush(op).await
+    }
+
+    /// Like [`Self::begin`], but saves its round trip: BEGIN is sent with the next statement.
+    #[doc(hidden)]
+    pub fn defer_begin(&mut self, isolation: Isolation, wait: Duration) {
         (self.holds, self.lock_wait) = (true, wait);
         let mut begin = self.client.settings.begin(self.dialect(), isolation, wait);
         if self.dialect() == Dialect::MySql {
@@ -250,7 +288,19 @@ impl Session {
             begin += &format!("; SET SESSION wait_timeout = {seconds}");
             self.keep_alive();
         }
-        self.run(op, &begin).await
+        self.deferred = begin + "; ";
+    }
+
+    /// Sends the statements that were deferred, if any.
+    ///
+    /// # Errors
+    /// See [`BackendError`]: not sent, reply lost, or refused.
+    #[doc(hidden)]
+    pub async fn flush(&mut self, op: Op) -> Result<(), BackendError> {
+        match mem::take(&mut self.deferred).strip_suffix("; ") {
+            Some(deferred) => self.execute_all(op, deferred).await,
+            None => Ok(()),
+        }
     }
 
     /// Has the open transaction wait for further locks until then, if that is less than it would
@@ -265,7 +315,7 @@ impl Session {
             let news = session_settings::patience(self.dialect(), left);
             self.lock_wait = left;
             match self.dialect() {
-                Dialect::Postgres => self.news = news + "; ",
+                Dialect::Postgres => self.deferred += &(news + "; "),
                 // MySQL counts whole seconds, so it often knows already.
                 Dialect::MySql if news == told => {}
                 Dialect::MySql => self.run(op, &news).await?,
@@ -278,10 +328,10 @@ impl Session {
     /// them where a pooler may have given the session to others before.
     fn before(&mut self) -> String {
         match self.client.needs {
-            Requirements::Tables(_) if !self.holds => {
+            Requirements::Tables(_) if !self.holds && self.dialect() == Dialect::Postgres => {
                 self.client.settings.before(self.client.timeout)
             }
-            _ => mem::take(&mut self.news),
+            _ => mem::take(&mut self.deferred),
         }
     }
 
@@ -289,7 +339,7 @@ impl Session {
         &mut self,
         op: Op,
         wait: Duration,
-        send: impl AsyncFnOnce(&mut Link) -> Result<T, sqlx::Error>,
+        send: impl AsyncFnOnce(&mut Connection) -> Result<T, sqlx::Error>,
     ) -> Result<T, BackendError> {
         let (client, client_state) = (&self.client, &self.client.client_state);
         if self.in_doubt {
@@ -301,10 +351,16 @@ impl Session {
         let link = &self.link;
         let reply = async move {
             let mut link = link.lock().await;
-            send(link.0.as_mut().ok_or(sqlx::Error::PoolClosed)?.link()).await
+            let link = link.0.as_mut().ok_or(sqlx::Error::PoolClosed)?.link();
+            let reply = send(&mut link.connection).await;
+            link.replied = Instant::now();
+            reply
         };
         let result = client_state.observe(op, wait + client.timeout, reply, classify).await;
         self.in_doubt = result.as_ref().is_err_and(BackendError::is_outage);
+        if self.in_doubt {
+            client.pool.suspect_idle();
+        }
         result
     }
 }
@@ -317,7 +373,7 @@ impl Drop for Session {
             && !self.holds
             && let Some(link) = self.link.try_lock().ok().and_then(|mut link| link.0.take())
         {
-            link.into_link().give_back(self.client.timeout);
+            link.give_back();
         }
     }
 }

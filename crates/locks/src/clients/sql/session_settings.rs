@@ -76,8 +76,7 @@ pub(super) async fn tell_mysql(
     let seconds = whole_seconds(timeout.saturating_sub(TOLD_WITHIN));
     let patience =
         format!("SET SESSION lock_wait_timeout = {seconds}, innodb_lock_wait_timeout = {seconds}");
-    connection.execute(MYSQL).await?;
-    connection.execute(AssertSqlSafe(patience)).await.map(|_| ())
+    connection.execute(AssertSqlSafe(format!("{MYSQL}; {patience}"))).await.map(|_| ())
 }
 
 /// Sets up a session of Postgres that no pooler gives to others.
@@ -93,8 +92,13 @@ pub(super) async fn tell_postgres(
     );
     connection.execute(AssertSqlSafe(told)).await?;
     let newer = [&POSTGRES_NEWER[..], &[POSTGRES_IDLE], &POSTGRES_HOLDERS].concat();
-    for newer in known(connection, &newer).await? {
-        connection.execute(AssertSqlSafe(format!("SET {newer}"))).await.ok();
+    let newer = known(connection, &newer).await?;
+    let statements: Vec<String> = newer.iter().map(|setting| format!("SET {setting}")).collect();
+    if connection.execute(AssertSqlSafe(statements.join("; "))).await.is_err() {
+        // One setting that this system rejects has rolled back the others.
+        for statement in statements {
+            connection.execute(AssertSqlSafe(statement)).await.ok();
+        }
     }
     Ok(())
 }

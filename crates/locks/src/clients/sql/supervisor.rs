@@ -52,6 +52,7 @@ impl Supervisor {
             }
         };
         self.client_state.publish_status(found);
+        self.pool.close_expired();
         self.pool.count(&self.client_state.metrics);
     }
 
