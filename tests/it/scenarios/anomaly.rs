@@ -230,7 +230,7 @@ async fn locked_rows_are_counted_and_waited_for() {
         assert_eq!(server.audit("p").await["sold"], 1, "{lock}");
         let stranger = async {
             let waits = "SELECT COUNT(*) FROM information_schema.processlist \
-                         WHERE id <> CONNECTION_ID() AND info LIKE '%product = ? FOR UPDATE'";
+                         WHERE id <> CONNECTION_ID() AND info LIKE '%product = _p_ FOR UPDATE'";
             let waits_in_postgres = "SELECT COUNT(*) FROM pg_stat_activity WHERE \
                                      datname = current_database() AND wait_event_type = 'Lock'";
             until("somebody waits for the row", async || {

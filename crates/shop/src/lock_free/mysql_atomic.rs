@@ -22,6 +22,6 @@
 //! - Cancellation: if the future is dropped before the COMMIT, the connection is closed, and the
 //!   database rolls back. If the transaction was waiting for a row, the database notices only when
 //!   that wait ends. A COMMIT that has been sent is not recalled.
-//! - Commands sent: SET innodb_lock_wait_timeout, SET TRANSACTION, START TRANSACTION; UPDATE,
-//!   INSERT, SELECT, for each product; COMMIT. When nothing was sold: UPDATE, a SELECT that says
+//! - Commands sent: UPDATE, INSERT and SELECT in one message for each product, the first of which
+//!   begins with settings and START TRANSACTION; COMMIT. When nothing was sold: a SELECT that says
 //!   why, and ROLLBACK. With an idempotency key also SELECT and INSERT of its stored result.

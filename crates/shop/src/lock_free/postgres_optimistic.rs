@@ -11,6 +11,6 @@
 //! - Clock: none.
 //! - Cancellation: nothing is held during the work, not even a connection. A COMMIT that has been
 //!   sent is not recalled.
-//! - Commands sent: SELECT; BEGIN, set_config of `lock_timeout`; UPDATE and INSERT in one
-//!   statement; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT of its stored
+//! - Commands sent: SELECT; BEGIN, settings, and UPDATE and INSERT as one statement, in one
+//!   message; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT of its stored
 //!   result.

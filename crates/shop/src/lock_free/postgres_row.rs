@@ -14,6 +14,6 @@
 //! - Clock: `lock_timeout`, by the database's clock: what is left of `wait`.
 //! - Cancellation: if the future is dropped, the connection is closed, and the database rolls back.
 //!   If the transaction was waiting for the row, Postgres notices within a second.
-//! - Commands sent: BEGIN, set_config of `lock_timeout`; SELECT … FOR UPDATE; UPDATE and INSERT in
+//! - Commands sent: BEGIN, settings and SELECT … FOR UPDATE in one message; UPDATE and INSERT in
 //!   one statement; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT of its
 //!   stored result.

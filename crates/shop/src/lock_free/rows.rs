@@ -145,7 +145,7 @@ impl Rows {
             }
             return Ok((None, rows));
         }
-        let mut transaction = Transaction::begin_until(&self.client, until).await?;
+        let mut transaction = Transaction::deferred_until(&self.client, until).await?;
         for (index, item) in order.items.iter().enumerate() {
             if index > 0 && reading == ReadMode::ForUpdate {
                 // Drops the transaction without a rollback: a crash closes the connection.
@@ -205,7 +205,7 @@ impl Rows {
                     // other clients.
                     let timeout = self.client.timeout();
                     let until = until.max(Instant::now() + timeout);
-                    Transaction::begin(self.client.session(until).await?, timeout).await?
+                    Transaction::deferred(self.client.session(until).await?, timeout)
                 }
             };
             match self.write(&mut transaction, order, &rows).await.transpose() {

@@ -38,7 +38,7 @@ impl<'a> StockAccess<'a> {
         until: Instant,
         reading: ReadMode,
     ) -> Result<Self, BackendError> {
-        let transaction = Box::pin(Transaction::begin_until(rows.client(), until)).await?;
+        let transaction = Box::pin(Transaction::deferred_until(rows.client(), until)).await?;
         Ok(Self::Rows { transaction: Box::new(transaction), reading })
     }
 

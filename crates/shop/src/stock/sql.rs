@@ -63,7 +63,31 @@ impl SqlStock {
 
     /// Begins a transaction that waits for each locked row as long as `wait`.
     async fn begin(&self, wait: Duration) -> Result<Transaction, BackendError> {
-        Transaction::begin(self.client.session_soon().await?, wait).await
+        Ok(Transaction::deferred(self.client.session_soon().await?, wait))
+    }
+
+    /// Writes the sales of a lock holder. If its lock has worked, the row of a single sale is as it
+    /// was read, and one statement suffices. Otherwise the rows are locked and read first, to find
+    /// out what the write overwrites, or why it is rejected.
+    async fn write_sales(
+        &self,
+        strategy: Option<StrategyId>,
+        order_id: &OwnerToken,
+        sales: &[Sale<'_>],
+        key: Option<&IdempotencyRecord>,
+    ) -> Result<WriteOutcome, BackendError> {
+        let wait = self.client.timeout();
+        if let ([sale], None) = (sales, key) {
+            let (session, selling) =
+                (self.client.session_soon().await?, overwriting(order_id, sale, sale.read));
+            let sold = transaction::sell_if_unchanged(session, wait, &selling, sale.read).await?;
+            if let Some(sold) = sold {
+                return Ok(WriteOutcome::Sold(vec![sold]));
+            }
+        }
+        let mut transaction = self.begin(wait).await?;
+        let written = self.write_in(&mut transaction, strategy, order_id, sales, key).await;
+        transaction.end(written).await
     }
 
     /// Writes within a transaction. The caller commits if units were sold, or else rolls back.
@@ -89,19 +113,10 @@ impl SqlStock {
             let Some(row) = row.filter(|row| row.is_at(sale.generation)) else {
                 return Ok(WriteOutcome::Reset);
             };
-            let token = sale.fencing_token.map(|token| i64::try_from(token).unwrap_or(i64::MAX));
-            if row.bar.is_some_and(|bar| token.is_none_or(|token| token < bar)) {
+            let selling = overwriting(order_id, sale, row.stock);
+            if row.bar.is_some_and(|bar| selling.fencing_token.is_none_or(|token| token < bar)) {
                 return Ok(WriteOutcome::Fenced);
             }
-            let selling = Selling {
-                order_id,
-                product: sale.product,
-                generation: Some(sale.generation),
-                version: None,
-                change: Change::From { read: sale.read, found: row.stock },
-                quantity: sale.quantity,
-                fencing_token: token,
-            };
             let Some(sale) = transaction.sell(&selling).await? else {
                 return Ok(WriteOutcome::Reset);
             };
@@ -172,6 +187,19 @@ impl SqlStock {
         }
         // There are enough units after all, so this is no shortage: resets were in the way.
         Ok(WriteOutcome::Reset)
+    }
+}
+
+/// The sale of a lock holder, which overwrites the stock `found` based on the stock that it read.
+fn overwriting<'a>(order_id: &'a OwnerToken, sale: &Sale<'a>, found: i64) -> Selling<'a> {
+    Selling {
+        order_id,
+        product: sale.product,
+        generation: Some(sale.generation),
+        version: None,
+        change: Change::From { read: sale.read, found },
+        quantity: sale.quantity,
+        fencing_token: sale.fencing_token.map(|token| i64::try_from(token).unwrap_or(i64::MAX)),
     }
 }
 
@@ -253,9 +281,7 @@ impl Stock for SqlStock {
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
-        let mut transaction = self.begin(self.client.timeout()).await?;
-        let written = self.write_in(&mut transaction, None, order_id, sales, key).await;
-        transaction.end(written).await
+        self.write_sales(None, order_id, sales, key).await
     }
 
     async fn write_as(
@@ -265,9 +291,7 @@ impl Stock for SqlStock {
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
-        let mut transaction = self.begin(self.client.timeout()).await?;
-        let written = self.write_in(&mut transaction, Some(strategy), order_id, sales, key).await;
-        transaction.end(written).await
+        self.write_sales(Some(strategy), order_id, sales, key).await
     }
 
     async fn attribute_oversell(

@@ -121,10 +121,19 @@ impl Transaction {
     ///
     /// # Errors
     /// The database did not answer. Nothing happened.
-    pub async fn begin(mut session: Session, wait: Duration) -> Result<Self, BackendError> {
-        let begun = session.begin(Op::Begin, Isolation::ReadCommitted, wait).await;
-        begun.map_err(BackendError::into_not_executed)?;
-        Ok(Self { session, wait: wait + GRACE, until: None })
+    pub async fn begin(session: Session, wait: Duration) -> Result<Self, BackendError> {
+        Self::deferred(session, wait).flushed().await
+    }
+
+    /// Like [`Self::begin`], but BEGIN is sent with the first statement.
+    pub(crate) fn deferred(mut session: Session, wait: Duration) -> Self {
+        session.defer_begin(Isolation::ReadCommitted, wait);
+        Self { session, wait: wait + GRACE, until: None }
+    }
+
+    async fn flushed(mut self) -> Result<Self, BackendError> {
+        self.session.flush(Op::Begin).await.map_err(BackendError::into_not_executed)?;
+        Ok(self)
     }
 
     /// Begins a transaction that waits until `until`, first for a connection, and then for one
@@ -136,9 +145,17 @@ impl Transaction {
         client: &Arc<SqlClient>,
         until: Instant,
     ) -> Result<Self, BackendError> {
+        Self::deferred_until(client, until).await?.flushed().await
+    }
+
+    /// Like [`Self::begin_until`], but BEGIN is sent with the first statement.
+    pub(crate) async fn deferred_until(
+        client: &Arc<SqlClient>,
+        until: Instant,
+    ) -> Result<Self, BackendError> {
         let session = client.session(until).await?;
         let wait = until.saturating_duration_since(Instant::now());
-        Ok(Self { until: Some(until), ..Self::begin(session, wait).await? })
+        Ok(Self { until: Some(until), ..Self::deferred(session, wait) })
     }
 
     /// Reads the row of a product. `None`: the product was never put on sale.
@@ -288,6 +305,40 @@ const UPDATE: &str = "UPDATE locklab_products SET \
                           AND version = COALESCE(CAST(? AS {BIGINT}), version) \
                           AND stock >= COALESCE(CAST(? AS {BIGINT}), stock)";
 
+/// Restricts [`UPDATE`] to a row that has the stock that was read, and no newer fencing token.
+const IF_UNCHANGED: &str = " AND stock = ? AND (bar IS NULL OR bar <= ?)";
+
+/// Limits the wait of a statement that commits by itself. If it waited for long, it could commit
+/// well after its client has gone and another one has acquired the lock.
+const SHORT_WAIT: &str = "SET LOCAL lock_timeout = 50; ";
+
+/// Sells and commits without locking the row first, if the row still has the stock `read`. `None`:
+/// nothing was sold, and only a transaction that locks the row can tell why.
+///
+/// # Errors
+/// [`BackendError::Unknown`]: the sale may have been applied.
+pub(super) async fn sell_if_unchanged(
+    mut session: Session,
+    wait: Duration,
+    sale: &Selling<'_>,
+    read: i64,
+) -> Result<Option<Sold>, BackendError> {
+    if session.dialect() == Dialect::Postgres {
+        return match sell_if(&mut session, Duration::ZERO, sale, Some(read), SHORT_WAIT).await {
+            Err(BackendError::Contended { .. }) => Ok(None),
+            sold => sold,
+        };
+    }
+    // MySQL has no lock timeout below a second, so its COMMIT is a message of its own.
+    let mut transaction = Transaction::deferred(session, wait);
+    let sold = sell_if(&mut transaction.session, transaction.wait, sale, Some(read), "").await;
+    match sold {
+        Ok(Some(_)) => transaction.commit().await?,
+        _ => transaction.give_up().await,
+    }
+    sold.map_err(BackendError::into_not_executed)
+}
+
 /// Sells in the session's open transaction. With Postgres, it also works without one: the sale is a
 /// single statement.
 ///
@@ -299,6 +350,17 @@ pub async fn sell(
     wait: Duration,
     sale: &Selling<'_>,
 ) -> Result<Option<Sold>, BackendError> {
+    sell_if(session, wait, sale, None, "").await
+}
+
+/// Sends `settings` and a sale in one message. With `expected`, [`IF_UNCHANGED`] applies.
+async fn sell_if(
+    session: &mut Session,
+    wait: Duration,
+    sale: &Selling<'_>,
+    expected: Option<i64>,
+    settings: &str,
+) -> Result<Option<Sold>, BackendError> {
     let Selling { order_id, product, quantity, change, fencing_token, .. } = *sale;
     let (left, least) = match change {
         Change::From { read, .. } => (Some(read - i64::from(quantity)), None),
@@ -306,47 +368,45 @@ pub async fn sell(
         Change::LessIfEnough => (None, Some(i64::from(quantity))),
     };
     let generation = sale.generation.map(|generation| generation.0.as_str());
-    let update: [Value<'_>; 8] = [
+    let name = Value::from(product.as_str());
+    let mut values = vec![
         left.into(),
         quantity.into(),
         quantity.into(),
         fencing_token.into(),
-        product.as_str().into(),
+        name,
         Value::Text(generation),
         sale.version.into(),
         least.into(),
     ];
-    let order = [order_id.as_str().into(), quantity.into(), fencing_token.into()];
-    let changed: Vec<(String, i64, i64, i64)> = match session.dialect() {
-        Dialect::Postgres => {
-            let update_row = UPDATE.replace("{BIGINT}", "BIGINT").replace("{TEXT}", "TEXT");
-            let sql = format!(
-                "WITH changed AS ({update_row} \
-                     RETURNING product, generation, initial, stock, sold), \
-                 added AS (INSERT INTO locklab_orders \
-                     (order_id, product, quantity, fencing_token, sold, stock_after) \
-                     SELECT ?, product, ?, CAST(? AS BIGINT), sold, stock FROM changed) \
-                 SELECT generation, initial, stock, sold FROM changed"
-            );
-            let values = [update.as_slice(), &order].concat();
-            session.rows_within(wait, Op::Write, &sql, &values).await?
-        }
+    let mut update = match session.dialect() {
+        Dialect::Postgres => UPDATE.replace("{BIGINT}", "BIGINT").replace("{TEXT}", "TEXT"),
+        Dialect::MySql => UPDATE.replace("{BIGINT}", "SIGNED").replace("{TEXT}", "CHAR"),
+    };
+    if expected.is_some() {
+        update += IF_UNCHANGED;
+        values.extend([expected, fencing_token].map(Value::Number));
+    }
+    values.extend([Value::from(order_id.as_str()), quantity.into(), fencing_token.into()]);
+    let insert = "INSERT INTO locklab_orders \
+                      (order_id, product, quantity, fencing_token, sold, stock_after) \
+                  SELECT ?, product, ?, ?, sold, stock";
+    let select = "SELECT generation, initial, stock, sold";
+    let sql = match session.dialect() {
+        Dialect::Postgres => format!(
+            "{settings}WITH changed AS ({update} \
+                 RETURNING product, generation, initial, stock, sold), \
+             added AS ({insert} FROM changed) {select} FROM changed"
+        ),
         Dialect::MySql => {
-            let sql = UPDATE.replace("{BIGINT}", "SIGNED").replace("{TEXT}", "CHAR");
-            if session.change(wait, Op::Write, &sql, &update).await? == 0 {
-                return Ok(None);
-            }
-            let insert = "INSERT INTO locklab_orders \
-                              (order_id, product, quantity, fencing_token, sold, stock_after) \
-                          SELECT ?, product, ?, CAST(? AS SIGNED), sold, stock \
-                          FROM locklab_products WHERE product = ?";
-            let values = [order.as_slice(), &[product.as_str().into()]].concat();
-            session.change(Duration::ZERO, Op::Write, insert, &values).await?;
-            let select = "SELECT generation, initial, stock, sold FROM locklab_products \
-                          WHERE product = ?";
-            session.rows(Op::Write, select, &[product.as_str().into()]).await?
+            values.extend([name, name]);
+            // Each statement finds the row only if the previous one has changed a row.
+            let changed = "FROM locklab_products WHERE product = ? AND ROW_COUNT() = 1";
+            format!("{settings}{update}; {insert} {changed}; {select} {changed}")
         }
     };
+    let changed: Vec<(String, i64, i64, i64)> =
+        session.rows_of_batch(wait, Op::Write, &sql, &values).await?;
     Ok(changed.into_iter().next().map(|(generation, initial, stock, sold)| {
         let before = stock + i64::from(quantity);
         let (read, found) = match change {
