@@ -6,6 +6,8 @@
 //! to sell a unit twice. A purchase is `fenced` if the store rejected its stale write, and `lost`
 //! if the buyer learned in time that the lease was lost, and did not write.
 
+#[cfg(any(feature = "etcd", feature = "zookeeper"))]
+mod busy_hints;
 #[cfg(any(feature = "mysql", feature = "postgres", feature = "redis"))]
 #[doc(hidden)]
 pub mod constructors;

@@ -23,13 +23,13 @@
 //! - Cancellation: safe at every await. The lease id derives from the claim's token, so the release
 //!   task can revoke the lease even if a reply was lost. The key is deleted with its lease, and a
 //!   transaction that arrives later finds no lease.
-//! - Commands sent: Range (the oldest key), LeaseGrant, Txn (create revision of the prefix = 0:
-//!   put). To renew, every ttl/3: LeaseKeepAlive, Range. To release: Txn (create revision of the
-//!   key > 0: delete), LeaseRevoke. By waiters: LeaseGrant, Txn (put; the oldest key). Then, until
-//!   their key is the first: Txn (the own key; the newest before it) and Watch of the latter, in
-//!   one stream for all waiters of a client, both again every 30 s, and LeaseKeepAlive every third
-//!   of the lease. By a reset: Range, Txn (delete). To show holders: Txn (the oldest keys),
-//!   LeaseTimeToLive.
+//! - Commands sent: Range (the oldest key) if the lock is probably busy, LeaseGrant, Txn (create
+//!   revision of the prefix = 0: put). To renew, every ttl/3: LeaseKeepAlive, Range. To release:
+//!   Txn (create revision of the key > 0: delete), LeaseRevoke. By waiters: LeaseGrant, Txn (put;
+//!   the oldest key). Then, until their key is the first: Txn (the own key; the newest before it)
+//!   and Watch of the latter, in one stream for all waiters of a client, both again every 30 s, and
+//!   LeaseKeepAlive every third of the lease. By a reset: Range, Txn (delete). To show holders: Txn
+//!   (the oldest keys), LeaseTimeToLive.
 //!
 //! # Example
 //!

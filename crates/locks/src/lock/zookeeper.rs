@@ -4,11 +4,11 @@
 //! - Algorithm: the layout of Curator's InterProcessMutex. Under /locklab/{product}, each contender
 //!   has an ephemeral sequential node `_c_{GUID}-lock-{number}`. Only the number counts, so clients
 //!   that name their nodes differently, such as kazoo, contend with this lock. A caller that does
-//!   not wait does not queue: it creates its node only if there are no contenders, and deletes it
-//!   again if it is not the first. A renewal checks that the node exists and belongs to the current
-//!   session. The fencing token is the transaction that created the node (czxid): under a new
-//!   parent, sequence numbers restart, and the czxid does not. Near 2³¹, where ZooKeeper's counter
-//!   stops, contenders are ordered by czxid too, which takes one exists for each.
+//!   not wait does not queue: it deletes its node again if it is not the first. A renewal checks
+//!   that the node exists and belongs to the current session. The fencing token is the transaction
+//!   that created the node (czxid): under a new parent, sequence numbers restart, and the czxid
+//!   does not. Near 2³¹, where ZooKeeper's counter stops, contenders are ordered by czxid too,
+//!   which takes one exists for each.
 //! - Guarantees: no oversell, even when work or a pause exceeds the session: a stale writer is
 //!   `fenced`. Tolerates a minority of servers being down.
 //! - Does not guarantee: anything once the ensemble is recreated, because transaction ids restart:
@@ -24,12 +24,12 @@
 //!   the node even if a reply was lost. A create without a reply is never retried; the node is
 //!   looked up instead, which works because requests of one session are processed in order. A claim
 //!   with a crash fault has its own session, which the crash abandons as a real one would.
-//! - Commands sent: getChildren, create2, getChildren, and delete if the node was not the first;
-//!   createContainer if the product has no parent node yet. To renew, every ttl/3: sync, exists. To
-//!   release: delete. After a command without an answer, the node is looked for with sync and
-//!   getChildren. By waiters: create2; then getChildren, and getData with a watch of the node just
-//!   before, until theirs is the first. By a reset: sync, getChildren, delete of each. To show
-//!   holders: getChildren.
+//! - Commands sent: getChildren if the lock is probably busy, create2, getChildren, and delete if
+//!   the node was not the first; createContainer if the product has no parent node yet. To renew,
+//!   every ttl/3: sync, exists. To release: delete. After a command without an answer, the node is
+//!   looked for with sync and getChildren. By waiters: create2; then getChildren, and getData with
+//!   a watch of the node just before, until theirs is the first. By a reset: sync, getChildren,
+//!   delete of each. To show holders: getChildren.
 //!
 //! # Example
 //!

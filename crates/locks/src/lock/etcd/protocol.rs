@@ -22,7 +22,10 @@ use crate::{
         metrics::Op,
     },
     error::BackendError,
-    lock::{Attempt, Claim, Eviction, Grant, Lock, ReleaseOutcome, WaitLimit, holders::Holders},
+    lock::{
+        Attempt, Claim, Eviction, Grant, Lock, ReleaseOutcome, WaitLimit, busy_hints::BusyHints,
+        holders::Holders,
+    },
     name::Name,
     token::Tag,
     wait::Waitable,
@@ -40,6 +43,7 @@ const DELETES_MAX: usize = 100;
 /// The lock of `etcd`.
 pub struct EtcdLock {
     pub(super) etcd: Arc<EtcdClient>,
+    hints: BusyHints,
 }
 
 /// The TTL in seconds, rounded up: etcd must not expire a lease before its holder's deadline.
@@ -71,7 +75,7 @@ impl EtcdLock {
     /// Creates the lock over this client.
     #[must_use]
     pub fn new(etcd: &Arc<EtcdClient>) -> Self {
-        Self { etcd: Arc::clone(etcd) }
+        Self { etcd: Arc::clone(etcd), hints: BusyHints::new() }
     }
 
     /// Sends a transaction, which must be idempotent because it may be retried.
@@ -214,7 +218,9 @@ impl Lock for EtcdLock {
     async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
         self.etcd.ensure_healthy()?;
         // Under contention, most tries end here, and have written nothing.
-        if self.holder(Op::Acquire, &claim.name).await?.is_some() {
+        if self.hints.record_attempt(&claim.name)
+            && self.holder(Op::Acquire, &claim.name).await?.is_some()
+        {
             return Ok(Attempt::Busy);
         }
         let deadline = Instant::now() + claim.ttl;
@@ -281,6 +287,7 @@ impl Lock for EtcdLock {
     }
 
     async fn release(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
+        self.hints.record_release(&claim.name);
         let ours = Compare::create_revision(key(claim), CompareOp::Greater, 0);
         let delete = TxnOp::delete(key(claim), None);
         let holder = TxnOp::get(prefix(&claim.name), Some(oldest()));

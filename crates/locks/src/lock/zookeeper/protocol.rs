@@ -17,7 +17,10 @@ use crate::{
     clients::{metrics::Op, zookeeper::ZooKeeperClient},
     error::BackendError,
     fault::Action,
-    lock::{Attempt, Claim, Eviction, Grant, Lock, ReleaseOutcome, WaitLimit, holders::Holders},
+    lock::{
+        Attempt, Claim, Eviction, Grant, Lock, ReleaseOutcome, WaitLimit, busy_hints::BusyHints,
+        holders::Holders,
+    },
     name::Name,
     token::OwnerToken,
     wait::Waitable,
@@ -35,6 +38,7 @@ pub struct ZooKeeperLock {
     apart: Mutex<HashMap<OwnerToken, Client>>,
     /// Each claim's node name, cached to avoid listing a long queue.
     nodes: Mutex<HashMap<OwnerToken, String>>,
+    hints: BusyHints,
 }
 
 /// The name of a claim's node, if it is among these.
@@ -54,7 +58,7 @@ impl ZooKeeperLock {
     #[must_use]
     pub fn new(zookeeper: &Arc<ZooKeeperClient>) -> Self {
         let (apart, nodes) = (Mutex::default(), Mutex::default());
-        Self { zookeeper: Arc::clone(zookeeper), apart, nodes }
+        Self { zookeeper: Arc::clone(zookeeper), apart, nodes, hints: BusyHints::new() }
     }
 
     /// The session of a claim: its own while that lives, and otherwise the shared one.
@@ -327,9 +331,11 @@ impl Lock for ZooKeeperLock {
 
     async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
         // Under contention, most tries end here, and have written nothing.
-        let names = self.contenders(Op::Acquire, &self.zookeeper.session()?, &claim.name).await?;
-        if sequence_numbers::any(&names) {
-            return Ok(Attempt::Busy);
+        if self.hints.record_attempt(&claim.name) {
+            let session = self.zookeeper.session()?;
+            if sequence_numbers::any(&self.contenders(Op::Acquire, &session, &claim.name).await?) {
+                return Ok(Attempt::Busy);
+            }
         }
         self.claim(claim, None).await
     }
@@ -353,6 +359,7 @@ impl Lock for ZooKeeperLock {
     }
 
     async fn release(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
+        self.hints.record_release(&claim.name);
         let session = self.session(claim)?;
         // If the answer to this deletion is lost, the next try lists all nodes.
         let known = self.nodes.lock().remove(&claim.token);
