@@ -8,5 +8,6 @@ mod idempotency;
 mod out_of_space;
 mod queue;
 mod resets;
+mod round_trips;
 mod stock_parity;
 mod stock_redis;

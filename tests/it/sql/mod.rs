@@ -1,10 +1,12 @@
 //! PostgreSQL and MySQL: locks, transactions, poolers and outages.
 
+mod batches;
 mod cancellation;
 mod histories;
 mod idempotency;
 mod optimistic;
 mod outage;
+mod pool;
 mod poolers;
 mod privileges;
 mod row_locks;

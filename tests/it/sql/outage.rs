@@ -250,8 +250,7 @@ async fn failover_behind_one_address_is_followed() {
     until("the other one is used", async || leads_to(&new).await).await;
 }
 
-/// A connection goes back to its pool when the server has answered once more. If the server has
-/// vanished, another connection is made in its place.
+/// A pooled connection whose server has vanished is replaced.
 #[tokio::test]
 async fn vanished_server_does_not_hold_a_pool_slot() {
     let (old, new) = tokio::join!(Postgres::start(), Postgres::shared());
@@ -267,7 +266,11 @@ async fn vanished_server_does_not_hold_a_pool_slot() {
     old.signal(Signal::SIGSTOP);
     drop(session);
     proxy.lead_to(new.address());
-    until("there is another one", async || client.session_soon().await.is_ok()).await;
+    until("there is another one", async || {
+        let Ok(mut session) = client.session_soon().await else { return false };
+        session.run(Op::Read, "SELECT 1").await.is_ok()
+    })
+    .await;
     old.signal(Signal::SIGCONT);
 }
 

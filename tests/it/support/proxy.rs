@@ -78,6 +78,7 @@ pub struct Proxy {
     held: watch::Sender<usize>,
     /// How many connections there were.
     clients: Arc<AtomicUsize>,
+    requests: Arc<AtomicUsize>,
 }
 
 impl Proxy {
@@ -92,10 +93,13 @@ impl Proxy {
         let (rule, rules) = watch::channel(Rule::Pass);
         let held = watch::Sender::new(0);
         let count = held.clone();
+        let requests = Arc::new(AtomicUsize::new(0));
+        let total = Arc::clone(&requests);
         ASIDE.spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 came.fetch_add(1, Relaxed);
                 let (rules, count) = (rules.clone(), count.clone());
+                let counter = RequestCounter { total: Arc::clone(&total), http2: None };
                 let target = targets.borrow().clone();
                 tokio::spawn(async move {
                     let Ok(server) = TcpStream::connect(target).await else { return };
@@ -106,11 +110,14 @@ impl Proxy {
                     let mute = watch::Sender::new(false);
                     let back =
                         answer(from_server, to_client, rules.clone(), count.clone(), mute.clone());
-                    tokio::join!(forward(from_client, to_server, rules, count, mute), back);
+                    tokio::join!(
+                        forward(from_client, to_server, rules, count, mute, counter),
+                        back
+                    );
                 });
             }
         });
-        Self { address, target, rule, held, clients }
+        Self { address, target, rule, held, clients, requests }
     }
 
     /// Where a client of Redis finds it.
@@ -126,6 +133,11 @@ impl Proxy {
     /// How many connections there were.
     pub fn clients(&self) -> usize {
         self.clients.load(Relaxed)
+    }
+
+    /// How many requests clients have sent. A pipeline that is sent at once counts as one.
+    pub fn requests(&self) -> usize {
+        self.requests.load(Relaxed)
     }
 
     /// From now on, holds back every connection that sends this text.
@@ -154,6 +166,10 @@ impl Proxy {
         self.held.subscribe().wait_for(|held| *held > 0).await.unwrap();
     }
 
+    pub fn held_connections(&self) -> usize {
+        *self.held.borrow()
+    }
+
     /// Lets everything pass, what was held included.
     pub fn pass(&self) {
         self.rule.send_replace(Rule::Pass);
@@ -168,6 +184,37 @@ impl Proxy {
     pub async fn drain(&self) {
         self.pass();
         self.held.subscribe().wait_for(|held| *held == 0).await.unwrap();
+    }
+}
+
+/// Counts the requests of one connection: each chunk that the client sends. HTTP/2 also sends
+/// acknowledgements, and a request in several frames, so only its HEADERS frames count.
+struct RequestCounter {
+    total: Arc<AtomicUsize>,
+    /// The incomplete frame so far, if the connection speaks HTTP/2.
+    http2: Option<Vec<u8>>,
+}
+
+impl RequestCounter {
+    fn count(&mut self, mut chunk: &[u8]) {
+        const FRAME_HEADER: usize = 9;
+        const HEADERS: u8 = 1;
+        if let Some(rest) = chunk.strip_prefix(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n") {
+            (self.http2, chunk) = (Some(Vec::new()), rest);
+        }
+        let Some(frames) = &mut self.http2 else {
+            self.total.fetch_add(1, Relaxed);
+            return;
+        };
+        frames.extend_from_slice(chunk);
+        while let [high, middle, low, kind, ..] = frames[..] {
+            let size = FRAME_HEADER + u32::from_be_bytes([0, high, middle, low]) as usize;
+            if frames.len() < size {
+                break;
+            }
+            self.total.fetch_add(usize::from(kind == HEADERS), Relaxed);
+            frames.drain(..size);
+        }
     }
 }
 
@@ -192,11 +239,13 @@ async fn forward(
     mut rules: watch::Receiver<Rule>,
     held: watch::Sender<usize>,
     mute: watch::Sender<bool>,
+    mut counter: RequestCounter,
 ) {
     let mut chunk = vec![0; 64 * 1024];
     loop {
         // A client that closes while it is held has sent what it sent: that is still delivered.
         let Ok(length @ 1..) = from.read(&mut chunk).await else { return };
+        counter.count(&chunk[..length]);
         let text = String::from_utf8_lossy(&chunk[..length]).into_owned();
         let is_held = match &*rules.borrow() {
             Rule::HoldAt(at, others) => {

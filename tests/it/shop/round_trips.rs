@@ -1,0 +1,129 @@
+//! Round trips per uncontended purchase, counted by a proxy in front of each backend.
+
+use std::collections::HashMap;
+
+use locklab_shop::strategy::{StrategyId, server::Backend, table::STRATEGIES};
+use strum::EnumCount;
+use tokio::time::{self, Duration};
+
+use crate::support::{locklab_server::Server, proxy::Proxy, redis_server::Farm};
+
+/// The requests of one purchase to its lock service and its store, pings included. Under a lock, a
+/// purchase first reads the product's generation, so that a reset can reject its write.
+const ROUND_TRIPS: [(&str, usize); StrategyId::COUNT] = [
+    // Generation, read, write.
+    ("none", 3),
+    ("mutex", 3),
+    // Generation, SETNX, PEXPIRE, read, write, DEL.
+    ("naive", 6),
+    // Generation, lock, read, write, unlock.
+    ("safe", 5),
+    ("watchdog", 5),
+    // Also registers its fencing token with the store.
+    ("fenced", 6),
+    // Like `safe`. Its nodes are asked in parallel, so one of them is counted.
+    ("redlock", 5),
+    // Generation, LeaseGrant, put, fencing token, read, write, delete, LeaseRevoke.
+    ("etcd", 8),
+    // Generation, create, getChildren, fencing token, read, write, delete.
+    ("zookeeper", 7),
+    // Generation, lock, read, check of the lock's session, write, unlock.
+    ("postgres-advisory", 6),
+    // Also COMMIT.
+    ("mysql-lock", 7),
+    // Generation, lock, those of `postgres-row`, unlock.
+    ("layered", 6),
+    // PING, WATCH and read, MULTI to EXEC.
+    ("optimistic", 3),
+    ("atomic", 1),
+    // Those of the client and of the consumer, which is elected anew for a solitary purchase.
+    ("queue", 13),
+    // BEGIN and SELECT … FOR UPDATE, write, COMMIT.
+    ("postgres-row", 3),
+    ("mysql-row", 3),
+    // Read, BEGIN and write, COMMIT.
+    ("postgres-optimistic", 3),
+    ("mysql-optimistic", 3),
+    ("postgres-atomic", 1),
+    // BEGIN and write, COMMIT.
+    ("mysql-atomic", 2),
+];
+
+/// A measurement ends when this many purchases have had the same count.
+const AGREEING: usize = 7;
+const PURCHASES_MAX: usize = 100;
+const MEASUREMENTS_MAX: usize = 5;
+/// A purchase is over when nothing has been sent for this long: some requests follow the response.
+const QUIET: Duration = Duration::from_millis(15);
+
+/// A server without a history, which reaches every backend through one of these proxies.
+async fn server_behind_proxies(farm: &Farm) -> (Server, Vec<(Backend, Proxy)>) {
+    let mysql = format!("{}?ssl-mode=DISABLED", farm.mysql.url);
+    let (mut arguments, mut proxies) = (vec!["--history=0".to_owned()], Vec::new());
+    for (backend, flag, url) in [
+        (Backend::Redis, "redis-url", farm.redis.url()),
+        (Backend::Redlock, "redlock-urls", farm.redlock_urls()),
+        (Backend::Etcd, "etcd-endpoints", farm.etcd.endpoints()),
+        (Backend::ZooKeeper, "zookeeper-hosts", farm.zookeeper.hosts.clone()),
+        (Backend::Postgres, "postgres-url", farm.postgres.url.clone()),
+        (Backend::MySql, "mysql-url", mysql),
+    ] {
+        let address = url.split(['@', '/', ',']).find(|part| part.contains("127.0.0.1:")).unwrap();
+        let proxy = Proxy::start(address).await;
+        arguments.push(format!("--{flag}={}", url.replacen(address, &proxy.address, 1)));
+        proxies.push((backend, proxy));
+    }
+    let timeouts = ["redlock", "etcd", "zookeeper", "zookeeper-session", "sql"];
+    arguments.extend(timeouts.map(|name| format!("--{name}-timeout=10s")));
+    let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
+    (Server::start(&arguments), proxies)
+}
+
+/// The most frequent number of requests of a purchase. Health probes and new connections add to
+/// some purchases, but by varying amounts.
+async fn measure(server: &Server, lock: &str, proxies: &[&Proxy]) -> Option<usize> {
+    let requests = || proxies.iter().map(|proxy| proxy.requests()).sum::<usize>();
+    let path = format!("/purchase?product={lock}&lock={lock}&delay=0&ttl=60s&wait=60s");
+    let mut frequencies: HashMap<usize, usize> = HashMap::new();
+    for _ in 0..PURCHASES_MAX {
+        let before = requests();
+        server.post(&path).await.ended("sold");
+        let mut after = before;
+        while after != requests() {
+            after = requests();
+            time::sleep(QUIET).await;
+        }
+        let frequency = frequencies.entry(after - before).or_default();
+        *frequency += 1;
+        if *frequency == AGREEING {
+            return Some(after - before);
+        }
+    }
+    None
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn every_strategy_takes_its_exact_number_of_round_trips() {
+    let farm = Farm::start().await;
+    let (server, proxies) = server_behind_proxies(&farm).await;
+    let mut wrong = Vec::new();
+    for (row, (lock, expected)) in STRATEGIES.iter().zip(ROUND_TRIPS) {
+        assert_eq!(row.name, lock);
+        server.offers(lock).await;
+        server.reset_for(lock, lock, (PURCHASES_MAX * MEASUREMENTS_MAX) as u64).await;
+        let used = [row.backend, Backend::from(row.store)];
+        let used = proxies.iter().filter(|(backend, _)| used.contains(backend));
+        let used: Vec<&Proxy> = used.map(|(_, proxy)| proxy).collect();
+        // On an overloaded machine, most purchases of a measurement may overlap with a probe.
+        let mut measured = Vec::new();
+        while !measured.contains(&Some(expected)) {
+            if measured.len() == MEASUREMENTS_MAX {
+                wrong.push(format!("`{lock}` takes {measured:?} round trips, not {expected}"));
+                break;
+            }
+            measured.push(measure(&server, lock, &used).await);
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}

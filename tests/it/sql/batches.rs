@@ -1,0 +1,59 @@
+//! Several statements in one message: they are as safe as when sent one by one.
+
+use locklab_locks::{clients::metrics::Op, token::OwnerToken};
+use locklab_shop::{
+    measure::exporter::Exporter,
+    product::Product,
+    stock::{Stock, WriteOutcome, ledger::Sale, sql::SqlStock},
+};
+use sqlx::{Connection, Executor};
+use tokio::time::Duration;
+
+use crate::support::{
+    locklab_server::until, proxy::Proxy, sql_database::Database, sql_servers::Postgres,
+};
+
+/// A batch cannot be prepared, so its values are sent as literals.
+#[tokio::test]
+async fn values_in_a_batch_arrive_unchanged() {
+    for database in Database::both_shared().await {
+        let client = database.open(&Proxy::start(database.address()).await).await.stock;
+        let mut session = client.session_soon().await.unwrap();
+        for text in ["", "it's", r"\'; SELECT 'x'; -- \", "?", "\"é\n"] {
+            let (sql, values) = ("SELECT ?; SELECT ?", [text.into(), "next".into()]);
+            let rows: Vec<(String,)> =
+                session.rows_of_batch(Duration::ZERO, Op::Read, sql, &values).await.unwrap();
+            assert_eq!(rows, [(text.to_owned(),), ("next".to_owned(),)], "{}", database.name());
+        }
+    }
+}
+
+/// On PostgreSQL, a lock holder's write commits by itself. It must not wait for a row in that form:
+/// if it were cancelled, it would still commit, perhaps under the next holder's lock.
+#[tokio::test]
+async fn cancelled_write_to_a_locked_row_sells_nothing() {
+    let postgres = Postgres::shared().await;
+    let stock = SqlStock::new(postgres.open(&Exporter::default()).await.unwrap().stock, 0);
+    let (product, order_id) = (Product::default(), OwnerToken::random());
+    stock.reset(&product, 2).await.unwrap();
+    let generation = &stock.generation(&product).await.unwrap().unwrap();
+    let sales = [Sale { product: &product, generation, read: 2, quantity: 1, fencing_token: None }];
+    let sessions = async |condition: &str| {
+        let others = "SELECT count(*) FROM pg_stat_activity \
+                      WHERE datname = current_database() AND pid <> pg_backend_pid()";
+        postgres.fetch::<i64>(&format!("{others} AND {condition}")).await
+    };
+    let mut other = postgres.connect().await;
+    let mut row = other.begin().await.unwrap();
+    row.execute("SELECT stock FROM locklab_products FOR UPDATE").await.unwrap();
+    let waiting = "wait_event_type = 'Lock' AND query LIKE 'BEGIN%'";
+    tokio::select! {
+        written = stock.write(&order_id, &sales, None) => panic!("the row is locked: {written:?}"),
+        () = until("it waits in a transaction", async || sessions(waiting).await == 1) => {}
+    }
+    row.rollback().await.unwrap();
+    until("its session has ended", async || sessions("query LIKE '%FOR UPDATE'").await == 0).await;
+    assert_eq!(stock.tally(&product).await.unwrap().unwrap().sold, 0);
+    let written = stock.write(&order_id, &sales, None).await.unwrap();
+    assert!(matches!(written, WriteOutcome::Sold(_)), "{written:?}");
+}

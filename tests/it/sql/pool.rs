@@ -1,0 +1,69 @@
+//! The connection pool: slow handshakes and dead connections.
+
+use std::sync::Arc;
+
+use futures_util::future::join_all;
+use locklab_locks::clients::{metrics::Op, sql::SqlClient};
+use tokio::time::{Duration, Instant};
+
+use crate::support::{
+    locklab_server::until,
+    proxy::Proxy,
+    sql_database::Database,
+    sql_servers::{Postgres, client},
+};
+
+const POOL_SIZE: u32 = 20;
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Only the startup message of a connection contains this.
+const STARTUP: &str = "client_encoding";
+
+/// Has as many callers as the pool has room for wait briefly. Returns how many got a connection.
+async fn burst(client: &Arc<SqlClient>) -> usize {
+    let deadline = Instant::now() + Duration::from_millis(100);
+    let sessions = join_all((0..POOL_SIZE).map(|_| client.session(deadline))).await;
+    sessions.iter().flatten().count()
+}
+
+/// If each caller abandoned its handshake, none would ever complete, and the retries would keep a
+/// slow server overloaded.
+#[tokio::test]
+async fn handshakes_are_limited_and_outlive_their_callers() {
+    let database = Database::Postgres(Postgres::shared().await);
+    let proxy = Proxy::start(database.address()).await;
+    let url = database.url().replace(database.address(), &proxy.address);
+    let client = client(&url, POOL_SIZE, TIMEOUT).await;
+    let before = proxy.clients();
+    proxy.hold_at(STARTUP);
+    for _ in 0..3 {
+        assert_eq!(burst(&client).await, 0);
+    }
+    until("four handshakes are under way", async || proxy.held_connections() >= 4).await;
+    assert_eq!(proxy.clients() - before, 4, "handshakes for 60 callers");
+
+    // Those four complete after their callers have gone. No later one does.
+    proxy.drain().await;
+    proxy.hold_at(STARTUP);
+    until("all four connections are used", async || burst(&client).await == 4).await;
+    assert!(proxy.clients() - before <= 8, "{} handshakes", proxy.clients() - before);
+}
+
+/// A recently used connection is not pinged, so the first statement after the server has ended all
+/// sessions may fail. The other dead connections then fail no statement.
+#[tokio::test]
+async fn dead_connections_fail_at_most_one_statement() {
+    let postgres = Postgres::shared().await;
+    let client = client(&postgres.url, POOL_SIZE, TIMEOUT).await;
+    let select = async || {
+        let mut session = client.session_soon().await.unwrap();
+        session.run(Op::Read, "SELECT 'pooled'").await.map(|()| session)
+    };
+    let sessions = join_all((0..3).map(|_| select())).await;
+    assert!(sessions.iter().all(Result::is_ok));
+    drop(sessions);
+    assert_eq!(postgres.end_sessions("query = 'SELECT ''pooled'''").await, 3);
+    drop(select().await);
+    for session in join_all((0..3).map(|_| select())).await {
+        session.unwrap();
+    }
+}
