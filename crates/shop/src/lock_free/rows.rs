@@ -126,7 +126,7 @@ impl Rows {
         let permit = self.admission.admit(products, until, &order.patience.gone).await;
         permit.map(Some).ok_or_else(|| BackendError::Contended {
             backend: self.client.name(),
-            cause: "other purchases were ahead in the queue for the row".into(),
+            cause: "earlier purchases were still waiting for the row".into(),
         })
     }
 
@@ -293,6 +293,6 @@ fn check(order: &Order, rows: &[ProductRow]) -> Result<(), WriteOutcome> {
 }
 
 fn nobody_waits() -> BackendError {
-    let cause = "nobody waits for the answer any more".into();
+    let cause = "the client is no longer waiting".into();
     BackendError::Contended { backend: "the database", cause }
 }

@@ -386,7 +386,7 @@ impl Stock for SqlStock {
         let got_ns = clock::now_ns();
         let silent = || BackendError::Refused {
             backend: self.client.name(),
-            cause: "it does not tell the time".into(),
+            cause: "the query for the current time returned no row".into(),
         };
         let (store_us,) = *rows.first().ok_or_else(silent)?;
         Ok(StoreTime { sent_ns, store_us, got_ns })

@@ -343,7 +343,7 @@ impl Session {
     ) -> Result<T, BackendError> {
         let (client, client_state) = (&self.client, &self.client.client_state);
         if self.in_doubt {
-            let cause = "an earlier statement of this session was not answered".into();
+            let cause = "an earlier statement in this session got no reply".into();
             return Err(BackendError::Unavailable { backend: client_state.name(), cause });
         }
         self.in_doubt = true;

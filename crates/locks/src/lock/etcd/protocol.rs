@@ -301,13 +301,13 @@ impl Lock for EtcdLock {
         let freed = self.etcd.command(Op::Release, send).await?;
         // The lock is free now. A leftover lease blocks no one, and expires.
         if let Err(error) = self.revoke(claim).await {
-            tracing::debug!(name = %claim.name, %error, "a lease without a key is left");
+            tracing::debug!(name = %claim.name, %error, "could not revoke an unused lease");
         }
         if freed.succeeded() {
             return Ok(ReleaseOutcome::Released);
         }
         if tries.into_inner() > 1 {
-            let cause = "the key was gone already: an earlier try may have deleted it".into();
+            let cause = "the key no longer exists; an earlier attempt may have deleted it".into();
             return Err(BackendError::Unknown { backend: self.etcd.health().name(), cause });
         }
         Ok(if found(&freed, 0).is_some() {

@@ -224,7 +224,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
 
     /// The error for a NULL result: the database's thread was killed, or ran out of memory.
     fn null(&self) -> BackendError {
-        let cause = "it neither granted nor refused the lock (NULL)".into();
+        let cause = "the lock function returned NULL".into();
         BackendError::Unavailable { backend: self.client.name(), cause }
     }
 

@@ -28,7 +28,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         session.holds(true);
         let until = Instant::now() + self.client.timeout();
         while !W::guard(&mut session, &key).await? {
-            self.pause(until, "another reset of this lock has not finished").await?;
+            self.pause(until, "another reset of this lock is still in progress").await?;
         }
         let ended = match eviction {
             None => W::holders(&mut session, &key).await?,
@@ -51,7 +51,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         // The sessions were told to end. Until they have ended, they hold the lock.
         let until = Instant::now() + self.client.timeout();
         while W::holders(&mut session, &key).await?.iter().any(|id| ended.contains(id)) {
-            self.pause(until, "the session that holds the lock was told to end, and has not")
+            self.pause(until, "the session that holds the lock was killed, but has not ended yet")
                 .await?;
         }
         Ok(())

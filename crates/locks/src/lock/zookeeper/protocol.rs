@@ -194,7 +194,7 @@ impl ZooKeeperLock {
                 }
                 Ok(None) if tries < CREATES_MAX => tries += 1,
                 Ok(None) => {
-                    let cause = "the parent is deleted as soon as it is made".into();
+                    let cause = "the parent node keeps being deleted".into();
                     return Err(BackendError::Refused { backend: "zookeeper", cause });
                 }
                 Err(error) if error.is_unknown() => {
@@ -211,7 +211,7 @@ impl ZooKeeperLock {
             };
             if self.zookeeper.command_or_not_found(Op::Enqueue, session, make).await?.is_none() {
                 // The supervisor makes it again.
-                let cause = "somebody has deleted the node below which all locks are".into();
+                let cause = "the root node of all locks was deleted".into();
                 return Err(BackendError::Unavailable { backend: "zookeeper", cause });
             }
         }
