@@ -115,9 +115,12 @@ async fn every_strategy_takes_its_exact_number_of_round_trips() {
         let used = [row.backend, Backend::from(row.store)];
         let used = proxies.iter().filter(|(backend, _)| used.contains(backend));
         let used: Vec<&Proxy> = used.map(|(_, proxy)| proxy).collect();
+        // The last requests of a queue's client and consumer race, and may share a pipeline.
+        let tolerance = usize::from(row.id == StrategyId::Queue);
+        let is_expected = |count: &usize| count.abs_diff(expected) <= tolerance;
         // On an overloaded machine, most purchases of a measurement may overlap with a probe.
-        let mut measured = Vec::new();
-        while !measured.contains(&Some(expected)) {
+        let mut measured: Vec<Option<usize>> = Vec::new();
+        while !measured.iter().flatten().any(is_expected) {
             if measured.len() == MEASUREMENTS_MAX {
                 wrong.push(format!("`{lock}` takes {measured:?} round trips, not {expected}"));
                 break;
