@@ -160,7 +160,8 @@ async fn non_transactional_tables_are_rejected() {
         .await;
     assert_exact(&server, "mysql-row", "20ms").await;
     mysql.run("ALTER TABLE locklab_products DROP CONSTRAINT locklab_stock_not_negative").await;
-    assert!(refused(&server, "mysql-row").await.contains("CHECK locklab_stock_not_negative"));
+    let reason = refused(&server, "mysql-row").await;
+    assert!(reason.contains("CHECK constraint locklab_stock_not_negative"), "{reason}");
 }
 
 /// A CHECK that exists but is not enforced, in the strongest form that each server has for that.
