@@ -292,7 +292,7 @@ fn simulation_seed_reproduces_the_manuals_output() {
     let (strategy, troubles) = (StrategyId::Safe, Cow::Borrowed(&[FaultKind::Pauses][..]));
     let case = Case { strategy, troubles, processes: 2, is_hasty: false };
     let told = locklab_simulator::explain(&case, 1, None).unwrap();
-    let (story, _) = told.split_once("  To see it again").unwrap();
+    let (story, _) = told.split_once("  To replay").unwrap();
     let lines = story.trim_end().lines().map(|line| line.strip_prefix("  ").unwrap_or(line));
     let story = lines.collect::<Vec<_>>().join("\n");
     let page = fs::read_to_string("docs/simulation.md").unwrap();
