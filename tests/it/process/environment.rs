@@ -29,7 +29,7 @@ const HOSTILE: [(&str, &str); 24] = [
     ("LOCKLAB_ADMIN_TOKEN", "hunter2"),
     ("PGSSLMODE", "require"),
     ("PGOPTIONS", "-c nosuch=1"),
-    ("PGHOST", "192.0.2.1"),
+    ("PGHOST", "127.0.0.2"),
     ("PGPASSWORD", "hunter2"),
     ("PGDATA", "/nowhere"),
     ("MYSQL_HOME", "/nowhere"),

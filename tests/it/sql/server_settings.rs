@@ -302,8 +302,8 @@ async fn a_url_is_not_filled_from_the_environment() {
     let scenario = ["oversell", "--lock=postgres-row", "--json", "--redis-url", &redis.url()];
     let mut oversell = command(&[&scenario[..], &["--postgres-url", &postgres.url]].concat());
     for (variable, value) in [
-        ("PGHOST", "192.0.2.1"),
-        ("PGHOSTADDR", "192.0.2.1"),
+        ("PGHOST", "127.0.0.2"),
+        ("PGHOSTADDR", "127.0.0.2"),
         ("PGPORT", "1"),
         ("PGUSER", "nobody"),
         ("PGPASSWORD", "hunter2"),
