@@ -25,6 +25,16 @@ pub async fn tell(
     output: &OutputArgs,
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
 ) -> Result<u8, ScenarioError> {
+    tell_as(config, output, scenario, |report, width| text(&report, output.quiet, width)).await
+}
+
+/// Like [`tell`], with the text that `render` returns for a terminal width.
+pub async fn tell_as(
+    config: &Config,
+    output: &OutputArgs,
+    scenario: impl Future<Output = Result<Report, ScenarioError>>,
+    render: impl FnOnce(Report, usize) -> String,
+) -> Result<u8, ScenarioError> {
     check(output)?;
     if output.quiet {
         progress::silence();
@@ -35,7 +45,12 @@ pub async fn tell(
         let told = format!("Stopped early, so the results are partial. {found}");
         report.answer = Some(told.trim_end().to_owned());
     }
-    Ok(show(&report, output))
+    Ok(show(report, output, render))
+}
+
+/// The standard text of a report.
+pub fn text(report: &Report, quiet: bool, width: usize) -> String {
+    format!("{:width$}", Text { report, quiet })
 }
 
 /// Checks that the page can be written, before the scenario runs. Creates a missing folder.
@@ -58,19 +73,19 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 /// Prints a report, writes its page, and returns the exit code.
-fn show(report: &Report, output: &OutputArgs) -> u8 {
-    let printed = match print(report, output) {
-        // The reader has stopped early, as `head` does.
-        Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
-        printed => printed.map_err(|error| format!("cannot write the report: {error}")),
-    };
+fn show(report: Report, output: &OutputArgs, render: impl FnOnce(Report, usize) -> String) -> u8 {
     let paged = output.html.as_ref().map_or(Ok(()), |path| {
-        write_page(report, path).map_err(|error| format!("--html {}: {error}", path.display()))
+        write_page(&report, path).map_err(|error| format!("--html {}: {error}", path.display()))
     });
     let mut code = match report.met() {
         CheckResult::Yes => 0,
         CheckResult::No => EXIT_NOT_AS_EXPECTED,
         CheckResult::Unknown => EXIT_NOT_MEASURED,
+    };
+    let printed = match print(report, output, render) {
+        // The reader has stopped early, as `head` does.
+        Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
+        printed => printed.map_err(|error| format!("cannot write the report: {error}")),
     };
     for lost in [printed, paged].into_iter().filter_map(Result::err) {
         writeln!(io::stderr(), "locklab: {lost}").ok();
@@ -81,19 +96,20 @@ fn show(report: &Report, output: &OutputArgs) -> u8 {
     code
 }
 
-fn print(report: &Report, output: &OutputArgs) -> io::Result<()> {
+fn print(
+    report: Report,
+    output: &OutputArgs,
+    render: impl FnOnce(Report, usize) -> String,
+) -> io::Result<()> {
     if output.json {
         let mut out = BufWriter::new(io::stdout().lock());
-        serde_json::to_writer_pretty(&mut out, report)?;
+        serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
         out.flush()
     } else {
         let mut out = anstream::stdout();
-        let text = Text { report, quiet: output.quiet };
-        let text = match Term::stdout().size_checked() {
-            Some((_, columns)) => format!("{text:width$}", width = usize::from(columns)),
-            None => text.to_string(),
-        };
+        let (_, columns) = Term::stdout().size();
+        let text = render(report, usize::from(columns));
         if wants_ascii() {
             write!(out, "{}", in_ascii(&text))?;
         } else {
