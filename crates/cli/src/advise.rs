@@ -1,6 +1,6 @@
 //! The flags of `locklab advise`, which describe the user's case.
 
-use clap::{Args, ValueEnum};
+use clap::{Arg, ArgAction, ArgMatches, Args, ValueEnum, value_parser};
 use serde::Serialize;
 use strum::IntoStaticStr;
 use tokio::time::Duration;
@@ -12,55 +12,56 @@ use super::{
 use locklab_locks::duration;
 use locklab_shop::strategy::server::Backend;
 
-/// The largest number of buyers in a case.
+/// The largest number of concurrent requests in a case.
 pub const WANTING_MAX: u32 = 1_000_000;
 
-/// The user's case. If there is a terminal, the program asks for what the flags leave out.
+/// The user's case. On a terminal, the program asks the questions that the flags leave open.
 #[derive(Debug, Clone, Args)]
+#[command(args = AdviseOptions::flags())]
 pub struct AdviseArgs {
-    /// How long the work between read and write usually takes (a bare number is in ms)
+    /// Typical duration of the work (a bare number is in ms) [default: 300ms for an external call,
+    /// 5ms with --local-work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub work: Option<Duration>,
 
-    /// The longest time that this work may take, including pauses of the process (a bare number is
-    /// in ms)
+    /// Longest duration of the work, including process pauses (a bare number is in ms) [default: 10
+    /// times --work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub worst: Option<Duration>,
 
-    /// How many buyers want the same thing at the same time
-    #[arg(long, value_parser = clap::value_parser!(u32).range(1..=i64::from(WANTING_MAX)))]
+    /// Concurrent requests per product [default: 20]
+    #[arg(long, value_parser = value_parser!(u32).range(1..=i64::from(WANTING_MAX)))]
     pub buyers: Option<u32>,
 
-    /// How bad it is if two buyers hold the lock at the same time
+    /// The cost of a duplicate sale or run [default: forbidden]
     #[arg(long, value_enum)]
     pub double_sale: Option<DoubleSale>,
 
-    /// Whether the buyers are in one process or in several
+    /// How many processes can run the code [default: many]
     #[arg(long, value_enum)]
     pub processes: Option<Spread>,
 
-    /// What buyers change while they hold the lock
-    #[arg(long, value_enum)]
+    /// What you need to protect; required without a terminal
+    #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 
-    /// When the work (payment, e-mail, …) may be done [default: after-sale]
-    #[arg(long, value_enum)]
+    /// What happens between the stock check and the sale [default: after-sale]
+    #[arg(long, value_enum, display_order = 1)]
     pub work_when: Option<WorkWhen>,
 
-    /// Whether a replica may take over when a server dies [default: no]
+    /// Whether a failover can promote a replica [default: no]
     #[arg(long, value_enum)]
     pub failover: Option<Failover>,
 
-    /// The servers that you have or could set up, separated by commas [default: any]
+    /// The backends that you can use, separated by commas [default: any]
     #[arg(long, value_enum, value_delimiter = ',')]
     pub have: Option<Vec<Runs>>,
 
-    /// How long a lease lasts, and so how long others wait after the death of its holder (a bare
-    /// number is in ms); `locklab choose-ttl` recommends a value
+    /// Lock TTL (a bare number is in ms); `locklab choose-ttl` recommends a value
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Random seed for the order of buyers and their delays; if omitted, one is picked and printed
+    /// Random seed for the order and delays of clients in the tests [default: random]
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -69,70 +70,126 @@ pub struct AdviseArgs {
     pub report: OutputArgs,
 }
 
-/// How bad it is if two buyers hold the lock at the same time.
+/// More flags of `advise`. They are separate because [`AdviseArgs`] cannot gain fields.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct AdviseOptions {
+    /// Whether the work between the stock check and the sale makes no external calls.
+    pub local_work: bool,
+    /// What a job writes to.
+    pub target: Option<Target>,
+    /// Whether to print the detailed report.
+    pub details: bool,
+}
+
+impl AdviseOptions {
+    fn flags() -> [Arg; 3] {
+        let flag = |name: &'static str, help: &'static str| {
+            Arg::new(name).long(name).help(help).help_heading(None::<&str>).display_order(1)
+        };
+        [
+            flag("local-work", "Instead of --work-when: your own logic, with no external calls")
+                .action(ArgAction::SetTrue)
+                .conflicts_with("work_when"),
+            flag("target", "What the job of --change outside writes to [default: api]")
+                .value_name("TARGET")
+                .value_parser(value_parser!(Target)),
+            flag("details", "Also explain why each strategy fits or not, and test those that fit")
+                .action(ArgAction::SetTrue)
+                .conflicts_with_all(["json", "quiet"])
+                .help_heading("Report")
+                .display_order(99),
+        ]
+    }
+
+    pub(super) fn from_matches(matches: &ArgMatches) -> Self {
+        matches.subcommand_matches("advise").map_or_else(Self::default, |flags| Self {
+            local_work: flags.get_flag("local-work"),
+            target: flags.get_one("target").copied(),
+            details: flags.get_flag("details"),
+        })
+    }
+}
+
+/// What a job writes to.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum, IntoStaticStr, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Target {
+    /// An external API, which cannot reject a stale lock holder
+    #[default]
+    Api,
+    /// Your database, in one transaction
+    Database,
+    /// Storage that can check a fencing token
+    Storage,
+}
+
+/// The cost of a duplicate sale or run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, IntoStaticStr, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum DoubleSale {
-    /// Some work is done twice, and nobody minds
+    /// It only wastes work
     Annoying,
-    /// Somebody has to repair the damage
+    /// It does damage that you can repair
     Costly,
-    /// It must not happen
+    /// It must never happen
     Forbidden,
 }
 
-/// Whether the buyers are in one process or in several.
+/// How many processes can run the code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, IntoStaticStr, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Spread {
-    /// All buyers are in one process
+    /// Exactly one, even during a deploy
     One,
-    /// The buyers are in several processes, on one machine or on several
+    /// Several: workers on one server, several hosts, or rolling deploys
     Many,
 }
 
-/// What buyers change while they hold the lock.
+/// What the user needs to protect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, IntoStaticStr, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Change {
-    /// A number in Redis, or in whatever store you like: units, seats, credits
+    /// Stock or another counter in Redis, unless --have lists only a database
     Counter,
-    /// A row in PostgreSQL or MySQL, such as the stock of a shop
+    /// Stock or another row in PostgreSQL or MySQL
     Row,
-    /// Something else, which cannot refuse a write: an e-mail, a machine, the API of somebody else
+    /// A scheduled job or background task, such as a payout or an e-mail
     Outside,
 }
 
-/// When the work may be done.
+/// What happens between the stock check and the sale.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum, IntoStaticStr, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum WorkWhen {
-    /// After the sale, which is undone if the work fails
+    /// Nothing: any work can follow the sale
     #[default]
     AfterSale,
-    /// Before the sale, because the sale depends on it
+    /// A payment, or another call that you can undo
     BeforeSale,
-    /// Before the sale, and only once, because it cannot be undone
+    /// A call that you cannot undo
     Once,
 }
 
-/// Whether a replica takes over when a server dies.
+/// Whether a failover can promote a replica.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum, IntoStaticStr, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Failover {
-    /// The server is away until it is back, with everything that it has confirmed
+    /// No failover: the server restarts with its data
     #[default]
     No,
-    /// A replica takes over, which may not have heard of the last writes
+    /// A replica is promoted, and can lack the latest writes
     Yes,
 }
 
-/// A kind of server that the user has, or could set up.
+/// A backend that the user can use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Runs {
     /// One Redis server
@@ -150,7 +207,7 @@ pub enum Runs {
 }
 
 impl Runs {
-    /// The kind of server as strategies name it.
+    /// The backend as strategies name it.
     #[must_use]
     pub fn backend(self) -> Backend {
         match self {

@@ -7,6 +7,7 @@ use tokio::time::Duration;
 use tokio_util::sync::CancellationToken;
 
 use super::{
+    advise::AdviseOptions,
     choose_ttl::HoldsFormat,
     embed::Embed,
     parsers::{
@@ -89,6 +90,10 @@ pub struct Config {
     /// How `choose-ttl` reads the file of `--holds`.
     #[arg(skip)]
     pub holds_format: HoldsFormat,
+
+    /// The flags of `advise` that `AdviseArgs` lacks.
+    #[arg(skip)]
+    pub advise: AdviseOptions,
 
     /// Whether the nodes of Redlock were never used before; see `RedlockOptions::are_new`.
     #[arg(skip)]

@@ -33,7 +33,8 @@ use std::io::{self, Write};
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 pub use self::advise::{
-    AdviseArgs, Change, DoubleSale, Failover, Runs, Spread, Value, WANTING_MAX, WorkWhen, values,
+    AdviseArgs, AdviseOptions, Change, DoubleSale, Failover, Runs, Spread, Target, Value,
+    WANTING_MAX, WorkWhen, values,
 };
 pub use self::anomaly::{AnomalyArgs, AnomalyName};
 pub use self::charge::ChargeArgs;
@@ -123,6 +124,7 @@ impl Cli {
         let mut cli =
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
         cli.config.forget_empty();
+        cli.config.advise = AdviseOptions::from_matches(&matches);
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
         Ok((cli, matches))
     }

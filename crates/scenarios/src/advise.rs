@@ -1,140 +1,219 @@
-//! `locklab advise`: recommends strategies for a use case, lock-free ones first. Fixed rules select
-//! them; their guarantees and costs are then measured.
+//! `locklab advise`: walks the decision tree, prints the advice, and tests the recommended
+//! strategy. The detailed report also rules on all other strategies, and tests those that fit.
 
+mod advice;
+mod case;
+pub mod decision;
 mod measurements;
 mod prompts;
+mod questions;
 mod rules;
+mod snippets;
+mod summary;
+mod workload;
 
-use tokio::time::Duration;
+use std::{
+    cell::OnceCell,
+    io::{self, Write},
+};
 
-pub use self::rules::ONCE;
+pub use self::advice::ONCE;
 use self::{
-    measurements::Shown,
-    rules::{Case, Ruling, is_lock},
+    case::Case,
+    decision::Decision,
+    measurements::Measurement,
+    rules::{Ruling, is_lock, rulings},
+    workload::Workload,
 };
 use super::{
     Harness, Progress, ScenarioError,
     compare::{self, benchmark_run::Sample},
+    harness::output::{tell_as, text},
 };
-use locklab_cli::{AdviseArgs, Change, Config, DoubleSale, Failover, Spread, WorkWhen};
-use locklab_report::{CheckResult, Part, Report};
+use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen};
+use locklab_report::{CheckResult, Part, Report, Table};
 use locklab_shop::{
     measure::sample,
     strategy::{StrategyId, server::Store},
 };
 
-/// What the rules say of a shop: the first strategy that fits, why, and the flags with which
-/// `locklab advise` is asked the same. `None`: none fits.
+/// The recommended strategy for stock in this store, the reason, and the `locklab advise` flags for
+/// the same case. `None` if no strategy fits.
 #[must_use]
 pub fn choose(
     store: Store,
     work_when: WorkWhen,
     processes: Spread,
 ) -> Option<(StrategyId, String, String)> {
-    let case = Case {
-        work: Duration::from_millis(300),
-        worst: Duration::from_secs(3),
-        ttl: Duration::from_secs(5),
-        buyers: 20,
-        double_sale: DoubleSale::Forbidden,
-        processes,
-        change: if store == Store::Redis { Change::Counter } else { Change::Row },
-        work_when,
-        failover: Failover::No,
-        servers: vec![store.into()],
-    };
-    let (id, ruling) = case.rulings().into_iter().next()?;
-    Some((id, ruling.ok()?, case.told()))
+    let change = if store == Store::Redis { Change::Counter } else { Change::Row };
+    let servers = vec![store.into()];
+    let case = Case { processes, change, work_when, servers, ..Case::default() };
+    let Decision { advice, case, .. } = Decision::from_case(case, &Workload::default());
+    Some((advice.strategy?, advice.reason.trim_end_matches('.').to_owned(), case.flags()))
 }
 
-/// How many strategies are measured at most.
-const SHOWN_MAX: usize = 6;
-/// How many locks are among them at least, if so many fit.
-const LOCKS_SHOWN: usize = 2;
+/// The detailed report measures at most this many strategies.
+const MEASURED_MAX: usize = 6;
+/// At least this many of them are locks, if so many fit.
+const LOCKS_MEASURED: usize = 2;
 
-pub async fn run(config: &Config, args: &AdviseArgs) -> Result<Report, ScenarioError> {
-    let case = prompts::case(args, &config.stop).await?;
-    let rulings = case.rulings();
-    let fits = rulings.iter().filter(|(_, ruling)| ruling.is_ok()).count();
-    let shown = shown(&rulings);
-    // If no lock fits, the default lock is shown failing.
-    let control = StrategyId::default();
-    let needed = if shown.is_empty() { &[control][..] } else { &shown };
+/// Runs the command, and returns its exit code.
+pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError> {
+    let (output, options) = (&args.report, &config.advise);
+    let is_detailed = options.details || output.json || output.html.is_some();
+    let decided = OnceCell::new();
+    let report = Box::pin(async {
+        let decision = prompts::decide(args, options, &config.stop).await?;
+        let (report, tested) = report(config, &decision, args.seed, is_detailed).await?;
+        decided.set((decision, tested)).ok();
+        Ok::<_, ScenarioError>(report)
+    });
+    let render = |report: Report, width: usize| match decided.get() {
+        Some((decision, tested)) if !output.quiet => {
+            let summary = summary::render(decision, tested, width);
+            if options.details {
+                let details = text(&Report { answer: None, ..report }, false, width);
+                return format!("{summary}\n{details}");
+            }
+            explain_failures(&report);
+            summary
+        }
+        _ => text(&report, true, width),
+    };
+    tell_as(config, output, report, render).await
+}
 
-    let harness = Harness::open(config, needed, compare::records(measurements::RACE)).await?;
-    let seed = args.seed;
-    let mut report = harness.report("advise", Some(seed)).await;
-    report.answer = Some(case.answer(&rulings));
-    report.parts = vec![first(&case), fitting(&rulings), ruled_out(&rulings)];
-    let bar = Progress::bar(needed.len() as u64, "advise");
-    let (mut rows, mut measured) = (Vec::new(), 0);
-    for &lock in &shown {
-        bar.say(format!("{} at work", lock.row().name));
-        let seen = harness.until_stopped(measurements::show(&harness, &case, lock, seed)).await;
-        let Some((part, seen)) = seen else { break };
-        rows.push(row(lock, &seen));
-        measured += usize::from(seen.race.is_some());
-        report.parts.push(part);
-        bar.tick();
+/// Says on standard error why checks failed or were not measured, which the summary omits.
+fn explain_failures(report: &Report) {
+    let checks = report.parts.iter().flat_map(|part| &part.checks);
+    for check in checks.filter(|check| check.met != CheckResult::Yes) {
+        writeln!(io::stderr(), "locklab: {} ({}): {}", check.met.words(), check.claim, check.seen)
+            .ok();
     }
-    if shown.is_empty() {
-        bar.say(format!("a holder under {} is stopped", control.row().name));
-        let control = harness.until_stopped(measurements::control(&harness, control)).await;
-        report.parts.extend(control);
-    } else {
-        let mut part = Part::new(format!("Side by side (measured: {measured} of {fits} that fit)"));
-        let columns = ["strategy", "sold", "sold twice", "sold/s", "p99 ms", "after a pause"];
-        let title = "A race, and a holder that was stopped until its lease was over. If fewer than \
-                     100 were sold, p99 is the slowest of them";
-        part.table(title, &columns, rows);
+}
+
+/// The report, and the result of its tests in one line.
+async fn report(
+    config: &Config,
+    decision: &Decision,
+    seed: u64,
+    is_detailed: bool,
+) -> Result<(Report, String), ScenarioError> {
+    let (case, rulings) = (&decision.case, rulings(decision));
+    let strategies =
+        if is_detailed { to_measure(&rulings) } else { Vec::from_iter(decision.advice.strategy) };
+    // If no strategy fits, the default lock is shown failing.
+    let control = StrategyId::default();
+    let needed = if strategies.is_empty() { &[control][..] } else { &strategies };
+    let mut parts = vec![recommendation(decision), fitting(&rulings), ruled_out(&rulings)];
+    let answer = Some(format!("{} {}", decision.advice.sentence(), decision.advice.reason));
+
+    let harness = match Harness::open(config, needed, compare::records(measurements::RACE)).await {
+        Ok(harness) => harness,
+        Err(error) if error.exit() == EXIT_USAGE => return Err(error),
+        // The advice does not depend on the tests.
+        Err(error) => {
+            let mut part = Part::new("Tests");
+            part.unknown("the backends start", error);
+            parts.push(part);
+            let report = Report { seed: Some(seed), answer, parts, ..Report::new("advise") };
+            return Ok((report, "Not measured.".to_owned()));
+        }
+    };
+    let mut report = Report { answer, parts, ..harness.report("advise", Some(seed)).await };
+    let progress = Progress::bar(needed.len() as u64, "Testing");
+    let mut results = Vec::new();
+    for &lock in &strategies {
+        progress.say(format!("Testing `{}`", lock.row().name));
+        let measure = measurements::measure(&harness, case, lock, seed);
+        let Some((part, measurement)) = harness.until_stopped(measure).await else { break };
+        results.push((lock, measurement));
         report.parts.push(part);
+        progress.tick();
+    }
+    if strategies.is_empty() {
+        progress.say(format!("Pausing the `{}` holder", control.row().name));
+        report.parts.extend(harness.until_stopped(measurements::control(&harness, control)).await);
+    } else {
+        let fits = rulings.iter().filter(|(_, ruling)| ruling.is_ok()).count();
+        report.parts.push(comparison(&results, fits));
     }
     harness.close().await;
-    Ok(report)
+    let tested = test_result(report.met(), results.first(), control);
+    Ok((report, tested))
 }
 
-/// The strategies to measure: the first that fit, with [`LOCKS_SHOWN`] locks if so many fit.
-fn shown(rulings: &[(StrategyId, Ruling)]) -> Vec<StrategyId> {
+fn test_result(
+    met: CheckResult,
+    first: Option<&(StrategyId, Measurement)>,
+    control: StrategyId,
+) -> String {
+    match (met, first) {
+        (CheckResult::Yes, Some((lock, Measurement { race: Some(race), .. }))) => {
+            format!("No oversell in {} sales with `{}`.", race.sold, lock.row().name)
+        }
+        (CheckResult::Yes, None) => format!(
+            "As expected, the `{}` lock let a paused holder make a duplicate write.",
+            control.row().name
+        ),
+        (CheckResult::No, _) => "FAIL: a strategy did not behave as expected.".to_owned(),
+        _ => "Not measured.".to_owned(),
+    }
+}
+
+/// The first strategies that fit, including [`LOCKS_MEASURED`] locks if so many fit.
+fn to_measure(rulings: &[(StrategyId, Ruling)]) -> Vec<StrategyId> {
     let fits = rulings.iter().filter(|(_, ruling)| ruling.is_ok()).map(|(id, _)| *id);
-    let (locks, mut shown): (Vec<_>, Vec<_>) = fits.partition(|id| is_lock(*id));
-    shown.truncate(SHOWN_MAX - locks.len().min(LOCKS_SHOWN));
-    shown.extend(locks);
-    shown.truncate(SHOWN_MAX);
-    shown
+    let (locks, mut chosen): (Vec<_>, Vec<_>) = fits.partition(|id| is_lock(*id));
+    chosen.truncate(MEASURED_MAX - locks.len().min(LOCKS_MEASURED));
+    chosen.extend(locks);
+    chosen.truncate(MEASURED_MAX);
+    chosen
 }
 
-fn first(case: &Case) -> Part {
-    let mut part = Part::new(match case.needs_lock() {
-        true => "First: it may be that you need no lock",
-        false => "First: you need no lock",
-    });
+fn recommendation(decision: &Decision) -> Part {
+    let Decision { advice, case, steps, .. } = decision;
+    let mut part = Part::new("Recommendation");
     part.evidence.extend(serde_json::to_value(case));
-    let lines = case.first().into_iter().chain(case.impossible());
-    let rows = lines.map(|line| vec![line.to_owned()]).collect();
-    let columns = ["what to do instead, and what no lock does"];
-    part.table(format!("Your case: {}", case.told()), &columns, rows);
+    part.evidence.extend(serde_json::to_value(advice));
+    let answers = steps.iter().map(|(question, answer)| [question.text, answer.label]);
+    let answers = answers.map(|row| row.map(str::to_owned).to_vec()).collect();
+    part.table(format!("Your case: {}", case.flags()), &["question", "answer"], answers);
+
+    let code = advice.code.lines().map(|line| vec![line.to_owned()]).collect();
+    let notes = [
+        ("Limit", advice.limit.clone()),
+        ("Note", advice.note.map(str::to_owned)),
+        ("Main risk", Some(format!("{} See docs/{}", advice.risk, advice.risk_page))),
+        ("More", Some(format!("docs/{}", advice.guide_page))),
+    ];
+    let notes = notes.into_iter().filter_map(|(label, text)| Some(vec![label.to_owned(), text?]));
+    let tables = [
+        Table::new("Code", &[advice.language], code),
+        Table::new("Limits and risks", &["topic", "advice"], notes.collect()),
+    ];
+    // On a terminal, the summary has these.
+    part.tables.extend(tables.map(|table| Table { is_detail: true, ..table }));
     part
 }
 
 fn fitting(rulings: &[(StrategyId, Ruling)]) -> Part {
-    let (mut why_so, mut fails) = (Vec::new(), Vec::new());
+    let (mut reasons, mut guarantees) = (Vec::new(), Vec::new());
     for (id, ruling) in rulings {
         let Ok(why) = ruling else { continue };
         let row = id.row();
         let kind = if is_lock(*id) { "lock" } else { "no lock" };
-        why_so.push([row.name, kind, why].map(str::to_owned).to_vec());
-        fails.push([row.name, &row.expected.to_string(), row.fails].map(str::to_owned).to_vec());
+        reasons.push([row.name, kind, why].map(str::to_owned).to_vec());
+        let expected = row.expected.description();
+        guarantees.push([row.name, expected, row.fails].map(str::to_owned).to_vec());
     }
-    let names: Vec<&str> = why_so.iter().map(|row| row[0].as_str()).collect();
-    let mut part = Part::new(match &names[..] {
-        [] => "Nothing fits".to_owned(),
-        names => format!("What fits, in this order: {}", names.join(", ")),
-    });
-    if !why_so.is_empty() {
-        let title = "Why; `locklab choose-ttl` measures which ttl fits your work";
-        part.table(title, &["strategy", "kind", "why it fits"], why_so);
-        part.table("What each promises", &["strategy", "expected", "how it fails"], fails);
+    if reasons.is_empty() {
+        return Part::new("No strategy fits");
     }
+    let mut part = Part::new("Strategies that fit, best first");
+    let title = "Reasons. To choose a TTL, run `locklab choose-ttl`";
+    part.table(title, &["strategy", "kind", "why it fits"], reasons);
+    part.table("Guarantees", &["strategy", "expected", "how it fails"], guarantees);
     part
 }
 
@@ -143,15 +222,24 @@ fn ruled_out(rulings: &[(StrategyId, Ruling)]) -> Part {
         let why = ruling.as_ref().err()?;
         Some(vec![id.row().name.to_owned(), why.clone()])
     });
-    let mut part = Part::new("What does not fit");
-    part.table("Why not", &["strategy", "why it does not fit"], rows.collect());
+    let mut part = Part::new("Strategies that do not fit");
+    part.table("Reasons", &["strategy", "why it does not fit"], rows.collect());
+    part
+}
+
+fn comparison(results: &[(StrategyId, Measurement)], fits: usize) -> Part {
+    let measured = results.iter().filter(|(_, it)| it.race.is_some()).count();
+    let mut part = Part::new(format!("Comparison ({measured} measured, {fits} fit)"));
+    let columns = ["strategy", "sold", "oversold", "sold/s", "p99 ms", "after a pause"];
+    let title = "A race, and a holder paused past its TTL. Below 100 sales, p99 is the maximum";
+    part.table(title, &columns, results.iter().map(|(lock, it)| row(*lock, it)).collect());
     part
 }
 
 /// The row of a measured strategy. "–" stands for what could not be measured.
-fn row(lock: StrategyId, seen: &Shown) -> Vec<String> {
+fn row(lock: StrategyId, measurement: &Measurement) -> Vec<String> {
     let unknown = || "–".to_owned();
-    let number = |of: fn(&Sample) -> String| seen.race.as_ref().map_or_else(unknown, of);
+    let number = |of: fn(&Sample) -> String| measurement.race.as_ref().map_or_else(unknown, of);
     let p99 = |it: &Sample| match sample::quantile(&it.waits_ms, 0.99) {
         it if it.is_finite() => format!("{it:.1}"),
         _ => "–".to_owned(),
@@ -162,11 +250,11 @@ fn row(lock: StrategyId, seen: &Shown) -> Vec<String> {
         number(|it| (it.oversold + it.lost_updates).to_string()),
         number(|it| format!("{:.0}", it.sold_per_s)),
         number(p99),
-        match seen.paused {
-            Some(CheckResult::Yes) => "sold once",
-            Some(CheckResult::No) => "NOT as promised",
-            Some(CheckResult::Unknown) => "?",
-            None => "not promised",
+        match measurement.paused {
+            Some(CheckResult::Yes) => "no oversell",
+            Some(CheckResult::No) => "FAIL",
+            Some(CheckResult::Unknown) => "not measured",
+            None => "no guarantee",
         }
         .to_owned(),
     ]

@@ -31,7 +31,7 @@ pub fn read_holds(text: &str) -> Result<Vec<f64>, String> {
 }
 
 pub use self::{
-    advise::{ONCE, choose},
+    advise::{ONCE, choose, decision},
     error::ScenarioError,
     harness::{
         progress::{Doing, ProgressHandle},
@@ -75,7 +75,7 @@ pub fn run<'a>(
             Scenario::Nemesis(args) => (&args.report, Box::pin(nemesis::run(config, args))),
             Scenario::Anomaly(args) => (&args.report, Box::pin(anomaly::run(config, args))),
             Scenario::Charge(args) => (&args.report, Box::pin(charge::run(config, args))),
-            Scenario::Advise(args) => (&args.report, Box::pin(advise::run(config, args))),
+            Scenario::Advise(args) => return advise::run(config, args).await,
             Scenario::ChooseTtl(args) => (&args.report, Box::pin(choose_ttl::run(config, args))),
         };
         tell(config, output, report).await

@@ -1,18 +1,19 @@
 //! `locklab advise`: its recommendations, lock-free strategies first, and their measurements.
 
+mod agreement;
+mod cases;
+mod run_once;
+mod snippets;
+mod sql_script;
 mod terminal;
+mod which_page;
 
-use std::{
-    fs::File,
-    io::{Read, Write},
-    process::{Command, Output, Stdio},
-};
+use std::process::{Command, Output};
 
-use nix::pty::openpty;
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, found, list, measured_by, output, read, refused},
+    binary::{command, found, list, measured, output, read, refused, text},
     sql_servers::Postgres,
 };
 
@@ -41,6 +42,10 @@ fn names(part: &Value) -> Vec<&str> {
     rows.iter().map(|row| row[0].as_str().unwrap()).collect()
 }
 
+fn answer(report: &Value) -> &str {
+    report["answer"].as_str().unwrap()
+}
+
 fn titles(report: &Value) -> Vec<&str> {
     list(report, "parts").iter().map(|part| part["title"].as_str().unwrap()).collect()
 }
@@ -54,7 +59,7 @@ async fn counter_gets_lock_free_advice() {
     let there = ["--processes", "many", "--have", "redis"];
     let report = report(&LOAD, &[case, there].concat()).await;
     let parts = list(&report, "parts");
-    assert_eq!(parts[0]["title"], "First: you need no lock");
+    assert!(answer(&report).starts_with("No lock needed: use one atomic update"));
     assert_eq!(names(&parts[1]), ["atomic", "optimistic", "queue", "fenced"]);
     assert!(names(&parts[2]).contains(&"safe"));
     let (side_by_side, shown) = parts[3..].split_last().unwrap();
@@ -68,7 +73,7 @@ async fn counter_gets_lock_free_advice() {
         assert!(pause["audit"]["ok"] == true && pause["audit"]["sold"] == 1, "{pause:#}");
     }
     for row in list(&list(side_by_side, "tables")[0], "rows") {
-        assert_eq!((&row[2], &row[5]), (&"0".into(), &"sold once".into()), "{row}");
+        assert_eq!((&row[2], &row[5]), (&"0".into(), &"no oversell".into()), "{row}");
     }
 }
 
@@ -82,7 +87,7 @@ async fn row_gets_database_advice_first() {
     let there = ["--have", "postgres", "--postgres-url", &postgres.url];
     let report = report(&LOAD, &[&case[..], &there].concat()).await;
     let parts = list(&report, "parts");
-    assert_eq!(parts[0]["title"], "First: you need no lock");
+    assert!(answer(&report).starts_with("No lock needed: use one atomic update"));
     let fits = ["postgres-atomic", "mutex", "postgres-row", "postgres-optimistic"];
     assert_eq!(names(&parts[1]), fits);
     let out = ["safe", "watchdog", "redlock", "postgres-advisory", "mysql-row"];
@@ -96,9 +101,8 @@ async fn external_resource_gets_no_guarantee() {
     let case = ["--change", "outside", "--double-sale", "forbidden", "--processes", "many"];
     let report = report(&LOAD, &case).await;
     let parts = list(&report, "parts");
-    assert_eq!(parts[0]["title"], "First: it may be that you need no lock");
-    assert!(names(&parts[0]).iter().any(|line| line.starts_with("No lock can guarantee it")));
-    assert_eq!(titles(&report)[1], "Nothing fits");
+    assert!(answer(&report).starts_with("A lock is not enough: use an outbox"));
+    assert_eq!(titles(&report)[1], "No strategy fits");
     let [.., control] = parts else { panic!("{report:#}") };
     assert!(
         list(control, "checks")[0]["claim"].as_str().unwrap().contains("stale write is accepted")
@@ -118,7 +122,7 @@ async fn long_work_needs_a_renewed_lease() {
     assert_eq!(names(&parts[1]), ["watchdog"]);
     assert!(["safe", "fenced"].iter().all(|name| names(&parts[2]).contains(name)));
     let title = titles(&report)[3];
-    assert!(title.contains("work of 20ms instead of 2s, 50 buyers instead of 500"), "{title}");
+    assert!(title.contains("work 20ms instead of 2s, 50 clients instead of 500"), "{title}");
     assert_eq!(list(&parts[3], "evidence").len(), 1, "it does not promise to survive a pause");
 }
 
@@ -129,95 +133,81 @@ async fn single_client_is_raced_against_a_second() {
     let load = ["--work", "1ms", "--worst", "10s", "--buyers", "1", "--have", "redis"];
     let report = report(&load, &case).await;
     let title = titles(&report)[3];
-    assert!(title.contains("scaled: 2 buyers instead of 1"), "{title}");
+    assert!(title.contains("scaled to 2 clients instead of 1"), "{title}");
 }
 
-/// A server that is not there: what needs it fits, is not measured, and how to get it is said.
+/// A strategy whose backend is down still fits. The report says how to measure it.
 #[tokio::test]
 #[ignore = "slow"]
 async fn missing_server_is_not_measured() {
-    let case = ["--change", "outside", "--double-sale", "annoying", "--processes", "many"];
-    let closed = ["--redlock-urls", "redis://127.0.0.1:1,redis://127.0.0.1:2,redis://127.0.0.1:3"];
-    let servers = ["--have", "redlock"];
-    let output = advise(&[&["--json"], &LOAD[..], &case, &servers, &closed].concat()).await;
-    let (code, report) = read(&output);
+    let case = ["--change", "outside", "--double-sale", "annoying", "--have", "etcd"];
+    let closed = ["--etcd-endpoints", "http://127.0.0.1:1"];
+    let (code, report) = read(&advise(&[&["--json"], &LOAD[..], &case, &closed].concat()).await);
     assert_eq!(code, 2, "{report:#}");
-    let [_, fitting, _, redlock, side_by_side] = list(&report, "parts") else {
-        panic!("{report:#}")
-    };
-    assert_eq!(names(fitting), ["redlock"]);
-    let check = &list(redlock, "checks")[0];
+    let [_, fitting, _, etcd, comparison] = list(&report, "parts") else { panic!("{report:#}") };
+    assert_eq!(names(fitting), ["etcd"]);
+    let check = &list(etcd, "checks")[0];
     assert_eq!(check["met"], "unknown");
-    assert!(check["seen"].as_str().unwrap().contains("--redlock-urls"), "{check:#}");
-    assert!(list(redlock, "evidence").is_empty());
-    assert_eq!(side_by_side["title"], "Side by side (measured: 0 of 1 that fit)");
-    assert_eq!(list(&list(side_by_side, "tables")[0], "rows")[0][3], "–");
+    assert!(check["seen"].as_str().unwrap().contains("--etcd-endpoints"), "{check:#}");
+    assert!(list(etcd, "evidence").is_empty());
+    assert_eq!(comparison["title"], "Comparison (0 measured, 1 fit)");
+    assert_eq!(list(&list(comparison, "tables")[0], "rows")[0][3], "–");
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn text_fits_a_terminal() {
-    let case = ["--change", "counter", "--double-sale", "annoying", "--processes", "one"];
-    let output = advise(&[&LOAD[..], &case, &["--have", "redis"]].concat()).await;
-    let text = String::from_utf8(output.stdout).unwrap();
-    assert!(text.starts_with("Choose `atomic`: ") && text.contains("First: you need no"), "{text}");
-    assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
+async fn summary_reports_the_test_of_its_advice() {
+    for (case, result) in [("counter", "Test: No oversell in "), ("outside", "Test: As expected")] {
+        let output = measured(patient(&["--change", case])).await;
+        let shown = text(&output.stdout);
+        assert!(output.status.success() && shown.contains(result), "{shown}");
+        assert!(shown.lines().count() <= 25, "{shown}");
+    }
 }
 
-/// Without a terminal nobody is asked: every flag that is missing is named, with what is valid.
-#[test]
-fn missing_flags_are_listed_without_a_terminal() {
-    let said = |arguments: &[&str]| refused(&[&["advise"], arguments].concat());
-    let all = said(&[]);
-    for flag in ["--work", "--worst", "--buyers", "--processes one|many", "counter|row|outside"] {
-        assert!(all.contains(flag), "{flag}: {all}");
+/// Without a `PATH`, no backend starts, and the advice is printed at once.
+#[tokio::test]
+async fn details_and_html_have_the_rest() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("advice.html");
+    let run = async |more: &[&str]| {
+        let mut command = patient(&[&["--change", "row"], more].concat());
+        command.env("PATH", "/nowhere");
+        text(&output(command).await.stdout)
+    };
+    let summary = run(&["--html", file.to_str().unwrap()]).await;
+    let (details, page) = (run(&["--details"]).await, std::fs::read_to_string(&file).unwrap());
+    assert!(!summary.contains("Strategies that") && details.starts_with(&summary), "{details}");
+    assert_eq!(details.matches("No lock needed").count(), 1, "{details}");
+    assert!(details.lines().all(|line| line.chars().count() <= 80), "{details}");
+    for part in ["UPDATE stock SET", "Main risk", "Strategies that fit", "that do not fit"] {
+        assert!(details.contains(part) && page.contains(part), "{part}: {details}\n{page}");
     }
-    let some = said(&[&LOAD[..], &["--change", "row", "--processes", "one"]].concat());
-    assert!(some.contains("--double-sale annoying|costly|forbidden"), "{some}");
-    assert!(!some.contains("--work"), "{some}");
-    let less = ["--work", "2s", "--worst", "1s", "--buyers", "1", "--change", "row"];
-    let less = said(&[&less[..], &["--double-sale", "costly", "--processes", "one"]].concat());
-    assert!(less.contains("--worst"), "{less}");
+}
+
+#[tokio::test]
+async fn payment_is_never_made_under_a_lock() {
+    let case = "--change row --double-sale forbidden --processes many --buyers 200 --work 300ms \
+                --worst 3s --work-when before-sale --failover no --have redis,postgres";
+    let mut command = patient(&case.split_whitespace().collect::<Vec<_>>());
+    command.env("PATH", "/nowhere");
+    let shown = text(&output(command).await.stdout).replace('\n', " ");
+    assert!(shown.starts_with("No lock needed: reserve the unit, then charge"), "{shown}");
+    for part in ["3.3 sales a second", "200 concurrent requests waits 60 s", "docs/charging.md"] {
+        assert!(shown.contains(part), "{part}: {shown}");
+    }
+}
+
+#[test]
+fn invalid_flags_are_explained() {
+    let said = |arguments: &[&str]| refused(&[&["advise"], arguments].concat());
+    let none = said(&[]);
+    for flags in ["  --change row --have mysql ", "  --change counter ", "  --change outside "] {
+        assert!(none.lines().any(|line| line.starts_with(flags)), "{flags}: {none}");
+    }
+    let less = said(&["--change", "row", "--work", "2s", "--worst", "1s"]);
+    assert!(less.contains("--worst (1s) must be at least --work (2s)"), "{less}");
+    assert!(said(&["--local-work", "--work-when", "once"]).contains("cannot be used with"));
     assert!(said(&["--change", "mail"]).contains("outside"));
     assert!(said(&["--have", "oracle"]).contains("zookeeper"));
-}
-
-/// On a terminal, whatever is missing is asked for, and nothing else.
-#[tokio::test]
-#[ignore = "slow"]
-async fn missing_flags_are_prompted_on_a_terminal() {
-    let case = ["--change", "counter", "--processes", "one", "--have", "redis"];
-    let load = ["--work", "1ms", "--buyers", "2", "--json"];
-    let mut command = command(&[&["advise"], &case[..], &load].concat());
-    let talk = move || {
-        let terminal = openpty(None, None).unwrap();
-        let (mut hears, says) = (File::from(terminal.master), terminal.slave);
-        command.env("TERM", "xterm").stdout(Stdio::piped());
-        command.stdin(says.try_clone().unwrap()).stderr(says);
-        let child = command.spawn().unwrap();
-        let mut seen = String::new();
-        for (question, answer) in [
-            ("longest", "500us\r"),
-            ("more", "\u{15}100ms\r"),
-            ("cost", "\r"),
-            ("after the sale", "\r"),
-            ("take over", "\r"),
-        ] {
-            let mut bytes = [0; 1_024];
-            while !seen.contains(question) {
-                let read = hears.read(&mut bytes).unwrap();
-                seen.push_str(&String::from_utf8_lossy(&bytes[..read]));
-            }
-            seen.clear();
-            hears.write_all(answer.as_bytes()).unwrap();
-        }
-        // Somebody has to read what is shown, or its writer waits.
-        std::thread::spawn(move || std::io::copy(&mut hears, &mut std::io::sink()));
-        child.wait_with_output().unwrap()
-    };
-    let output = tokio::task::spawn_blocking(move || measured_by(talk)).await.unwrap();
-    let (code, report) = read(&output);
-    assert_eq!(code, 0, "{report:#}");
-    let fits = names(&list(&report, "parts")[1]);
-    assert!(fits.starts_with(&["atomic"]) && fits.contains(&"safe"), "it only annoys: {fits:?}");
 }

@@ -1,8 +1,14 @@
-//! Interactive prompts for the flags of `locklab advise` that were not given.
+//! The dialogue of `locklab advise`: asks the questions that the flags leave open.
 
-use std::io::{self, ErrorKind, IsTerminal};
+use std::{
+    io::{self, ErrorKind, IsTerminal},
+    mem::discriminant,
+};
 
-use dialoguer::{FuzzySelect, Input, MultiSelect, console::Term};
+use dialoguer::{
+    Input, Select,
+    console::{Term, style, truncate_str},
+};
 use nix::sys::termios::{SetArg, Termios, tcgetattr, tcsetattr};
 use tokio::{
     task,
@@ -10,25 +16,14 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use super::rules::Case;
+use super::{
+    case::{Case, Flag, given_flags},
+    decision::Decision,
+    questions::{Answer, Question, RESOURCE, walk},
+    workload::{Figure, Workload},
+};
 use crate::ScenarioError;
-use locklab_cli::{AdviseArgs, Change, DoubleSale, Runs, Spread, Value, WANTING_MAX, values};
-use locklab_locks::duration::{DURATION_VALID, parse_flag};
-
-/// The questions. If there is no terminal, they explain the flags that are missing.
-const WORK: &str = "How long does the work between read and write take, typically?";
-const WORST: &str = "The longest that it may take, with pauses of the process?";
-const BUYERS: &str = "How many want the same thing at once?";
-const DOUBLE_SALE: &str = "What does it cost when two hold the lock at once?";
-const PROCESSES: &str = "In how many processes do they come?";
-const CHANGE: &str = "Where is what you change, such as your stock?";
-const WORK_WHEN: &str = "May the work be done after the sale?";
-const FAILOVER: &str = "May a replica take over when a server dies?";
-const SERVERS: &str = "What do you run, or would you? (space chooses, none means any)";
-
-/// The help text for the answer `?`.
-const HELP: &str = "the time from reading the stock to writing it: a payment takes 300ms to 3s, a \
-                    computation 1ms; if you do not know, say 100ms";
+use locklab_cli::{AdviseArgs, AdviseOptions};
 
 /// How long to wait for the SIGINT that a prompt raises on Ctrl-C.
 const SIGNAL_TIMEOUT: Duration = Duration::from_secs(5);
@@ -45,130 +40,102 @@ impl Drop for TerminalGuard {
     }
 }
 
-/// The case that the flags describe, with prompts for what they leave out, until `stop`.
-pub async fn case(args: &AdviseArgs, stop: &CancellationToken) -> Result<Case, ScenarioError> {
-    let missing = missing(args);
-    // With all required flags given, the run may be unattended: skip the optional prompts.
-    if missing.is_empty() {
-        return complete(args, false);
-    }
-    if !(io::stdin().is_terminal() && io::stderr().is_terminal()) {
-        let missing = missing.join("; ");
-        let why =
-            format!("there is no terminal to ask on, so it has to be said by flags: {missing}");
-        return Err(ScenarioError::Usage(why));
+/// Decides from the flags. On a terminal, asks the open questions, until `stop`.
+pub async fn decide(
+    args: &AdviseArgs,
+    options: &AdviseOptions,
+    stop: &CancellationToken,
+) -> Result<Decision, ScenarioError> {
+    let workload = Workload { work: args.work, worst: args.worst, buyers: args.buyers };
+    workload.validate().map_err(ScenarioError::Usage)?;
+    let case = Case::from_flags(args, options);
+    if is_scripted(args) || !(io::stdin().is_terminal() && io::stderr().is_terminal()) {
+        return match args.change {
+            Some(_) => Ok(Decision::from_case(case, &workload)),
+            None => Err(ScenarioError::Usage(no_terminal())),
+        };
     }
     let _guard = TerminalGuard(tcgetattr(io::stdin()).map_err(io::Error::from)?);
-    let args = args.clone();
-    let prompts = task::spawn_blocking(move || complete(&args, true));
+    let given: Vec<Flag> = given_flags(args, options).collect();
+    let prompts = task::spawn_blocking(move || interview(case, workload, &given));
     let answers = stop.run_until_cancelled(prompts).await;
     let answers = answers.ok_or_else(|| io::Error::from(ErrorKind::Interrupted))?;
-    let case = answers.map_err(io::Error::from)?;
-    if matches!(&case, Err(ScenarioError::System(error)) if error.kind() == ErrorKind::Interrupted)
-    {
-        // The signal decides the exit code, and may be handled after the prompt has returned.
-        time::timeout(SIGNAL_TIMEOUT, stop.cancelled()).await.ok();
-    }
-    case
-}
-
-/// Prompts for missing required flags, and with `asks` for optional ones too. Blocks.
-fn complete(args: &AdviseArgs, asks: bool) -> Result<Case, ScenarioError> {
-    let change = args.change.map_or_else(|| one(CHANGE, &values()), Ok)?;
-    let work = args.work.map_or_else(|| duration(WORK, Duration::ZERO), Ok)?;
-    let worst = args.worst.map_or_else(|| duration(WORST, work), Ok)?;
-    if worst < work {
-        let why =
-            format!("--worst {worst:?} is less than --work {work:?}: expected as much or more");
-        return Err(ScenarioError::Usage(why));
-    }
-    Ok(Case {
-        work,
-        worst,
-        ttl: args.ttl,
-        buyers: args.buyers.map_or_else(buyers, Ok)?,
-        double_sale: args.double_sale.map_or_else(|| one(DOUBLE_SALE, &values()), Ok)?,
-        processes: args.processes.map_or_else(|| one(PROCESSES, &values()), Ok)?,
-        change,
-        work_when: match args.work_when {
-            None if asks => one(WORK_WHEN, &values())?,
-            when => when.unwrap_or_default(),
-        },
-        failover: match args.failover {
-            None if asks => one(FAILOVER, &values())?,
-            failover => failover.unwrap_or_default(),
-        },
-        servers: match &args.have {
-            None if asks => several(SERVERS, &values())?,
-            have => have.clone().unwrap_or_default(),
+    match answers.map_err(io::Error::from)? {
+        Ok(decision) => Ok(decision),
+        Err(error) if error.kind() == ErrorKind::Interrupted => {
+            // The signal decides the exit code, and may be handled after the prompt has returned.
+            time::timeout(SIGNAL_TIMEOUT, stop.cancelled()).await.ok();
+            Err(error.into())
         }
-        .into_iter()
-        .map(Runs::backend)
-        .collect(),
-    })
+        Err(error) => Err(ScenarioError::Usage(format!("cannot read your answer: {error}"))),
+    }
 }
 
-/// The required flags that are missing, each with its question.
-fn missing(args: &AdviseArgs) -> Vec<String> {
-    let asked = [
-        (args.change.is_none(), flag("--change", &values::<Change>()), CHANGE),
-        (args.work.is_none(), "--work DURATION".to_owned(), WORK),
-        (args.worst.is_none(), "--worst DURATION".to_owned(), WORST),
-        (args.buyers.is_none(), "--buyers NUMBER".to_owned(), BUYERS),
-        (args.double_sale.is_none(), flag("--double-sale", &values::<DoubleSale>()), DOUBLE_SALE),
-        (args.processes.is_none(), flag("--processes", &values::<Spread>()), PROCESSES),
-    ];
-    let asked = asked.into_iter().filter(|(is_missing, ..)| *is_missing);
-    asked.map(|(_, flag, question)| format!("{flag} ({question})")).collect()
+/// Whether these six flags are all given. Scripts rely on them to suppress every prompt.
+fn is_scripted(args: &AdviseArgs) -> bool {
+    let has_workload = args.work.is_some() && args.worst.is_some() && args.buyers.is_some();
+    has_workload && args.change.is_some() && args.double_sale.is_some() && args.processes.is_some()
 }
 
-fn flag<T>(flag: &str, values: &[Value<T>]) -> String {
-    let names: Vec<&str> = values.iter().map(|value| value.name.as_str()).collect();
-    format!("{flag} {}", names.join("|"))
+fn no_terminal() -> String {
+    let lines = RESOURCE.answers.iter().map(|answer| {
+        let flags: Vec<String> = answer.flags.iter().map(Flag::to_string).collect();
+        format!("  {:32}{}\n", flags.join(" "), answer.label)
+    });
+    format!(
+        "cannot ask questions without a terminal. Say what you need to protect:\n{}\
+         `locklab advise --help` lists the flags for the other questions.",
+        lines.collect::<String>()
+    )
 }
 
-/// Asks for a duration of at least `least`.
-fn duration(question: &str, least: Duration) -> Result<Duration, ScenarioError> {
-    let check = |text: &String| match parse_flag(text) {
-        _ if text.trim() == "?" => Err(HELP.to_owned()),
-        Ok(it) if it < least => Err(format!("expected {least:?} or more")),
-        Ok(_) => Ok(()),
-        Err(error) => Err(error),
-    };
-    let prompt = format!("{question} ({DURATION_VALID})");
-    let text: String =
-        Input::new().with_prompt(prompt).validate_with(check).interact_text().map_err(unheard)?;
-    parse_flag(&text).map_err(ScenarioError::Usage)
+/// Asks the questions that no flag answers and, if there were any, the figures. Blocks.
+fn interview(mut case: Case, mut workload: Workload, given: &[Flag]) -> io::Result<Decision> {
+    let is_given = |flag: &Flag| given.iter().any(|it| discriminant(it) == discriminant(flag));
+    let mut has_asked = false;
+    let (steps, pattern) = walk(&mut case, |question| {
+        if question.answers.iter().filter_map(|answer| answer.flags.first()).any(is_given) {
+            return Ok(None);
+        }
+        has_asked = true;
+        select(question).map(Some)
+    })?;
+    for &figure in pattern.figures() {
+        if has_asked && !workload.has(figure) {
+            let mut defaults = case.clone();
+            workload.apply(&mut defaults);
+            input(figure, &figure.value(&defaults), &mut workload)?;
+        }
+    }
+    Ok(Decision::new(case, steps, pattern, &workload))
 }
 
-fn buyers() -> Result<u32, ScenarioError> {
-    let check = |number: &u32| {
-        let is_valid = (1..=WANTING_MAX).contains(number);
-        is_valid.then_some(()).ok_or_else(|| format!("expected 1 to {WANTING_MAX}"))
-    };
-    Input::new().with_prompt(BUYERS).validate_with(check).interact_text().map_err(unheard)
+/// Prints a question as plain text. dialoguer redraws its own prompts, and leaves a copy of one
+/// that wraps.
+fn print_question(term: &Term, question: &str) -> io::Result<()> {
+    term.write_line(&style(question).for_stderr().bold().to_string())
 }
 
-/// Asks for one of several values. Typed letters narrow the choice.
-fn one<T: Copy>(question: &str, values: &[Value<T>]) -> Result<T, ScenarioError> {
-    let menu = FuzzySelect::new().with_prompt(question).items(told(values)).default(0);
-    let chosen = menu.interact();
-    Ok(values[chosen.map_err(unheard)?].value)
+fn select(question: &Question) -> io::Result<&'static Answer> {
+    let term = Term::stderr();
+    print_question(&term, question.text)?;
+    // Items are redrawn too, so each must fit one line after its marker.
+    let width = usize::from(term.size().1).saturating_sub(3).max(8);
+    let labels = question.answers.iter().map(|answer| truncate_str(answer.label, width, "..."));
+    let answer = &question.answers[Select::new().items(labels).default(0).interact()?];
+    term.write_line(&format!("  {}\n", answer.label))?;
+    Ok(answer)
 }
 
-fn several<T: Copy>(question: &str, values: &[Value<T>]) -> Result<Vec<T>, ScenarioError> {
-    let chosen = MultiSelect::new().with_prompt(question).items(told(values)).interact();
-    Ok(chosen.map_err(unheard)?.into_iter().map(|index| values[index].value).collect())
-}
-
-fn told<T>(values: &[Value<T>]) -> Vec<String> {
-    values.iter().map(|value| format!("{}: {}", value.name, value.help)).collect()
-}
-
-/// The error if the user closed the terminal, or pressed Ctrl-C.
-fn unheard(dialoguer::Error::IO(error): dialoguer::Error) -> ScenarioError {
-    match error.kind() {
-        ErrorKind::Interrupted => error.into(),
-        _ => ScenarioError::Usage(format!("no answer: {error}")),
+fn input(figure: Figure, default: &str, workload: &mut Workload) -> io::Result<()> {
+    let term = Term::stderr();
+    print_question(&term, figure.question())?;
+    loop {
+        let prompt = Input::<String>::new().with_prompt("  Answer").default(default.to_owned());
+        let text = prompt.report(false).interact_text()?;
+        match workload.set(figure, &text) {
+            Ok(()) => return term.write_line(&format!("  {}\n", text.trim())),
+            Err(error) => term.write_line(&format!("  {text:?} is invalid: {error}"))?,
+        }
     }
 }

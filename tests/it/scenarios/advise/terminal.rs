@@ -40,7 +40,6 @@ struct Terminal {
 }
 
 impl Terminal {
-    /// Prompts use standard error, and reports standard output: only one goes to the terminal.
     fn run(columns: u16, arguments: &[&str]) -> Self {
         let size = Winsize { ws_row: 24, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0 };
         let pty = openpty(&size, None).unwrap();
@@ -48,7 +47,8 @@ impl Terminal {
         let mut command = Command::from(command(arguments));
         command.env("TERM", "xterm").env("NO_COLOR", "1").kill_on_drop(true).stdin(device());
         match arguments[0] {
-            "advise" => command.stderr(device()).stdout(Stdio::null()),
+            // Without a `PATH`, no backend starts, and the advice is printed at once.
+            "advise" => command.env("PATH", "/nowhere").stderr(device()).stdout(device()),
             _ => command.stdout(device()).stderr(Stdio::null()),
         };
         let child = command.spawn().unwrap();
@@ -68,6 +68,12 @@ impl Terminal {
         !flags.contains(LocalFlags::ECHO | LocalFlags::ICANON)
     }
 
+    /// Types `keys` once the program shows `prompt` and reads the keyboard.
+    async fn answer(&mut self, prompt: &str, keys: &str) {
+        until(prompt, async || text(&self.screen.lock()).contains(prompt) && self.is_raw()).await;
+        self.keyboard.write_all(keys.as_bytes()).unwrap();
+    }
+
     /// The exit code, and everything that the program has written.
     async fn finish(&mut self) -> (Option<i32>, String) {
         let status = timeout(Duration::from_secs(120), self.child.wait()).await.unwrap().unwrap();
@@ -79,13 +85,15 @@ impl Terminal {
 
 #[tokio::test]
 async fn every_interrupted_prompt_restores_the_terminal() {
-    let all_but_have = "--change=row --work=1ms --worst=1ms --buyers=2 --double-sale=costly \
-                        --work-when=after-sale --failover=no";
-    // A menu, a line of text, and a multiple choice, which needs an answer before it.
+    // A menu, and a line of text, which needs an answer before it.
     for (flags, keys, question) in [
-        ("", "", "Where is what"),
-        ("--change=row", "", "How long"),
-        (all_but_have, "\r", "space chooses"),
+        ("", "", "What do you need"),
+        (
+            "--work-when=once",
+            "
+",
+            "Answer [300ms]",
+        ),
     ] {
         for signal in [Signal::SIGINT, Signal::SIGTERM] {
             let arguments: Vec<_> =
@@ -108,6 +116,33 @@ async fn every_interrupted_prompt_restores_the_terminal() {
             assert!(!terminal.is_raw(), "{case}");
             assert_eq!(code, Some(128 + signal as i32), "{case}");
         }
+    }
+}
+
+/// Each question is written once, so a narrow terminal shows no leftover copies.
+#[tokio::test]
+async fn dialogue_has_defaults_and_explains_invalid_answers() {
+    let mut terminal = Terminal::run(40, &["advise", "--work-when=before-sale"]);
+    terminal.answer("Stock in MySQL", "\r").await;
+    terminal.answer("Answer [300ms]", "\r").await;
+    terminal.answer("Answer [20]", "many\r").await;
+    terminal.answer("expected a whole number from 1 to", "200\r").await;
+    let (_, screen) = terminal.finish().await;
+    for question in ["What do you need to protect?", "How long does that work take?"] {
+        assert_eq!(screen.matches(question).count(), 1, "{screen}");
+    }
+    assert!(!screen.contains("What happens") && !screen.contains("?:"), "{screen}");
+    let screen = screen.replace("\r\n", " ");
+    assert!(screen.contains("3.3 sales a second") && screen.contains("waits 60 s"), "{screen}");
+}
+
+#[tokio::test]
+async fn flags_that_answer_every_question_skip_the_dialogue() {
+    let six = "--change=row --work=1 --worst=1 --buyers=2 --double-sale=costly --processes=one";
+    for flags in [six, "--change=row --work-when=before-sale"] {
+        let arguments: Vec<_> = ["advise"].into_iter().chain(flags.split(' ')).collect();
+        let (_, screen) = Terminal::run(80, &arguments).finish().await;
+        assert!(screen.contains("No lock needed") && !screen.contains("What "), "{screen}");
     }
 }
 

@@ -1,181 +1,204 @@
-//! Tests of the rules on typical cases.
+//! Tests of the advice and the rulings, on typical cases and on every combination of flags.
 
+use tokio::time::Duration;
 use tokio_util::sync::CancellationToken;
 
 use super::*;
-use crate::advise::prompts;
-use locklab_cli::Scenario;
+use crate::advise::{prompts, summary, workload::Workload};
+use locklab_cli::{AdviseOptions, Failover, Scenario, WorkWhen};
 
 fn case(change: Change, double_sale: DoubleSale) -> Case {
-    Case {
-        work: Duration::from_millis(5),
-        worst: Duration::from_secs(1),
-        ttl: Duration::from_secs(5),
-        buyers: 8,
-        double_sale,
-        processes: Spread::Many,
-        change,
-        work_when: WorkWhen::AfterSale,
-        failover: Failover::No,
-        servers: Vec::new(),
-    }
+    let (work, worst) = (Duration::from_millis(5), Duration::from_secs(1));
+    Case { work, worst, buyers: 8, double_sale, change, ..Case::default() }
 }
 
-/// The names of the strategies that fit, in order: those without a lock, and the locks.
-fn admissible(case: &Case) -> (Vec<&'static str>, Vec<&'static str>) {
-    let fits = case.rulings().into_iter().filter(|(_, ruling)| ruling.is_ok()).map(|(id, _)| id);
-    let (locks, instead): (Vec<_>, Vec<_>) = fits.partition(|id| is_lock(*id));
+fn decide(case: &Case) -> Decision {
+    let Case { work, worst, buyers, .. } = *case;
+    let workload = Workload { work: Some(work), worst: Some(worst), buyers: Some(buyers) };
+    Decision::from_case(case.clone(), &workload)
+}
+
+/// The names of the strategies that fit, in order: those without a lock service, and the locks.
+fn fitting(case: &Case) -> (Vec<&'static str>, Vec<&'static str>) {
+    let fits = rulings(&decide(case)).into_iter().filter(|(_, it)| it.is_ok()).map(|(id, _)| id);
+    let (locks, others): (Vec<_>, Vec<_>) = fits.partition(|id| is_lock(*id));
     let names = |ids: Vec<StrategyId>| ids.into_iter().map(|id| id.row().name).collect();
-    (names(instead), names(locks))
+    (names(others), names(locks))
 }
 
-/// Why a strategy does not fit.
+fn ruling_on(case: &Case, name: &str) -> Ruling {
+    rulings(&decide(case)).into_iter().find(|(id, _)| id.row().name == name).unwrap().1
+}
+
 #[track_caller]
-fn out(case: &Case, name: &str) -> String {
-    let ruling = case.rulings().into_iter().find(|(id, _)| id.row().name == name).unwrap().1;
-    ruling.expect_err(name)
+fn rejection(case: &Case, name: &str) -> String {
+    ruling_on(case, name).expect_err(name)
 }
 
-#[test]
-fn a_counter_needs_one_step_and_no_lock() {
-    for double_sale in [DoubleSale::Annoying, DoubleSale::Costly, DoubleSale::Forbidden] {
-        let case = case(Change::Counter, double_sale);
-        assert!(case.first()[0].contains("needs no lock"));
-        assert_eq!(admissible(&case).0[..2], ["atomic", "postgres-atomic"]);
-        assert!(case.impossible().is_none());
+/// Every combination of the flags that select advice, with a light and a heavy workload.
+fn all_cases() -> Vec<Case> {
+    fn vary<T: Copy>(cases: &[Case], values: &[T], set: impl Fn(&mut Case, T)) -> Vec<Case> {
+        let pairs = cases.iter().flat_map(|case| values.iter().map(move |it| (case.clone(), *it)));
+        let set = |(mut case, value): (Case, T)| {
+            set(&mut case, value);
+            case
+        };
+        pairs.map(set).collect()
     }
+    use {Backend::*, DoubleSale::*, WorkWhen::*};
+    let kinds = [Change::Counter, Change::Row].map(|change| {
+        [(AfterSale, false), (BeforeSale, false), (BeforeSale, true), (Once, false)].map(
+            |(work_when, local_work)| Case { work_when, local_work, ..case(change, Forbidden) },
+        )
+    });
+    let jobs = [Target::Api, Target::Database, Target::Storage]
+        .map(|target| Case { target, ..case(Change::Outside, Forbidden) });
+    let cases = [kinds.as_flattened(), &jobs].concat();
+    let cases = vary(&cases, &[Annoying, Costly, Forbidden], |case, it| case.double_sale = it);
+    let cases = vary(&cases, &[Spread::One, Spread::Many], |case, it| case.processes = it);
+    let cases = vary(&cases, &[Failover::No, Failover::Yes], |case, it| case.failover = it);
+    let cases = vary(&cases, &[(5, 8), (123_456, 1_000_000)], |case, (millis, buyers)| {
+        let work = Duration::from_millis(millis);
+        (case.work, case.worst, case.buyers) = (work, 10 * work, buyers);
+    });
+    let servers: [&[Backend]; 8] =
+        [&[], &[Redis], &[Redlock], &[Etcd], &[ZooKeeper], &[Postgres], &[MySql], &[Redis, MySql]];
+    vary(&cases, &servers, |case, it| case.servers = it.to_vec())
 }
 
 #[test]
-fn one_step_is_no_answer_where_the_sale_depends_on_the_work() {
-    let after = case(Change::Counter, DoubleSale::Forbidden);
-    assert!(after.answer(&after.rulings()).starts_with("Choose `atomic`: "));
-    let before = Case { work_when: WorkWhen::BeforeSale, ..after };
-    assert!(admissible(&before).0.iter().all(|name| !name.ends_with("atomic")));
-    assert!(out(&before, "atomic").contains("only come after the sale"));
-    assert!(before.answer(&before.rulings()).starts_with("Choose `optimistic`: "));
-    let once = Case { work_when: WorkWhen::Once, ..before };
-    assert!(once.answer(&once.rulings()).contains(ONCE), "nothing guarantees that");
-}
-
-#[test]
-fn a_row_is_guarded_where_it_is() {
-    let case = case(Change::Row, DoubleSale::Forbidden);
-    let (instead, locks) = admissible(&case);
-    assert!(instead[0].ends_with("-atomic"), "{instead:?}");
-    for name in instead {
-        let row = name.parse::<StrategyId>().unwrap().row();
-        assert!(row.family == Family::LockFree && row.store != Store::Redis, "{name}");
-    }
-    assert_eq!(locks, ["layered", "fenced", "etcd", "zookeeper"]);
-    assert!(out(&case, "atomic").contains("the row is in a database"));
-    for lock in ["safe", "watchdog", "redlock", "postgres-advisory", "mysql-lock"] {
-        assert!(out(&case, lock).contains("needs fencing or layers"), "{lock}");
-    }
-}
-
-#[test]
-fn no_lock_guarantees_what_is_outside() {
-    let case = case(Change::Outside, DoubleSale::Forbidden);
-    assert_eq!(admissible(&case), (vec![], vec![]));
-    assert!(case.impossible().unwrap().starts_with("No lock can guarantee it"));
-    assert!(case.answer(&case.rulings()).starts_with("No strategy fits. No lock can guarantee"));
-    assert!(out(&case, "etcd").contains("nobody refuses the late one"));
-    let costly = Case { double_sale: DoubleSale::Costly, ..case };
-    let nearest = ["watchdog", "etcd", "zookeeper", "postgres-advisory", "mysql-lock"];
-    assert_eq!(admissible(&costly), (vec![], nearest.to_vec()));
-    assert!(costly.impossible().is_some(), "as near as a lock comes is no guarantee");
-}
-
-#[test]
-fn a_redis_that_fails_over_is_no_guarantee() {
-    let stays = case(Change::Counter, DoubleSale::Forbidden);
-    assert!(stays.answer(&stays.rulings()).ends_with("ask again with --failover=yes."));
-    let case = Case { failover: Failover::Yes, ..stays };
-    let (instead, locks) = admissible(&case);
-    assert!(instead.iter().all(|name| !["atomic", "optimistic", "queue"].contains(name)));
-    assert_eq!((instead[0], locks), ("postgres-atomic", vec!["etcd", "zookeeper", "layered"]));
-    for name in ["atomic", "fenced"] {
-        assert!(out(&case, name).contains("no setting rules that out"), "{name}");
-    }
-    assert!(case.answer(&case.rulings()).contains("have a standby of the database confirm"));
-    assert!(case.first().iter().any(|line| line.contains("Redis has no setting")));
-    // Nothing fits who has nothing else. What can be repaired may be risked, and is named.
-    let only_redis = Case { servers: vec![Backend::Redis], ..case };
-    assert_eq!(admissible(&only_redis), (vec![], vec![]));
-    let costly = Case { double_sale: DoubleSale::Costly, ..only_redis };
-    assert!(costly.answer(&costly.rulings()).contains("a failover of its redis may forget"));
-    let annoying = Case { double_sale: DoubleSale::Annoying, ..costly };
-    assert!(!annoying.answer(&annoying.rulings()).contains("failover"));
-}
-
-#[test]
-fn a_mutex_is_enough_for_one_process_and_for_no_more() {
-    let case = Case { processes: Spread::One, ..case(Change::Outside, DoubleSale::Forbidden) };
-    assert_eq!(admissible(&case), (vec!["mutex"], vec![]));
-    assert!(case.impossible().is_none());
-    assert!(case.first().iter().any(|line| line.contains("`mutex`")));
-    let many = Case { processes: Spread::Many, ..case };
-    assert!(out(&many, "mutex").contains("other processes"));
-}
-
-#[test]
-fn a_lease_that_is_not_renewed_must_outlast_the_work() {
-    let short = case(Change::Outside, DoubleSale::Annoying);
-    assert!(["safe", "redlock", "fenced"].iter().all(|it| admissible(&short).1.contains(it)));
-    let long = Case { worst: short.ttl, ..short };
-    for lock in ["safe", "redlock", "fenced"] {
-        assert!(out(&long, lock).contains("may take 5s"), "{lock}");
-    }
-    assert!(admissible(&long).1.contains(&"watchdog"));
-    // After 20 ttls, the work is cancelled even then.
-    let longer = Case { worst: 20 * long.ttl, ..long.clone() };
-    let [told, warned] = [&long, &longer].map(|case| case.answer(&case.rulings()));
-    assert!(told.starts_with("Choose `watchdog`: ") && !told.contains("cancelled"), "{told}");
-    assert!(warned.contains("20 ttls at most, 100s, and longer work is cancelled"), "{warned}");
-    let counter = Case { change: Change::Counter, ..long };
-    assert!(admissible(&counter).1.contains(&"fenced"), "the store refuses it");
-}
-
-#[test]
-fn only_available_backends_are_recommended() {
-    let servers = vec![Backend::Postgres];
-    let case = Case { servers, ..case(Change::Row, DoubleSale::Costly) };
-    let (instead, locks) = admissible(&case);
-    assert_eq!(instead, ["postgres-atomic", "postgres-row", "postgres-optimistic"]);
-    assert!(locks.is_empty());
-    assert_eq!(out(&case, "layered"), "you do not run redis");
-    assert_eq!(out(&case, "mysql-row"), "you do not run mysql");
-    let unnamed = Case { servers: vec![Backend::Redis], ..case.clone() };
-    assert_eq!(admissible(&unnamed).0[..2], ["postgres-atomic", "mysql-atomic"], "it has a row");
-    let etcd = Case { servers: vec![Backend::Etcd], change: Change::Outside, ..case };
-    assert_eq!(admissible(&etcd).1, ["etcd"], "its lock guards whatever one wants");
-    // With other servers, it could be done.
-    let redlock = Case { servers: vec![Backend::Redlock], change: Change::Counter, ..etcd };
-    assert!(redlock.answer(&redlock.rulings()).contains("needs only the servers in --have"));
-}
-
-#[test]
-fn unsafe_strategies_are_never_recommended() {
-    for change in [Change::Counter, Change::Row, Change::Outside] {
-        for double_sale in [DoubleSale::Annoying, DoubleSale::Costly, DoubleSale::Forbidden] {
-            let case = Case { processes: Spread::One, ..case(change, double_sale) };
-            assert!(out(&case, "none").contains("oversells"));
-            assert!(out(&case, "naive").contains("stuck for ever"));
+fn rulings_agree_with_the_advice() {
+    for case in all_cases() {
+        let decision = decide(&case);
+        let Some(strategy) = decision.advice.strategy else {
+            assert!(case.is_job() && case.is_duplicate_harmful(), "{case:?}");
+            continue;
+        };
+        let row = strategy.row();
+        assert!(!case.calls_service() || is_atomic(row), "a lock during a call: {case:?}");
+        let is_trivial = case.processes == Spread::One && !case.is_duplicate_harmful();
+        assert!(strategy != StrategyId::Mutex || is_trivial, "{case:?}");
+        // Advice to move the stock, or to add a backend, is about another case.
+        let is_moved = !case.is_job() && row.store != case.store();
+        if !is_moved && case.has(row.backend) {
+            let (first, ruling) = rulings(&decision).remove(0);
+            assert!(first == strategy && ruling.is_ok(), "{}: {case:?}", row.name);
         }
     }
 }
 
-/// Whoever copies the flags from a report gets the advice on the same case.
+#[test]
+fn every_summary_fits_one_screen() {
+    for case in all_cases() {
+        let text = summary::render(&decide(&case), "one line", 80);
+        let text = dialoguer::console::strip_ansi_codes(&text);
+        assert!(text.lines().count() <= 25, "{text}");
+        assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
+    }
+}
+
+#[test]
+fn local_work_needs_a_read_before_the_write() {
+    let after = case(Change::Counter, DoubleSale::Forbidden);
+    assert_eq!(fitting(&after).0[..2], ["atomic", "postgres-atomic"]);
+    let local = Case { work_when: WorkWhen::BeforeSale, local_work: true, ..after };
+    assert!(fitting(&local).0.iter().all(|name| !name.ends_with("atomic")));
+    assert_eq!(fitting(&local).0[0], "optimistic");
+}
+
+#[test]
+fn no_lock_fits_a_payment() {
+    let case = Case { work_when: WorkWhen::BeforeSale, ..case(Change::Row, DoubleSale::Costly) };
+    assert_eq!(fitting(&case), (vec!["postgres-atomic", "mysql-atomic"], vec![]));
+}
+
+#[test]
+fn a_row_is_protected_in_its_database() {
+    let case = case(Change::Row, DoubleSale::Forbidden);
+    let (others, locks) = fitting(&case);
+    for name in others {
+        let row = name.parse::<StrategyId>().unwrap().row();
+        assert!(row.family == Family::LockFree && row.store != Store::Redis, "{name}");
+    }
+    assert_eq!(locks, ["layered", "fenced", "etcd", "zookeeper"]);
+    assert!(rejection(&case, "atomic").contains("the row is in a database"));
+    for lock in ["safe", "watchdog", "redlock", "postgres-advisory", "mysql-lock"] {
+        assert!(rejection(&case, lock).contains("needs fencing tokens"), "{lock}");
+    }
+}
+
+#[test]
+fn no_lock_protects_an_external_api() {
+    let case = case(Change::Outside, DoubleSale::Forbidden);
+    assert_eq!(fitting(&case), (vec![], vec![]));
+    assert!(rejection(&case, "etcd").contains("nothing rejects the stale write"));
+    assert_eq!(fitting(&Case { processes: Spread::One, ..case.clone() }), (vec![], vec![]));
+    let costly = Case { double_sale: DoubleSale::Costly, ..case };
+    let best_effort = ["watchdog", "etcd", "zookeeper", "postgres-advisory", "mysql-lock"];
+    assert_eq!(fitting(&costly), (vec![], best_effort.to_vec()));
+    assert!(decide(&costly).advice.headline.contains("outbox"));
+}
+
+#[test]
+fn a_redis_that_fails_over_is_no_guarantee() {
+    let case = Case { failover: Failover::Yes, ..case(Change::Counter, DoubleSale::Forbidden) };
+    let (others, locks) = fitting(&case);
+    assert!(others.iter().all(|name| !["atomic", "optimistic", "queue"].contains(name)));
+    assert_eq!((others[0], locks), ("postgres-atomic", vec!["etcd", "zookeeper", "layered"]));
+    let only_redis = Case { servers: vec![Backend::Redis], ..case };
+    assert_eq!(fitting(&only_redis), (vec![], vec![]));
+    let costly = Case { double_sale: DoubleSale::Costly, ..only_redis };
+    assert!(ruling_on(&costly, "atomic").unwrap().contains("reconcile"));
+    let annoying = Case { double_sale: DoubleSale::Annoying, ..costly };
+    assert_eq!(decide(&annoying).advice.strategy, Some(StrategyId::Atomic));
+}
+
+#[test]
+fn a_fixed_ttl_must_outlast_the_work() {
+    let short = case(Change::Outside, DoubleSale::Annoying);
+    assert_eq!(fitting(&short).1[0], "safe");
+    let long = Case { worst: short.ttl, ..short };
+    for lock in ["safe", "redlock", "fenced"] {
+        assert!(rejection(&long, lock).contains("can take 5s"), "{lock}");
+    }
+    assert_eq!(fitting(&long).1[0], "watchdog");
+    let longer = Case { worst: 20 * long.ttl, ..long.clone() };
+    assert!(!ruling_on(&long, "watchdog").unwrap().contains("cancels"));
+    assert!(ruling_on(&longer, "watchdog").unwrap().contains("at most 20 TTLs (100s)"));
+    let counter = Case { change: Change::Counter, ..long };
+    assert!(fitting(&counter).1.contains(&"fenced"), "the store rejects a stale write");
+}
+
+#[test]
+fn only_available_backends_fit() {
+    let case = Case { servers: vec![Backend::Postgres], ..case(Change::Row, DoubleSale::Costly) };
+    let postgres = vec!["postgres-atomic", "postgres-row", "postgres-optimistic"];
+    assert_eq!(fitting(&case), (postgres, vec![]));
+    assert_eq!(rejection(&case, "layered"), "--have does not list redis.");
+    let unlisted = Case { servers: vec![Backend::Redis], ..case.clone() };
+    assert_eq!(fitting(&unlisted).0[0], "postgres-atomic", "a row implies a database");
+    let etcd = Case { servers: vec![Backend::Etcd], change: Change::Outside, ..case };
+    assert_eq!(fitting(&etcd).1, ["etcd"]);
+}
+
+#[test]
+fn unsafe_strategies_never_fit() {
+    for case in all_cases().iter().step_by(8) {
+        assert!(["none", "naive"].iter().all(|name| rejection(case, name).contains("oversell")));
+    }
+}
+
+/// The flags that a report prints describe the same case.
 #[tokio::test]
 async fn case_round_trips_through_flags() {
     let servers = vec![Backend::Redis, Backend::ZooKeeper];
     let (work, worst) = (Duration::ZERO, Duration::from_micros(1_500));
     let case = Case { work, worst, servers, ..case(Change::Row, DoubleSale::Costly) };
-    let told = format!("advise {}", case.told());
-    let words: Vec<String> = told.split(' ').map(str::to_owned).collect();
-    let asked = Scenario::parse(&words);
-    let Ok(Scenario::Advise(args)) = asked else { panic!("{told}: {asked:?}") };
-    let read = prompts::case(&args, &CancellationToken::new()).await.unwrap();
-    assert_eq!(format!("{read:?}"), format!("{case:?}"));
+    let command = format!("advise {}", case.flags());
+    let words: Vec<String> = command.split(' ').map(str::to_owned).collect();
+    let parsed = Scenario::parse(&words);
+    let Ok(Scenario::Advise(args)) = parsed else { panic!("{command}: {parsed:?}") };
+    let (options, stop) = (AdviseOptions::default(), CancellationToken::new());
+    let decision = prompts::decide(&args, &options, &stop).await.unwrap();
+    assert_eq!(format!("{:?}", decision.case), format!("{case:?}"));
 }

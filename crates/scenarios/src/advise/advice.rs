@@ -1,0 +1,361 @@
+//! The advice at each leaf of the decision tree: what to use, its code, and its main risk.
+
+use serde::Serialize;
+use tokio::time::Duration;
+
+use super::{
+    case::Case,
+    questions::Pattern,
+    snippets::{self, Snippet},
+    workload::{longest_wait, serial_limit},
+};
+use locklab_shop::strategy::{
+    StrategyId,
+    server::{Backend, Store},
+};
+
+/// Why an irreversible call needs an outbox, whichever lock protects it.
+pub const ONCE: &str = "A process can crash between the call and the sale, so no lock prevents a \
+                        duplicate call. Record the call in the same atomic step as the sale, and \
+                        send it afterwards with an idempotency key.";
+
+/// A queue for one product that takes longer than this to drain gets a warning.
+const WAIT_MAX: Duration = Duration::from_secs(1);
+
+/// A recommendation. In its texts, backticks mark code.
+#[derive(Debug, Clone, Serialize)]
+#[non_exhaustive]
+pub struct Advice {
+    /// What to use, without a full stop.
+    pub headline: &'static str,
+    /// Why that works.
+    pub reason: &'static str,
+    /// The strategy that implements it. `None` if no strategy solves the problem.
+    pub strategy: Option<StrategyId>,
+    /// The language of the code, as Markdown names it.
+    pub language: &'static str,
+    /// The code to copy.
+    pub code: String,
+    /// The throughput limit for the user's figures.
+    pub limit: Option<String>,
+    /// What the user's figures or backends make necessary in addition.
+    pub note: Option<&'static str>,
+    /// The most likely way to fail.
+    pub risk: &'static str,
+    /// The page in `docs/` that treats this risk.
+    pub risk_page: &'static str,
+    /// The page in `docs/` that explains the recommendation.
+    pub guide_page: &'static str,
+}
+
+/// A risk, and the page that treats it.
+type Risk = (&'static str, &'static str);
+
+const POSTGRES_FAILOVER: Risk = (
+    "A failover to an asynchronous replica can lose a confirmed sale, and the unit is sold again. \
+     Set `synchronous_standby_names`.",
+    "failover.md#postgresql",
+);
+const MYSQL_FAILOVER: Risk = (
+    "A failover to an asynchronous replica can lose a confirmed sale, and the unit is sold again. \
+     Use semisynchronous or group replication.",
+    "failover.md#lost-sales",
+);
+const REDIS_DATA_LOSS: Risk = (
+    "Redis can lose its latest writes in a crash or failover, and those units are sold again. \
+     Where money is at stake, keep the stock in a database.",
+    "failover.md#lost-sales",
+);
+const POOL_EXHAUSTION: Risk = (
+    "Each waiting request occupies a connection, so one hot row can exhaust the pool for all \
+     products. Set a lock timeout.",
+    "choosing.md#database-locks",
+);
+const CONFLICTS: Risk = (
+    "On a hot key, most attempts conflict and repeat their work. If the logic fits in a Lua \
+     script, use that instead.",
+    "choosing.md#database-locks",
+);
+const ABANDONED_RESERVATION: Risk = (
+    "A crash or an abandoned order leaves a unit reserved. Expire reservations, and ask the \
+     payment provider before you release one.",
+    "charging.md",
+);
+const NO_IDEMPOTENCY: Risk = (
+    "If the API ignores idempotency keys, or has expired yours, a retry repeats the call. In that \
+     case, look up the outcome before you retry.",
+    "run-once.md#pitfalls",
+);
+const RUN_ID: Risk = (
+    "Two processes that compute different run IDs both run. Derive the ID from the scheduled \
+     time, not from the current time.",
+    "run-once.md#pitfalls",
+);
+const LATE_STARTER: Risk = (
+    "A process that starts after the release gets a valid token, and repeats the job. Record each \
+     finished run in the same storage.",
+    "run-once.md#why-a-lock-is-not-enough",
+);
+const EXPIRY: Risk = (
+    "The job runs twice if it outlasts the TTL, if Redis fails over, or if another process starts \
+     after the release.",
+    "run-once.md#why-a-lock-is-not-enough",
+);
+const PAUSE: Risk = (
+    "The job runs twice if its process pauses until the lock expires, or if another process starts \
+     after the release.",
+    "run-once.md#why-a-lock-is-not-enough",
+);
+const CONNECTION_LOSS: Risk = (
+    "If the connection drops, the lock is released while the job still runs. It does not work \
+     behind a pooler in transaction mode.",
+    "choosing.md#database-locks",
+);
+const SECOND_PROCESS: Risk = (
+    "A second process ignores the mutex. One server with PHP-FPM, gunicorn workers or a rolling \
+     deploy already runs several.",
+    "choosing.md#alternatives-to-a-lock",
+);
+
+impl Advice {
+    pub(super) fn new(pattern: Pattern, case: &Case) -> Self {
+        match pattern {
+            Pattern::AtomicUpdate => atomic_update(case),
+            Pattern::ReadModifyWrite => read_modify_write(case),
+            Pattern::Reservation => reservation(case),
+            Pattern::SaleWithOutbox => sale_with_outbox(case),
+            Pattern::DurableStore => durable_store(case),
+            Pattern::JobOutbox => advice(
+                "A lock is not enough: use an outbox and an idempotency key",
+                "An external API cannot reject a stale lock holder, and a process that starts late \
+                 repeats the job. Insert a unique row per run, and record each call in the same \
+                 transaction. Keep a lock only to save duplicate work.",
+                None,
+                snippets::JOB_OUTBOX,
+                NO_IDEMPOTENCY,
+                "run-once.md",
+            ),
+            Pattern::UniqueRun => advice(
+                "No lock needed: insert a unique row per run",
+                "The primary key rejects a second run, whether it is concurrent or late. After a \
+                 crash, the row is rolled back with the job's writes, so a retry succeeds.",
+                None,
+                snippets::UNIQUE_RUN,
+                RUN_ID,
+                "run-once.md",
+            ),
+            Pattern::Fencing => fencing(case),
+            Pattern::RedisLock => redis_lock(case),
+            Pattern::AdvisoryLock => advisory_lock(case),
+            Pattern::ConsensusLock => consensus_lock(case),
+            Pattern::Mutex => advice(
+                "An in-process mutex is enough",
+                "With exactly one process, only its own threads and tasks can overlap. A mutex \
+                 needs no server and no network round trip.",
+                Some(StrategyId::Mutex),
+                snippets::MUTEX,
+                SECOND_PROCESS,
+                "choosing.md",
+            ),
+        }
+    }
+
+    /// The headline with its strategy, as a sentence.
+    pub(super) fn sentence(&self) -> String {
+        match self.strategy {
+            Some(id) => format!("{} (`{}`).", self.headline, id.row().name),
+            None => format!("{}.", self.headline),
+        }
+    }
+}
+
+fn advice(
+    headline: &'static str,
+    reason: &'static str,
+    strategy: Option<StrategyId>,
+    (language, code): Snippet,
+    (risk, risk_page): Risk,
+    guide_page: &'static str,
+) -> Advice {
+    let (code, limit, note) = (code.to_owned(), None, None);
+    Advice { headline, reason, strategy, language, code, limit, note, risk, risk_page, guide_page }
+}
+
+/// The strategy that checks and updates this store in one step, and how it can lose a sale.
+fn atomic(store: Store) -> (StrategyId, Risk) {
+    match store {
+        Store::Postgres => (StrategyId::PostgresAtomic, POSTGRES_FAILOVER),
+        Store::MySql => (StrategyId::MysqlAtomic, MYSQL_FAILOVER),
+        Store::Redis => (StrategyId::Atomic, REDIS_DATA_LOSS),
+    }
+}
+
+/// Advice to take the unit in one atomic step, and to do the work afterwards.
+fn sell_first(
+    case: &Case,
+    (headline, reason): (&'static str, &'static str),
+    [sql, lua]: [Snippet; 2],
+    risk: Risk,
+    guide_page: &'static str,
+) -> Advice {
+    let (strategy, _) = atomic(case.store());
+    let code = if case.store() == Store::Redis { lua } else { sql };
+    let limit = serial_limit(case)
+        .map(|limit| format!("Your work runs in parallel. If you hold a lock instead, {limit}"));
+    let note = (case.fears_failover() && case.calls_service())
+        .then_some("Replicate synchronously, or a failover can lose a sale.");
+    Advice { limit, note, ..advice(headline, reason, Some(strategy), code, risk, guide_page) }
+}
+
+fn atomic_update(case: &Case) -> Advice {
+    let texts = (
+        "No lock needed: use one atomic update",
+        "The store checks and decrements the stock in one step, so there is no race, and no lock \
+         that can expire. Give each order a unique ID, so that a retried request sells only once.",
+    );
+    let (code, (_, risk)) = ([snippets::ATOMIC_SQL, snippets::ATOMIC_LUA], atomic(case.store()));
+    sell_first(case, texts, code, risk, "choosing.md")
+}
+
+fn reservation(case: &Case) -> Advice {
+    let texts = (
+        "No lock needed: reserve the unit, then charge",
+        "Never hold a lock during a payment. Reserve the unit in one atomic step, and charge \
+         afterwards. If the charge fails or the reservation expires, release the unit.",
+    );
+    let code = [snippets::RESERVATION_SQL, snippets::RESERVATION_LUA];
+    sell_first(case, texts, code, ABANDONED_RESERVATION, "charging.md")
+}
+
+fn sale_with_outbox(case: &Case) -> Advice {
+    let texts = ("No lock needed: sell first, then call from an outbox", ONCE);
+    let code = [snippets::SALE_OUTBOX_SQL, snippets::SALE_OUTBOX_LUA];
+    sell_first(case, texts, code, NO_IDEMPOTENCY, "run-once.md")
+}
+
+fn read_modify_write(case: &Case) -> Advice {
+    let row_lock = |strategy| {
+        advice(
+            "Lock the row with `SELECT … FOR UPDATE`",
+            "You need no lock service. The lock and the write are in one transaction, so the write \
+             cannot outlive the lock. Call no other service while you hold it.",
+            Some(strategy),
+            snippets::ROW_LOCK,
+            POOL_EXHAUSTION,
+            "choosing.md#database-locks",
+        )
+    };
+    let advice = match case.store() {
+        Store::Postgres => row_lock(StrategyId::PostgresRow),
+        Store::MySql => row_lock(StrategyId::MysqlRow),
+        Store::Redis => advice(
+            "Use optimistic locking with `WATCH`",
+            "Redis rejects the write if the stock has changed since you read it. There is no lock \
+             that can expire.",
+            Some(StrategyId::Optimistic),
+            snippets::WATCH,
+            CONFLICTS,
+            "choosing.md#database-locks",
+        ),
+    };
+    let note = (longest_wait(case) > WAIT_MAX).then_some(
+        "That is too slow for a hot product. Reserve the unit first, then run your logic.",
+    );
+    Advice { limit: serial_limit(case), note, ..advice }
+}
+
+fn durable_store(case: &Case) -> Advice {
+    let is_mysql = case.has(Backend::MySql) && !case.has(Backend::Postgres);
+    let (strategy, risk) = atomic(if is_mysql { Store::MySql } else { Store::Postgres });
+    let advice = advice(
+        "No Redis strategy fits: keep the stock in a database",
+        "Redis replicates asynchronously, so a failover can lose a confirmed sale, with or without \
+         a lock. No setting prevents that. A database can wait for a replica before it confirms a \
+         commit.",
+        Some(strategy),
+        snippets::ATOMIC_SQL,
+        risk,
+        "failover.md",
+    );
+    let note = case.calls_service().then_some("Call other services only after this update.");
+    Advice { note, ..advice }
+}
+
+fn fencing(case: &Case) -> Advice {
+    let has_consensus = case.has(Backend::Etcd) || case.has(Backend::ZooKeeper);
+    let (strategy, note) = if has_consensus {
+        (consensus(case).0, None)
+    } else if case.has(Backend::Redis) && !case.fears_failover() {
+        let note = "A Redis failover or restart can roll the tokens back. etcd and ZooKeeper do \
+                    not have that problem.";
+        (StrategyId::Fenced, Some(note))
+    } else {
+        (StrategyId::Etcd, Some("This needs etcd or ZooKeeper, and `--have` lists neither."))
+    };
+    let advice = advice(
+        "Use a lock with fencing tokens",
+        "A paused holder keeps writing after its lock has expired. Send the lock's token with \
+         every write, and have the storage reject tokens lower than the highest it has seen.",
+        Some(strategy),
+        snippets::FENCING,
+        LATE_STARTER,
+        "fencing.md",
+    );
+    Advice { note, ..advice }
+}
+
+fn redis_lock(case: &Case) -> Advice {
+    let headline = "A lock on a single Redis is enough";
+    let mut advice = if case.worst < case.ttl {
+        let reason = "An occasional duplicate is harmless, so you need neither Redlock nor fencing \
+                      tokens. Choose a TTL that is longer than the slowest run.";
+        advice(headline, reason, Some(StrategyId::Safe), snippets::REDIS_LOCK, EXPIRY, "check.md")
+    } else {
+        let reason = "An occasional duplicate is harmless, so you need neither Redlock nor fencing \
+                      tokens. A run can outlast the TTL, so renew the lock while the job runs.";
+        let code = snippets::RENEWED_REDIS_LOCK;
+        advice(headline, reason, Some(StrategyId::Watchdog), code, PAUSE, "check.md")
+    };
+    advice.code = advice.code.replace("{ttl}", &case.ttl.as_secs_f64().ceil().to_string());
+    advice.note = Some(
+        "`locklab check --example php|python|node|sh` prints a tested worker, and `locklab check` \
+         tests your own.",
+    );
+    advice
+}
+
+fn advisory_lock(case: &Case) -> Advice {
+    let (strategy, code) = match case.has(Backend::Postgres) {
+        true => (StrategyId::PostgresAdvisory, snippets::POSTGRES_ADVISORY),
+        false => (StrategyId::MysqlLock, snippets::MYSQL_ADVISORY),
+    };
+    advice(
+        "An advisory lock is enough",
+        "An occasional duplicate is harmless, so use the database that you already run. The lock \
+         has no TTL to tune: it is released when its connection closes.",
+        Some(strategy),
+        code,
+        CONNECTION_LOSS,
+        "choosing.md#database-locks",
+    )
+}
+
+fn consensus(case: &Case) -> (StrategyId, Snippet) {
+    match case.has(Backend::Etcd) {
+        true => (StrategyId::Etcd, snippets::ETCD_LOCK),
+        false => (StrategyId::Zookeeper, snippets::ZOOKEEPER_LOCK),
+    }
+}
+
+fn consensus_lock(case: &Case) -> Advice {
+    let (strategy, code) = consensus(case);
+    advice(
+        "Use the lock of its client library",
+        "An occasional duplicate is harmless, so use the cluster that you already run. The client \
+         renews the lock, and the lock survives the failure of a minority of servers.",
+        Some(strategy),
+        code,
+        PAUSE,
+        "choosing.md#libraries",
+    )
+}

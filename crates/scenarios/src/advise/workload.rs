@@ -1,0 +1,127 @@
+//! The user's figures: how long the work takes, and how many requests contend.
+
+use tokio::time::Duration;
+
+use super::case::{Case, flag_value, in_units};
+use locklab_cli::{WANTING_MAX, WorkWhen};
+use locklab_locks::duration::parse_flag;
+
+/// A figure that the user can give. Its name is that of its flag and its query parameter.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Figure {
+    Work,
+    Worst,
+    Buyers,
+}
+
+impl Figure {
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Work => "work",
+            Self::Worst => "worst",
+            Self::Buyers => "buyers",
+        }
+    }
+
+    pub fn question(self) -> &'static str {
+        match self {
+            Self::Work => "How long does that work take?",
+            Self::Worst => "How long can one run take, at most?",
+            Self::Buyers => "How many concurrent requests per product?",
+        }
+    }
+
+    pub fn value(self, case: &Case) -> String {
+        match self {
+            Self::Work => flag_value(case.work),
+            Self::Worst => flag_value(case.worst),
+            Self::Buyers => case.buyers.to_string(),
+        }
+    }
+}
+
+/// The figures that the user has given.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Workload {
+    pub work: Option<Duration>,
+    pub worst: Option<Duration>,
+    pub buyers: Option<u32>,
+}
+
+impl Workload {
+    pub fn has(&self, figure: Figure) -> bool {
+        match figure {
+            Figure::Work => self.work.is_some(),
+            Figure::Worst => self.worst.is_some(),
+            Figure::Buyers => self.buyers.is_some(),
+        }
+    }
+
+    /// Parses a figure. On an error, which says what is valid, nothing changes.
+    pub fn set(&mut self, figure: Figure, text: &str) -> Result<(), String> {
+        let (mut new, text) = (*self, text.trim());
+        match figure {
+            Figure::Work => new.work = Some(parse_flag(text)?),
+            Figure::Worst => new.worst = Some(parse_flag(text)?),
+            Figure::Buyers => {
+                let buyers = text.parse().ok().filter(|it| (1..=WANTING_MAX).contains(it));
+                let valid = || format!("expected a whole number from 1 to {WANTING_MAX}");
+                new.buyers = Some(buyers.ok_or_else(valid)?);
+            }
+        }
+        new.validate()?;
+        *self = new;
+        Ok(())
+    }
+
+    pub fn validate(&self) -> Result<(), String> {
+        match self.work.zip(self.worst) {
+            Some((work, worst)) if worst < work => Err(format!(
+                "--worst ({}) must be at least --work ({})",
+                flag_value(worst),
+                flag_value(work)
+            )),
+            _ => Ok(()),
+        }
+    }
+
+    /// Fills in the figures of a case. Missing ones are typical for its kind of work.
+    pub fn apply(&self, case: &mut Case) {
+        let typical = Duration::from_millis(match case.work_when {
+            _ if case.is_job() || case.calls_service() => 300,
+            WorkWhen::AfterSale => 0,
+            _ => 5,
+        });
+        case.work = self.work.unwrap_or(typical.min(self.worst.unwrap_or(typical)));
+        case.worst = self.worst.unwrap_or(case.work * 10);
+        case.buyers = self.buyers.unwrap_or(case.buyers);
+    }
+}
+
+/// How long the last request waits if all requests do their work one at a time.
+pub fn longest_wait(case: &Case) -> Duration {
+    case.work.saturating_mul(case.buyers.saturating_sub(1))
+}
+
+/// The limit of anything that serializes the work, as a sentence. `None` if there is no work.
+pub fn serial_limit(case: &Case) -> Option<String> {
+    if case.work.is_zero() {
+        return None;
+    }
+    let ((number, unit), buyers) = (in_units(case.work), case.buyers);
+    let rate = rounded(case.work.as_secs_f64().recip());
+    let limit = format!("{number} {unit} of work allows at most {rate} sales a second per product");
+    Some(match buyers {
+        1 => format!("{limit}."),
+        _ => {
+            let wait = rounded(longest_wait(case).as_secs_f64());
+            format!("{limit}, and the last of {buyers} concurrent requests waits {wait} s.")
+        }
+    })
+}
+
+/// A positive number with two significant digits, or as a whole number if it has more.
+fn rounded(number: f64) -> String {
+    let decimals = (1.0 - number.log10().floor()).max(0.0) as usize;
+    format!("{number:.decimals$}")
+}

@@ -1,0 +1,32 @@
+//! Every path through the decision tree, and helpers to read the page `/which`.
+
+use locklab_scenarios::decision::Decision;
+
+/// The decision at every leaf of the tree.
+pub fn all() -> Vec<Decision> {
+    below(&[])
+}
+
+fn below(answers: &[(String, String)]) -> Vec<Decision> {
+    let decision = Decision::from_query(answers);
+    let Some(&(question, _)) = decision.steps.get(answers.len()) else { return vec![decision] };
+    let branches = question.answers.iter().flat_map(|answer| {
+        below(&[answers, &[(question.name.to_owned(), answer.value.to_owned())]].concat())
+    });
+    branches.collect()
+}
+
+/// The URL of a decision's page.
+pub fn path(decision: &Decision) -> String {
+    let pairs = decision.steps.iter().map(|(asked, it)| format!("{}={}", asked.name, it.value));
+    format!("/which?{}", pairs.collect::<Vec<_>>().join("&"))
+}
+
+/// The text of an HTML page.
+pub fn without_tags(html: &str) -> String {
+    let text: String =
+        html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect();
+    [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")]
+        .iter()
+        .fold(text, |text, (entity, character)| text.replace(entity, character))
+}

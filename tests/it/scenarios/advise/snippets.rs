@@ -1,0 +1,85 @@
+//! The SQL, Lua and Redis commands in the advice run on real servers, and do what they claim.
+
+use futures_util::future::join_all;
+
+use super::{
+    cases,
+    sql_script::{Database, section, statements},
+};
+use crate::support::redis_server::Redis;
+
+const TABLES: &str = "CREATE TABLE item (id VARCHAR(9) PRIMARY KEY, stock INT, fence INT);\n\
+                      INSERT INTO item VALUES ('i', 0, 0);\n\
+                      INSERT INTO stock VALUES ('p', 0);";
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn sql_admits_one_of_several_clients() {
+    for database in &Database::both().await {
+        let schemas = [section("docs/charging.md", "Schema"), section("docs/run-once.md", "Setup")];
+        let mut schema = format!("{}\n{TABLES}", schemas.join("\n"));
+        let is_mysql = matches!(database, Database::MySql(_));
+        if is_mysql {
+            schema = schema.replace("TIMESTAMPTZ", "TIMESTAMP");
+        }
+        let mut sessions = join_all((0..4).map(|_| database.connect())).await;
+        assert!(sessions[0].run(&statements(&schema, &[])).await);
+
+        let decisions = cases::all().into_iter().filter(|it| it.advice.language == "sql");
+        for (case, decision) in decisions.enumerate() {
+            let code = &decision.advice.code;
+            if code.contains(if is_mysql { "pg_try" } else { "GET_LOCK" }) {
+                continue;
+            } else if code.contains("pg_try") || code.contains("GET_LOCK") {
+                assert!(sessions[0].run(&statements(code, &[])).await);
+            } else if code.contains(":token") {
+                for (token, is_accepted) in [("2", true), ("1", false), ("3", true)] {
+                    let values = [("id", "i"), ("token", token), ("new", token)];
+                    assert_eq!(sessions[0].run(&statements(code, &values)).await, is_accepted);
+                }
+            } else {
+                sessions[0].query("UPDATE stock SET units = 1").await.unwrap();
+                let clients = sessions.iter_mut().enumerate().map(async |(client, session)| {
+                    let (run, id) = (case.to_string(), format!("{case}:{client}"));
+                    let values = [("product", "p"), ("run", &run), ("id", &id), ("payload", "")];
+                    session.run(&statements(code, &values)).await
+                });
+                let admitted = join_all(clients).await;
+                assert_eq!(admitted.iter().filter(|it| **it).count(), 1, "{code}");
+                let sold_out = database.count("stock WHERE units = 0").await;
+                assert_eq!(sold_out == 1, code.contains("stock"), "{code}");
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn redis_code_sells_one_unit() {
+    let redis = Redis::start().await;
+    for advice in cases::all().into_iter().map(|decision| decision.advice) {
+        redis.send::<()>(&["DEL", "orders", "outbox"]).await;
+        redis.send::<()>(&["SET", "stock:p", "1"]).await;
+        match advice.language {
+            "lua" => {
+                for (order, sold) in [("first", 1), ("second", 0)] {
+                    let eval = ["EVAL", &advice.code, "3", "stock:p", "orders", "outbox", order];
+                    assert_eq!(redis.send::<i64>(&eval).await, sold, "{}", advice.code);
+                }
+            }
+            "redis" => {
+                let mut connection = redis.connect().await;
+                for line in advice.code.lines() {
+                    let words: Vec<&str> =
+                        line.split_whitespace().take_while(|word| *word != "#").collect();
+                    redis::cmd(words[0])
+                        .arg(&words[1..])
+                        .exec_async(&mut connection)
+                        .await
+                        .unwrap();
+                }
+            }
+            _ => continue,
+        }
+        assert_eq!(redis.send::<i64>(&["GET", "stock:p"]).await, 0, "{}", advice.code);
+    }
+}
