@@ -7,12 +7,15 @@ use maud::{Markup, html};
 use super::{
     legend::{self, STROKES, Stroke},
     scale::{self, Axis, LABELS, Scale},
-    shapes::{BOLD, FAINT, Font, Point, RED, WIDTH, dot, line, nothing, picture, text},
+    shapes::{
+        BOLD, FAINT, Font, GRID, PLAIN, Point, RED, SIZE, WIDTH, dot, line, list, nothing, picture,
+        text, width,
+    },
 };
 use crate::{
     picture::{Curves, Group, Groups, TimeSeries},
     plural::counted,
-    summary::sorted,
+    summary::{short, sorted},
 };
 
 /// The height of a chart, in pixels.
@@ -21,7 +24,9 @@ const HEIGHT: i32 = 380;
 /// shown side by side.
 pub const SMALL: i32 = 480;
 /// The height of such a chart, in pixels.
-const SMALL_HEIGHT: i32 = 240;
+const SMALL_HEIGHT: i32 = 170;
+/// The room for a label of the time axis, in pixels.
+const TIME_LABEL: i32 = 52;
 /// How long the tick of a mark is, in pixels.
 const TICK: i32 = 7;
 /// The least distance between the letters of two marks, in pixels.
@@ -134,27 +139,89 @@ pub fn lines(lines: &Curves) -> Markup {
 
 /// Draws a time series at this width, with gaps where there is no data.
 pub fn course(course: &TimeSeries, across: i32) -> Markup {
-    let TimeSeries { title, y, seconds, lines, limit, marks } = course;
-    let size = (across, SMALL_HEIGHT);
-    let values = lines.iter().flat_map(|(_, line)| &line.points).map(|(_, value)| *value);
-    let up = scale::span(values.chain(*limit)).unwrap_or((0.0, 0.0));
-    let chart = Chart::new(size, Scale::exactly(-seconds..0.0), Scale::from_zero(up));
-    let names = lines.iter().map(|(at, line)| (Stroke::new(*at, &line.name), line.name.clone()));
-    let (legend, height) = legend::lines(names, None, size);
+    let TimeSeries { title, y: unit, seconds, lines, limit, marks } = course;
+    let values = || lines.iter().flat_map(|(_, line)| &line.points).map(|(_, value)| *value);
+    let scale = Scale::from_zero(scale::span(values().chain(*limit)).unwrap_or((0.0, 0.0)));
+    let ticks = value_ticks(&scale, unit, values().all(|it| it.is_nan() || it.fract() == 0.0));
+    let labels = ticks.iter().map(|(_, label)| width(label, SIZE)).max().unwrap_or(0);
+    let (left, right, bottom) = (labels.max(24) + 12, across - 18, SMALL_HEIGHT - 26);
+    let chart = Chart {
+        x: Axis { scale: Scale::exactly(-seconds..0.0), pixels: (left, right) },
+        y: Axis { scale, pixels: (bottom, 18) },
+    };
+    let names = lines.iter().map(|(at, line)| (stroke_of(*at, &line.name), line.name.clone()));
+    let (legend, height) = legend::lines(names, None, (across, SMALL_HEIGHT));
     let ends = |value: f64| chart.places(&[(-seconds, value), (0.0, value)]);
+    let label = Font { colour: FAINT, ..PLAIN };
     let shapes = html! {
-        (chart.axes("seconds from now", y))
+        @for (value, words) in &ticks {
+            (line(&ends(*value), GRID, 1, None))
+            @if !lines.is_empty() { (text(words, (left - 8, chart.y.at(*value)), "end", &label)) }
+        }
+        @for (at, words) in time_ticks(*seconds, right - left) {
+            (text(&words, (chart.x.at(at), bottom + 14), "middle", &label))
+        }
         (self::marks(&chart, marks))
-        @if let Some(limit) = limit { (line(&ends(*limit), RED, 1, Some("6 4"))) }
+        @if lines.is_empty() {
+            (text("No data", ((left + right) / 2, bottom - 18), "middle", &label))
+        } @else if let Some(limit) = limit {
+            (line(&ends(*limit), RED, 1, Some("6 4")))
+        }
         @for (at, line) in lines {
-            @let stroke = Stroke::new(*at, &line.name);
+            @let stroke = stroke_of(*at, &line.name);
             @for run in line.points.split(|(_, value)| !value.is_finite()) {
-                @if !run.is_empty() { (stroke.through(&chart.places(&visible(run, *seconds)))) }
+                @let places = chart.places(&visible(run, *seconds));
+                @if let (Some(&(first, _)), Some(&(last, _))) = (places.first(), places.last()) {
+                    @let outline = [&places[..], &[(last, bottom), (first, bottom)]].concat();
+                    polygon points=(list(&outline)) fill=(stroke.colour) fill-opacity="0.08" {}
+                    (stroke.through(&places))
+                }
             }
         }
         (legend)
     };
     picture(title, (across, height), None, &shapes)
+}
+
+/// The style of a line in a time series. Outcomes have the hues of the Grafana dashboards, with the
+/// palest darkened for a white page. The outcome `fenced` has the colour of that strategy.
+fn stroke_of(number: usize, name: &str) -> Stroke {
+    let mut solid = Stroke::new(0, "");
+    solid.colour = match name {
+        "sold" => "#209939",
+        "sold_out" => "#8a9c97",
+        "busy" => "#bdb300",
+        "lost" => "#9442f0",
+        "conflict" => "#35c1f2",
+        "unavailable" => "#a44449",
+        "error" => "#ff4535",
+        _ => return Stroke::new(number, name),
+    };
+    solid
+}
+
+/// At most five ticks, with their unit. A series of whole numbers gets no fractional ticks.
+fn value_ticks(scale: &Scale, unit: &str, is_whole: bool) -> Vec<(f64, String)> {
+    let mut ticks = scale.ticks();
+    ticks.retain(|(value, _)| !is_whole || value.fract() == 0.0);
+    let stride = ticks.len().div_ceil(5).max(1);
+    let space = if matches!(unit, "" | "%") { "" } else { " " };
+    let ticks = ticks.into_iter().step_by(stride);
+    ticks.map(|(value, label)| (value, format!("{label}{space}{unit}"))).collect()
+}
+
+/// The labels of a time axis of this length in pixels, from now backwards.
+fn time_ticks(seconds: f64, pixels: i32) -> impl Iterator<Item = (f64, String)> {
+    let stride = if pixels / 5 >= TIME_LABEL { 1 } else { 2 };
+    (0..=5).step_by(stride).map(move |fifths| {
+        let ago = seconds * f64::from(fifths) / 5.0;
+        let label = match fifths {
+            0 => "now".to_owned(),
+            _ if ago % 60.0 == 0.0 => format!("−{} min", ago / 60.0),
+            _ => format!("−{} s", short(ago)),
+        };
+        (-ago, label)
+    })
 }
 
 /// A part of a line. A single point becomes a short line, because it would not be visible.
