@@ -234,7 +234,7 @@ const PROBES: [&str; 2] = ["/livez", "/readyz"];
 /// Applies the security checks and the connection limit, and adds the security headers.
 async fn admit(app: &Arc<App>, routes: &Routes, request: Request) -> Response {
     let is_extra = request.extensions().get::<Client>().is_some_and(|client| client.is_extra);
-    let asked = ui::is_wanted(request.headers()).then(|| ui::Asked::of(&request));
+    let asked = ui::is_wanted(request.headers()).then(|| ui::Asked::of(&request, app.live.badge()));
     let has_effects = middleware::security::EFFECTIVE.contains(&request.uri().path());
     let mut response = match app.guard.admit(&request) {
         Ok(()) if is_extra && !PROBES.contains(&request.uri().path()) => {

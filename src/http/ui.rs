@@ -4,8 +4,10 @@
 
 pub mod alerts;
 pub mod assets;
+pub(crate) mod badge;
 pub(super) mod docs;
 pub(crate) mod events;
+mod highlight;
 pub mod live;
 pub(crate) mod live_data;
 pub mod lock_holders;
@@ -22,6 +24,7 @@ use axum::{
 };
 use maud::{DOCTYPE, Markup, Render, html};
 
+use self::badge::Badge;
 use crate::http::{middleware::security, response::problem::Problem};
 
 const TABS: [(&str, &str); 5] = [
@@ -30,6 +33,14 @@ const TABS: [(&str, &str); 5] = [
     ("/live", "Live"),
     ("/strategies", "Strategies"),
     ("/docs/", "Docs"),
+];
+
+/// The pages below the Live tab.
+const LIVE_TABS: [(&str, &str); 4] = [
+    ("/live", "Overview"),
+    ("/locks", "Locks"),
+    ("/products", "Products"),
+    ("/problems", "Problems"),
 ];
 
 /// The Content Security Policy of pages: same-origin resources and requests only, no inline styles
@@ -66,21 +77,34 @@ impl Page {
 
 impl IntoResponse for Page {
     fn into_response(self) -> Response {
-        // A proxy may serve Locklab below a path, so no link begins at the root of the host.
-        let root = ASKED.try_with(|it| it.root.clone()).unwrap_or_else(|_| "/".to_owned());
-        let page = Html(draw(&self, &root).into_string().replace("=\"/", &format!("=\"{root}")));
+        let asked = ASKED.try_with(|it| (it.root.clone(), it.badge));
+        let (root, badge) = asked.unwrap_or_else(|_| ("/".to_owned(), Badge::default()));
+        let page = Html(relative(&draw(&self, &root, badge).into_string(), &root));
         ([(header::CONTENT_SECURITY_POLICY, POLICY), (header::VARY, "accept")], page)
             .into_response()
     }
 }
 
-/// The request context that a page needs to build its links.
+/// Makes the links of a page relative, because a proxy may serve Locklab below a path.
+fn relative(page: &str, root: &str) -> String {
+    let mut pieces = page.split("=\"/");
+    let mut page = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        // The value of a field is user input, not a link.
+        let root = if page.ends_with(" value") { "/" } else { root };
+        page.extend(["=\"", root, piece]);
+    }
+    page
+}
+
+/// The request context that a page needs for its links and its navigation.
 #[derive(Debug, Clone)]
 pub struct Asked {
-    /// How the page reaches the first one: by `./`, or `../` for each folder of its path.
+    /// The relative path to the home page: `./`, or `../` for each folder.
     root: String,
     /// The name or address by which the browser knows this server, with the port.
     host: Option<String>,
+    badge: Badge,
 }
 
 tokio::task_local! {
@@ -88,16 +112,16 @@ tokio::task_local! {
 }
 
 impl Asked {
-    pub fn of(request: &Request) -> Self {
+    pub fn of(request: &Request, badge: Badge) -> Self {
         let root = match request.uri().path().matches('/').count() {
             0 | 1 => "./".to_owned(),
             depth => "../".repeat(depth - 1),
         };
         let host = security::host(request).ok().flatten().map(|host| host.to_string());
-        Self { root, host }
+        Self { root, host, badge }
     }
 
-    /// Answers with pages whose links work from there.
+    /// Runs a handler in this context.
     pub fn answer<T>(self, answer: impl Future<Output = T>) -> impl Future<Output = T> {
         ASKED.scope(self, answer)
     }
@@ -138,10 +162,34 @@ pub fn flags(text: &str) -> Markup {
 
 /// A code block. `language` is its name in Markdown, such as `sql` or `sh`.
 pub fn code_block(language: &str, source: &str) -> Markup {
-    html! { div.code data-language=(language) { pre tabindex="0" { code { (source) } } } }
+    copyable(&highlight::highlight(language, source))
 }
 
-/// The name of a strategy, in code style.
+/// A code block with a copy button, for code that is already rendered.
+pub fn copyable(code: &Markup) -> Markup {
+    html! {
+        div.code {
+            pre tabindex="0" { code { (code) } }
+            button.copy type="button" aria-label="Copy the code" title="Copy" {
+                svg viewBox="0 0 16 16" aria-hidden="true" {
+                    path d="M5.5 5.5h8v8h-8zM10.5 3V2.5h-8v8H3" {}
+                    path d="m2.5 8.5 4 4 7-8.5" {}
+                }
+            }
+        }
+    }
+}
+
+/// A whole number with thousands separators.
+pub fn grouped(number: f64) -> String {
+    let mut digits = (number.round() as u64).to_string();
+    for index in (1..digits.len()).rev().skip(2).step_by(3) {
+        digits.insert(index, ',');
+    }
+    digits
+}
+
+/// The name of a strategy, in code style. The stylesheet may add a mark in its chart colour.
 pub fn strategy_name(name: &str) -> Markup {
     html! { code.strategy data-strategy=(name) { (name) } }
 }
@@ -162,7 +210,7 @@ pub fn in_words(reply: Response, asked: Asked) -> Response {
         } @else if reply.headers().contains_key(header::RETRY_AFTER) {
             p { a href="" { "Try again" } }
         }
-        p { a href="/" { "To the first page" } }
+        p { a href="/" { "Back to the home page" } }
     };
     let page = Page::new("", problem.title, main);
     ASKED.sync_scope(asked, || instead(reply, page))
@@ -182,7 +230,10 @@ pub fn instead(reply: Response, page: Page) -> Response {
     Response::from_parts(head, body)
 }
 
-fn draw(page: &Page, root: &str) -> Markup {
+fn draw(page: &Page, root: &str, badge: Badge) -> Markup {
+    let is_live = LIVE_TABS.iter().any(|(path, _)| *path == page.place);
+    let tab = if is_live { "/live" } else { page.place };
+    let [live_badge, problems_badge] = Badge::IDS.map(|id| badge.render(id));
     html! {
         (DOCTYPE)
         html lang="en" {
@@ -194,6 +245,7 @@ fn draw(page: &Page, root: &str) -> Markup {
                 link rel="icon" href=(assets::path("icon.svg"));
                 link rel="stylesheet" href=(assets::path("page.css"));
                 script src=(assets::path("page.js")) defer {}
+                script type="module" src=(assets::path("copy.js")) {}
                 @if page.is_pending {
                     noscript { meta http-equiv="refresh" content="1"; }
                 }
@@ -207,14 +259,18 @@ fn draw(page: &Page, root: &str) -> Markup {
                     }
                     nav aria-label="Pages" {
                         @for (path, name) in TABS {
-                            a href=(path) aria-current=[(path == page.place).then_some("page")] {
-                                (name)
+                            a href=(path) aria-current=[(path == tab).then_some("page")] {
+                                (name) @if path == "/live" { (live_badge) }
                             }
                         }
                     }
                 }
                 main #main {
-                    @if page.has_heading { h1 { (page.title) } }
+                    @if is_live {
+                        div.heading { h1 { (page.title) } (live_tabs(page.place, &problems_badge)) }
+                    } @else if page.has_heading {
+                        h1 { (page.title) }
+                    }
                     p #stream-state role="status" {}
                     p #stream-end.unseen role="status" {}
                     (page.main)
@@ -231,8 +287,19 @@ fn draw(page: &Page, root: &str) -> Markup {
     }
 }
 
-/// The heads of a table. `first` is above the names of the rows, and `class` is for the others. On
-/// a telephone, each cell is shown with the head of its column.
+fn live_tabs(place: &str, badge: &Markup) -> Markup {
+    html! {
+        nav.segments aria-label="Live pages" {
+            @for (path, name) in LIVE_TABS {
+                a href=(path) aria-current=[(path == place).then_some("page")] {
+                    (name) @if path == "/problems" { (badge) }
+                }
+            }
+        }
+    }
+}
+
+/// A table header. `first` heads the row names, and `class` applies to the other columns.
 pub fn heads(first: &str, others: &[&str], class: Option<&str>) -> Markup {
     html! {
         thead {
@@ -244,7 +311,7 @@ pub fn heads(first: &str, others: &[&str], class: Option<&str>) -> Markup {
     }
 }
 
-/// Cells with numbers. Those that are not as they should be are red.
+/// Numeric cells. Values that indicate a fault are red.
 pub fn numbers<T: Render>(heads: &[&str], numbers: impl IntoIterator<Item = (T, bool)>) -> Markup {
     html! {
         @for (head, (number, is_right)) in heads.iter().zip(numbers) {

@@ -9,6 +9,7 @@ use crate::http::{
     state::App,
     ui::{
         Page,
+        badge::Badge,
         live_data::{
             View,
             alert_rules::{Alarm, Severity, alarms},
@@ -17,12 +18,25 @@ use crate::http::{
     },
 };
 use locklab_locks::clients::status::ServerStatus;
+use locklab_report::{counted, html::prose};
 use locklab_shop::{backends::Backends, strategy::table::STRATEGIES};
 
-/// If a server has used more than this part of its memory, pages warn of that.
+/// Pages warn of a backend that uses more than this fraction of its capacity.
 const FULL: f64 = 0.8;
 
-/// Shows what is wrong now, and what to do.
+/// The alerts that this page evaluates, and what each detects.
+const CHECKS: [(&str, &str); 8] = [
+    ("Oversold", "A safe strategy sold more than its stock"),
+    ("LostUpdates", "A write overwrote another sale"),
+    ("TtlViolations", "A lease expired mid-work"),
+    ("HoldNearTtl", "Hold times are close to the TTL"),
+    ("HighContention", "Most attempts find the lock held"),
+    ("LockWaitHigh", "Requests wait long for a lock"),
+    ("BackendDown", "A store or lock service is down"),
+    ("BackendAlmostFull", "A backend is running out of space"),
+];
+
+/// Shows the active alerts, each with its fix.
 #[utoipa::path(
     get,
     path = "/problems",
@@ -32,59 +46,109 @@ const FULL: f64 = 0.8;
 pub async fn problems(State(app): State<Arc<App>>) -> Page {
     let seen = Arc::clone(&app);
     let draw = move || {
-        // Render from a copy, so that the mutex is not held meanwhile.
-        let past = seen.live.past.lock().clone();
-        list(&seen.backends, &past)
+        let problems = active(&seen.backends, &seen.live.past.lock());
+        list(&problems)
     };
     let list = app.live.open(View::Problems, draw).await;
     let main = html! {
-        p.lead {
-            "What is wrong now: servers that do not answer or are almost full, and strategies that \
-             sold wrongly or made buyers wait."
-        }
+        p.lead { "Active alerts from the last five minutes, each with its fix." }
         div data-stream="/events?page=problems" { (list) }
     };
-    Page { is_pending: true, ..Page::new("/live", "Problems", main) }
+    Page { is_pending: true, ..Page::new("/problems", "Problems", main) }
 }
 
-/// The list of problems, the most serious first.
-pub fn list(backends: &Backends, past: &Past) -> Markup {
+/// The active alerts, the most serious first.
+pub fn active(backends: &Backends, past: &Past) -> Vec<Alarm> {
     let mut problems = servers(backends);
     problems.extend(nodes(backends));
     problems.extend(alarms(past));
     problems.sort_by_key(|problem| problem.severity);
+    problems
+}
+
+fn unexpected(problems: &[Alarm]) -> impl Iterator<Item = &Alarm> {
+    problems.iter().filter(|it| it.severity != Severity::Expected)
+}
+
+pub fn badge(problems: &[Alarm]) -> Badge {
+    let is_critical = problems.iter().any(|it| it.severity == Severity::Critical);
+    Badge { count: unexpected(problems).count(), is_critical }
+}
+
+/// One line for the Live page: the most serious alert, and a link to the rest.
+pub fn summary(problems: &[Alarm]) -> Markup {
+    let first = problems.first();
+    let (class, count) = match (first, unexpected(problems).count()) {
+        (Some(first), count @ 1..) => {
+            (label(first.severity).0, counted(count as u64, "problem", "problems"))
+        }
+        _ => ("right", "No problems".to_owned()),
+    };
     html! {
-        div #problems {
-            @if problems.is_empty() {
-                p.verdict.right {
-                    "Nothing is wrong. Every server answers, and in the last minutes, no unit was \
-                     sold that did not exist."
-                }
+        p.status.(class) #live-status {
+            strong { (count) } " "
+            @if let Some(first) = first {
+                span { (label(first.severity).1) ": " (prose(&first.what)) } " "
+                a href="/problems" { "Details" }
             } @else {
-                ul.problems { @for problem in &problems { (item(problem)) } }
+                span { "All backends are up, and nothing was oversold." }
             }
         }
     }
 }
 
-fn item(Alarm { alert, what, remedy, severity }: &Alarm) -> Markup {
-    // A unit that was sold twice is shown in red, even if the strategy is there to show this.
-    let (class, word) = match severity {
-        Severity::Critical => ("wrong", "Critical"),
-        Severity::Warning => ("not-passed", "Warning"),
-        Severity::Shown => ("wrong", "Shown on purpose"),
-    };
-    let section = format!("/docs/alerts.md#{}", alert.to_lowercase());
+pub fn list(problems: &[Alarm]) -> Markup {
     html! {
-        li.verdict.(class) {
-            strong { (word) ": " (what) }
-            p { (remedy) " " a href=(section) { "More about " (alert) } }
+        div #problems {
+            @if unexpected(problems).next().is_none() {
+                p.status.right {
+                    strong { "No problems" } " " span { "Every check below passes." }
+                }
+            }
+            @if !problems.is_empty() {
+                ul.problems { @for problem in problems { (item(problem)) } }
+            }
+            h2 { "Checks" }
+            div.checklist {
+                @for (alert, detects) in CHECKS {
+                    @let firing = unexpected(problems).find(|it| it.alert == alert);
+                    @let (class, word) = firing.map_or(("right", "OK"), |it| label(it.severity));
+                    a.panel href=(runbook(alert)) {
+                        strong { (alert) } " " span.pill.(class) { (word) } " " small { (detects) }
+                    }
+                }
+            }
+            p.note {
+                "Prometheus evaluates " a href="/docs/alerts.md" { "many more alerts" } "."
+            }
         }
     }
 }
 
-/// The problems of servers: those that cannot be used, with the strategies that need them, and
-/// those that are almost full.
+/// The CSS class and the name of a severity.
+fn label(severity: Severity) -> (&'static str, &'static str) {
+    match severity {
+        Severity::Critical => ("wrong", "Critical"),
+        Severity::Warning => ("not-passed", "Warning"),
+        Severity::Expected => ("seen", "Expected"),
+    }
+}
+
+fn runbook(alert: &str) -> String {
+    format!("/docs/alerts.md#{}", alert.to_lowercase())
+}
+
+fn item(Alarm { alert, what, remedy, severity }: &Alarm) -> Markup {
+    let (class, word) = label(*severity);
+    html! {
+        li.panel {
+            span.pill.(class) { (word) } " " strong { (prose(what)) }
+            p { (prose(remedy)) " " a href=(runbook(alert)) { "Runbook: " (alert) } }
+        }
+    }
+}
+
+/// Backends that are unavailable, with the strategies that need them, or almost full.
 fn servers(backends: &Backends) -> Vec<Alarm> {
     let mut missing: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for strategy in STRATEGIES.iter().filter(|it| backends.has(it)) {
@@ -94,21 +158,20 @@ fn servers(backends: &Backends) -> Vec<Alarm> {
     }
     let missing = missing.into_iter().map(|(reason, strategies)| Alarm {
         alert: "BackendDown",
-        what: format!("{reason}. Without it, nothing can be sold under {}", strategies.join(", ")),
-        remedy: "As soon as that server can be used again, Locklab uses it.",
+        what: format!("{reason}. Unavailable strategies: `{}`", strategies.join("`, `")),
+        remedy: "Locklab reconnects automatically once the backend is available.",
         severity: Severity::Critical,
     });
     let full = full(backends).into_iter().map(|what| Alarm {
         alert: "BackendAlmostFull",
         what,
-        remedy: "When it is full, nobody can buy with it. Give it more space, or delete old data.",
+        remedy: "Purchases fail once it is full. Add space, or delete old data.",
         severity: Severity::Warning,
     });
     missing.chain(full).collect()
 }
 
-/// The nodes of Redlock that cannot be used, as long as a majority votes. Without a majority, the
-/// strategy itself is missing.
+/// Unavailable Redlock nodes, while a majority is up. Otherwise, [`servers`] reports the strategy.
 fn nodes(backends: &Backends) -> Vec<Alarm> {
     let Some(nodes) = backends.redlock.as_ref().ok().filter(|nodes| nodes.is_up()) else {
         return Vec::new();
@@ -116,7 +179,7 @@ fn nodes(backends: &Backends) -> Vec<Alarm> {
     let missing = nodes.clients().iter().filter_map(|node| {
         let what = match node.health().status() {
             ServerStatus::Fit => return None,
-            ServerStatus::Away(why) => format!("{} does not answer ({why})", node.name()),
+            ServerStatus::Away(why) => format!("{} is down ({why})", node.name()),
             ServerStatus::Unfit(why) | ServerStatus::Refusing(why) => {
                 format!("{}: {why}", node.name())
             }
@@ -124,14 +187,14 @@ fn nodes(backends: &Backends) -> Vec<Alarm> {
         Some(Alarm {
             alert: "BackendDown",
             what,
-            remedy: "Redlock works as long as a majority of its nodes votes.",
+            remedy: "Restore the node. Redlock keeps working while a majority of its nodes is up.",
             severity: Severity::Warning,
         })
     });
     missing.collect()
 }
 
-/// The servers that are almost full, each with how full it is, in words.
+/// A sentence for each backend that is almost full.
 pub fn full(backends: &Backends) -> Vec<String> {
     let full = backends.found().into_iter().filter_map(|found| {
         let part = found.fullness.filter(|part| *part > FULL)? * 100.0;

@@ -12,61 +12,88 @@ use axum::{
 };
 
 use crate::http::{request::path_param::Named, response::problem::Problem};
-use locklab_report::html::STYLE;
+use locklab_report::{html::STYLE, svg::colour_of};
+use locklab_shop::strategy::StrategyId;
+
+/// The name and content of each file in `docs/images`, listed by `build.rs`.
+const IMAGES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/images.rs"));
+
+/// In cascade order. Pages extend the stylesheet of the reports.
+const STYLESHEETS: &[&str] = &[
+    STYLE,
+    include_str!("page.css"),
+    include_str!("live.css"),
+    include_str!("strategies.css"),
+    include_str!("docs.css"),
+    include_str!("race.css"),
+    include_str!("recommendation.css"),
+];
+
+const FILES: &[(&str, &[u8])] = &[
+    ("page.js", include_bytes!("page.js")),
+    ("copy.js", include_bytes!("copy.js")),
+    ("docs.js", include_bytes!("docs.js")),
+    ("icon.svg", include_bytes!("icon.svg")),
+];
 
 struct Asset {
-    /// The name of the file in URLs: a hash of its content, and then its own name.
+    file: &'static str,
+    /// The name in URLs: a content hash, then the file name.
     name: String,
-    media_type: &'static str,
-    content: Vec<u8>,
+    content: &'static [u8],
 }
 
-static ASSETS: LazyLock<[Asset; 5]> = LazyLock::new(|| {
-    // Pages extend the stylesheet of the reports.
-    let pages = [include_str!("race.css"), include_str!("recommendation.css")].concat();
-    let style = [STYLE, include_str!("page.css"), pages.as_str()].concat();
-    let (script, icon) = (include_bytes!("page.js"), include_bytes!("icon.svg"));
-    let connections = include_bytes!("../../../docs/images/connections.svg");
-    let overview = include_bytes!("../../../docs/images/overview.png");
-    [
-        ("page.css", "text/css; charset=utf-8", style.as_bytes()),
-        ("page.js", "text/javascript; charset=utf-8", script),
-        ("icon.svg", "image/svg+xml", icon),
-        ("connections.svg", "image/svg+xml", connections),
-        ("overview.png", "image/png", overview),
-    ]
-    .map(|(name, media_type, content)| {
-        let content = content.to_vec();
-        let mut hasher = DefaultHasher::new();
-        content.hash(&mut hasher);
-        Asset { name: format!("{:016x}-{name}", hasher.finish()), media_type, content }
-    })
+static STYLESHEET: LazyLock<String> = LazyLock::new(|| {
+    let colours = StrategyId::all().map(|id| {
+        format!("[data-strategy={}] {{ --strategy: {}; }}\n", id.row().name, colour_of(id))
+    });
+    STYLESHEETS.iter().map(|&sheet| sheet.to_owned()).chain(colours).collect()
 });
 
-pub fn path(name: &str) -> String {
-    let asset = ASSETS.iter().find(|asset| asset.name.ends_with(name));
+static ASSETS: LazyLock<Vec<Asset>> = LazyLock::new(|| {
+    let files = FILES.iter().chain(IMAGES).copied().chain([("page.css", STYLESHEET.as_bytes())]);
+    let assets = files.map(|(file, content)| {
+        let mut hasher = DefaultHasher::new();
+        content.hash(&mut hasher);
+        Asset { file, name: format!("{:016x}-{file}", hasher.finish()), content }
+    });
+    assets.collect()
+});
+
+pub fn path(file: &str) -> String {
+    let asset = ASSETS.iter().find(|asset| asset.file == file);
     format!("/assets/{}", asset.map_or("", |asset| asset.name.as_str()))
 }
 
-/// Sends a file that pages load.
+fn media_type(file: &str) -> &'static str {
+    match file.rsplit('.').next() {
+        Some("css") => "text/css; charset=utf-8",
+        Some("js") => "text/javascript; charset=utf-8",
+        Some("svg") => "image/svg+xml",
+        // `build.rs` embeds only SVG and PNG.
+        _ => "image/png",
+    }
+}
+
+/// Returns a stylesheet, script or image.
 #[utoipa::path(
     get,
     path = "/assets/{name}",
     tag = "pages",
-    params(("name" = String, Path, description = "Its name, as pages have it: with a hash")),
+    params(("name" = String, Path, description = "The file name, with its content hash")),
     responses(
-        (status = 200, description = "The file; it never changes", content(
+        (status = 200, description = "The file, which can be cached forever", content(
             (String = "text/css"), (String = "text/javascript"), (String = "image/svg+xml"),
             (String = "image/png"),
         )),
-        (status = 304, description = "The client has it: If-None-Match names its ETag"),
-        (status = 404, description = "There is no such file, or there is a newer one"),
+        (status = 304, description = "Not modified: If-None-Match matches the ETag"),
+        (status = 404, description = "No such file in this version"),
     )
 )]
 pub async fn asset(Named(name): Named, headers: HeaderMap) -> Result<Response, Problem> {
     let asset = ASSETS.iter().find(|asset| asset.name == name);
     let asset = asset.ok_or_else(|| {
-        Problem::unknown_route("no such file; load the page again to get the new file names")
+        Problem::unknown_route("file not found. Reload the page to get the current file names")
     })?;
     let tag = format!("\"{name}\"");
     let known = headers.get_all(header::IF_NONE_MATCH).iter();
@@ -80,6 +107,6 @@ pub async fn asset(Named(name): Named, headers: HeaderMap) -> Result<Response, P
     if is_known {
         return Ok((StatusCode::NOT_MODIFIED, kept).into_response());
     }
-    let media_type = [(header::CONTENT_TYPE, asset.media_type)];
-    Ok((kept, media_type, asset.content.as_slice()).into_response())
+    let media_type = [(header::CONTENT_TYPE, media_type(asset.file))];
+    Ok((kept, media_type, asset.content).into_response())
 }

@@ -1,12 +1,20 @@
-//! Serves the manual in `docs/`. It is embedded in the binary, so that links in alerts work
-//! offline.
+//! Serves the manual. It is embedded in the binary, so that links in alerts work offline.
 
-use axum::response::{IntoResponse, Redirect, Response};
-use maud::{PreEscaped, html};
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
+mod markdown;
+mod search;
 
+use std::sync::OnceLock;
+
+use axum::{
+    extract::RawQuery,
+    response::{IntoResponse, Redirect, Response},
+};
+use maud::{Markup, PreEscaped, html};
+use pulldown_cmark::HeadingLevel;
+
+use self::markdown::{Document, Section};
 use crate::http::{
-    request::path_param::Named,
+    request::{params::pairs, path_param::Named},
     response::problem::Problem,
     ui::{Page, assets},
 };
@@ -14,43 +22,78 @@ use crate::http::{
 /// A page of the manual.
 struct Manual {
     name: &'static str,
-    /// What people look for who need it.
+    /// Its description in the index.
     about: &'static str,
     text: &'static str,
+    rendered: OnceLock<Document>,
 }
 
-macro_rules! pages {
-    ($($name:literal: $about:literal),* $(,)?) => {
-        const PAGES: &[Manual] = &[$(Manual {
-            name: $name,
-            about: $about,
-            text: include_str!(concat!("../../../docs/", $name)),
-        }),*];
+impl Manual {
+    fn title(&self) -> &'static str {
+        self.text.lines().next().unwrap_or_default().trim_start_matches("# ")
+    }
+
+    fn document(&self) -> &Document {
+        self.rendered.get_or_init(|| markdown::render(self.text))
+    }
+}
+
+/// Declares the topics and their pages. A page is read from `docs/`, unless its text is given.
+macro_rules! topics {
+    (@text $name:literal) => { include_str!(concat!("../../../docs/", $name)) };
+    (@text $name:literal $text:expr) => { $text };
+    ($($topic:literal { $($name:literal: $about:literal $(= $text:expr)?,)* })*) => {
+        static TOPICS: &[(&str, &[Manual])] = &[$(($topic, {
+            static PAGES: [Manual; [$($name),*].len()] = [$(Manual {
+                name: $name,
+                about: $about,
+                text: topics!(@text $name $($text)?),
+                rendered: OnceLock::new(),
+            }),*];
+            PAGES.as_slice()
+        })),*];
     };
 }
 
-pages!(
-    "choosing.md": "which lock to use, if any",
-    "check.md": "test your own Redis lock, in any language",
-    "how-locks-fail.md": "races, lease expiry, process pauses, deadlocks and Redlock",
-    "strategies.md": "the protocol, guarantee and failure modes of each strategy",
-    "charging.md": "reserve, charge, and return the unit on failure",
-    "fencing.md": "rejecting stale writes in your own store",
-    "failover.md": "lost locks and lost sales",
-    "experiments.md": "a command to reproduce each failure",
-    "simulation.md": "seeded fault injection",
-    "benchmarks.md": "throughput, latency and recovery time",
-    "http.md": "routes, parameters and outcomes",
-    "running.md": "flags, multiple processes, containers, Kubernetes and limits",
-    "servers.md": "Redis, PostgreSQL, MySQL, etcd and ZooKeeper",
-    "watching.md": "web pages and dashboards",
-    "alerts.md": "the cause and fix of each alert",
-    "metrics.md": "names, types and labels",
-    "architecture.md": "packages, request path and invariants",
-    "glossary.md": "terms",
-);
+topics! {
+    "Choose a lock" {
+        "choosing.md": "Which lock to use, if any.",
+        "strategies.md": "The protocol, guarantee and failure modes of each strategy.",
+        "charging.md": "Reserve, charge, and return the unit on failure.",
+        "run-once.md": "Run a job once, with an outbox and an idempotency key.",
+        "benchmarks.md": "Throughput, latency and recovery time.",
+    }
+    "Understand failures" {
+        "how-locks-fail.md": "Races, lease expiry, process pauses, deadlocks and Redlock.",
+        "fencing.md": "Reject stale writes in your own store.",
+        "failover.md": "How a failover loses locks and sales.",
+    }
+    "Test" {
+        "check.md": "Inject faults into your own Redis lock code, in any language.",
+        "load-tests.md": "k6 scripts for Locklab and for your own endpoint."
+            = include_str!("../../../load-tests/README.md"),
+        "experiments.md": "A command to reproduce each failure.",
+        "simulation.md": "Seeded fault injection that replays exactly.",
+    }
+    "Operate" {
+        "running.md": "Flags, multiple processes, containers, Kubernetes and limits.",
+        "servers.md": "Redis, PostgreSQL, MySQL, etcd and ZooKeeper.",
+        "watching.md": "The built-in pages and the Grafana dashboards.",
+        "alerts.md": "The cause and fix of each alert.",
+    }
+    "Reference" {
+        "http.md": "Routes, parameters and outcomes.",
+        "metrics.md": "Names, types and labels.",
+        "architecture.md": "Packages, request path and invariants.",
+        "glossary.md": "The terms used in this manual.",
+    }
+}
 
-/// Where the contents of earlier pages are now, for links that people have kept.
+fn pages() -> impl Iterator<Item = &'static Manual> {
+    TOPICS.iter().flat_map(|(_, pages)| *pages)
+}
+
+/// Redirects for pages that were moved or merged.
 const MOVED: &[(&str, &str)] = &[
     ("README.md", "./"),
     ("anomalies.md", "experiments.md"),
@@ -66,25 +109,27 @@ const MOVED: &[(&str, &str)] = &[
     ("when-not-to-lock.md", "choosing.md"),
 ];
 
-/// Returns the contents of the documentation.
+/// Lists the pages of the documentation, or searches them.
 #[utoipa::path(
     get,
     path = "/docs/",
     tag = "about",
-    responses(
-        (status = 200, description = "The contents", body = String, content_type = "text/html"),
-    )
+    params(("q" = Option<String>, Query, description = "The words to search for")),
+    responses((
+        status = 200,
+        description = "The index, or the search results",
+        body = String,
+        content_type = "text/html",
+    ))
 )]
-pub async fn contents() -> Page {
-    let main = html! {
-        dl.contents {
-            @for page in PAGES {
-                dt { a href={ "/docs/" (page.name) } { (title(page.text).0) } }
-                dd { (page.about) }
-            }
-        }
-    };
-    Page::new("/docs/", "Docs", main)
+pub async fn contents(RawQuery(query): RawQuery) -> Page {
+    let given = pairs(query.unwrap_or_default().as_bytes());
+    let query = given.iter().find(|(name, _)| name == "q").map_or("", |(_, words)| words.trim());
+    if query.is_empty() {
+        return layout("Documentation", None, query, &index());
+    }
+    let results = search::results(query, pages().map(|page| (page.name, page.document())));
+    layout("Search", None, query, &html! { h1 { "Search results" } (results) })
 }
 
 /// Returns a page of the documentation.
@@ -92,40 +137,126 @@ pub async fn contents() -> Page {
     get,
     path = "/docs/{page}",
     tag = "about",
-    params(("page" = String, Path, description = "Its name, such as `alerts.md`")),
+    params(("page" = String, Path, description = "The file name, such as `alerts.md`")),
     responses(
         (status = 200, description = "The page", body = String, content_type = "text/html"),
-        (status = 308, description = "Its text is on another page now"),
-        (status = 404, description = "There is no such page"),
+        (status = 308, description = "The page has moved"),
+        (status = 404, description = "No such page"),
     )
 )]
 pub async fn documentation(Named(name): Named) -> Result<Response, Problem> {
     if let Some((_, place)) = MOVED.iter().find(|(old, _)| *old == name) {
         return Ok(Redirect::permanent(place).into_response());
     }
-    let page = PAGES.iter().find(|page| page.name == name);
-    let page = page.ok_or_else(|| {
-        let names: Vec<&str> = PAGES.iter().map(|page| page.name).collect();
-        Problem::unknown_route(format!("no page {name:?}; there are {}", names.join(", ")))
+    let page = pages().find(|page| page.name == name).ok_or_else(|| {
+        let names = pages().map(|page| page.name).collect::<Vec<_>>().join(", ");
+        Problem::unknown_route(format!("page {name:?} not found. The pages are {names}"))
     })?;
-    let (title, body) = draw(page.text);
-    Ok(Page::new("/docs/", title, html! { div.manual { (PreEscaped(body)) } }).into_response())
+    let previous = pages().take_while(|it| it.name != name).last();
+    let next = pages().skip_while(|it| it.name != name).nth(1);
+    let article = html! {
+        div.manual { (PreEscaped(&page.document().html)) }
+        nav.pager aria-label="Previous and next page" {
+            @for (rel, label, page) in [("prev", "Previous", previous), ("next", "Next", next)] {
+                @if let Some(page) = page {
+                    a.panel rel=(rel) href={ "/docs/" (page.name) } {
+                        small { (label) } " " (page.title())
+                    }
+                }
+            }
+        }
+    };
+    Ok(layout(page.title(), Some(page), "", &article).into_response())
 }
 
-/// What the benchmarks say of a strategy.
+fn index() -> Markup {
+    html! {
+        h1 { "Documentation" }
+        p.lead {
+            "New to distributed locks? Start with "
+            a href="/docs/how-locks-fail.md" { "How locks fail" } ". Need one now? Read "
+            a href="/docs/choosing.md" { "Choosing a lock" } "."
+        }
+        @for (topic, pages) in TOPICS {
+            h2 { (topic) }
+            div.doc-cards {
+                @for page in *pages {
+                    a.panel href={ "/docs/" (page.name) } {
+                        strong { (page.title()) } " " span { (page.about) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Puts an article between the sidebar and its contents. Narrow screens show both as menus.
+fn layout(title: &str, current: Option<&Manual>, query: &str, article: &Markup) -> Page {
+    let sections = current.and_then(|page| page.document().sections.get(1..)).unwrap_or_default();
+    let (sidebar, contents) = (sidebar(current), table_of_contents(sections));
+    let main = html! {
+        div.docs {
+            div.sidebar {
+                form.search role="search" action="/docs/" {
+                    input type="search" name="q" value=(query) placeholder="Search the docs"
+                        aria-label="Search the docs" aria-keyshortcuts="/ Control+K"
+                        autocomplete="off";
+                    kbd aria-hidden="true" { "/" }
+                    div.popup {}
+                }
+                (sidebar)
+                @if current.is_some() { details.menu { summary { "All pages" } (sidebar) } }
+                @if !sections.is_empty() { details.menu { summary { "On this page" } (contents) } }
+            }
+            article { (article) }
+            @if !sections.is_empty() { aside.toc { p { "On this page" } (contents) } }
+        }
+        script type="module" src=(assets::path("docs.js")) {}
+    };
+    Page { has_heading: false, ..Page::new("/docs/", title, main) }
+}
+
+fn sidebar(current: Option<&Manual>) -> Markup {
+    html! {
+        nav aria-label="Documentation" {
+            @for (topic, pages) in TOPICS {
+                p { (topic) }
+                @for page in *pages {
+                    @let is_current = current.is_some_and(|it| it.name == page.name);
+                    a href={ "/docs/" (page.name) } aria-current=[is_current.then_some("page")] {
+                        (page.title())
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn table_of_contents(sections: &[Section]) -> Markup {
+    html! {
+        nav aria-label="On this page" {
+            @for Section { level, heading, anchor, .. } in sections {
+                a.nested[*level > HeadingLevel::H2] href={ "#" (anchor) } { (heading) }
+            }
+        }
+    }
+}
+
+/// The benchmark results of a strategy.
 pub struct Measured {
-    /// The purchases per second of buyers who all want one product.
+    /// Throughput on one hot key, in purchases per second.
     pub of_one: &'static str,
-    /// The purchases per second of buyers with a product each.
+    /// Uncontended throughput, in purchases per second.
     pub of_many: &'static str,
-    /// How long one purchase alone takes, in ms.
+    /// The latency of a single purchase, in ms.
     pub alone_ms: &'static str,
     /// When and where that was measured.
     pub place: &'static str,
 }
 
+/// Looks a strategy up in the tables of `docs/benchmarks.md`.
 pub fn measured(strategy: &str) -> Option<Measured> {
-    let page = PAGES.iter().find(|page| page.name == "benchmarks.md")?;
+    let page = pages().find(|page| page.name == "benchmarks.md")?;
     let table = |name: &str| Some(page.text.split_once(&format!("<!-- measured: {name} -->"))?.1);
     let cells = |table: &'static str| {
         let row = table.lines().find(|line| line.starts_with(&format!("| `{strategy}` |")))?;
@@ -137,76 +268,4 @@ pub fn measured(strategy: &str) -> Option<Measured> {
     let many = cells(many)?;
     let median = |cells: &[&'static str]| Some(cells.get(1)?.split_once(' ')?.0);
     Some(Measured { of_one: median(&one)?, of_many: median(&many)?, alone_ms: many.last()?, place })
-}
-
-/// The title of a text in Markdown, which is its first line, and the rest.
-fn title(text: &str) -> (&str, &str) {
-    let (title, rest) = text.split_once('\n').unwrap_or((text, ""));
-    (title.trim_start_matches("# "), rest)
-}
-
-/// Turns a text in Markdown into its title and HTML. Each heading gets an id, for links to it, and
-/// each picture the name under which the server has it.
-fn draw(text: &str) -> (&str, String) {
-    let (title, text) = title(text);
-    let mut events: Vec<Event<'_>> = Parser::new_ext(text, Options::ENABLE_TABLES).collect();
-    for start in 0..events.len() {
-        if let Event::Start(Tag::Image { dest_url, .. }) = &mut events[start] {
-            *dest_url = assets::path(dest_url.trim_start_matches("images/")).into();
-        }
-        if !matches!(events[start], Event::Start(Tag::Heading { .. })) {
-            continue;
-        }
-        let is_end = |event: &Event<'_>| matches!(event, Event::End(TagEnd::Heading(_)));
-        let words = events[start..].iter().take_while(|event| !is_end(event));
-        let words = words.filter_map(|event| match event {
-            Event::Text(text) | Event::Code(text) => Some(&**text),
-            _ => None,
-        });
-        let anchor = anchor(&words.collect::<String>());
-        if let Event::Start(Tag::Heading { id, .. }) = &mut events[start] {
-            *id = Some(anchor.into());
-        }
-    }
-    // The server has no documents outside of `docs/`: of a link to one, only the text is shown.
-    let mut is_outside = false;
-    let is_here = |event: &Event<'_>| match event {
-        Event::Start(Tag::Link { dest_url, .. }) => {
-            is_outside = dest_url.starts_with("../");
-            !is_outside
-        }
-        Event::End(TagEnd::Link) => !is_outside,
-        _ => true,
-    };
-    let mut page = String::new();
-    html::push_html(&mut page, events.into_iter().filter(is_here));
-    (title, page)
-}
-
-/// The id of a heading, by the same rules as on GitHub.
-fn anchor(title: &str) -> String {
-    let title = title.to_lowercase().replace(' ', "-");
-    title.chars().filter(|it| it.is_alphanumeric() || "-_".contains(*it)).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn links_lead_only_to_what_is_there() {
-        let (title, page) =
-            draw("# Title\n\nSee [the README](../README.md) and [HTTP](http.md).\n");
-        assert_eq!(title, "Title");
-        assert!(page.contains("See the README and <a href=\"http.md\">HTTP</a>."), "{page}");
-    }
-
-    #[test]
-    fn every_picture_is_there() {
-        for page in PAGES {
-            let (_, html) = draw(page.text);
-            assert_eq!(html.matches("<img").count(), page.text.matches("](images/").count());
-            assert!(!html.contains("src=\"/assets/\""), "{}: {html}", page.name);
-        }
-    }
 }

@@ -1,7 +1,7 @@
 //! `/events`: live page updates as server-sent events. Each page is rendered once a second, for all
 //! its subscribers.
 
-use std::{convert::Infallible, sync::Arc};
+use std::{convert::Infallible, mem, sync::Arc};
 
 use axum::{
     extract::State,
@@ -28,6 +28,7 @@ use crate::http::{
         live_data::{View, alive, scrape::Reading},
     },
 };
+use locklab_shop::strategy::StrategyId;
 
 const INTERVAL: Duration = Duration::from_secs(1);
 /// The sampling interval without purchases or subscribers, when only backend health can change.
@@ -35,7 +36,7 @@ const IDLE_INTERVAL: Duration = Duration::from_secs(5);
 
 parameters!(EventsParameters: VIEW);
 
-/// Sends the changes of a page once a second, until the server stops.
+/// Streams the updates of a page, once a second.
 #[utoipa::path(
     get,
     path = "/events",
@@ -43,9 +44,9 @@ parameters!(EventsParameters: VIEW);
     params(EventsParameters),
     responses((
         status = 200,
-        description = "Server-sent events. The HTML elements in an event replace the elements of \
-                       the page that have the same ids. The event `alive` has none: it says only \
-                       that the server is there. The stream ends when the server stops",
+        description = "Server-sent events. Each HTML element in an event replaces the page's \
+                       element with the same id. `alive` events are heartbeats. The stream ends \
+                       when the server stops",
         body = String,
         content_type = "text/event-stream",
     ))
@@ -74,12 +75,26 @@ fn interval() -> Interval {
     interval
 }
 
-/// Whether anybody looks at a page that shows the metrics.
+/// Whether a page that shows metrics has subscribers.
 fn is_viewed(app: &App) -> bool {
     [View::Live, View::Problems].iter().any(|view| app.live.is_viewed(*view))
 }
 
+/// The ids of the races that have ended.
+fn ended_races(app: &App) -> Vec<String> {
+    let ended = app.races.all().into_iter().filter(|race| race.ended().is_some());
+    ended.map(|race| race.id.clone()).collect()
+}
+
+/// The strategies of all races but these.
+fn raced_strategies(app: &App, except: &[String]) -> Vec<StrategyId> {
+    let races = app.races.all();
+    let races = races.iter().filter(|race| !except.contains(&race.id));
+    races.flat_map(|race| race.wanted.all("lock")).filter_map(|name| name.parse().ok()).collect()
+}
+
 async fn draw_past(app: &Arc<App>) {
+    let mut ended = Vec::new();
     let (mut interval, mut last) = (interval(), None::<Instant>);
     loop {
         interval.tick().await;
@@ -89,6 +104,8 @@ async fn draw_past(app: &Arc<App>) {
             continue;
         }
         last = Some(Instant::now());
+        // A race that ended before the previous sample has no part in this one.
+        let ended_before = mem::replace(&mut ended, ended_races(app));
         let app = Arc::clone(app);
         let texts = app.fleet.metrics(FOR_PAGE).await;
         // Rendering takes milliseconds, for which no purchase should wait.
@@ -98,25 +115,25 @@ async fn draw_past(app: &Arc<App>) {
                 Some(((member.number, member.pid?.as_raw()), Reading::of(text)))
             };
             let others = texts.iter().filter_map(other).collect();
-            let past = {
+            let raced = raced_strategies(&app, &ended_before);
+            let (problems, past) = {
                 let mut past = app.live.past.lock();
                 past.add(at, reading, others);
-                if !is_viewed(&app) {
-                    return;
-                }
+                past.mark_raced(raced);
                 // Render from a copy, so that the mutex is not held meanwhile.
-                past.clone()
+                (ui::alerts::active(&app.backends, &past), is_viewed(&app).then(|| past.clone()))
             };
+            app.live.set_badge(ui::alerts::badge(&problems));
+            let Some(past) = past else { return };
             if app.live.is_viewed(View::Live) {
-                app.live.show(View::Live, ui::live::parts(&past, &app.fleet).into_string());
+                app.live.show(View::Live, &ui::live::parts(&past, &app.fleet, &problems));
             }
             if app.live.is_viewed(View::Problems) {
-                let list = ui::alerts::list(&app.backends, &past);
-                app.live.show(View::Problems, list.into_string());
+                app.live.show(View::Problems, &ui::alerts::list(&problems));
             }
         });
         if let Err(error) = drawn.await {
-            tracing::error!(%error, "the last minutes could not be drawn");
+            tracing::error!(%error, "failed to render the live pages");
         }
     }
 }
@@ -127,7 +144,7 @@ async fn draw_locks(app: &App) {
         interval.tick().await;
         if app.live.is_viewed(View::Locks) {
             let locks = app.shop.latest_locks().await;
-            app.live.show(View::Locks, ui::lock_holders::table(&locks).into_string());
+            app.live.show(View::Locks, &ui::lock_holders::table(&locks));
         }
     }
 }

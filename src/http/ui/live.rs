@@ -12,9 +12,10 @@ use crate::http::{
     multi_process::Fleet,
     state::App,
     ui::{
-        self, Page,
+        self, Page, alerts,
         live_data::{
             View,
+            alert_rules::Alarm,
             scrape::{Buckets, Counts},
             time_series::{Happened, Past, SPAN},
         },
@@ -22,17 +23,20 @@ use crate::http::{
     },
 };
 use locklab_report::{
-    html::TELEPHONE,
     picture::{Curve, TimeSeries},
     summary::short,
     svg,
 };
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
-/// How much time one point of a line stands for.
+/// The time that one point of a chart covers.
 const STEP: Duration = Duration::from_secs(3);
+/// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
+const CHART_WIDTH: i32 = 356;
+/// Marks an event in the charts.
+const MARK: char = '▼';
 
-/// Shows the last five minutes of this server.
+/// Shows the metrics of the last five minutes.
 #[utoipa::path(
     get,
     path = "/live",
@@ -43,79 +47,78 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
     let seen = Arc::clone(&app);
     let draw = move || {
         let past = seen.live.past.lock().clone();
-        whole(&past, &seen.fleet)
+        whole(&past, &seen.fleet, &alerts::active(&seen.backends, &past))
     };
     let whole = app.live.open(View::Live, draw).await;
     let main = html! {
         p.lead {
-            "This page shows the last five minutes of " (process_table::whose(&app.fleet))
-            ". You can see a load test here within a second. To start one, run this in the folder \
-             of Locklab's source code: "
-            code { "k6 run -e BASE_URL=" (ui::address()) " load-tests/oversell-test.js" }
+            "The last five minutes of " (process_table::whose(&app.fleet)) ", updated every second."
         }
-        p {
-            a href="/locks" { "Locks" } " · " a href="/products" { "Products" } " · "
-            a href="/problems" { "Problems" }
+        div.live data-stream="/events?page=live" {
+            // The stylesheet hides this panel once there is traffic.
+            section.panel.no-traffic {
+                h2 { "No traffic yet" }
+                p {
+                    a href="/" { "Run a race" } ", or start a "
+                    a href="/docs/load-tests.md" { "load test" } " from the Locklab repository:"
+                }
+                (ui::copyable(&html! {
+                    "k6 run -e BASE_URL=" (ui::address()) " load-tests/high-load-test.js"
+                }))
+            }
+            (whole)
         }
-        div data-stream="/events?page=live" { (whole) }
     };
     Page { is_pending: true, ..Page::new("/live", "Live", main) }
 }
 
-/// The pictures. Each has the id of the HTML element that contains it, and a title.
-const PICTURES: [(&str, &str); 5] = [
-    ("live-oversold", "Units oversold during these five minutes"),
-    ("live-purchases", "Purchases per second, by how they ended"),
-    ("live-contention", "Contention: tries that found the lock held, in %"),
-    ("live-wait", "Wait for a lock, p99, in ms"),
-    ("live-age", "Age of leases at release, p99, in % of ttl (at most 200)"),
+/// The element id, title and description of each chart.
+const PICTURES: [(&str, &str, &str); 5] = [
+    ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
+    ("live-oversold", "Units oversold", "Running total. It should stay at 0"),
+    ("live-contention", "Contention", "Attempts that found the lock held"),
+    ("live-wait", "Lock wait", "Estimated p99"),
+    ("live-age", "TTL used at release", "Estimated p99. Above 100%, the lease expired"),
 ];
 
-/// The parts of the page that change, together with their headings, which do not change.
-fn whole(past: &Past, fleet: &Fleet) -> Markup {
+/// The changing parts of the page, between their static headings.
+fn whole(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
     html! {
+        (alerts::summary(problems))
         (now(past))
         div.charts {
-            @for ((id, title), picture) in PICTURES.iter().zip(&pictures(past)) {
-                figure { figcaption { (title) } div.card { div #(id) { (drawn(picture)) } } }
+            @for ((id, title, about), picture) in PICTURES.iter().zip(&pictures(past)) {
+                figure.panel {
+                    figcaption { (title) " " small { (about) } }
+                    div #(id) { (svg::course(picture, CHART_WIDTH)) }
+                }
+            }
+            figure.panel.events {
+                figcaption { "Events " small { "Marked " (MARK) " in the charts" } }
+                div tabindex="0" role="group" aria-label="Events" { (happened(past)) }
             }
         }
-        (process_table::table(past, fleet))
-        h2 { "By strategy, over the last five minutes" }
-        div.wide { (strategies(past)) }
-        p.seen {
-            "p50 is the median: half of the buyers had this value or less. p99: 99 of 100 had this \
-             value or less. Both are estimates. Wait is the time until a buyer had the lock, and \
-             hold the time until it was released. Age is the age of a lease at its release: above \
-             100 % of its ttl, the lease had ended before, and another buyer may have got the lock."
-        }
-        h2 { "Events, with their letters in the pictures" }
-        (happened(past))
-    }
-}
-
-/// The parts of the page that change. Viewers receive them every second.
-pub fn parts(past: &Past, fleet: &Fleet) -> Markup {
-    html! {
-        (now(past))
-        @for ((id, _), picture) in PICTURES.iter().zip(&pictures(past)) {
-            div #(id) { (drawn(picture)) }
-        }
-        (process_table::table(past, fleet))
+        h2 { "By strategy" }
         (strategies(past))
-        (happened(past))
+        (process_table::table(past, fleet))
     }
 }
 
-/// Draws a picture for a screen and for a telephone, of which the browser shows one.
-fn drawn(picture: &TimeSeries) -> Markup {
+/// The changing parts of the page, which subscribers receive every second.
+pub fn parts(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
     html! {
-        div.large { (svg::course(picture, svg::SMALL)) }
-        div.small { (svg::course(picture, TELEPHONE)) }
+        (alerts::summary(problems))
+        (now(past))
+        @for ((id, ..), picture) in PICTURES.iter().zip(&pictures(past)) {
+            div #(id) { (svg::course(picture, CHART_WIDTH)) }
+        }
+        (happened(past))
+        (strategies(past))
+        (process_table::table(past, fleet))
     }
 }
 
-/// Numbers with their names. Those that are not as they should be are red.
+/// The tiles. Values that indicate a fault are red.
 fn now(past: &Past) -> Markup {
     let mut all = Counts::default();
     past.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
@@ -131,14 +134,15 @@ fn now(past: &Past) -> Markup {
     let open = reading.into_iter().flat_map(|it| &it.circuits).filter(|(_, it)| *it != "closed");
     let open: Vec<String> =
         open.map(|(it, state)| format!("{it} {}", state.replace('_', " "))).collect();
-    let closed = if open.is_empty() { "all closed".to_owned() } else { open.join(", ") };
+    let closed = if open.is_empty() { "Closed".to_owned() } else { open.join(", ") };
+    let rate = if rate < 1e3 { short(rate) } else { ui::grouped(rate) };
     let tiles = [
-        ("Purchases now", format!("{}/s", short(rate)), true),
-        ("Units oversold", all.oversold.to_string(), all.oversold == 0.0),
-        ("Lost updates", all.lost_updates.to_string(), all.lost_updates == 0.0),
-        ("TTL violations", all.violations.to_string(), all.violations == 0.0),
-        ("Retries", all.retries.to_string(), true),
-        ("Servers that answer", format!("{up} of {servers}"), up == servers),
+        ("Throughput", format!("{rate}/s"), true),
+        ("Units oversold", ui::grouped(all.oversold), all.oversold == 0.0),
+        ("Lost updates", ui::grouped(all.lost_updates), all.lost_updates == 0.0),
+        ("TTL violations", ui::grouped(all.violations), all.violations == 0.0),
+        ("Retries", ui::grouped(all.retries), true),
+        ("Backends up", format!("{up} of {servers}"), up == servers),
         ("Circuit breakers", closed, open.is_empty()),
     ];
     html! {
@@ -190,8 +194,8 @@ fn pictures(past: &Past) -> [TimeSeries; 5] {
         let points: Vec<(f64, f64)> =
             steps.iter().map(|step| (step.at, count(step) / step.took.max(1e-3))).collect();
         let is_seen = points.iter().any(|(_, rate)| *rate > 0.0);
-        is_seen
-            .then(|| (*outcome as usize, Curve { name: <&str>::from(*outcome).to_owned(), points }))
+        let name = <&str>::from(*outcome).to_owned();
+        is_seen.then_some((*outcome as usize, Curve { name, points }))
     };
     let strategy = |value: fn(&Counts) -> f64| {
         let line = |id: StrategyId| {
@@ -208,15 +212,15 @@ fn pictures(past: &Past) -> [TimeSeries; 5] {
     };
     let age = strategy(|it| it.age.quantile(0.99).map_or(NOTHING, |it| it * 1e2));
     [
-        of(0, "units", oversold(&steps), None),
-        of(1, "purchases/s", Outcome::VARIANTS.iter().filter_map(outcome).collect(), None),
+        of(0, "", Outcome::VARIANTS.iter().filter_map(outcome).collect(), None),
+        of(1, "", oversold(&steps), None),
         of(2, "%", strategy(|it| 100.0 * it.contended / it.attempts), None),
         of(3, "ms", strategy(|it| it.wait.quantile(0.99).map_or(NOTHING, |it| it * 1e3)), None),
         of(4, "%", age, Some(100.0)),
     ]
 }
 
-/// How many units each strategy has oversold until each step.
+/// The running total of oversold units, by strategy.
 fn oversold(steps: &[Step]) -> Vec<(usize, Curve)> {
     let line = |id: StrategyId| {
         steps.iter().find(|step| step.strategies[id].is_some())?;
@@ -232,7 +236,7 @@ fn oversold(steps: &[Step]) -> Vec<(usize, Curve)> {
 
 fn marks(past: &Past) -> Vec<(f64, char)> {
     let Some((now, _)) = past.last else { return Vec::new() };
-    let mark = |it: &Happened| (-(now - it.at).as_secs_f64(), it.letter);
+    let mark = |it: &Happened| (-(now - it.at).as_secs_f64(), MARK);
     past.happened.iter().map(mark).collect()
 }
 
@@ -243,13 +247,13 @@ fn happened(past: &Past) -> Markup {
     html! {
         div #live-happened {
             @if past.happened.is_empty() && is_up {
-                p { "No product was reset, no fault was injected, and every server has answered." }
+                p.seen { "No resets, injected faults or outages." }
             } @else if past.happened.is_empty() {
-                p { "No product was reset, and no fault was injected. A server does not answer." }
+                p.seen { "No resets or injected faults. A backend is still down." }
             } @else {
-                ul.happened {
-                    @for Happened { at, letter, what } in past.happened.iter().rev() {
-                        li { b { (letter) } " " (what) ", " (ago(*at)) " s ago" }
+                ol.happened {
+                    @for Happened { at, what } in past.happened.iter().rev() {
+                        li { span { (what) } " " span.seen { (ago(*at)) " s ago" } }
                     }
                 }
             }
@@ -257,29 +261,35 @@ fn happened(past: &Past) -> Markup {
     }
 }
 
-/// The median and the p99 of times, in ms.
-fn both(buckets: &Buckets) -> String {
-    match (buckets.quantile(0.5), buckets.quantile(0.99)) {
-        (Some(p50), Some(p99)) => format!("{} / {} ms", short(p50 * 1e3), short(p99 * 1e3)),
-        _ => "–".to_owned(),
-    }
+fn millis(seconds: f64) -> String {
+    format!("{} ms", short(seconds * 1e3))
 }
 
-fn percent(part: Option<f64>) -> String {
-    part.map_or_else(|| "–".to_owned(), |it| format!("{} %", short(it * 100.0)))
+fn percent(fraction: f64) -> String {
+    format!("{}%", short(fraction * 100.0))
 }
 
-const HEADS: [&str; 10] = [
-    "purchases",
-    "sold",
-    "oversold",
-    "lost updates",
-    "contention",
-    "retries",
-    "wait, p50 / p99",
-    "hold, p50 / p99",
-    "age, p99 of ttl",
+/// The p99, as the bound of its bucket. Interpolation could exceed the slowest real sample.
+fn p99(buckets: &Buckets, unit: fn(f64) -> String) -> Option<String> {
+    buckets.bucket_of(0.99).map(|(lower, upper)| match upper.is_finite() {
+        true => format!("≤ {}", unit(upper)),
+        false => format!("> {}", unit(lower)),
+    })
+}
+
+const HEADS: [&str; 12] = [
+    "Requests",
+    "Sold",
+    "Oversold",
+    "Lost updates",
     "TTL violations",
+    "Contention",
+    "Retries",
+    "Wait, mean",
+    "Wait, p99",
+    "Hold, mean",
+    "Hold, p99",
+    "TTL used, p99",
 ];
 
 fn strategies(past: &Past) -> Markup {
@@ -287,14 +297,17 @@ fn strategies(past: &Past) -> Markup {
     html! {
         div #live-strategies {
             @if totals.is_empty() {
-                p {
-                    "Nobody has bought anything. " a href="/" { "Start a race" }
-                    " to see numbers here."
-                }
+                p.seen.idle { "No purchases in the last five minutes." }
             } @else {
-                table.stacked {
-                    (ui::heads("strategy", &HEADS, Some("number")))
-                    tbody { @for (id, counts) in &totals { (row(*id, counts)) } }
+                div.data {
+                    table.stacked {
+                        (ui::heads("Strategy", &HEADS, Some("number")))
+                        tbody { @for (id, counts) in &totals { (row(*id, counts)) } }
+                    }
+                }
+                p.note {
+                    "Wait is the time to acquire the lock, and hold is the time until its release. \
+                     Means are exact. Each p99 is the bound of a histogram bucket."
                 }
             }
         }
@@ -302,22 +315,26 @@ fn strategies(past: &Past) -> Markup {
 }
 
 fn row(id: StrategyId, counts: &Counts) -> Markup {
-    let contention = (counts.attempts > 0.0).then(|| counts.contended / counts.attempts);
+    let count = |count: f64| (ui::grouped(count), true);
+    let fault = |count: f64| (ui::grouped(count), count == 0.0);
+    let measure = |text: Option<String>| (text.unwrap_or_else(|| "–".to_owned()), true);
     let cells = [
-        (counts.all().to_string(), true),
-        (counts.purchases[Outcome::Sold].to_string(), true),
-        (counts.oversold.to_string(), counts.oversold == 0.0),
-        (counts.lost_updates.to_string(), counts.lost_updates == 0.0),
-        (percent(contention), true),
-        (counts.retries.to_string(), true),
-        (both(&counts.wait), true),
-        (both(&counts.hold), true),
-        (percent(counts.age.quantile(0.99)), true),
-        (counts.violations.to_string(), counts.violations == 0.0),
+        count(counts.all()),
+        count(counts.purchases[Outcome::Sold]),
+        fault(counts.oversold),
+        fault(counts.lost_updates),
+        fault(counts.violations),
+        measure((counts.attempts > 0.0).then(|| percent(counts.contended / counts.attempts))),
+        count(counts.retries),
+        measure(counts.wait.mean().map(millis)),
+        measure(p99(&counts.wait, millis)),
+        measure(counts.hold.mean().map(millis)),
+        measure(p99(&counts.hold, millis)),
+        measure(p99(&counts.age, percent)),
     ];
     html! {
         tr {
-            th scope="row" { code { (id.row().name) } }
+            th scope="row" { (ui::strategy_name(id.row().name)) }
             (ui::numbers(&HEADS, cells))
         }
     }
@@ -333,8 +350,8 @@ mod tests {
     #[test]
     fn small_values_are_not_shown_as_zero() {
         // Hold times of 20 ms, under a ttl of 5 s.
-        assert_eq!(percent(Some(0.004)), "0.4 %");
-        assert_eq!(percent(Some(0.0)), "0 %");
+        assert_eq!(percent(0.004), "0.4%");
+        assert_eq!(percent(0.0), "0%");
         let (mut past, start) = (Past::default(), Instant::now());
         for second in 0..=3_u32 {
             let mut reading = Reading::default();
@@ -354,8 +371,8 @@ mod tests {
             past.add(start + Duration::from_secs(second), reading, BTreeMap::new());
             happened(&past).into_string()
         };
-        assert!(told(0, true).contains("every server has answered"));
-        assert!(told(1, false).contains("redis does not answer any more"));
-        assert!(told(400, false).contains("A server does not answer."), "it is still away");
+        assert!(told(0, true).contains("No resets, injected faults or outages."));
+        assert!(told(1, false).contains("redis went down"));
+        assert!(told(400, false).contains("A backend is still down."));
     }
 }

@@ -22,6 +22,7 @@ use crate::http::{
         single_flight::SharedText,
     },
     response::problem::Problem,
+    ui::badge::Badge,
 };
 
 /// The most viewers at once, of all pages together.
@@ -41,13 +42,15 @@ pub enum View {
 /// A heartbeat event for idle streams. Without it, a browser cannot detect a paused server or a
 /// network failure.
 pub fn alive() -> KeepAlive {
-    let alive = Event::default().event("alive").data("The server is still there.");
+    let alive = Event::default().event("alive").data("The server is up.");
     KeepAlive::new().interval(SILENT_MAX).event(alive)
 }
 
 #[derive(Debug)]
 pub struct Live {
     pub past: Mutex<Past>,
+    /// As of the latest sample.
+    badge: Mutex<Badge>,
     /// The latest drawing of each page for those who open it.
     opened: EnumMap<View, SharedText>,
     /// The latest drawing of each page. A slow viewer gets the latest one, and misses those before
@@ -60,6 +63,7 @@ impl Default for Live {
     fn default() -> Self {
         Self {
             past: Mutex::default(),
+            badge: Mutex::default(),
             opened: EnumMap::default(),
             drawings: EnumMap::default(),
             seats: ClientQuota::new(VIEWERS_MAX),
@@ -98,6 +102,14 @@ impl Live {
         })
     }
 
+    pub fn badge(&self) -> Badge {
+        *self.badge.lock()
+    }
+
+    pub fn set_badge(&self, badge: Badge) {
+        *self.badge.lock() = badge;
+    }
+
     pub fn is_viewed(&self, view: View) -> bool {
         self.drawings[view].receiver_count() > 0
     }
@@ -106,11 +118,13 @@ impl Live {
     pub async fn open(&self, view: View, draw: impl FnOnce() -> Markup + Send + 'static) -> Markup {
         match self.opened[view].text(move || draw().into_string()).await {
             Ok(drawn) => PreEscaped(String::from_utf8_lossy(&drawn).into_owned()),
-            Err(error) => html! { p { "It could not be drawn: " (error) } },
+            Err(error) => html! { p { "The page could not be rendered: " (error) } },
         }
     }
 
-    pub fn show(&self, view: View, html: impl AsRef<str>) {
-        let _ = self.drawings[view].send_replace(Event::default().data(html));
+    /// Sends an update to the subscribers of a page, with the current badges.
+    pub fn show(&self, view: View, update: &Markup) {
+        let update = html! { (update) (self.badge().update()) }.into_string();
+        let _ = self.drawings[view].send_replace(Event::default().data(update));
     }
 }

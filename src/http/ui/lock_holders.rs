@@ -12,36 +12,37 @@ use locklab_shop::{
 };
 use tokio::time::Duration;
 
-/// The requests that make a buyer hold a lock for ten seconds.
+/// The requests that make a purchase hold a lock for ten seconds.
 const SLOW: [&str; 2] =
     ["reset?product=slow&stock=1", "purchase?product=slow&lock=safe&delay=10s&ttl=20s"];
 
-/// The page about the locks of the products that buyers wanted last.
+/// The page with the locks of recently requested products.
 pub fn all(locks: &LockSnapshot, wants_token: bool) -> Page {
     let main = html! {
         p.lead {
-            "This page shows who holds the locks of the products that buyers of this server wanted \
-             last. The server asks the lock services, so you also see locks that other programs \
-             hold."
+            "Who holds the locks of recently requested products. The list comes from the backends, \
+             so it includes other programs."
         }
         div data-stream="/events?page=locks" { (table(locks)) }
-        // This stays while the table changes, so that it can be copied. The command sells a product
-        // of its own, because a purchase of a product that is sold out ends at once.
-        (ui::sends(&SLOW, "Hold a lock for ten seconds"))
-        p.seen {
-            "On the command line: "
-            code {
+        // Outside of the stream, so that it can be selected. It has a product of its own, because a
+        // purchase of a sold-out product ends at once.
+        h2 { "Try it" }
+        p { "Start a slow purchase, and watch its lock appear above." }
+        (ui::sends(&SLOW, "Hold a lock for 10 seconds"))
+        (ui::copyable(&html! {
+            @for (index, request) in SLOW.iter().enumerate() {
+                @if index > 0 { "\n" }
                 "curl -X POST"
                 @if wants_token { " -H 'Authorization: Bearer ADMIN_TOKEN'" }
-                @for request in SLOW { " '" (ui::address()) "/" (request) "'" }
+                " '" (ui::address()) "/" (request) "'"
             }
-        }
+        }))
     };
-    Page { is_pending: true, ..Page::new("/live", "Locks", main) }
+    Page { is_pending: true, ..Page::new("/locks", "Locks", main) }
 }
 
-/// The page about the locks of one product, on which a lease can be ended by force. The page does
-/// not change while somebody reads it. `refused` says why a request to end a lease was refused.
+/// The page with the locks of one product, and a form to revoke each lease. It does not update
+/// itself. `refused` is the reason why a revocation was rejected.
 pub fn one(
     product: &Product,
     locks: &LockSnapshot,
@@ -56,26 +57,26 @@ pub fn one(
         @if let Some(refused) = refused { p.verdict.not-passed role="alert" { (refused) } }
         (table(locks))
         @for (order_id, lock) in ours {
-            form.force method="post" action="/locks" {
-                h2 { "End a lease by force" }
+            form.force.panel method="post" action="/locks" {
+                h2 { "Revoke the lease" }
                 p {
-                    "Order " (order_id.get(..8).unwrap_or_default()) "… holds a lease under " (lock)
-                    ". If you end the lease, the order is not told. If it is still at work, the \
-                     next buyer gets the lock at the same time, and a unit may be sold twice. The \
-                     history of the product will say that the lease was ended by force."
+                    "Order " (order_id.get(..8).unwrap_or_default()) "… holds a " code { (lock) }
+                    " lease, and is not notified if you revoke it. If it is still running, the \
+                     next request gets the lock as well, which can oversell. The revocation is \
+                     recorded in the product's history."
                 }
                 input type="hidden" name="product" value=(product);
                 input type="hidden" name="order_id" value=(order_id);
                 @if wants_token { (race::token()) }
-                button { "End the lease" }
+                button { "Revoke" }
             }
         }
         p { a href="/locks" { "All locks" } }
     };
-    Page::new("/live", format!("Locks of {product}"), main)
+    Page::new("/locks", format!("Locks on {product}"), main)
 }
 
-const HEADS: [&str; 5] = ["held by", "held for", "ends by itself", "waiting", "strategies"];
+const HEADS: [&str; 5] = ["Holder", "Held for", "Expires", "Waiters", "Strategies"];
 
 /// The table of the locks that are held. Viewers of `/locks` receive it every second.
 pub fn table(locks: &LockSnapshot) -> Markup {
@@ -83,28 +84,29 @@ pub fn table(locks: &LockSnapshot) -> Markup {
     html! {
         div #locks {
             @if held.is_empty() {
-                p.verdict {
-                    @if *products == 0 {
-                        "Nobody has bought anything here yet, so there are no locks to show."
-                    } @else {
-                        "Nobody holds a lock at this moment. Most locks are held for a few \
-                         milliseconds."
+                div.empty {
+                    strong { "No locks are held" }
+                    p {
+                        @if *products == 0 { "No product has been requested yet." }
+                        @else { "Most locks are held for only a few milliseconds." }
                     }
                 }
             } @else {
-                div.wide {
+                div.data {
                     table.stacked {
-                        (ui::heads("product", &HEADS, None))
+                        (ui::heads("Product", &HEADS, None))
                         tbody { @for lock in held { (row(lock)) } }
                     }
                 }
             }
             @for Unseen { strategies, reason } in unseen {
-                p.verdict.not-passed {
-                    "It is not known who holds the locks of " (names(strategies)) ": " (reason)
+                p.status.not-passed {
+                    span { "Cannot read the locks of " (names(strategies)) ": " (reason) }
                 }
             }
-            p.seen { "Checked: " (counted(*products as u64, "product", "products")) "." }
+            @if *products > 0 {
+                p.note { (counted(*products as u64, "product", "products")) " checked." }
+            }
         }
     }
 }
@@ -124,7 +126,7 @@ fn row(held: &HeldLock) -> Markup {
                 br;
                 span.seen {
                     @if let Some(holding) = holding {
-                        "under " (holding.strategy.row().name) ", "
+                        (ui::strategy_name(holding.strategy.row().name)) ", "
                         @if let Some(id) = &holding.order_id {
                             "order " (id.as_str().get(..8).unwrap_or_default()) "…, "
                         }
@@ -132,18 +134,18 @@ fn row(held: &HeldLock) -> Markup {
                     "token " (holder.owner)
                 }
             }
-            td data-head=(HEADS[1]) { (since.map_or_else(|| "not known".to_owned(), seconds)) }
+            td data-head=(HEADS[1]) { (since.map_or_else(|| "unknown".to_owned(), seconds)) }
             td data-head=(HEADS[2]) {
                 @match holder.ends {
                     Expiry::After(left) => { "in " (seconds(left)) },
-                    Expiry::WithHolder => "with the connection of its holder",
-                    Expiry::Never => strong.wrong { "never: it has no ttl" },
+                    Expiry::WithHolder => "when its connection closes",
+                    Expiry::Never => strong.wrong { "never (no TTL)" },
                 }
             }
             td data-head=(HEADS[3]) {
-                (counted((*waiting).into(), "buyer here", "buyers here"))
+                (waiting) " in this process"
                 @if let Some(queue) = holder.queue {
-                    ", " (queue) " in the queue of the lock service"
+                    ", " (queue) " queued at the backend"
                 }
             }
             td data-head=(HEADS[4]) { (names(strategies)) }
@@ -153,16 +155,21 @@ fn row(held: &HeldLock) -> Markup {
 
 fn who(kind: HolderKind) -> &'static str {
     match kind {
-        HolderKind::Order => "an order of this server",
-        HolderKind::Consumer => "this server, to sell to the buyers in its queue",
-        HolderKind::Claim => "this server, which is just getting or releasing it",
-        HolderKind::LeftBehind => "nobody any more: this server did not release it",
-        HolderKind::Foreign => "a foreign client: another server, or another program",
+        HolderKind::Order => "An order in this process",
+        HolderKind::Consumer => "The queue consumer in this process",
+        HolderKind::Claim => "This process, acquiring or releasing",
+        HolderKind::LeftBehind => "Orphaned: this process did not release it",
+        HolderKind::Foreign => "Another instance or program",
     }
 }
 
-fn names(strategies: &[StrategyId]) -> String {
-    strategies.iter().map(|id| id.row().name).collect::<Vec<_>>().join(", ")
+fn names(strategies: &[StrategyId]) -> Markup {
+    html! {
+        @for (index, id) in strategies.iter().enumerate() {
+            @if index > 0 { ", " }
+            code { (id.row().name) }
+        }
+    }
 }
 
 fn seconds(duration: Duration) -> String {

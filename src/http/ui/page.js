@@ -39,7 +39,7 @@ const swap = html => {
 
 /** How long a stream may be silent, in ms. A server that is there is heard every five seconds. */
 const SILENT_MS = 15000;
-const AWAY = 'The server does not answer. You see the last known state. This page tries again.';
+const AWAY = 'The server is not responding. Showing the last known state while reconnecting.';
 
 /** Receives the stream that an element names, until the event `end`. */
 roles['[data-stream]'] = element => {
@@ -62,7 +62,7 @@ roles['[data-stream]'] = element => {
     source.onerror = () => {
       if (source.readyState !== EventSource.CLOSED) return tell(AWAY);
       close();
-      tell('This page gets no more updates. Load it again.');
+      tell('Live updates have stopped. Reload the page.');
     };
     source.addEventListener('end', event => {
       close();
@@ -104,7 +104,7 @@ const post = async (path, token = sessionStorage.getItem('admin_token')) => {
     if (reply && token) sessionStorage.setItem('admin_token', token);
     return reply;
   }
-  const typed = prompt('The admin token of this server:');
+  const typed = prompt('Admin token:');
   return typed ? post(path, typed) : reply;
 };
 

@@ -17,13 +17,13 @@ use locklab_shop::outcome::Outcome;
 /// Whose numbers a page shows.
 pub fn whose(fleet: &Fleet) -> String {
     match fleet.members().len() {
-        0 => "this server, from its own metrics".to_owned(),
-        count => format!("the {count} servers behind this address, from their metrics"),
+        0 => "this instance".to_owned(),
+        count => format!("the {count} processes behind this address"),
     }
 }
 
 const HEADS: [&str; 7] =
-    ["address", "process", "purchases", "sold", "oversold", "lost updates", "started again"];
+    ["Address", "PID", "Requests", "Sold", "Oversold", "Lost updates", "Restarts"];
 
 /// The last five minutes of each server. There is no table if this process is the only one.
 pub fn table(past: &Past, fleet: &Fleet) -> Markup {
@@ -31,18 +31,19 @@ pub fn table(past: &Past, fleet: &Fleet) -> Markup {
     html! {
         div #live-servers {
             @if !members.is_empty() {
-                h2 { "By server, over the last five minutes" }
-                table.stacked {
-                    (ui::heads("server", &HEADS, None))
-                    tbody {
-                        @for member in &members { (row(member, &past.of(member.number))) }
-                        @if itself.all() > 0.0 {
-                            tr {
-                                th scope="row" { "races of this page" }
-                                td data-head=(HEADS[0]) { "–" }
-                                td data-head=(HEADS[1]) { "their own" }
-                                (numbers(&itself))
-                                td data-head=(HEADS[6]) { "–" }
+                h2 { "By process" }
+                div.data {
+                    table.stacked {
+                        (ui::heads("Process", &HEADS, Some("number")))
+                        tbody {
+                            @for member in &members { (row(member, &past.of(member.number))) }
+                            @if itself.all() > 0.0 {
+                                tr {
+                                    th scope="row" { "Races" }
+                                    (ui::numbers(&HEADS, [("–", true), ("supervisor", true)]))
+                                    (numbers(&itself))
+                                    td.number data-head=(HEADS[6]) { "–" }
+                                }
                             }
                         }
                     }
@@ -56,19 +57,19 @@ fn row(member: &Member, counts: &Counts) -> Markup {
     let (does, pid) = (member.does(), member.pid.map(|pid| pid.to_string()));
     let words = match does {
         ProcessState::Serves => "",
-        ProcessState::Starts => " starts",
-        ProcessState::StandsStill => " stands still",
-        ProcessState::HasEnded => "has ended, and is started again",
+        ProcessState::Starts => " starting",
+        ProcessState::StandsStill => " paused",
+        ProcessState::HasEnded => "exited, restarting",
     };
     html! {
         tr {
             th scope="row" { (member.number) }
-            td data-head=(HEADS[0]) { (member.address) }
-            td data-head=(HEADS[1]) class=[(does != ProcessState::Serves).then_some("wrong")] {
+            td.number data-head=(HEADS[0]) { (member.address) }
+            td.number.wrong[does != ProcessState::Serves] data-head=(HEADS[1]) {
                 (pid.unwrap_or_default()) (words)
             }
             (numbers(counts))
-            td data-head=(HEADS[6]) { (member.restarts) " ×" }
+            td.number data-head=(HEADS[6]) { (member.restarts) }
         }
     }
 }
@@ -80,5 +81,5 @@ fn numbers(counts: &Counts) -> Markup {
         (counts.oversold, counts.oversold == 0.0),
         (counts.lost_updates, counts.lost_updates == 0.0),
     ];
-    ui::numbers(&HEADS[2..], numbers)
+    ui::numbers(&HEADS[2..], numbers.map(|(count, is_right)| (ui::grouped(count), is_right)))
 }

@@ -1,6 +1,8 @@
 //! The `/products` pages: recently requested products, and each product's audit result and lock
 //! timeline.
 
+mod families;
+
 use std::{
     collections::{BTreeSet, HashSet},
     sync::Arc,
@@ -10,6 +12,7 @@ use axum::{extract::State, http::Uri};
 use maud::{Markup, html};
 use tokio::time::{self, Duration, Instant};
 
+use self::families::{families, origin};
 use crate::http::{
     api::product_lookup::{
         InPath, LookParameters, OfProduct, QueryParameters, examine, look, look_by_query,
@@ -22,7 +25,7 @@ use crate::http::{
     state::App,
     ui::{self, Page},
 };
-use locklab_report::{LockOutcome, counted, html as reports, numbers, timeline::from_history};
+use locklab_report::{LockOutcome, counted, html as reports, timeline::from_history};
 use locklab_shop::{
     audit::Verdict,
     history::{EventKind, Record},
@@ -34,22 +37,24 @@ use locklab_shop::{
     strategy::{StrategyId, server::Store},
 };
 
+/// The most products that the list audits, in all and of one family.
 const LISTED_MAX: usize = 20;
-/// How long the server may take to judge all listed products together.
+const PER_FAMILY: usize = 3;
+/// The time limit for auditing all listed products.
 const PATIENCE: Duration = Duration::from_secs(2);
-/// The width of a picture, in pixels.
+/// The width of a timeline, in pixels.
 const ACROSS: i32 = 960;
 const HOLDERS_MAX: usize = 30;
 
-/// Lists the recently requested products and their results, or shows the one that the query names.
+/// Lists recently requested products with their audit results, or shows the specified product.
 #[utoipa::path(
     get,
     path = "/products",
     tag = "pages",
     params(QueryParameters),
     responses((status = 200, description = "A page", body = String, content_type = "text/html"),
-              (status = 404, description = "The product is not on sale"),
-              (status = 500, description = "Its store refused, or the server failed"))
+              (status = 404, description = "Product not found"),
+              (status = 500, description = "A store error or an internal error"))
 )]
 pub async fn products(State(app): State<Arc<App>>, uri: Uri) -> Result<Page, Problem> {
     let query = pairs(uri.query().unwrap_or_default().as_bytes());
@@ -71,45 +76,59 @@ fn query_of(product: &Product, strategy: Option<StrategyId>) -> String {
 }
 
 async fn list(app: &App) -> Page {
-    let mut latest = app.shop.latest();
-    let left_out = latest.len().saturating_sub(LISTED_MAX);
-    latest.truncate(LISTED_MAX);
-    let (until, mut judged) = (Instant::now() + PATIENCE, Vec::with_capacity(latest.len()));
-    for lately in latest {
-        // One product after the other, so that purchases get enough processor time.
-        let judge = examine(app, &lately.product, lately.strategy, |_, it| Judged::of(&it));
-        let found = time::timeout_at(until, judge).await.ok().and_then(Result::ok);
-        judged.push((lately, found));
+    let (until, mut budget) = (Instant::now() + PATIENCE, LISTED_MAX);
+    let (mut rows, mut left_out) = (Vec::new(), 0);
+    for (prefix, members) in families(app.shop.latest()) {
+        if budget == 0 {
+            left_out += members.len();
+            continue;
+        }
+        let (listed, folded) = members.split_at(members.len().min(PER_FAMILY).min(budget));
+        budget -= listed.len();
+        for recent in listed {
+            // One at a time, to leave CPU time for purchases.
+            let judge = examine(app, &recent.product, recent.strategy, |_, it| Judged::of(&it));
+            let found = time::timeout_at(until, judge).await.ok().and_then(Result::ok);
+            rows.push(row(recent, found.as_ref()));
+        }
+        if !folded.is_empty() {
+            rows.push(folded_row(&prefix, folded));
+        }
     }
     let main = html! {
         p.lead {
-            "These are the products that buyers of this server wanted last. The page of each \
-             product shows who held its lock, and what went wrong, if anything did."
+            "Recently requested products and their audit results. Open one for its lock timeline."
         }
-        @if judged.is_empty() {
-            p.verdict { "Nobody has bought anything here yet. " a href="/" { "Start a race" } "." }
+        @if rows.is_empty() {
+            div.empty {
+                strong { "No products yet" }
+                p { "A product appears here after its first purchase or reset." }
+                a.button.main href="/" { "Run a race" }
+            }
         } @else {
-            table.stacked {
-                (ui::heads("product", &HEADS, None))
-                tbody { @for (lately, found) in &judged { (row(lately, found.as_ref())) } }
+            div.data {
+                table.stacked {
+                    (ui::heads("Product", &HEADS, None))
+                    tbody { @for row in &rows { (row) } }
+                }
             }
         }
         @if left_out > 0 {
-            p.seen {
+            p.note {
                 (counted(left_out as u64, "older product is", "older products are")) " not listed."
             }
         }
     };
-    Page::new("/live", "Products", main)
+    Page::new("/products", "Products", main)
 }
 
-const HEADS: [&str; 4] = ["what its lock did", "numbers", "last strategy", "last request"];
+const HEADS: [&str; 4] = ["Result", "Sold / Stock", "Last strategy", "Last request"];
 
 struct Judged {
     tally: Tally,
     verdict: Verdict,
     did: Option<LockOutcome>,
-    /// Whether the store may have forgotten sales: then it cannot tell that none was repeated.
+    /// Whether the store may have lost sales, so that it cannot rule out an oversell.
     may_lack_sales: bool,
 }
 
@@ -123,40 +142,63 @@ impl Judged {
         Self { tally: *tally, verdict, did, may_lack_sales: *is_replaced }
     }
 
-    /// What the lock did: in green if every unit was sold only once, in red if not, and without a
-    /// colour if nobody knows.
+    /// The result: green if correct, red if not, and uncoloured if unknown.
     fn did(&self) -> Markup {
-        let is_unsure = self.may_lack_sales && self.did.is_some_and(LockOutcome::is_right);
+        let Some(did) = self.did else { return html! { span.pill { "nothing sold" } } };
+        let is_unsure = self.may_lack_sales && did.is_right();
         html! {
-            @match self.did {
-                Some(did) => {
-                    strong class=[(!is_unsure).then(|| reports::colour(did))] { (did.words()) }
-                    @if is_unsure { ", as far as its store knows" }
-                }
-                None => "nothing was sold",
+            span.pill.(if is_unsure { "seen" } else { reports::colour(did) }) {
+                (did.words())
+                @if did == LockOutcome::SoldTwice { " by " (self.tally.oversold()) }
+                @if is_unsure { " in the records that remain" }
             }
         }
     }
 }
 
 fn row(RecentProduct { product, at, strategy }: &RecentProduct, found: Option<&Judged>) -> Markup {
-    let name = strategy.map(|id| id.row().name);
-    let query = query_of(product, *strategy);
     html! {
         tr {
-            th scope="row" { a href={ "/products" (query) } { (product) } }
+            th scope="row" {
+                a href={ "/products" (query_of(product, *strategy)) } {
+                    @if let Some(origin) = origin(&product.to_string()) {
+                        (origin) " " small { (product) }
+                    } @else { (product) }
+                }
+            }
             @match found {
                 Some(judged) => {
                     td data-head=(HEADS[0]) { (judged.did()) }
-                    td data-head=(HEADS[1]) { (numbers(&judged.tally, judged.verdict.ok)) }
+                    td data-head=(HEADS[1]) {
+                        (ui::grouped(judged.tally.sold as f64)) " / "
+                        (ui::grouped(judged.tally.initial as f64))
+                    }
                 }
                 None => {
-                    td data-head=(HEADS[0]) { "not checked: open its page" }
+                    td data-head=(HEADS[0]) { span.seen { "Open it to run the audit" } }
                     td data-head=(HEADS[1]) { "–" }
                 }
             }
-            td data-head=(HEADS[2]) { (name.unwrap_or("–")) }
+            td data-head=(HEADS[2]) {
+                @if let Some(id) = strategy { (ui::strategy_name(id.row().name)) } @else { "–" }
+            }
             td data-head=(HEADS[3]) { (ago(at.elapsed())) }
+        }
+    }
+}
+
+/// Links to the remaining products of a family.
+fn folded_row(prefix: &str, products: &[RecentProduct]) -> Markup {
+    html! {
+        tr.folded {
+            td colspan=(HEADS.len() + 1) {
+                details {
+                    summary { (products.len()) " more named " (prefix) "-*, not audited here" }
+                    @for RecentProduct { product, strategy, .. } in products {
+                        a href={ "/products" (query_of(product, *strategy)) } { (product) } " "
+                    }
+                }
+            }
         }
     }
 }
@@ -171,15 +213,15 @@ fn ago(time: Duration) -> String {
     }
 }
 
-/// Shows what was recorded of a product, and what the records prove.
+/// Shows a product's audit result, lock timeline and evidence.
 #[utoipa::path(
     get,
     path = "/products/{product}",
     tag = "pages",
     params(OfProduct, LookParameters),
     responses((status = 200, description = "A page", body = String, content_type = "text/html"),
-              (status = 404, description = "The product is not on sale"),
-              (status = 500, description = "Its store refused, or the server failed"))
+              (status = 404, description = "Product not found"),
+              (status = 500, description = "A store error or an internal error"))
 )]
 pub async fn product(State(app): State<Arc<App>>, path: InPath, uri: Uri) -> Result<Page, Problem> {
     one(&app, look(path, &uri, LookParameters::ALL)?).await
@@ -191,7 +233,7 @@ async fn one(app: &App, (product, mut fields): (Product, Fields<'_>)) -> Result<
     let (name, here) = (product.clone(), app.shop.clock());
     let draw = move |store, evidence: AuditInput| draw(&name, store, &evidence, &query, here);
     let main = examine(app, &product, store_of, draw).await?;
-    Ok(Page::new("/live", product.to_string(), main))
+    Ok(Page::new("/products", product.to_string(), main))
 }
 
 /// Draws the page of a product. `here` is the name of this machine's clock.
@@ -211,56 +253,62 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
         picture.cut(if is_ours { clock::now_ns() } else { last_ns });
     }
     let strategies: BTreeSet<&str> = evidence.history.iter().map(|it| &*it.lock).collect();
-    let strategies: Vec<&str> = strategies.into_iter().collect();
     let every = match judged.may_lack_sales {
-        true => "Every unit that the store knows of",
+        true => "Every unit in the remaining records",
         false => "Every unit",
     };
+    let tiles = [
+        ("Stock", tally.initial as f64, false),
+        ("Sold", tally.sold as f64, false),
+        ("Oversold", tally.oversold() as f64, true),
+        ("Lost updates", tally.lost_updates() as f64, true),
+    ];
     html! {
-        p.lead {
-            (judged.did()) ": " (numbers(tally, verdict.ok)) ", in " (store.name())
-            @if !strategies.is_empty() { ", under " (strategies.join(", ")) }
+        p.lead.result {
+            (judged.did())
+            @if verdict.ok { " Audit passed." } @else { " Audit failed." }
+            " Store: " code { (store.name()) } "."
+            @for (index, name) in strategies.iter().enumerate() {
+                (if index == 0 { " Strategy: " } else { ", " }) (ui::strategy_name(name))
+            }
+        }
+        dl.tiles {
+            @for (name, count, is_fault) in tiles {
+                div class=[(is_fault && count > 0.0).then_some("wrong")] {
+                    dt { (name) } dd { (ui::grouped(count)) }
+                }
+            }
         }
         @if let Some(picture) = picture {
             (reports::timeline(&picture, ACROSS))
-            p.seen { (which) }
+            p.note { (which) }
         } @else if evidence.recorded > 0 && evidence.history.is_empty() {
-            p {
-                "There is no picture, because the server keeps only the records of the products \
-                 that were sold last."
-            }
+            p.note { "No timeline: history is kept only for the most recently sold products." }
         } @else {
-            p { "There is no picture, because no recorded purchase held a lock." }
+            p.note { "No timeline: no recorded purchase held a lock." }
         }
         h2 { "Evidence" }
         p {
             @match (verdict.ok, verdict.evidence.is_empty(), verdict.gaps.is_empty()) {
-                (true, true, true) => {
-                    (every) " is accounted for, and no lease overlapped another one."
-                }
+                (true, true, true) => { (every) " is accounted for, and no leases overlapped." }
                 (true, true, false) => {
-                    (every) " is accounted for, and what was recorded shows no overlap."
+                    (every) " is accounted for, and the recorded leases do not overlap."
                 }
-                (true, false, _) => { (every) " is accounted for, but this was found:" }
-                (false, ..) => "Something is wrong. These findings show it, or what led to it:",
+                (true, false, _) => { (every) " is accounted for, but the audit found:" }
+                (false, ..) => "These findings show the failure, or its cause:",
             }
         }
         @if !verdict.evidence.is_empty() {
-            ul { @for line in &verdict.evidence { li { (line) } } }
+            ul.findings { @for line in &verdict.evidence { li { (line) } } }
         }
         @if !verdict.gaps.is_empty() {
-            h2 { "What is not known" }
-            ul { @for line in &verdict.gaps { li { (line) } } }
+            h2 { "Gaps in the evidence" }
+            ul.findings { @for line in &verdict.gaps { li { (line) } } }
         }
-        h2 { "More about this product" }
-        (ui::code_block("http", &format!("GET /audit{query}")))
-        ul {
-            li { a href={ "/audit" (query) } { "The verdict" } " as JSON" }
-            li {
-                a href={ "/history" (query) } { "Everything that was recorded" }
-                ", a line for each event"
-            }
-            li { a href={ "/locks?product=" (product) } { "Who holds its lock now" } }
+        p.links {
+            a.button href={ "/audit" (query) } { "Audit as JSON" }
+            a.button href={ "/history" (query) } { "Raw history" }
+            a.button href={ "/locks?product=" (product) } { "Current lock holders" }
         }
     }
 }
@@ -297,16 +345,16 @@ fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
     };
     let count = end - start;
     let words = match place {
-        _ if count == all => "The picture shows everybody who was let in.".to_owned(),
-        _ if count == of_clock => format!("{count} of {all}."),
-        Some(_) => format!("{count} of {all}: those around the first unit that was sold twice."),
-        None => format!("The last {count} of {all}."),
+        _ if count == all => "Showing all lock holders.".to_owned(),
+        _ if count == of_clock => format!("Showing {count} of {all} lock holders."),
+        Some(_) => format!("Showing {count} of {all} lock holders, around the first oversell."),
+        None => format!("Showing the last {count} of {all} lock holders."),
     };
     let words = match all - of_clock {
         0 => words,
         others => {
             let others = counted(others as u64, "holder was", "holders were");
-            format!("{words} {others} recorded by other clocks, whose times cannot be compared.")
+            format!("{words} {others} timed by other clocks, which cannot be compared.")
         }
     };
     (history.iter().filter(is_shown).cloned().collect(), words)
@@ -334,9 +382,9 @@ mod tests {
             draw(&Product::default(), Store::Redis, &evidence, "", "here").into_string()
         };
         let [unsure, sure] = [true, false].map(page);
-        assert!(unsure.contains("<strong>sold exactly</strong>, as far as its store"), "{unsure}");
-        assert!(unsure.contains("Every unit that the store knows of is accounted for"), "{unsure}");
-        assert!(sure.contains("<strong class=\"right\">sold exactly</strong>: "), "{sure}");
+        assert!(unsure.contains("seen\">no oversell in the records that remain<"), "{unsure}");
+        assert!(unsure.contains("Every unit in the remaining records is accounted"), "{unsure}");
+        assert!(sure.contains("right\">no oversell<"), "{sure}");
     }
 
     /// The clock of a machine counts from its start, so a greater time is not a later one.
@@ -350,7 +398,8 @@ mod tests {
         let (shown, words) = holders(&Tally { initial: 1, stock: 1, sold: 0 }, &history);
         let orders: Vec<&str> = shown.iter().map(|it| it.order_id.as_str()).collect();
         assert_eq!(orders, ["3"]);
-        assert!(words.starts_with("1 of 3. 2 holders were recorded by other clocks"), "{words}");
+        let expected = "Showing 1 of 3 lock holders. 2 holders were timed by other clocks";
+        assert!(words.starts_with(expected), "{words}");
     }
 
     /// The buyer's server recorded how the order ended, and another machine who held the lock.

@@ -1,35 +1,98 @@
-//! The HTML view of `/strategies`: each strategy's guarantee and current availability.
+//! The HTML view of `/strategies`: a shortlist, then each strategy's guarantee, cost and
+//! availability.
 
 use maud::{Markup, html};
 
-use crate::http::ui::{self, Page};
+use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
 use locklab_shop::{
     backends::Backends,
-    strategy::{Strategy, StrategyId, server::Store, table::STRATEGIES},
+    strategy::{Expected, Family, Strategy, StrategyId, table::STRATEGIES},
 };
 
-const HEADS: [&str; 4] = ["what it promises", "protocol", "how it fails", "available"];
+/// An entry of the shortlist.
+struct Pick {
+    id: StrategyId,
+    title: &'static str,
+    use_if: &'static str,
+    risk: &'static str,
+    /// The same approach on other backends.
+    also: &'static [StrategyId],
+}
 
-const STORES: [(Store, &str); 3] =
-    [(Store::Redis, "Redis"), (Store::Postgres, "PostgreSQL"), (Store::MySql, "MySQL or MariaDB")];
+/// In the order of `docs/choosing.md`: the first that fits is the one to use.
+const SHORTLIST: [Pick; 5] = [
+    Pick {
+        id: StrategyId::PostgresAtomic,
+        title: "Atomic update",
+        use_if: "One statement can check and update the stock. No lock is needed.",
+        risk: "A failover can lose a confirmed sale, as with any strategy.",
+        also: &[StrategyId::MysqlAtomic, StrategyId::Atomic],
+    },
+    Pick {
+        id: StrategyId::PostgresRow,
+        title: "Row lock",
+        use_if: "The work is short, and stays within one database.",
+        risk: "Waiters on a hot row exhaust the connection pool.",
+        also: &[StrategyId::MysqlRow],
+    },
+    Pick {
+        id: StrategyId::Safe,
+        title: "Redis lock",
+        use_if: "A rare duplicate run is harmless, and the work ends within the TTL.",
+        risk: "Slow work or a pause lets a second holder in.",
+        also: &[],
+    },
+    Pick {
+        id: StrategyId::Watchdog,
+        title: "Lock with renewal",
+        use_if: "A rare duplicate run is harmless, and the work can outlast the TTL.",
+        risk: "A process pause still lets a second holder in.",
+        also: &[],
+    },
+    Pick {
+        id: StrategyId::Fenced,
+        title: "Fencing tokens",
+        use_if: "A duplicate is harmful, and your store can reject stale writes.",
+        risk: "A Redis failover can reset the token counter.",
+        also: &[StrategyId::Etcd, StrategyId::Zookeeper],
+    },
+];
 
-/// Draws the page. `wants_token` says whether the admin token is needed to start a race.
+const GROUPS: [&str; 3] = ["No lock service needed", "Distributed locks", "Unsafe baselines"];
+
+fn group(row: &Strategy) -> &'static str {
+    match row.family {
+        Family::LockFree => GROUPS[0],
+        Family::Lock if row.is_safe_on_many() => GROUPS[1],
+        Family::Lock => GROUPS[2],
+    }
+}
+
+/// Renders the page. `wants_token` is whether starting a race requires the admin token.
 pub fn page(backends: &Backends, wants_token: bool) -> Page {
     let main = html! {
         p.lead {
-            "A strategy is a way to sell while many buyers come at the same moment. A purchase \
-             names its strategy with " code { "lock=" } ". "
-            a href="/docs/choosing.md" { "How to choose one" }
+            "A strategy is a way to prevent overselling, selected with " code { "lock=" } ". Most \
+             people need one of these five: use the first that fits, or "
+            a href="/which" { "answer a few questions" } "."
         }
-        @for (store, words) in STORES {
-            h2 { "If your stock is in " (words) }
-            table.strategies.stacked {
-                (ui::heads("strategy", &HEADS, None))
-                tbody {
-                    @for row in STRATEGIES.iter().filter(|row| row.store == store) {
-                        (strategy(row, backends.unavailable_reason(row), wants_token))
-                    }
+        ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
+        @if let Some(measured) = docs::measured(StrategyId::Safe.row().name) {
+            p.note {
+                "Throughput is purchases per second with no work, on one hot key or uncontended. "
+                a href="/docs/benchmarks.md" { "Benchmarks" } " from " (measured.place) "."
+            }
+        }
+        @for name in GROUPS {
+            h2 { (name) }
+            div.catalog {
+                div.columns aria-hidden="true" {
+                    span { "Strategy" } span { "Guarantee" }
+                    @for cost in COSTS { span.number { (cost) } }
+                }
+                @for row in STRATEGIES.iter().filter(|row| group(row) == name) {
+                    (entry(row, backends.unavailable_reason(row).as_deref(), wants_token))
                 }
             }
         }
@@ -37,30 +100,126 @@ pub fn page(backends: &Backends, wants_token: bool) -> Page {
     Page::new("/strategies", "Strategies", main)
 }
 
-fn strategy(row: &Strategy, reason: Option<String>, wants_token: bool) -> Markup {
+const COSTS: [&str; 3] = ["Hot key", "Uncontended", "Latency"];
+
+/// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
+fn costs(row: &Strategy) -> Option<[String; 3]> {
+    // Runs vary too much for more than two significant digits.
+    let rounded = |figure: &str| {
+        let figure: f64 = figure.replace(',', "").parse().ok()?;
+        format!("{figure:.1e}").parse::<f64>().ok()
+    };
+    let throughput = |figure| Some(format!("{}/s", ui::grouped(rounded(figure)?)));
+    let measured = docs::measured(row.name)?;
+    let latency = format!("{} ms", rounded(measured.alone_ms)?);
+    Some([throughput(measured.of_one)?, throughput(measured.of_many)?, latency])
+}
+
+fn cost_list(row: &Strategy) -> Markup {
     html! {
-        tr #(row.name) {
-            th scope="row" {
-                (ui::strategy_name(row.name))
-                br;
-                span.seen {
-                    @if row.id == StrategyId::None { "no lock" } @else { (row.family) }
-                }
-            }
-            td data-head=(HEADS[0]) { (prose(&row.expected.to_string())) }
-            td data-head=(HEADS[1]) { (prose(row.summary)) }
-            td data-head=(HEADS[2]) { (prose(row.fails)) }
-            td data-head=(HEADS[3]) {
-                @match reason {
-                    Some(reason) => span.away { (ui::flags(&reason)) },
-                    // The page that starts races has a field for the token.
-                    None if wants_token => a href={ "/?lock=" (row.name) } { "Race" },
-                    None => form method="post" action="/races" {
-                        input type="hidden" name="lock" value=(row.name);
-                        button aria-label={ "Race " (row.name) } { "Race" }
-                    },
+        @if let Some(costs) = costs(row) {
+            dl.costs {
+                @for (name, cost) in COSTS.iter().zip(&costs) {
+                    div { dt { (name) } dd { (cost) } }
                 }
             }
         }
+    }
+}
+
+fn card(Pick { id, title, use_if, risk, also }: &Pick) -> Markup {
+    let link = |id: &StrategyId| {
+        html! { a href={ "#" (id.row().name) } { (ui::strategy_name(id.row().name)) } }
+    };
+    html! {
+        li.panel {
+            div { h2 { (title) } (link(id)) }
+            p { small { "Use it if" } " " (use_if) }
+            p { small { "Main risk" } " " (risk) }
+            (cost_list(id.row()))
+            p.also {
+                @for (index, id) in also.iter().enumerate() {
+                    (if index == 0 { "Also: " } else { ", " }) (link(id))
+                }
+            }
+        }
+    }
+}
+
+fn entry(row: &Strategy, unavailable: Option<&str>, wants_token: bool) -> Markup {
+    let (class, guarantee) = guarantee(row.expected);
+    let costs = costs(row).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));
+    html! {
+        details {
+            summary.columns {
+                span { (ui::strategy_name(row.name)) " " small { (title(row.id)) } }
+                span { span.pill.(class) { (guarantee) } }
+                @for (name, cost) in COSTS.iter().zip(&costs) {
+                    span.number { span.unseen { (name) ": " } (cost) }
+                }
+            }
+            // The id is inside, so that a link to it opens the entry.
+            div.about #(row.name) {
+                dl {
+                    dt { "Guarantee" } dd { (prose(row.expected.description())) }
+                    dt { "Protocol" } dd { (prose(row.summary)) }
+                    dt { "Failure modes" } dd { (prose(row.fails)) }
+                    dt { "Store" } dd { code { (row.store.name()) } }
+                    @if let Some(reason) = unavailable {
+                        dt { "Not available" } dd.away { (ui::flags(reason)) }
+                    }
+                }
+                (cost_list(row))
+                @if unavailable.is_none() && wants_token {
+                    // The race form has a field for the token.
+                    a.button href={ "/?lock=" (row.name) } { "Race " (row.name) }
+                } @else if unavailable.is_none() {
+                    form method="post" action="/races" {
+                        input type="hidden" name="lock" value=(row.name);
+                        button { "Race " (row.name) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The CSS class and the short form of a guarantee.
+fn guarantee(expected: Expected) -> (&'static str, &'static str) {
+    match expected {
+        Expected::Oversells => ("wrong", "Oversells"),
+        Expected::OversellsOrSticks => ("wrong", "Can oversell or hang"),
+        Expected::ExactOnOneServer => ("wrong", "One process only"),
+        Expected::ExactWithinTtl => ("not-passed", "Correct within the TTL"),
+        Expected::ExactWhileRenewed => ("not-passed", "Correct unless paused"),
+        Expected::ExactWhileConnected => ("not-passed", "Correct while connected"),
+        Expected::Exact | Expected::ExactInLayers => ("right", "Correct"),
+        Expected::ExactAlways => ("right", "Rejects stale writes"),
+    }
+}
+
+fn title(id: StrategyId) -> &'static str {
+    match id {
+        StrategyId::None => "No lock",
+        StrategyId::Mutex => "In-process mutex",
+        StrategyId::Naive => "Redis lock with SETNX and EXPIRE",
+        StrategyId::Safe => "Redis lock",
+        StrategyId::Watchdog => "Redis lock with renewal",
+        StrategyId::Fenced => "Redis lock with fencing tokens",
+        StrategyId::Redlock => "Majority of independent Redis servers",
+        StrategyId::Etcd => "etcd lock with fencing tokens",
+        StrategyId::Zookeeper => "ZooKeeper lock with fencing tokens",
+        StrategyId::PostgresAdvisory => "PostgreSQL advisory lock",
+        StrategyId::MysqlLock => "MySQL named lock",
+        StrategyId::Layered => "Redis lock plus PostgreSQL row lock",
+        StrategyId::Optimistic => "Optimistic locking in Redis",
+        StrategyId::Atomic => "Atomic script in Redis",
+        StrategyId::Queue => "Single-consumer queue in Redis",
+        StrategyId::PostgresRow => "Row lock in PostgreSQL",
+        StrategyId::MysqlRow => "Row lock in MySQL",
+        StrategyId::PostgresOptimistic => "Optimistic locking in PostgreSQL",
+        StrategyId::MysqlOptimistic => "Optimistic locking in MySQL",
+        StrategyId::PostgresAtomic => "Atomic update in PostgreSQL",
+        StrategyId::MysqlAtomic => "Atomic update in MySQL",
     }
 }

@@ -60,7 +60,7 @@ async fn a_lock_of_redis_py_is_foreign() {
     assert_eq!(lock["ends"], "ttl", "{all}");
     let page = server.request(Method::GET, "/locks").header(ACCEPT, "text/html");
     let page = server.exchange(page).await;
-    assert!(page.text.contains("a foreign client"), "{}", page.text);
+    assert!(page.text.contains("Another instance or program"), "{}", page.text);
     drop(client);
 }
 

@@ -126,7 +126,7 @@ async fn lease_can_be_revoked_through_any_server() {
         assert_eq!(server.post(&end).await.with_status(200).json["status"], "ended");
         server.post(&end).await.with_status(404);
         until("everybody is told", async || {
-            server.get("/live").await.text.contains("Somebody ended a lease by force")
+            server.get("/live").await.text.contains("Lease revoked")
         })
         .await;
     };

@@ -50,20 +50,20 @@ impl Viewer {
 async fn charts_show_the_last_minutes() {
     let (redis, server) = Redis::with_server(&BRIEF).await;
     let mut viewer = Viewer::new(&server, "live").await;
-    viewer.until("Nobody has bought anything").await;
+    viewer.until("No purchases in the last five minutes").await;
     server.reset("p", 1).await;
-    viewer.until("A product was reset").await;
+    viewer.until("Product reset").await;
     server.race(20, "product=p&lock=none&delay=1s").await;
-    viewer.until("<code>none</code>").await;
+    viewer.until("data-strategy=\"none\"").await;
     let oversold = server.audit("p").await["oversold"].as_u64().unwrap();
     assert!(oversold > 0, "{oversold}");
     viewer.until(&format!("<dt>Units oversold</dt><dd>{oversold}</dd>")).await;
     redis.hang();
-    viewer.until("redis does not answer any more").await;
+    viewer.until("redis went down").await;
     redis.wake();
-    viewer.until("redis answers again").await;
+    viewer.until("redis is back up").await;
     let page = server.get("/live").await;
-    assert!(page.text.contains("redis answers again"), "it is there without a script");
+    assert!(page.text.contains("redis is back up"), "it is there without a script");
 }
 
 /// A server that goes is a problem, with what to do, until it is back; so is a lock that breaks its
@@ -73,14 +73,14 @@ async fn charts_show_the_last_minutes() {
 async fn problems_are_reported() {
     let (redis, server) = Redis::with_server(&BRIEF).await;
     let mut viewer = Viewer::new(&server, "problems").await;
-    viewer.until("Nothing is wrong").await;
+    viewer.until("No problems").await;
     redis.hang();
-    viewer.until("redis does not answer").await;
+    viewer.until("redis is not responding").await;
     redis.wake();
-    viewer.until("Nothing is wrong").await;
+    viewer.until("No problems").await;
     server.reset("p", 1).await;
     server.race(20, "product=p&lock=none&delay=1s").await;
-    viewer.until("Under none, ").await;
+    viewer.until("Expected</span> <strong><code>lock=none</code> oversold").await;
     let late = "product=p&lock=safe&delay=1500ms&ttl=300ms&retry=fixed&base=10ms&max_retries=1000";
     // On a busy machine, one may have written before the next one reads.
     until("a unit is sold twice", async || {
@@ -89,8 +89,33 @@ async fn problems_are_reported() {
         server.audit("p").await["oversold"] != 0
     })
     .await;
-    viewer.until("Critical: Under safe, ").await;
-    assert!(server.get("/problems").await.text.contains("/docs/alerts.md#oversold"));
+    viewer.until("Critical</span> <strong><code>lock=safe</code> oversold").await;
+    assert!(server.get("/problems").await.text.contains("alerts.md#oversold\">Runbook"));
+}
+
+/// The badge on the Live tab counts real problems on every page, but no deliberate oversell.
+#[tokio::test]
+#[ignore = "slow"]
+async fn badge_counts_only_unexpected_problems() {
+    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let badge = async || {
+        let request = server.request(Method::GET, "/docs/").header("accept", "text/html");
+        let page = server.exchange(request).await.text;
+        let (_, badge) = page.split_once("id=\"badge-live\">").unwrap();
+        badge.split('<').next().unwrap().to_owned()
+    };
+    let mut viewer = Viewer::new(&server, "problems").await;
+    server.reset("p", 1).await;
+    server.race(20, "product=p&lock=none&delay=1s").await;
+    viewer.until("<code>lock=none</code> oversold").await;
+    server.post("/races?lesson=long-work&lock=safe&ttl=200ms&work=2s").await.with_status(303);
+    viewer.until("<code>lock=safe</code> oversold 1 unit during a race").await;
+    assert_eq!(badge().await, "");
+    redis.hang();
+    viewer.until("<span class=\"badge critical\" id=\"badge-live\">1<").await;
+    assert_eq!(badge().await, "1");
+    redis.wake();
+    until("the badge is gone", async || badge().await.is_empty()).await;
 }
 
 /// A node of Redlock that is away is told, although a majority still votes.
@@ -100,11 +125,11 @@ async fn redlock_node_outage_is_reported() {
     let farm = Farm::with_nodes_to_break().await;
     let server = farm.server(&["--redlock-timeout", "1s"]);
     let mut viewer = Viewer::new(&server, "problems").await;
-    viewer.until("Nothing is wrong").await;
+    viewer.until("No problems").await;
     farm.nodes[0].hang();
-    viewer.until("Warning: redlock-1 does not answer").await;
+    viewer.until("Warning</span> <strong>redlock-1 is down").await;
     farm.nodes[0].wake();
-    viewer.until("Nothing is wrong").await;
+    viewer.until("No problems").await;
 }
 
 /// The page of a race that stands still for seconds is told that the server is there. Without that,

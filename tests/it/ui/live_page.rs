@@ -70,25 +70,28 @@ async fn live_page_shows_sales_and_outages() {
     let (redis, server) = Redis::with_server(&BRIEF).await;
     let browser = Browser::start().await;
     browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
-    says(&browser, "Nobody has bought anything", true).await;
+    says(&browser, "No purchases in the last five minutes", true).await;
+    let offers_help = "return document.querySelector('.no-traffic').checkVisibility()";
+    assert_eq!(browser.eval(offers_help).await, true);
     server.reset("p", 9).await;
     is_sold(&server, "watchdog").await;
     says(&browser, "watchdog", true).await;
+    assert_eq!(browser.eval(offers_help).await, false);
 
     browser.driver.goto(format!("{}/locks", server.url)).await.unwrap();
-    says(&browser, "Nobody holds a lock", true).await;
+    says(&browser, "No locks are held", true).await;
     let client = redis_py(&redis.url(), "lock:p").await;
-    says(&browser, "a foreign client", true).await;
+    says(&browser, "Another instance or program", true).await;
     drop(client);
     redis.send::<()>(&["DEL", "lock:p"]).await;
-    says(&browser, "a foreign client", false).await;
+    says(&browser, "Another instance or program", false).await;
 
     browser.driver.goto(format!("{}/problems", server.url)).await.unwrap();
-    says(&browser, "Nothing is wrong", true).await;
+    says(&browser, "No problems", true).await;
     redis.hang();
     says(&browser, "redis is not responding", true).await;
     redis.wake();
-    says(&browser, "Nothing is wrong", true).await;
+    says(&browser, "No problems", true).await;
     browser.assert_quiet(&server.url).await;
 }
 
@@ -99,14 +102,14 @@ async fn live_page_shows_sales_and_outages() {
 async fn paused_server_is_shown_as_stale() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
-    says(&browser, "Nobody has bought anything", true).await;
+    says(&browser, "No purchases in the last five minutes", true).await;
     // Screen readers say what is new in an element that was there before.
     let is_there = "return document.getElementById('stream-state').checkVisibility()";
     assert_eq!(browser.eval(is_there).await, true);
     server.signal(Signal::SIGSTOP);
-    says(&browser, "The server does not answer", true).await;
+    says(&browser, "The server is not responding", true).await;
     server.signal(Signal::SIGCONT);
-    says(&browser, "The server does not answer", false).await;
+    says(&browser, "The server is not responding", false).await;
 }
 
 /// A screen reader says what a race does when that changes, and not again with every number.
@@ -137,7 +140,7 @@ async fn race_status_is_announced_once() {
 async fn running_load_test_is_shown() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
-    says(&browser, "Nobody has bought anything", true).await;
+    says(&browser, "No purchases in the last five minutes", true).await;
     let load = ["LOCK=atomic", "RATE=100", "DURATION=10m", "PRODUCTS=1"];
     let _k6 = Running::start(&server.url, "high-load-test.js", &load);
     says(&browser, "atomic", true).await;
@@ -151,10 +154,11 @@ async fn lease_can_be_revoked_on_its_page() {
     let page = &browser.driver;
     let end = async {
         page.goto(format!("{}/locks", server.url)).await.unwrap();
-        says(&browser, "an order of this server", true).await;
+        says(&browser, "An order in this process", true).await;
         page.goto(format!("{}/locks?product=default", server.url)).await.unwrap();
         browser.assert_usable("the lock of a product").await;
-        for (token, said) in [("wrong", "That is not the admin token"), ("s3cret", "Nobody holds")]
+        for (token, said) in
+            [("wrong", "That is not the admin token"), ("s3cret", "No locks are held")]
         {
             let input = page.find(By::Css("input[name=admin_token]")).await.unwrap();
             input.clear().await.unwrap();

@@ -1,5 +1,6 @@
 //! The web pages, in a real browser.
 
+mod docs_pages;
 mod event_streams;
 mod live_page;
 mod pages;

@@ -1,5 +1,8 @@
 //! The HTML pages: content negotiation, assets and accessibility.
 
+use std::collections::BTreeSet;
+
+use locklab_shop::strategy::table::STRATEGIES;
 use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::json;
 
@@ -15,8 +18,8 @@ async fn static_assets_are_cached() {
     let page = server.get("/").await;
     assert!(!page.header("content-security-policy").contains("unsafe"), "nothing inline");
     let links = page.text.split(['"']).filter(|it| it.starts_with("/assets/"));
-    let links: Vec<&str> = links.collect();
-    assert_eq!(links.len(), 3, "{links:?}");
+    let links: BTreeSet<&str> = links.collect();
+    assert_eq!(links.len(), 4, "the icon, the stylesheet and two scripts: {links:?}");
     for link in links {
         let file = server.get(link).await.with_status(200);
         assert!(file.header("cache-control").contains("immutable"), "{link}");
@@ -72,6 +75,7 @@ async fn pages_are_accessible() {
         "/strategies",
         "/problems",
         "/docs/",
+        "/docs/?q=lease",
         "/docs/http.md",
         "/docs/alerts.md",
     ] {
@@ -130,5 +134,35 @@ async fn browsers_get_html_error_pages() {
         assert!(reply.header("content-type").starts_with("text/html"), "{path}");
         assert!(reply.text.contains(words) && reply.text.contains("<nav"), "{}", reply.text);
         assert!(server.get(path).await.header("content-type").ends_with("json"), "{path}");
+    }
+}
+
+/// The five tabs fit on one line, even on a small phone and with a badge.
+#[tokio::test]
+#[ignore = "slow"]
+async fn navigation_fits_a_phone() {
+    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    browser.driver.goto(format!("{}/strategies", server.url)).await.unwrap();
+    browser.screen(340, false).await;
+    let tabs = "document.getElementById('badge-live').textContent = 12;\
+                const tabs = [...document.querySelectorAll('.top nav a')]\
+                  .map(it => it.getBoundingClientRect());\
+                return [tabs.length, new Set(tabs.map(it => it.top)).size,\
+                  tabs.at(-1).right <= document.documentElement.clientWidth]";
+    assert_eq!(browser.eval(tabs).await, json!([5, 1, true]));
+}
+
+/// Each strategy of the shortlist shows its benchmark results, and the catalog has all strategies.
+#[tokio::test]
+async fn strategies_page_shows_costs() {
+    let server = Server::start(&[]);
+    let request = server.request(Method::GET, "/strategies").header(ACCEPT, "text/html");
+    let page = server.exchange(request).await.text;
+    let (shortlist, catalog) = page.split_once("</ol>").unwrap();
+    let costs = shortlist.split("<dd>").skip(1).map(|it| it.split(['/', ' ']).next().unwrap());
+    let costs: Vec<f64> = costs.map(|it| it.replace(',', "").parse().unwrap()).collect();
+    assert!(costs.len() == 5 * 3 && costs.iter().all(|it| *it > 0.0), "{costs:?}");
+    for strategy in STRATEGIES {
+        assert!(catalog.contains(&format!(" id=\"{}\"", strategy.name)), "{}", strategy.name);
     }
 }

@@ -8,7 +8,7 @@ use crate::support::locklab_server::{Server, until};
 #[tokio::test]
 async fn product_page_matches_the_audit() {
     let server = Server::start(&[]);
-    assert!(server.get("/products").await.text.contains("Nobody has bought anything here yet"));
+    assert!(server.get("/products").await.text.contains("No products yet"));
     for lock in ["none", "safe"] {
         server.reset(lock, 1).await;
         server.race(20, &format!("product={lock}&lock={lock}&delay=500ms")).await;
@@ -28,6 +28,20 @@ async fn product_page_matches_the_audit() {
     assert!(places[0].is_some() && places[0] < places[1], "the latest comes first: {all}");
     assert!(all.contains(">oversold<") && all.contains("no oversell"), "{all}");
     assert_eq!(server.get("/products/nothing").await.status, StatusCode::NOT_FOUND);
+}
+
+/// The products of one load test do not push the others off the list, and all stay reachable.
+#[tokio::test]
+async fn one_load_test_does_not_fill_the_list() {
+    let server = Server::start(&[]);
+    server.reset("sneakers", 1).await;
+    for number in 0..25 {
+        server.reset(&format!("k6-mjm0abc-x1y2z3-{number}"), 1).await;
+    }
+    let page = server.get("/products").await.text;
+    assert!(page.contains(">sneakers</a>"), "{page}");
+    assert!(page.contains("22 more named k6-mjm0abc-x1y2z3-*"), "{page}");
+    assert_eq!(page.matches("/products?product=k6-").count(), 25, "{page}");
 }
 
 /// The picture of a product shows what has happened, and does not say how a lease will end, or that

@@ -10,103 +10,111 @@ use super::{
 use locklab_report::counted;
 use locklab_shop::strategy::{Strategy, StrategyId};
 
-/// Wrong sales and leases that ended too early count for `LONG`, and everything else for `SHORT`.
+/// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG: Duration = Duration::from_secs(300);
 const SHORT: Duration = Duration::from_secs(60);
 
-/// Contention is high if more than this part of the tries found the lock held, and if there were
-/// more than `ATTEMPTS` tries.
+/// Contention is high if more than this fraction of over `ATTEMPTS` attempts found the lock held.
 const CONTENTION: f64 = 0.9;
 const ATTEMPTS: f64 = 60.0;
-/// Buyers wait too long if the p99 of their waits is above this, in seconds.
+/// The threshold for the p99 wait, in seconds.
 const WAIT: f64 = 1.0;
-/// Leases are close to their end if the p99 of their age at the release is above this part of the
-/// ttl.
+/// The threshold for the p99 hold time, as a fraction of the TTL.
 const AGE: f64 = 0.75;
-/// A quantile of fewer samples than this says nothing.
+/// The minimum number of samples for a quantile.
 const SAMPLES: f64 = 10.0;
 
-/// A problem that exists now: the condition of an alert is met.
+/// An alert whose condition is met.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Alarm {
     pub alert: &'static str,
+    /// Backticks mark code, here and in `remedy`.
     pub what: String,
     pub remedy: &'static str,
     pub severity: Severity,
 }
 
-/// How serious a problem is, the most serious first.
+/// The most serious comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// A strategy has broken its promise, or cannot sell anything.
+    /// A strategy violated its guarantee, or is unavailable.
     Critical,
-    /// Something may fail soon, or takes too long.
+    /// Something is slow, or may fail soon.
     Warning,
-    /// A strategy has sold units twice, and is there to show this.
-    Shown,
+    /// An unsafe strategy or a race oversold on purpose.
+    Expected,
 }
 
+/// Races provoke failures on purpose, so their samples raise no real alarm.
 pub fn alarms(past: &Past) -> Vec<Alarm> {
-    let long = past.totals(LONG).into_iter().flat_map(|(id, counts)| wrong(id.row(), &counts));
-    let short = past.totals(SHORT).into_iter().flat_map(|(id, counts)| slow(id, &counts));
-    long.chain(short).collect()
+    let traffic = |window| past.totals_if(window, |is_race| !is_race).into_iter();
+    let long = traffic(LONG).flat_map(|(id, counts)| wrong(id.row(), &counts));
+    let short = traffic(SHORT).flat_map(|(id, counts)| slow(id, &counts));
+    let races = past.totals_if(LONG, |is_race| is_race).into_iter();
+    let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alarm {
+        alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
+        what: format!("`lock={}` oversold {} during a race", id.row().name, units(&counts)),
+        remedy: "Races cause failures on purpose. The race's page shows how.",
+        severity: Severity::Expected,
+    });
+    long.chain(short).chain(races).collect()
 }
 
-/// Finds units that were sold wrongly, and leases that ended too early.
+fn units(counts: &Counts) -> String {
+    counted(counts.oversold as u64, "unit", "units")
+}
+
+/// Finds oversells, lost updates and TTL violations.
 fn wrong(strategy: &Strategy, counts: &Counts) -> Vec<Alarm> {
-    let (name, has_promised) = (strategy.name, strategy.is_safe_on_many());
     let mut alarms = Vec::new();
-    let mut add = |alert, count: f64, [one, many]: [&str; 2], remedy, severity| {
+    let mut add = |alert, count: f64, found: String, remedy, severity| {
         if count > 0.0 {
-            let found = counted(count as u64, one, many);
-            let what = format!("Under {name}, {found} in the last five minutes");
+            let what = format!("`lock={}` {found}", strategy.name);
             alarms.push(Alarm { alert, what, remedy, severity });
         }
     };
-    let stop = "Stop selling, and do not reset the product: that would erase the evidence.";
-    let shown = "There is nothing to do: this strategy is there to show it.";
-    let units = ["unit was sold that did not exist,", "units were sold that did not exist,"];
-    if has_promised {
-        add("Oversold", counts.oversold, units, stop, Severity::Critical);
-        let lost = ["update was lost", "updates were lost"];
+    let oversold = format!("oversold {}", units(counts));
+    if strategy.is_safe_on_many() {
+        let stop = "Stop selling. Do not reset the product, because that erases the evidence.";
+        add("Oversold", counts.oversold, oversold, stop, Severity::Critical);
+        let lost = format!("lost {}", counted(counts.lost_updates as u64, "update", "updates"));
         add("LostUpdates", counts.lost_updates, lost, stop, Severity::Critical);
     } else {
-        add("UnsafeStrategyOversold", counts.oversold, units, shown, Severity::Shown);
+        let remedy = "This strategy is unsafe by design. If you need a safe one, choose another.";
+        add("UnsafeStrategyOversold", counts.oversold, oversold, remedy, Severity::Expected);
     }
-    let remedy = "Give leases a longer ttl, or use a lock that is renewed or fenced.";
-    let ended = ["lease ended before its work did,", "leases ended before their work did,"];
-    add("TtlViolations", counts.violations, ended, remedy, Severity::Warning);
+    let leases = counted(counts.violations as u64, "lease", "leases");
+    let found = format!("had {leases} expire before the work finished");
+    let remedy = "Raise the TTL, or use a lock with renewal or fencing tokens.";
+    add("TtlViolations", counts.violations, found, remedy, Severity::Warning);
     alarms
 }
 
-/// Finds what takes long: tries, waits and leases.
+/// Finds high contention, long waits and long hold times.
 fn slow(id: StrategyId, counts: &Counts) -> Vec<Alarm> {
-    let name = id.row().name;
     let above = |buckets: &Buckets, limit: f64| {
         let p99 = buckets.quantile(0.99).filter(|_| buckets.count() >= SAMPLES);
         p99.filter(|p99| *p99 > limit)
     };
     let mut alarms = Vec::new();
     let mut add = |alert, found: String, remedy| {
-        let what = format!("Under {name}, {found}");
+        let what = format!("`lock={}` has {found}", id.row().name);
         alarms.push(Alarm { alert, what, remedy, severity: Severity::Warning });
     };
     let contention = counts.contended / counts.attempts;
     if counts.attempts > ATTEMPTS && contention > CONTENTION {
-        let part = contention * 100.0;
-        let found = format!("{part:.0} % of the tries in the last minute found the lock held");
-        let remedy = "Let buyers wait for a message (retry=notify), or use no lock (atomic).";
+        let found = format!("{:.0}% contention", contention * 100.0);
+        let remedy = "Most attempts find the lock held. Wait instead of polling (`retry=notify`), \
+                      or use `atomic`, which needs no lock.";
         add("HighContention", found, remedy);
     }
     if let Some(wait) = above(&counts.wait, WAIT) {
-        let found = format!("one buyer in a hundred waited for {wait:.1} s or longer");
-        let remedy = "Do less work under the lock, or let fewer buyers in at once.";
-        add("LockWaitHigh", found, remedy);
+        let remedy = "Shorten the critical section, or reduce concurrency.";
+        add("LockWaitHigh", format!("a p99 wait of about {wait:.1} s"), remedy);
     }
     if let Some(age) = above(&counts.age, AGE) {
-        let part = age * 100.0;
-        let found = format!("one lease in a hundred was held for {part:.0} % of its ttl");
-        add("HoldNearTtl", found, "Give leases a longer ttl before one ends too early.");
+        let found = format!("a p99 hold time of about {:.0}% of the TTL", age * 100.0);
+        add("HoldNearTtl", found, "Raise the TTL before leases start to expire.");
     }
     alarms
 }
@@ -150,11 +158,12 @@ mod tests {
             let counts = Counts { oversold: number, violations: number, ..Counts::default() };
             wrong(StrategyId::Safe.row(), &counts).into_iter().map(|it| it.what).collect::<Vec<_>>()
         };
-        let ends = |what: &str| format!("Under safe, {what}, in the last five minutes");
-        let one = ["1 unit was sold that did not exist", "1 lease ended before its work did"];
-        assert_eq!(told(1.0), one.map(ends));
-        let two = ["2 units were sold that did not exist", "2 leases ended before their work did"];
-        assert_eq!(told(2.0), two.map(ends));
+        let expected = |unit: &str, lease: &str| {
+            let expired = format!("`lock=safe` had {lease} expire before the work finished");
+            [format!("`lock=safe` oversold {unit}"), expired]
+        };
+        assert_eq!(told(1.0), expected("1 unit", "1 lease"));
+        assert_eq!(told(2.0), expected("2 units", "2 leases"));
     }
 
     #[test]
@@ -166,6 +175,6 @@ mod tests {
         };
         let broken = ["Oversold", "LostUpdates"].map(|alert| (alert, Severity::Critical));
         assert_eq!(told(StrategyId::Safe), broken);
-        assert_eq!(told(StrategyId::None), [("UnsafeStrategyOversold", Severity::Shown)]);
+        assert_eq!(told(StrategyId::None), [("UnsafeStrategyOversold", Severity::Expected)]);
     }
 }

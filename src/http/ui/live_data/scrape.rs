@@ -48,31 +48,51 @@ const OF_STRATEGY: &[(&Definition, Read<Counts>)] = &[
     (&def::LOCK_HOLD_TTL_RATIO, |it, labels, value| it.age.read(labels, value)),
 ];
 
-/// A histogram: for each bound, how many samples are not above it. The last bound is infinite.
+/// A histogram.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct Buckets(Vec<(f64, f64)>);
+pub struct Buckets {
+    /// Each upper bound with its cumulative count. The last bound is infinite.
+    bounds: Vec<(f64, f64)>,
+    sum: f64,
+}
 
 impl Buckets {
-    fn read(&mut self, labels: &Labels<'_>, count: f64) {
-        if let Ok(bound) = labels.get("le").parse() {
-            self.add(bound, count);
+    fn read(&mut self, labels: &Labels<'_>, value: f64) {
+        match labels.get("le").parse() {
+            Ok(bound) => self.add(bound, value),
+            // Only the `_sum` series has no bound.
+            Err(_) => self.sum += value,
         }
     }
 
     fn add(&mut self, bound: f64, count: f64) {
-        match self.0.iter_mut().find(|(known, _)| *known == bound) {
+        match self.bounds.iter_mut().find(|(known, _)| *known == bound) {
             Some((_, sum)) => *sum += count,
-            None => self.0.push((bound, count)),
+            None => self.bounds.push((bound, count)),
         }
     }
 
-    /// Adds the samples of another histogram this many times. -1 takes them away.
+    /// Adds the samples of another histogram this many times. -1 subtracts them.
     fn merge(&mut self, other: &Self, times: f64) {
-        other.0.iter().for_each(|&(bound, count)| self.add(bound, times * count));
+        other.bounds.iter().for_each(|&(bound, count)| self.add(bound, times * count));
+        self.sum += times * other.sum;
     }
 
     pub fn count(&self) -> f64 {
-        self.0.iter().map(|(_, count)| *count).fold(0.0, f64::max)
+        self.bounds.iter().map(|(_, count)| *count).fold(0.0, f64::max)
+    }
+
+    /// The exact mean. `None` if there are no samples.
+    pub fn mean(&self) -> Option<f64> {
+        (self.count() > 0.0).then(|| self.sum / self.count())
+    }
+
+    /// The lower and upper bound of the bucket that contains a quantile. `None` without samples.
+    pub fn bucket_of(&self, quantile: f64) -> Option<(f64, f64)> {
+        let rank = quantile * self.count();
+        let index = self.bounds.iter().position(|&(_, count)| count > 0.0 && count >= rank)?;
+        let lower = index.checked_sub(1).map_or(0.0, |previous| self.bounds[previous].0);
+        Some((lower, self.bounds[index].0))
     }
 
     /// The value that this part of the samples does not exceed, estimated in the same way as by
@@ -82,7 +102,7 @@ impl Buckets {
         let all = self.count();
         let rank = part * all;
         let (mut from, mut below) = (0.0, 0.0);
-        for &(bound, count) in &self.0 {
+        for &(bound, count) in &self.bounds {
             if all > 0.0 && count >= rank && bound.is_finite() {
                 return Some(from + (bound - from) * (rank - below) / (count - below).max(1e-9));
             }
@@ -189,7 +209,7 @@ impl Reading {
     }
 }
 
-/// The labels and the value of each series of a metric; of a histogram, those of its buckets.
+/// The labels and the value of each series of a metric; of a histogram, its buckets and its sum.
 fn series<'a>(name: &'a str, text: &'a str) -> impl Iterator<Item = (Labels<'a>, f64)> {
     text.lines().skip(1).filter_map(move |line| {
         let (series, value) = line.strip_prefix(name)?.rsplit_once(' ')?;
@@ -197,7 +217,7 @@ fn series<'a>(name: &'a str, text: &'a str) -> impl Iterator<Item = (Labels<'a>,
         // Most counters are 0, and need not be read. Only buckets and `up` say something with a 0.
         let tells = match suffix {
             "" => value != "0" || name == clients::BACKEND_UP.name,
-            suffix => suffix == "_bucket",
+            suffix => suffix == "_bucket" || suffix == "_sum",
         };
         Some((Labels(labels.trim_end_matches('}')), tells.then_some(value)?.parse().ok()?))
     })
@@ -239,13 +259,17 @@ mod tests {
         assert_eq!((before.resets, after.resets), (0.0, 1.0));
         let p50 = counts.hold.quantile(0.5).unwrap();
         assert!((0.0025..=0.005).contains(&p50), "{p50}");
+        assert_eq!(counts.hold.mean(), Some(0.004));
         assert_eq!(counts.wait.quantile(0.5), None);
         assert!(after.since(&after).is_empty());
     }
 
     #[test]
     fn quantiles_are_those_of_prometheus() {
-        let buckets = Buckets(vec![(1.0, 10.0), (2.0, 20.0), (f64::INFINITY, 40.0)]);
+        let bounds = vec![(1.0, 10.0), (2.0, 20.0), (f64::INFINITY, 40.0)];
+        let buckets = Buckets { bounds, sum: 0.0 };
+        let found = [0.125, 0.375, 0.99].map(|it| buckets.bucket_of(it));
+        assert_eq!(found, [(0.0, 1.0), (1.0, 2.0), (2.0, f64::INFINITY)].map(Some));
         assert_eq!(buckets.quantile(0.125), Some(0.5));
         assert_eq!(buckets.quantile(0.375), Some(1.5));
         assert_eq!(buckets.quantile(0.99), Some(2.0), "more than can be told");

@@ -20,6 +20,8 @@ pub struct Second {
     pub took: Duration,
     /// The counts of each strategy for which anything was counted, with the number of the server.
     pub strategies: Vec<(u16, StrategyId, Counts)>,
+    /// The strategies that this process raced between the two readings.
+    raced: Vec<StrategyId>,
 }
 
 /// The number of this process. Other servers count from 1.
@@ -28,12 +30,10 @@ pub const ITSELF: u16 = 0;
 /// The number of another server, and the id of its process, which counts from 0 when it starts.
 pub type Other = (u16, i32);
 
-/// An event that may explain what the pictures show.
+/// An event that may explain the charts.
 #[derive(Debug, Clone)]
 pub struct Happened {
     pub at: Instant,
-    /// The letter that stands for the event in the pictures.
-    pub letter: char,
     pub what: String,
 }
 
@@ -65,8 +65,8 @@ impl Past {
                 happened.extend(asked_for(&before, reading));
             }
             let happened = happened.into_iter();
-            self.happened.extend(happened.map(|(letter, what)| Happened { at, letter, what }));
-            self.seconds.push_back(Second { at, took, strategies });
+            self.happened.extend(happened.map(|what| Happened { at, what }));
+            self.seconds.push_back(Second { at, took, strategies, raced: Vec::new() });
         }
         // A server that did not answer this time has the same process next time, or starts afresh.
         let is_over = |old: &Other| others.keys().any(|new| new.0 == old.0 && new.1 != old.1);
@@ -82,13 +82,28 @@ impl Past {
         self.last = Some((at, reading));
     }
 
+    /// Records which strategies were raced during the latest sample.
+    pub fn mark_raced(&mut self, raced: Vec<StrategyId>) {
+        if let Some(second) = self.seconds.back_mut() {
+            second.raced = raced;
+        }
+    }
+
     /// The counts of each strategy, over the last `lately`.
     pub fn totals(&self, lately: Duration) -> Vec<(StrategyId, Counts)> {
+        self.totals_if(lately, |_| true)
+    }
+
+    /// Like [`Self::totals`], for the samples that `keep` accepts. Its argument is whether the
+    /// strategy was in a race at the time.
+    pub fn totals_if(&self, lately: Duration, keep: fn(bool) -> bool) -> Vec<(StrategyId, Counts)> {
         let Some((now, _)) = self.last else { return Vec::new() };
         let mut totals = enum_map::EnumMap::<StrategyId, Option<Counts>>::default();
         for second in self.seconds.iter().filter(|second| now - second.at < lately) {
-            for (_, id, counts) in &second.strategies {
-                totals[*id].get_or_insert_default().merge(counts);
+            for (server, id, counts) in &second.strategies {
+                if keep(*server == ITSELF && second.raced.contains(id)) {
+                    totals[*id].get_or_insert_default().merge(counts);
+                }
             }
         }
         totals.into_iter().filter_map(|(id, counts)| Some((id, counts?))).collect()
@@ -107,44 +122,39 @@ fn tagged(server: u16, counts: Vec<(StrategyId, Counts)>) -> Vec<(u16, StrategyI
     counts.into_iter().map(|(id, counts)| (server, id, counts)).collect()
 }
 
-/// The letter and the words of each event between two readings of the metrics.
-fn happened(before: &Reading, now: &Reading) -> Vec<(char, String)> {
+/// The events between two readings of the metrics.
+fn happened(before: &Reading, now: &Reading) -> Vec<String> {
     let mut happened = asked_for(before, now);
     for (backend, is_up) in &now.up {
         match (before.up.get(backend), is_up) {
-            (Some(true), false) => {
-                happened.push(('L', format!("{backend} does not answer any more")));
-            }
-            (Some(false), true) => happened.push(('B', format!("{backend} answers again"))),
+            (Some(true), false) => happened.push(format!("{backend} went down")),
+            (Some(false), true) => happened.push(format!("{backend} is back up")),
             _ => {}
         }
     }
     for (backend, state) in &now.circuits {
         if state == "open" && before.circuits.get(backend).is_some_and(|it| it != "open") {
-            let breaker = format!("The circuit breaker of {backend} has opened");
-            happened.push(('C', breaker + ": nothing is sent there for now"));
+            happened.push(format!("Circuit breaker opened for {backend}"));
         }
     }
     happened
 }
 
 /// The resets, revocations and injected faults between two readings.
-fn asked_for(before: &Reading, now: &Reading) -> Vec<(char, String)> {
+fn asked_for(before: &Reading, now: &Reading) -> Vec<String> {
     let mut happened = Vec::new();
     let (resets, ended) = (now.resets - before.resets, now.ended_by_force - before.ended_by_force);
-    for (letter, count, one, many) in [
-        ('R', resets, "A product was reset", "products were reset"),
-        ('E', ended, "Somebody ended a lease by force", "leases were ended by force"),
-    ] {
+    for (count, one, many) in
+        [(resets, "Product reset", "products reset"), (ended, "Lease revoked", "leases revoked")]
+    {
         if count > 0.0 {
-            let what = if count == 1.0 { one.to_owned() } else { format!("{count} {many}") };
-            happened.push((letter, what));
+            happened.push(if count == 1.0 { one.to_owned() } else { format!("{count} {many}") });
         }
     }
     for (fault, count) in &now.faults {
         let more = count - before.faults.get(fault).copied().unwrap_or_default();
         if more > 0.0 {
-            happened.push(('F', format!("Fault injected on request: {fault} ({more} ×)")));
+            happened.push(format!("Fault injected: {fault} ({more}×)"));
         }
     }
     happened
@@ -210,10 +220,10 @@ mod tests {
         }
         let told: Vec<_> = past.happened.iter().map(|it| it.what.as_str()).collect();
         let expected = [
-            "2 products were reset",
-            "redis does not answer any more",
-            "The circuit breaker of redis has opened: nothing is sent there for now",
-            "redis answers again",
+            "2 products reset",
+            "redis went down",
+            "Circuit breaker opened for redis",
+            "redis is back up",
         ];
         assert_eq!(told, expected);
     }

@@ -35,7 +35,7 @@ const { scrollWidth, clientWidth } = document.documentElement;
 if (scrollWidth > clientWidth + 1) seen.cut.push(`the page is ${scrollWidth} px, not ${clientWidth}`);
 
 // Lines of text, by their letters.
-const lines = texts.filter(it => !it.closest('.wide, ol')).flatMap(it => {
+const lines = texts.filter(it => !it.closest('.wide, ol, pre, .toc')).flatMap(it => {
   const range = document.createRange();
   return [...it.childNodes].filter(node => node.nodeType === 3 && node.data.trim()).flatMap(node => {
     range.selectNodeContents(node);

@@ -1,0 +1,129 @@
+//! Renders a page of the manual as HTML, and splits it into sections for the contents and search.
+
+use maud::html;
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
+
+use crate::http::ui::{self, assets};
+
+pub struct Document {
+    pub html: String,
+    /// The first one is the text between the title and the next heading.
+    pub sections: Vec<Section>,
+}
+
+pub struct Section {
+    pub level: HeadingLevel,
+    pub heading: String,
+    pub anchor: String,
+    /// The plain text up to the next heading.
+    pub text: String,
+}
+
+pub fn render(markdown: &str) -> Document {
+    let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES);
+    let (mut events, mut sections) = (Vec::new(), Vec::<Section>::new());
+    let raw = |html: String| Event::InlineHtml(html.into());
+    let mut is_linked = true;
+    while let Some(event) = parser.next() {
+        // The events up to the end of the element that this one starts.
+        let mut until = |end: TagEnd| -> Vec<Event<'_>> {
+            parser.by_ref().take_while(|it| *it != Event::End(end)).collect()
+        };
+        let mut text = plain(std::slice::from_ref(&event));
+        match event {
+            Event::Start(Tag::Heading { level, .. }) => {
+                let inner = until(TagEnd::Heading(level));
+                let heading = plain(&inner);
+                let anchor = anchor(&heading, &sections);
+                events.push(raw(format!("<{level} id=\"{anchor}\"><a href=\"#{anchor}\">")));
+                events.extend(inner);
+                events.push(raw(format!("</a></{level}>")));
+                sections.push(Section { level, heading, anchor, text: String::new() });
+            }
+            Event::Start(Tag::CodeBlock(kind)) => {
+                let language = if let CodeBlockKind::Fenced(name) = &kind { &**name } else { "" };
+                text = plain(&until(TagEnd::CodeBlock));
+                events.push(raw(ui::code_block(language, text.trim_end()).into_string()));
+            }
+            Event::Start(Tag::Image { dest_url, .. }) => {
+                let path = assets::path(dest_url.trim_start_matches("images/"));
+                let alt = plain(&until(TagEnd::Image));
+                let figure = html! {
+                    a.figure href=(path) aria-label=(alt) { img src=(path) alt=(alt); }
+                };
+                events.push(raw(figure.into_string()));
+            }
+            // Escapes quotes too, so that `route="/purchase"` is not rewritten as a link.
+            Event::Code(code) => events.push(raw(html! { code { (&*code) } }.into_string())),
+            Event::Start(Tag::Table(_)) => {
+                events.extend([raw("<div class=\"wide\">".to_owned()), event]);
+            }
+            Event::End(TagEnd::Table) => events.extend([event, raw("</div>".to_owned())]),
+            Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
+                let target = served(&dest_url);
+                is_linked = target.is_some();
+                let link = target.map(|it| Tag::Link { link_type, dest_url: it.into(), title, id });
+                events.extend(link.map(Event::Start));
+            }
+            Event::End(TagEnd::Link) if !is_linked => {}
+            event => events.push(event),
+        }
+        if let Some(section) = sections.last_mut() {
+            section.text.push_str(&text);
+        }
+    }
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(&mut html, events.into_iter());
+    Document { html, sections }
+}
+
+/// The text of these events, without markup.
+fn plain(events: &[Event<'_>]) -> String {
+    let pieces = events.iter().map(|event| match event {
+        Event::Text(text) | Event::Code(text) => &**text,
+        Event::SoftBreak | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell) => " ",
+        _ => "",
+    });
+    pieces.collect()
+}
+
+/// The target of a link on this server. `None` for a file of the repository that is not served.
+fn served(link: &str) -> Option<String> {
+    if let Some(anchor) = link.strip_prefix("../load-tests/README.md") {
+        return Some(format!("load-tests.md{anchor}"));
+    }
+    let link = link.strip_prefix("../docs/").unwrap_or(link);
+    (!link.starts_with("../")).then(|| link.to_owned())
+}
+
+/// The id of a heading, by the same rules as on GitHub.
+fn anchor(heading: &str, earlier: &[Section]) -> String {
+    let slug = heading.to_lowercase().replace(' ', "-");
+    let slug: String =
+        slug.chars().filter(|it| it.is_alphanumeric() || "-_".contains(*it)).collect();
+    match earlier.iter().filter(|it| it.heading == heading).count() {
+        0 => slug,
+        repeats => format!("{slug}-{repeats}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_served_pages_are_linked() {
+        let links = "[a](../README.md) [b](http.md) [c](../docs/http.md) \
+                     [d](../load-tests/README.md#x)";
+        let expected = "<p>a <a href=\"http.md\">b</a> <a href=\"http.md\">c</a> \
+                        <a href=\"load-tests.md#x\">d</a></p>\n";
+        assert_eq!(render(links).html, expected);
+    }
+
+    #[test]
+    fn repeated_headings_get_distinct_anchors() {
+        let sections = render("# Title\n## A `b`\none\n## A `b`\ntwo").sections;
+        let found: Vec<_> = sections.iter().map(|it| (&*it.anchor, it.text.trim())).collect();
+        assert_eq!(found, [("title", ""), ("a-b", "one"), ("a-b-1", "two")]);
+    }
+}

@@ -1,0 +1,95 @@
+//! Full-text search over the sections of the manual.
+
+use std::cmp::Reverse;
+
+use maud::{Markup, html};
+
+use super::markdown::{Document, Section};
+use locklab_report::counted;
+
+/// Further words of a query are ignored, which bounds the cost of a search.
+const TERMS_MAX: usize = 8;
+const RESULTS_MAX: usize = 20;
+/// The length of an excerpt, and how much of it precedes the match, in words.
+const EXCERPT: usize = 26;
+const LEAD_IN: usize = 6;
+
+struct Hit<'a> {
+    page: &'a str,
+    title: &'a str,
+    section: &'a Section,
+    score: usize,
+}
+
+/// Lists the sections that contain every word of the query, the best match first. `pages` are the
+/// documents with their file names.
+pub fn results<'a>(query: &str, pages: impl Iterator<Item = (&'a str, &'a Document)>) -> Markup {
+    let query = query.to_lowercase();
+    let terms: Vec<&str> = query.split_whitespace().take(TERMS_MAX).map(stem).collect();
+    let mut hits = Vec::new();
+    for (page, Document { sections, .. }) in pages {
+        let title = sections.first().map_or(page, |it| &it.heading);
+        hits.extend(sections.iter().filter_map(|section| {
+            Some(Hit { page, title, section, score: score(&terms, title, section)? })
+        }));
+    }
+    hits.sort_by_key(|hit| Reverse(hit.score));
+    html! {
+        div.results {
+            p.seen {
+                @match hits.len() {
+                    0 => "No results. Try fewer or shorter words.",
+                    count if count > RESULTS_MAX => {
+                        "The best " (RESULTS_MAX) " of " (count) " results"
+                    }
+                    count => (counted(count as u64, "result", "results")),
+                }
+            }
+            ol {
+                @for Hit { page, title, section, .. } in hits.iter().take(RESULTS_MAX) {
+                    li {
+                        a href={ "/docs/" (page) "#" (section.anchor) } {
+                            strong { (section.heading) }
+                            @if section.heading != *title { " " small { (title) } }
+                            " " span { (excerpt(&section.text, &terms)) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Removes punctuation and a plural `s`, so that "Tokens?" finds "token".
+fn stem(word: &str) -> &str {
+    let trimmed = word.trim_matches(['"', '\'', '`', ',', '.', '?']);
+    let word = if trimmed.is_empty() { word } else { trimmed };
+    word.strip_suffix('s').filter(|stem| stem.len() > 3).unwrap_or(word)
+}
+
+/// How well a section matches. `None` if a term is missing. A match in a heading counts most.
+fn score(terms: &[&str], title: &str, section: &Section) -> Option<usize> {
+    let [title, heading, text] = [title, &section.heading, &section.text].map(str::to_lowercase);
+    let of_term = |term: &&str| {
+        let in_headings =
+            10 * usize::from(heading.contains(term)) + 2 * usize::from(title.contains(term));
+        Some(in_headings + text.matches(term).take(5).count()).filter(|score| *score > 0)
+    };
+    let is_heading = heading.split_whitespace().map(stem).eq(terms.iter().copied());
+    Some(terms.iter().map(of_term).sum::<Option<usize>>()? + 20 * usize::from(is_heading))
+}
+
+/// The words around the first match, with all matches marked.
+fn excerpt(text: &str, terms: &[&str]) -> Markup {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let is_match = |word: &&str| terms.iter().any(|term| word.to_lowercase().contains(term));
+    let start = words.iter().position(is_match).unwrap_or(0).saturating_sub(LEAD_IN);
+    html! {
+        @if start > 0 { "… " }
+        @for word in words.iter().skip(start).take(EXCERPT) {
+            @if is_match(word) { mark { (word) } } @else { (word) }
+            " "
+        }
+        @if start + EXCERPT < words.len() { "…" }
+    }
+}

@@ -1,0 +1,129 @@
+//! The served manual: links, images, search, highlighting and copy buttons.
+
+use std::collections::BTreeMap;
+
+use reqwest::{Method, header::ACCEPT};
+use serde_json::json;
+use thirtyfour::{By, Key};
+
+use crate::support::{
+    browser::Browser,
+    locklab_server::{Server, until},
+    repository::{files, read},
+};
+
+/// The Markdown of each page, by its name on the server.
+fn manual() -> BTreeMap<String, String> {
+    let pages =
+        files("docs", "md").into_iter().map(|(path, text)| (path.replace("docs/", ""), text));
+    pages.chain([("load-tests.md".to_owned(), read("load-tests/README.md"))]).collect()
+}
+
+/// Every piece of `text` between these delimiters.
+fn between<'a>(text: &'a str, start: &str, end: &str) -> Vec<&'a str> {
+    text.split(start).skip(1).map(|rest| rest.split(end).next().unwrap()).collect()
+}
+
+/// The text of an HTML fragment.
+fn plain(html: &str) -> String {
+    let text: String = html.split('<').map(|it| it.split_once('>').map_or(it, |it| it.1)).collect();
+    text.replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+}
+
+async fn html(server: &Server, path: &str) -> String {
+    let request = server.request(Method::GET, path).header(ACCEPT, "text/html");
+    server.exchange(request).await.with_status(200).text
+}
+
+#[tokio::test]
+async fn links_images_and_code_survive_rendering() {
+    let (server, manual) = (Server::start(&[]), manual());
+    let mut pages = BTreeMap::new();
+    for name in manual.keys() {
+        pages.insert(name.as_str(), html(&server, &format!("/docs/{name}")).await);
+    }
+    for (name, page) in &pages {
+        let article = between(page, "<div class=\"manual\">", "<nav class=\"pager\"")[0];
+        let links = between(article, "<a href=\"", "\"");
+        for link in links.into_iter().filter(|link| !link.contains("://")) {
+            let (file, anchor) = link.split_once('#').unwrap_or((link, "main"));
+            let target = pages.get(if file.is_empty() { *name } else { file });
+            let id = format!(" id=\"{anchor}\"");
+            assert!(target.is_some_and(|it| it.contains(&id)), "{name} links to {link}");
+        }
+        let images = between(article, "<img src=\"..", "\"");
+        assert_eq!(images.len(), manual[*name].matches("](images/").count(), "{name}");
+        for image in images {
+            let reply = server.request(Method::GET, image).send().await.unwrap();
+            let media_type = reply.headers()["content-type"].to_str().unwrap();
+            assert!(media_type.starts_with("image/"), "{name}: {image} is {media_type}");
+        }
+        // Highlighting changes no character. Only the indentation of list items differs.
+        let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let source = words(&manual[*name]);
+        for code in between(article, "<code>", "</code>") {
+            let code = words(&plain(code));
+            assert!(source.replace("\\|", "|").contains(&code) || source.contains(&code), "{code}");
+        }
+    }
+    for (name, class, token) in [
+        ("charging.md", "keyword", "UPDATE"),
+        ("charging.md", "comment", "-- Take"),
+        ("http.md", "function", "curl"),
+        ("http.md", "name", "&quot;outcome&quot;"),
+        ("http.md", "string", "&quot;sold&quot;"),
+        ("load-tests.md", "name", "-e"),
+    ] {
+        let span = format!("<span class=\"hl-{class}\">{token}</span>");
+        assert!(pages[name].contains(&span), "{name} lacks {span}");
+    }
+}
+
+#[tokio::test]
+async fn search_works_without_javascript() {
+    let server = Server::start(&[]);
+    let search = async |query: &str| html(&server, &format!("/docs/?q={query}")).await;
+    for (query, best) in [
+        ("Fencing+Tokens", "fencing.md#fencing-tokens"),
+        ("ttlviolations", "alerts.md#ttlviolations"),
+        ("load+test", "load-tests.md#load-tests"),
+    ] {
+        let page = search(query).await;
+        assert_eq!(between(&page, "<li><a href=\"../docs/", "\"")[0], best);
+        assert!(page.contains("<mark>"), "{query}");
+    }
+    assert!(search("lease+xyzzy").await.contains("No results"), "every word must match");
+    assert!(search("+").await.contains("<h1>Documentation</h1>"));
+    // A query stays text, and is not rewritten like a link.
+    assert!(search("/purchase").await.contains("value=\"/purchase\""));
+    assert!(search("%22%3E%3Cb%3E%ff").await.contains("value=\"&quot;&gt;&lt;b&gt;\u{fffd}\""));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn search_and_copy_work_by_keyboard() {
+    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let page = &browser.driver;
+    browser.screen(1280, false).await;
+    page.goto(format!("{}/docs/http.md", server.url)).await.unwrap();
+    page.action_chain().send_keys("/fencing tokens").perform().await.unwrap();
+    let best = "return document.querySelector('.popup a')?.hash ?? null";
+    until("results appear", async || browser.eval(best).await == "#fencing-tokens").await;
+    page.action_chain().send_keys(Key::Down).send_keys(Key::Enter).perform().await.unwrap();
+    until("the result opens", async || {
+        page.current_url().await.unwrap().path() == "/docs/fencing.md"
+    })
+    .await;
+
+    // Of a terminal session, only the command is copied.
+    page.goto(format!("{}/docs/failover.md", server.url)).await.unwrap();
+    let permissions = json!({"permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"]});
+    page.cdp().send_raw("Browser.grantPermissions", permissions).await.unwrap();
+    let button = page.find(By::Css(".code:has(.hl-input) button.copy")).await.unwrap();
+    button.send_keys(Key::Enter).await.unwrap();
+    let source = read("docs/failover.md");
+    let command = between(&source, "```console\n$ ", "\n")[0];
+    let clipboard = "return navigator.clipboard.readText()";
+    until("the command is copied", async || browser.eval(clipboard).await == command).await;
+    browser.assert_quiet(&server.url).await;
+}
