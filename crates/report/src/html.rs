@@ -7,9 +7,10 @@ pub use self::style::STYLE;
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
+use self::race::View;
 use super::{
     Check, CheckResult, Figure, Host, LockOutcome, Part, Picture, Report, Table, Timeline,
-    headline::{Headline, called},
+    headline::{Headline, quoted},
     summary::{Summary, short},
     svg,
     svg::narrow,
@@ -45,7 +46,7 @@ pub fn page(report: &Report) -> String {
 
 /// The worst lock outcome, or the check result if there is none.
 fn in_short(report: &Report) -> &'static str {
-    report.locks().first().map_or_else(|| word(report.met()), |(did, _)| did.words())
+    report.locks().first().map_or_else(|| report.met().words(), |(did, _)| did.words())
 }
 
 /// Renders the result for a file or a served page. Only served pages link to other pages.
@@ -57,7 +58,7 @@ pub fn result(report: &Report, is_served: bool) -> Markup {
         @if let Some(answer) = &report.answer { p.answer { strong { (prose(answer)) } } }
         @if !first.iter().any(|part| race::is_about_one(part)) {
             @for Headline { did, first, rest } in report.headlines() {
-                p class={ "verdict " (colour(did)) } { strong { (prose(&first)) } ": " (rest) }
+                p class={ "verdict " (colour(did)) } { strong { (prose(&first)) } ": " (prose(&rest)) }
             }
         }
         @for parts in [first, details] { (together(report, parts, is_served)) }
@@ -68,27 +69,40 @@ pub fn result(report: &Report, is_served: bool) -> Markup {
 fn together(report: &Report, parts: Vec<&Part>, is_served: bool) -> Markup {
     let (raced, others): (Vec<&Part>, Vec<&Part>) =
         parts.into_iter().partition(|part| race::is_about_one(part));
-    let sections = html! { @for part in &others { (section(part)) } };
     html! {
-        @if raced.is_empty() { (sections) } @else {
-            (race::side_by_side_all(report, &raced, is_served))
-            @if !others.is_empty() {
-                details.others {
-                    summary { "Everything that was counted and measured" }
-                    (sections)
-                }
-            }
+        @if raced.is_empty() { @for part in &others { (section(part)) } } @else {
+            (race::summary(report, &raced, View::Report))
+            (race::details(report, &raced, &others, is_served))
         }
     }
 }
 
-/// Whether a check has passed, in words.
-fn word(met: CheckResult) -> &'static str {
-    match met {
-        CheckResult::Yes => "passed",
-        CheckResult::No => "FAILED",
-        CheckResult::Unknown => "not measured",
+/// Renders what a race's page shows first: each strategy's verdict, timeline, explanation and
+/// commands.
+#[must_use]
+pub fn race_summary(report: &Report) -> Markup {
+    html! {
+        @if let Some(answer) = &report.answer { p.verdict.not-passed { (prose(answer)) } }
+        (race::summary(report, &partition(report).0, View::Page))
     }
+}
+
+/// Renders the numbers and evidence of a race, folded, for a served page.
+#[must_use]
+pub fn race_details(report: &Report) -> Markup {
+    let (raced, others) = partition(report);
+    race::details(report, &raced, &others, true)
+}
+
+/// Renders a race without its commands and playback.
+#[must_use]
+pub fn race_preview(report: &Report) -> Markup {
+    race::summary(report, &partition(report).0, View::Preview)
+}
+
+/// The per-strategy parts of a report, and the others.
+fn partition(report: &Report) -> (Vec<&Part>, Vec<&Part>) {
+    report.parts.iter().partition(|part| race::is_about_one(part))
 }
 
 /// The CSS class of a lock outcome: green or red, even if the failure was expected.
@@ -109,7 +123,7 @@ fn provenance(report: &Report) -> Markup {
         ("seed", seed),
         ("version", report.version.to_owned()),
         ("commit", report.commit.to_owned()),
-        ("began at", report.timestamp.clone()),
+        ("started", report.timestamp.clone()),
         ("system", system.unwrap_or_else(unknown)),
         ("processor", processor.unwrap_or_else(unknown)),
         ("cores", cores.map_or_else(unknown, |cores| cores.to_string())),
@@ -118,13 +132,13 @@ fn provenance(report: &Report) -> Markup {
     html! {
         div.wide {
             table.provenance {
-                caption { "Where this comes from" }
+                caption { "Environment" }
                 @for (name, value) in &rows { tr { th scope="row" { (name) } td { (value) } } }
                 @for server in &report.servers {
-                    tr { th scope="row" { "server: " (server.backend) } td { (server.version) } }
+                    tr { th scope="row" { "backend: " (server.backend) } td { (server.version) } }
                 }
                 @if report.servers.is_empty() {
-                    tr { th scope="row" { "servers" } td { "unknown" } }
+                    tr { th scope="row" { "backends" } td { "unknown" } }
                 }
             }
         }
@@ -135,9 +149,9 @@ fn provenance(report: &Report) -> Markup {
 pub fn section(part: &Part) -> Markup {
     html! {
         section {
-            h2 { (part.title) }
+            h2 { (prose(&part.title)) }
             @for (lock, did) in &part.locks {
-                p class={ "mark " (colour(*did)) } { (called(lock)) ": " (did.words()) }
+                p class={ "mark " (colour(*did)) } { (prose(&quoted(lock))) ": " (did.words()) }
             }
             @for picture in &part.pictures { (card(picture)) }
             (checks(&part.checks))
@@ -163,7 +177,7 @@ pub fn checks(checks: &[Check]) -> Markup {
             ul.checks {
                 @for Check { claim, seen, met } in checks {
                     li class=(class(*met)) {
-                        span.mark { (word(*met)) }
+                        span.mark { (met.words()) }
                         span { (prose(claim)) br; span.seen { (prose(seen)) } }
                     }
                 }
@@ -178,7 +192,7 @@ fn side_by_side(table: &Table) -> Markup {
     html! {
         div.wide {
             table {
-                caption { (table.title) }
+                caption { (prose(&table.title)) }
                 thead {
                     tr {
                         @for (column, head) in table.columns.iter().enumerate() {
@@ -212,8 +226,8 @@ fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Markup {
         };
         [name.clone(), (*unit).to_owned()].into_iter().chain(numbers).collect()
     };
-    let columns = ["figure", "unit", "median", "least", "most", "samples"];
-    let table = Table::new("What was measured", &columns, figures.map(row).collect());
+    let columns = ["metric", "unit", "median", "min", "max", "samples"];
+    let table = Table::new("Measurements", &columns, figures.map(row).collect());
     html! { @if !table.rows.is_empty() { (side_by_side(&table)) } }
 }
 
@@ -261,8 +275,8 @@ fn player(title: &str) -> Markup {
 pub fn moments(timeline: &Timeline) -> Markup {
     html! {
         details.moments {
-            summary { "Everything that happened, in words" }
-            ol tabindex="0" aria-label="What happened, and when" {
+            summary { "Event log" }
+            ol tabindex="0" aria-label="Events" {
                 @for (after_ns, what) in timeline.moments() {
                     li data-after-ns=(after_ns) {
                         span.number { (format!("{:.3} ms", after_ns as f64 / 1e6)) } " "
@@ -280,19 +294,19 @@ fn raw(report: &Report) -> Markup {
     let json = serde_json::to_string(report).map(|json| json.replace('<', "\\u003c"));
     html! {
         details {
-            summary { "Everything that was recorded, every sample included" }
+            summary { "Raw data" }
             @match json {
                 Ok(json) => {
                     p {
-                        "This page carries the whole report as JSON, the same that "
-                        code { "--json" } " prints. In the console of a browser, "
-                        code { "JSON.parse(document.getElementById('report').textContent)" }
-                        " gives it; in a file, it is the element "
-                        code { "<script type=\"application/json\" id=\"report\">" } "."
+                        "This page embeds the full report with every sample, as "
+                        code { "--json" } " prints it, in the element "
+                        code { "<script type=\"application/json\" id=\"report\">" }
+                        ". To read it in the browser's console, run "
+                        code { "JSON.parse(document.getElementById('report').textContent)" } "."
                     }
                     script type="application/json" id="report" { (PreEscaped(json)) }
                 }
-                Err(error) => p { "It could not be written as JSON: " (error) },
+                Err(error) => p { "Cannot serialize the report as JSON: " (error) },
             }
         }
     }

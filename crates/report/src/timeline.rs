@@ -10,16 +10,26 @@ use std::{
 
 use serde::Serialize;
 
-use super::word_wrap::{WIDTH, line_width, wrap};
+use super::{
+    summary::short,
+    word_wrap::{WIDTH, line_width, wrap},
+};
 
 /// The letter for a sale.
 pub const SOLD: char = 'W';
-/// The letter for a write that oversold. Charts point at it with an arrow.
+/// The letter for a write that oversold.
 pub const TOO_MUCH: char = 'X';
 /// The letter for a stale write that the store rejected, because it had seen a newer holder.
 pub const REFUSED: char = 'F';
 /// The letter for a TTL expiry.
 pub const EXPIRY: char = 'T';
+/// The letter for a killed process.
+pub(crate) const KILLED: char = 'K';
+/// The letters for SIGSTOP and SIGCONT. Charts draw such a pair as one span.
+pub(crate) const PAUSED: char = 'S';
+pub(crate) const RESUMED: char = 'C';
+/// The letter for the start of a wait, which lasts until the lane's next span. Text omits it.
+pub(crate) const WAITING: char = '.';
 
 /// How many characters of a name are shown at the full width.
 const NAME_MAX: usize = 30;
@@ -121,6 +131,14 @@ impl Timeline {
     }
 }
 
+/// Formats a duration in milliseconds, or in seconds from one second on.
+pub(crate) fn duration(ns: u64) -> String {
+    match ns as f64 / 1e6 {
+        ms if ms < 1_000.0 => format!("{} ms", short(ms)),
+        ms => format!("{} s", short(ms / 1e3)),
+    }
+}
+
 impl Display for Timeline {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = self.lanes.iter().map(|lane| lane.name.chars().count()).max().unwrap_or(0);
@@ -140,9 +158,10 @@ impl Display for Timeline {
             for span in spans {
                 cells[column(span.from_ns)..=column(span.until_ns)].fill(span.shade.letter());
             }
+            let marks = marks.iter().filter(|mark| mark.letter != WAITING);
             // Event marks are drawn over stock readings.
             let (seen, others): (Vec<&Mark>, Vec<&Mark>) =
-                marks.iter().partition(|mark| mark.letter.is_ascii_digit());
+                marks.partition(|mark| mark.letter.is_ascii_digit());
             for mark in seen.into_iter().chain(others) {
                 cells[column(mark.at_ns)] = mark.letter;
             }
@@ -170,7 +189,7 @@ impl Display for Timeline {
             shades.chain(letters).map(|(letter, text)| format!("{letter} {text}")).collect();
         let indent = names + 4;
         write!(f, "{:indent$}", "")?;
-        wrap(f, indent, &legend.join(", "))
+        wrap(f, indent, &legend.join("; "))
     }
 }
 

@@ -32,6 +32,13 @@ for (const picture of document.querySelectorAll('svg')) {
     if (text.left < box.left - 1 || text.right > box.right + 1
         || text.top < box.top - 1 || text.bottom > box.bottom + 1)
       seen.clipped.push(`${name}: ${text.words}`);
+    for (const bar of picture.querySelectorAll('rect.bar')) {
+      const { left, right, top, bottom } = bar.getBoundingClientRect();
+      // A single letter is a symbol, and belongs on its bar.
+      if (text.words.length > 1 && text.left < right - 1 && left < text.right - 1
+          && text.top < bottom - 2 && top < text.bottom - 2)
+        seen.overlapping.push(`${name}: ${text.words} / a bar`);
+    }
     for (const other of texts.slice(index + 1)) {
       // Lines are a bit higher than their letters.
       if (text.left < other.right - 1 && other.left < text.right - 1
@@ -134,13 +141,13 @@ fn scenario_reports_are_legible() {
         assert_eq!(output.status.code(), Some(code), "{name}: {stderr}");
         assert_legible(&page, pictures);
         let text = fs::read_to_string(&page).unwrap();
-        let check = if code == 0 { ">passed<" } else { ">FAILED<" };
+        let check = if code == 0 { ">as expected<" } else { ">FAIL<" };
         assert!(text.contains(check), "{name}");
         assert!(text.contains("Redis 7") || text.contains("Valkey"), "{name}");
         // The colour is that of what the lock did, whether or not that was to be shown.
-        let has_sold_twice = text.contains("<p class=\"verdict wrong\"><strong>OVERSOLD ");
-        assert_eq!(name != "retry", has_sold_twice, "{name}");
-        assert_eq!(name == "retry", !text.contains("sold a unit that was not there"), "{name}");
+        let has_oversold = text.contains("<strong class=\"wrong\">Oversold by ");
+        assert_eq!(name != "retry", has_oversold, "{name}");
+        assert_eq!(name == "retry", !text.contains(">oversold</text>"), "{name}");
     }
 }
 

@@ -1,337 +1,238 @@
-//! Renders one strategy's race: its outcome, timeline, audit findings and latency.
+//! Renders a race: a card for each strategy with its verdict, timeline, explanation and commands,
+//! and the folded details below.
+
+mod commands;
+mod details;
+mod explanation;
 
 use maud::{Markup, html};
-use serde_json::Value;
 
-use super::{card, checks, colour, measured, player, prose, side_by_side, timeline};
+use super::{TELEPHONE, colour, player, prose, section};
 use crate::{
-    LockOutcome, Part, Picture, Report, Run, RunEntry, Timeline, called, counted,
-    summary::{Summary, short},
-    timeline::{SOLD, TOO_MUCH},
+    CheckResult, LockOutcome, Part, Picture, Report, Run, Timeline, counted, narrow,
+    summary::Summary,
+    timeline::{Lane, SOLD, TOO_MUCH, duration},
 };
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
-/// How many findings are shown. The others are collapsed.
-const TOLD: usize = 3;
 /// The width of a timeline that has another one beside it, in pixels.
-const ACROSS: i32 = 580;
-
-/// Whether a part is about one strategy: then its title begins with that name and a colon.
-pub fn is_about_one(part: &Part) -> bool {
-    let name = part.title.split_once(": ").map(|(name, _)| name);
-    name.is_some_and(|name| name.parse::<StrategyId>().is_ok())
-}
-
-/// Renders these parts side by side. Their timelines share one time axis and play together.
-pub fn side_by_side_all(report: &Report, parts: &[&Part], is_served: bool) -> Markup {
-    let lasts_ns = parts.iter().flat_map(|part| timelines(part)).map(lasts_ns).max().unwrap_or(0);
-    html! {
-        div data-together {
-            @if parts.len() > 1 { (player("all pictures")) }
-            div.beside { @for part in parts { (strategy(report, part, lasts_ns, is_served)) } }
-        }
-    }
-}
-
-fn timelines(part: &Part) -> impl Iterator<Item = &Timeline> {
-    part.pictures.iter().filter_map(|picture| match picture {
-        Picture::Timeline(timeline) => Some(timeline),
-        _ => None,
-    })
-}
-
-fn lasts_ns(timeline: &Timeline) -> u64 {
-    timeline.until_ns.saturating_sub(timeline.from_ns)
-}
-
-/// Units sold and stock, with the time of each sale, so that the script can count during playback.
-/// Each product has a timeline.
-fn count(part: &Part, run: &Run) -> Markup {
-    let products = recorded(part, Some(run)).len().max(1);
-    let after_ns = timelines(part).take(products).flat_map(|timeline| {
-        let marks = timeline.lanes.iter().flat_map(|lane| &lane.marks);
-        let sold = marks.filter(|mark| [SOLD, TOO_MUCH].contains(&mark.letter));
-        sold.map(|mark| mark.at_ns.saturating_sub(timeline.from_ns).to_string())
-    });
-    let after_ns = after_ns.collect::<Vec<_>>().join(" ");
-    html! {
-        p.count data-sold-ns=(after_ns) data-stock=(run.initial_stock) {
-            strong class=[run.oversold.then_some("wrong")] { (run.sold) }
-            " sold of " (run.initial_stock)
-        }
-    }
-}
-
-fn strategy(report: &Report, part: &Part, all_ns: u64, is_served: bool) -> Markup {
-    let (name, conditions) = part.title.split_once(": ").unwrap_or_default();
-    // Of several runs, the one that went worst.
-    let runs = report.runs.0.iter().rev().filter(|run| run.strategy == name);
-    let run = runs.max_by_key(|run| (run.units_oversold, run.lost_updates));
-    html! {
-        section.raced aria-label=(name) {
-            h2 { (if name == "none" { "Without a lock" } else { name }) }
-            (verdict(part, run))
-            @if let Some(run) = run { (count(part, run)) }
-            @for it in timelines(part) {
-                @let until_ns = it.from_ns.saturating_add(all_ns);
-                (timeline(&Timeline { until_ns, ..it.clone() }, ACROSS))
-            }
-            @for picture in &part.pictures {
-                @if !matches!(picture, Picture::Timeline(_)) { (card(picture)) }
-            }
-            p.seen { (conditions) }
-            (units(part, run))
-            (evidence(part, run, is_served))
-            (figures(part, run))
-            @for table in &part.tables { (side_by_side(table)) }
-            (measured(part.figures.iter().filter(|figure| figure.unit != "ms")))
-            @if !part.checks.is_empty() {
-                h3 { "Whether the race came out as it should" }
-                (checks(&part.checks))
-            }
-        }
-    }
-}
-
-fn verdict(part: &Part, run: Option<&Run>) -> Markup {
-    html! {
-        @for (name, did) in &part.locks {
-            @let lesson = lesson(part);
-            @let is_slow = lesson.as_ref().is_some_and(|(_, is_slow)| *is_slow);
-            // No oversell, but buyers were rejected while stock remained.
-            @let is_short = run.is_some_and(|run| !run.oversold && run.headline().is_some());
-            p class={ "verdict " (if is_slow || is_short { "not-passed" } else { colour(*did) }) } {
-                strong {
-                    @match (lesson, run.and_then(Run::headline)) {
-                        (Some((lesson, _)), _) => { (name) ": " (lesson) }
-                        (None, Some((first, rest))) => { (prose(&first)) ": " (rest) }
-                        (None, None) => { (called(name)) ": " (did.words()) }
-                    }
-                }
-                br; (meaning(*did, run))
-            }
-        }
-        @if part.locks.is_empty() {
-            p.verdict.not-passed {
-                strong { "not judged" } br; "Nothing was sold, or it could not be measured."
-            }
-        }
-    }
-}
-
+const ACROSS: i32 = 556;
 /// A wait of at least this many milliseconds counts as long.
 const LONG_MS: f64 = 500.0;
 
-/// The explanation of a race's wait time, if it has one, and whether the wait was long.
-fn lesson(part: &Part) -> Option<(String, bool)> {
-    let (figure, lesson) = part.figures.iter().find_map(|it| Some((it, it.lesson?)))?;
-    let median = Summary::of(&figure.samples)?.median;
-    let time = match median {
-        ms if ms < 1_000.0 => format!("{} ms", short(ms)),
-        ms => format!("{} s", short(ms / 1e3)),
-    };
-    Some((lesson.replace("{}", &time), median >= LONG_MS))
+/// Where the cards are shown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum View {
+    /// A report file, where each card states its conditions.
+    Report,
+    /// The page of a race, which states the conditions once.
+    Page,
+    /// The first page: without commands and playback.
+    Preview,
 }
 
-fn meaning(did: LockOutcome, run: Option<&Run>) -> String {
-    match (did, run) {
-        (LockOutcome::SoldTwice, Some(run)) => {
-            let one = "buyer has paid for a unit that does not exist";
-            let many = "buyers have paid for units that do not exist";
-            format!("{}: {}.", sold(run), counted(run.units_oversold as u64, one, many))
-        }
-        (LockOutcome::SoldTwice, None) => "More units were sold than were on sale.".to_owned(),
-        (LockOutcome::LostUpdates, _) => {
-            "One write overwrote another: the stock still shows units that were sold.".to_owned()
-        }
-        (LockOutcome::SoldWrongly, _) => "Not every sale is accounted for.".to_owned(),
-        (LockOutcome::RefusedLateWrite, _) => {
-            "A write came after its lease had ended. The store refused it, and no unit was sold \
-             twice."
-                .to_owned()
-        }
-        (LockOutcome::SoldExactly, Some(run)) => match run.total_attempts - run.successes {
-            0 => format!("{}; every buyer was served.", sold(run)),
-            others => {
-                format!("{}; {} got none.", sold(run), counted(others as u64, "buyer", "buyers"))
-            }
-        },
-        (LockOutcome::SoldExactly, None) => "No unit was sold twice.".to_owned(),
-    }
+/// One strategy's part of a report.
+pub struct Raced<'a> {
+    scenario: &'a str,
+    strategy: StrategyId,
+    conditions: &'a str,
+    part: &'a Part,
+    /// The worst of its runs.
+    run: Option<&'a Run>,
+    timelines: Vec<Timeline>,
 }
 
-fn sold(run: &Run) -> String {
-    let had = counted(run.initial_stock as u64, "unit was", "units were");
-    format!("{had} on sale, and {} sold", counted(run.sold as u64, "was", "were"))
+/// Whether a part is about one strategy: then its title begins with that name and a colon.
+pub fn is_about_one(part: &Part) -> bool {
+    subject(part).is_some()
 }
 
-/// The audited evidence of each product in a run's last race.
-fn recorded<'a>(part: &'a Part, run: Option<&Run>) -> Vec<&'a Value> {
-    let race = |evidence: &Value| ["run", "race"].map(|it| evidence["conditions"][it].as_u64());
-    let wanted = run.map(|run| u64::from(run.run));
-    let is_of_run = |it: &&Value| race(it)[0].is_none_or(|of| wanted.is_none_or(|run| run == of));
-    let last = part.evidence.iter().rev().find(is_of_run).map(race);
-    let judged = part.evidence.iter().filter(|evidence| evidence["audit"].is_object());
-    judged.filter(|evidence| Some(race(evidence)) == last).collect()
+/// The strategy and the conditions in a part's title.
+fn subject(part: &Part) -> Option<(StrategyId, &str)> {
+    let (name, conditions) = part.title.split_once(": ")?;
+    Some((name.parse().ok()?, conditions))
 }
 
-/// Lists what became of the units, by the ledger. Without a record, there is no list.
-fn units(part: &Part, run: Option<&Run>) -> Markup {
-    let rows = [
-        ("on sale", "initial", false),
-        ("sold", "sold", false),
-        ("oversold", "oversold", true),
-        ("lost updates", "lost_updates", true),
-    ];
-    let recorded = recorded(part, run);
-    let sum = |member: &str| -> i64 {
-        recorded.iter().filter_map(|evidence| evidence["audit"][member].as_i64()).sum()
-    };
+/// Renders these parts side by side. Their timelines share one time axis and play together.
+pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
+    let all = Raced::all(report, parts);
+    let timelines = all.iter().flat_map(|raced| &raced.timelines);
+    let lasts_ns = timelines.map(|it| it.until_ns.saturating_sub(it.from_ns)).max().unwrap_or(0);
     html! {
-        @if !recorded.is_empty() {
-            h3 { "Units, by the ledger" }
-            dl.figures.units {
-                @for (name, member, is_harm) in rows {
-                    @let number = sum(member);
-                    div {
-                        dt { (name) }
-                        dd class=[(is_harm && number > 0).then_some("wrong")] { (number) }
-                    }
-                }
-            }
+        div.race-summary data-together[view != View::Preview] {
+            div.beside { @for raced in &all { (raced.card(lasts_ns, view)) } }
+            @if view != View::Preview { (player("all timelines")) }
         }
     }
 }
 
-/// The id of each order, and the name of its buyer in the pictures: the name that the scenario has
-/// given, or the number of the buyer.
-fn names(part: &Part, run: Option<&Run>) -> Vec<(String, String)> {
-    let last = part.evidence.last();
-    let given = last.and_then(|evidence| evidence["conditions"]["buyers"].as_object());
-    let given = given.into_iter().flatten();
-    let given = given.filter_map(|(id, name)| Some((id.clone(), name.as_str()?.to_owned())));
-    let entries = run.into_iter().flat_map(|run| &run.entries);
-    given.chain(entries.map(|entry| (entry.order_id.clone(), entry.name()))).collect()
-}
-
-fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
-    let (recorded, names) = (recorded(part, run), names(part, run));
-    let products = recorded.iter().filter_map(|evidence| evidence["product_id"].as_str());
-    let products: Vec<&str> = products.collect();
-    let lines = |member: &str| -> Vec<String> {
-        let lines = recorded.iter().filter_map(|evidence| evidence["audit"][member].as_array());
-        let lines = lines.flatten().filter_map(Value::as_str);
-        lines.map(|line| by_name(line, &names)).collect()
-    };
-    let (findings, gaps) = (lines("evidence"), lines("gaps"));
-    let (told, more) = findings.split_at(findings.len().min(TOLD));
-    let has_gaps = !gaps.is_empty();
+/// Renders the details of these parts, and the `others` parts. Only a served page folds them.
+pub fn details(report: &Report, parts: &[&Part], others: &[&Part], is_served: bool) -> Markup {
     html! {
-        @if !recorded.is_empty() {
-            h3 { "What the records prove" }
-            ul.evidence {
-                @for line in told { li { (line) } }
-                @for line in gaps { li { "not known: " (line) } }
-                @if findings.is_empty() && has_gaps {
-                    li { "What is known of the sales shows nothing wrong." }
-                } @else if findings.is_empty() {
-                    li { "Every sale is accounted for." }
-                }
+        details.race-details open[!is_served] {
+            summary { "Numbers and evidence" }
+            div.beside {
+                @for raced in Raced::all(report, parts) { (details::draw(&raced, is_served)) }
             }
-            @if !more.is_empty() {
-                details.more {
-                    summary { "More findings" }
-                    ul.evidence { @for line in more { li { (line) } } }
-                }
+            @if !others.is_empty() {
+                details { summary { "All metrics" } @for part in others { (section(part)) } }
             }
-            @for (number, product) in products.iter().enumerate().filter(|_| is_served) {
-                p {
-                    a href={ "/products/" (product) } {
-                        "Everything that was recorded"
-                        @if products.len() > 1 { " of product " (number) }
-                    }
-                }
-            }
+            @if is_served { p.seen.provenance { (report.provenance()) } }
         }
     }
 }
 
-/// Replaces the orders in a finding, such as `order 3f2a9c01… (server a, safe)`, by the names of
-/// their buyers.
-fn by_name(finding: &str, names: &[(String, String)]) -> String {
-    let mut pieces = finding.split("order ");
-    let mut told = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        let named = piece.split_once('…').and_then(|(short, rest)| {
-            let (_, name) = names.iter().find(|(id, _)| id.starts_with(short))?;
-            let (_, rest) = rest.split_once(')')?;
-            Some(format!("{name}{rest}"))
+impl<'a> Raced<'a> {
+    fn all(report: &'a Report, parts: &[&'a Part]) -> Vec<Self> {
+        parts.iter().filter_map(|part| Self::new(report, part)).collect()
+    }
+
+    fn new(report: &'a Report, part: &'a Part) -> Option<Self> {
+        let (strategy, conditions) = subject(part)?;
+        let runs = report.runs.0.iter().rev().filter(|run| run.strategy == strategy.row().name);
+        let run = runs.max_by_key(|run| (run.units_oversold, run.lost_updates));
+        let timelines = part.pictures.iter().filter_map(|picture| match picture {
+            Picture::Timeline(timeline) => Some(timeline.clone()),
+            _ => None,
         });
-        told += &named.unwrap_or_else(|| format!("order {piece}"));
+        let mut timelines: Vec<Timeline> = timelines.collect();
+        if timelines.len() > 1 && timelines.len() == details::recorded(part, run).len() {
+            timelines = vec![merged(timelines)];
+        }
+        Some(Self { scenario: report.scenario, strategy, conditions, part, run, timelines })
     }
-    told
-}
 
-fn figures(part: &Part, run: Option<&Run>) -> Markup {
-    let mut rows: Vec<(&str, String)> = Vec::new();
-    if let Some(run) = run {
-        let of = |value: fn(&RunEntry) -> f64| {
-            spread(&run.entries.iter().map(value).collect::<Vec<_>>())
-        };
-        let retries: u32 = run.entries.iter().map(|entry| entry.retries).sum();
-        rows.extend([
-            ("all purchases together", format!("{} ms", short(run.duration_ms))),
-            ("a purchase", of(|entry| entry.duration_ms)),
-        ]);
-        if run.strategy != StrategyId::None.row().name {
-            rows.extend([
-                ("of that, waiting for the lock", of(|entry| entry.wait_ms)),
-                ("tries after the first", retries.to_string()),
-            ]);
+    /// `None` if nothing was sold, or the race could not be measured.
+    fn outcome(&self) -> Option<LockOutcome> {
+        self.part.locks.values().copied().max()
+    }
+
+    /// How many buyers gave up while there was still stock.
+    fn gave_up(&self) -> u64 {
+        let run = self.run.filter(|run| run.sold < run.initial_stock);
+        run.map_or(0, |run| run.count(Outcome::Busy) as u64)
+    }
+
+    /// What the strategy is, and its name.
+    fn heading(&self) -> Markup {
+        let name = self.strategy.row().name;
+        let title = commands::of(self.strategy).title;
+        html! { (title) " " code.strategy data-strategy=(name) { (name) } }
+    }
+
+    fn card(&self, lasts_ns: u64, view: View) -> Markup {
+        let (class, verdict) = self.verdict();
+        html! {
+            section.raced aria-label=(self.strategy.row().name) {
+                div.run {
+                    h2 {
+                        (self.heading())
+                        @if view == View::Report { small { (prose(self.conditions)) } }
+                    }
+                    p.result { strong class=(class) { (verdict) } (self.count()) }
+                    div { (self.figures(lasts_ns)) }
+                }
+                div.how {
+                    p.why { b { (commands::of(self.strategy).title) } (prose(&self.why())) }
+                    @if view != View::Preview { (commands::draw(self.strategy)) }
+                }
+            }
         }
     }
-    let measured = part.figures.iter().filter(|figure| figure.unit == "ms");
-    rows.extend(measured.map(|figure| (figure.name.as_str(), spread(&figure.samples))));
-    html! {
-        @if !rows.is_empty() {
-            h3 { "Times and tries (median, with the range)" }
-            dl.figures { @for (name, value) in rows { div { dt { (name) } dd { (value) } } } }
+
+    fn figures(&self, lasts_ns: u64) -> Markup {
+        html! {
+            @for it in &self.timelines {
+                @let it = Timeline { until_ns: it.from_ns.saturating_add(lasts_ns), ..it.clone() };
+                figure.timeline {
+                    div.large { (narrow(&it, ACROSS)) }
+                    div.small { (narrow(&it, TELEPHONE)) }
+                }
+            }
+            @if self.timelines.is_empty() && self.outcome().is_some() {
+                p.seen { "There is no timeline, because no purchase held a lock." }
+            }
+        }
+    }
+
+    /// The CSS class and the text of the verdict.
+    fn verdict(&self) -> (&'static str, String) {
+        let Some(outcome) = self.outcome() else {
+            return ("not-passed", "Not measured".to_owned());
+        };
+        let oversold = self.run.map_or(0, |run| run.units_oversold);
+        match (self.wait(), self.gave_up()) {
+            _ if oversold > 0 => ("wrong", format!("Oversold by {oversold}")),
+            (Some((wait, is_long)), _) if outcome.is_right() => {
+                (if is_long { "not-passed" } else { "right" }, capitalized(&wait))
+            }
+            (_, buyers @ 1..) if outcome.is_right() => {
+                ("not-passed", format!("{} gave up", counted(buyers, "buyer", "buyers")))
+            }
+            _ => (colour(outcome), capitalized(outcome.words())),
+        }
+    }
+
+    /// The wait time in words, if that is what the race measures, and whether it was long.
+    fn wait(&self) -> Option<(String, bool)> {
+        let (figure, words) = self.part.figures.iter().find_map(|it| Some((it, it.lesson?)))?;
+        let median_ms = Summary::of(&figure.samples)?.median;
+        Some((words.replace("{}", &duration((median_ms * 1e6) as u64)), median_ms >= LONG_MS))
+    }
+
+    fn why(&self) -> String {
+        match self.outcome() {
+            Some(outcome) => explanation::of(self, outcome).to_owned(),
+            None => {
+                let failed = self.part.checks.iter().find(|check| check.met != CheckResult::Yes);
+                failed.map_or_else(|| "Nothing was sold.".to_owned(), |it| capitalized(&it.seen))
+            }
+        }
+    }
+
+    /// Units sold and stock, with the time of each sale, so that the player can count along.
+    fn count(&self) -> Markup {
+        // If the race is about the wait, sales matter only if they went wrong.
+        let is_right = self.outcome().is_some_and(LockOutcome::is_right);
+        let is_about_wait = is_right && self.wait().is_some();
+        let Some(run) = self.run.filter(|_| !is_about_wait) else { return Markup::default() };
+        let after_ns = self.timelines.iter().take(1).flat_map(|timeline| {
+            let marks = timeline.lanes.iter().flat_map(|lane| &lane.marks);
+            let sold = marks.filter(|mark| [SOLD, TOO_MUCH].contains(&mark.letter));
+            sold.map(|mark| mark.at_ns.saturating_sub(timeline.from_ns).to_string())
+        });
+        let after_ns = after_ns.collect::<Vec<_>>().join(" ");
+        html! {
+            span.count data-sold-ns=(after_ns) data-stock=(run.initial_stock) {
+                strong class=[run.oversold.then_some("wrong")] { (run.sold) }
+                " sold, stock " (run.initial_stock)
+            }
         }
     }
 }
 
-/// The median, minimum and maximum of these times, in ms.
-fn spread(samples: &[f64]) -> String {
-    Summary::of(samples).map_or_else(|| "unknown".to_owned(), |summary| summary.words(" ms"))
+/// Merges the timelines of a cart's products into one, with a lane for each buyer and product.
+fn merged(products: Vec<Timeline>) -> Timeline {
+    let title = "Timeline by buyer and item".to_owned();
+    let mut all = Timeline { title, from_ns: u64::MAX, ..Timeline::default() };
+    let names = ('A'..='Z').map(String::from).chain((27..).map(|it: u32| it.to_string()));
+    for (product, item) in products.into_iter().zip(names) {
+        all.from_ns = all.from_ns.min(product.from_ns);
+        all.until_ns = all.until_ns.max(product.until_ns);
+        all.legend.extend(product.legend);
+        all.letters.extend(product.letters);
+        let named = |lane: Lane| Lane { name: format!("{}, item {item}", lane.name), ..lane };
+        all.lanes.extend(product.lanes.into_iter().map(named));
+    }
+    all.lanes.sort_by(|one, other| one.name.cmp(&other.name));
+    all.legend.sort_unstable();
+    all.legend.dedup_by_key(|(shade, _)| *shade);
+    all.letters.sort_unstable();
+    all.letters.dedup_by_key(|(letter, _)| *letter);
+    all
 }
 
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-
-    #[test]
-    fn findings_name_buyers() {
-        let names = [("3f2a9c01aa".to_owned(), "buyer 7".to_owned())];
-        let finding = "beliefs overlap: order 3f2a9c01… (server a-1, safe) believed to be alone \
-                       from 1 ms, and order 00000000… (server b, safe) from 2 ms";
-        let told = "beliefs overlap: buyer 7 believed to be alone from 1 ms, and order 00000000… \
-                    (server b, safe) from 2 ms";
-        assert_eq!(by_name(finding, &names), told);
-        assert_eq!(by_name("oversold: 2 units sold of 1", &names), "oversold: 2 units sold of 1");
-    }
-
-    #[test]
-    fn sales_that_no_order_explains_are_not_accounted_for() {
-        let told = |gaps: &[&str]| {
-            let mut part = Part::new("safe: a race");
-            let audit = json!({ "evidence": [], "gaps": gaps });
-            part.evidence.push(json!({ "product_id": "a", "audit": audit }));
-            evidence(&part, None, true).into_string()
-        };
-        assert!(told(&[]).contains("Every sale is accounted for."));
-        let unexplained = told(&["2 units sold that no order of this history explains"]);
-        assert!(!unexplained.contains("accounted for"), "{unexplained}");
-    }
+fn capitalized(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

@@ -25,22 +25,22 @@ fn report() -> Report {
 fn a_page_says_everything() {
     let (report, page) = (report(), page(&report()));
     for text in [
-        "<title>locklab test: sold twice</title>",
-        "<strong>sold twice</strong>: no lock</p>",
-        "1 of 2 checks passed, 1 not measured",
+        "<title>locklab test: oversold</title>",
+        "<strong>oversold</strong>: no lock</p>",
+        "1 of 2 checks as expected, 1 not measured",
         "<td>42</td>",
         report.commit,
         "<td>Redis 7.0.15</td>",
         "<h2>a &lt;part&gt; &amp; more</h2>",
-        "<span class=\"mark\">passed</span>",
+        "<span class=\"mark\">as expected</span>",
         "<span class=\"mark\">not measured</span>",
         "<td class=\"number\">2</td><td class=\"number\">1.25</td><td class=\"number\">900</td>",
         "&lt;1",
         "<title>how &lt;long&gt;</title>",
         "prefers-color-scheme: dark",
         // An oversell is red, even if it was expected. A failed check is not.
-        "<p class=\"verdict wrong\"><strong>sold twice",
-        "<p class=\"mark wrong\">no lock: sold twice</p>",
+        "<p class=\"verdict wrong\"><strong>oversold",
+        "<p class=\"mark wrong\">no lock: oversold</p>",
         "<li class=\"passed\">",
         "<p class=\"verdict not-passed\">1 of 2",
     ] {

@@ -2,20 +2,21 @@
 
 use maud::{Markup, html};
 
-use super::shapes::{PLAIN, Point, SIZE, line, text, width, wrapped};
+use super::shapes::{FAINT, Font, PLAIN, Point, SIZE, line, text, width, wrapped};
 use crate::plural::counted;
 use locklab_shop::strategy::StrategyId;
 
 /// The height of a row, in pixels.
-const ROW: i32 = 24;
+const ROW: i32 = 20;
 /// The distance between the lines of an entry, in pixels.
 const LINE: i32 = 16;
 /// The distance from the sides of the picture, in pixels.
-const MARGIN: i32 = 16;
-/// The width for a symbol, in pixels.
+const MARGIN: i32 = 4;
+/// The width of a line's sample with its gap, in pixels.
 const SYMBOL: i32 = 34;
 /// The distance between entries, in pixels.
-const GAP: i32 = 22;
+const GAP: i32 = 10;
+const FONT: Font = Font { size: SIZE - 1.0, colour: FAINT, ..PLAIN };
 
 /// Colours that people with colour blindness can tell apart (Okabe and Ito, "Color Universal
 /// Design").
@@ -80,30 +81,31 @@ impl Stroke {
     }
 }
 
-/// Draws a legend into a picture of this width, below `top`. `symbol` draws the symbol of an entry;
-/// it gets the middle of its left side. An entry that is too long for a row has several lines, so
-/// that it can be read on a telephone. Gives the height of the whole picture, too.
+/// Draws a legend into a picture of this width, below `top`. `symbol` draws an entry's symbol,
+/// given the middle of its left side, within `indent` pixels. Long entries wrap, for phones. Also
+/// returns the height of the whole picture.
 pub fn legend<S>(
     entries: impl Iterator<Item = (S, String)>,
     (across, top): Point,
+    indent: i32,
     symbol: impl Fn(S, Point) -> Markup,
 ) -> (Markup, i32) {
     let (mut x, mut y, mut height) = (MARGIN, top + ROW / 2, top);
     let drawn = entries.map(|(what, words)| {
-        let lines = wrapped(&words, SIZE, across - 2 * MARGIN - SYMBOL);
-        let wide = SYMBOL + lines.iter().map(|line| width(line, SIZE)).max().unwrap_or(0);
+        let lines = wrapped(&words, FONT.size, across - 2 * MARGIN - indent);
+        let wide = indent + lines.iter().map(|line| width(line, FONT.size)).max().unwrap_or(0);
         if x > MARGIN && (lines.len() > 1 || x + wide > across - MARGIN) {
             (x, y) = (MARGIN, y + ROW);
         }
         let symbol = symbol(what, (x, y));
         let words = html! {
             @for (number, line) in lines.iter().enumerate() {
-                @let place = (x + SYMBOL, y + LINE * number as i32);
-                (text(line, place, "start", &PLAIN))
+                @let place = (x + indent, y + LINE * number as i32);
+                (text(line, place, "start", &FONT))
             }
         };
         y += LINE * (lines.len() as i32 - 1);
-        (x, height) = (x + wide + GAP, y + ROW);
+        (x, height) = (x + wide + GAP, y + ROW / 2 + 2);
         html! { (symbol) (words) }
     });
     let drawn = html! { @for entry in drawn { (entry) } };
@@ -112,7 +114,7 @@ pub fn legend<S>(
 
 /// Says how many others are not drawn.
 pub fn others(count: usize, one: &str, many: &str) -> Option<String> {
-    (count > 0).then(|| format!("and {}, not drawn", counted(count as u64, one, many)))
+    (count > 0).then(|| format!("{} not shown", counted(count as u64, one, many)))
 }
 
 /// Draws a legend of lines. `others` says how many are not drawn.
@@ -122,7 +124,7 @@ pub fn lines(
     place: Point,
 ) -> (Markup, i32) {
     let names = names.map(|(stroke, name)| (Some(stroke), name));
-    legend(names.chain(others.map(|others| (None, others))), place, |stroke, (x, y)| {
+    legend(names.chain(others.map(|others| (None, others))), place, SYMBOL, |stroke, (x, y)| {
         let piece = stroke.map(|stroke| stroke.through(&[(x, y), (x + SYMBOL - 8, y)]));
         piece.unwrap_or_default()
     })

@@ -77,7 +77,7 @@ pub fn distribution(groups: &Groups) -> Markup {
     let others = legend::others(groups.groups.len() - drawn.len(), "more group", "more groups");
     let (legend, height) = legend::lines(names, others, (WIDTH, HEIGHT));
     let shapes = html! {
-        (chart.axes(groups.unit, "of the samples are at most"))
+        (chart.axes(groups.unit, "cumulative share of samples"))
         @for (group, stroke) in drawn.iter().zip(strokes) {
             (stroke.through(&chart.places(&cumulative(group, range))))
         }

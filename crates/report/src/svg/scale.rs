@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use maud::{Markup, html};
 
-use super::shapes::{FAINT, GRID, INK, PLAIN, SIZE, line, text, width};
+use super::shapes::{FAINT, Font, GRID, INK, PLAIN, SIZE, line, text, width};
 use crate::summary::short;
 
 /// The largest number that is drawn. The difference of larger numbers may overflow.
@@ -17,6 +17,8 @@ const TICKS: i32 = 9;
 const APART: i32 = 8;
 /// The height of what is written below an axis, in pixels.
 pub const LABELS: i32 = 50;
+const AXIS: &str = "var(--line,#dfe3ea)";
+const TICK: Font = Font { size: SIZE - 1.0, colour: FAINT, ..PLAIN };
 
 /// The minimum and maximum of the drawable values: finite, and within [`MOST`].
 pub fn span(values: impl Iterator<Item = f64>) -> Option<(f64, f64)> {
@@ -33,8 +35,8 @@ pub struct Scale {
     pub range: Range<f64>,
     /// Whether the axis is logarithmic.
     pub is_logarithmic: bool,
-    /// Whether the values are shown as percentages.
-    percent: bool,
+    /// Formats the value of a tick.
+    label: fn(f64) -> String,
 }
 
 impl Scale {
@@ -62,12 +64,17 @@ impl Scale {
 
     /// An axis over exactly this range.
     pub fn exactly(range: Range<f64>) -> Self {
-        Self { range, is_logarithmic: false, percent: false }
+        Self { range, is_logarithmic: false, label: short }
     }
 
     /// An axis from 0 % to 100 %.
     pub fn parts() -> Self {
-        Self { percent: true, ..Self::exactly(0.0..1.0) }
+        Self::exactly(0.0..1.0).labelled(|value| format!("{:.0} %", value * 100.0))
+    }
+
+    /// This axis with another format for its ticks.
+    pub fn labelled(self, label: fn(f64) -> String) -> Self {
+        Self { label, ..self }
     }
 
     /// The round values that get a tick, and their labels.
@@ -88,10 +95,7 @@ impl Scale {
             let (first, last) = ((start / step).ceil() as i32, (end / step).floor() as i32);
             (first..=last).map(|number| f64::from(number) * step).collect()
         };
-        let label = |value: f64| {
-            if self.percent { format!("{:.0} %", value * 100.0) } else { short(value) }
-        };
-        ticks.into_iter().map(|value| (value, label(value))).collect()
+        ticks.into_iter().map(|value| (value, (self.label)(value))).collect()
     }
 }
 
@@ -142,11 +146,12 @@ impl Axis {
             @for (value, label) in self.ticks_across() {
                 @let x = self.at(value);
                 (line(&[(x, top), (x, bottom)], GRID, 1, None))
-                (line(&[(x, bottom), (x, bottom + 5)], FAINT, 1, None))
-                (text(&label, (x, bottom + 16), "middle", &PLAIN))
+                (text(&label, (x, bottom + 15), "middle", &TICK))
             }
-            (line(&[(left, bottom), (right, bottom)], FAINT, 1, None))
-            (text(&shows, ((left + right) / 2, bottom + 37), "middle", &PLAIN))
+            (line(&[(left, bottom), (right, bottom)], AXIS, 1, None))
+            @if !shows.is_empty() {
+                (text(&shows, ((left + right) / 2, bottom + 37), "middle", &PLAIN))
+            }
         }
     }
 
@@ -158,9 +163,9 @@ impl Axis {
             @for (value, label) in self.scale.ticks() {
                 @let y = self.at(value);
                 (line(&[(left, y), (right, y)], GRID, 1, None))
-                (text(&label, (left - 10, y), "end", &PLAIN))
+                (text(&label, (left - 10, y), "end", &TICK))
             }
-            (line(&[(left, bottom), (left, top)], FAINT, 1, None))
+            (line(&[(left, bottom), (left, top)], AXIS, 1, None))
             text x=(x) y=(y) dy="0.5ex" text-anchor="middle" font-size=(SIZE) fill=(INK)
                 transform={ "rotate(-90 " (x) " " (y) ")" } { (shows) }
         }

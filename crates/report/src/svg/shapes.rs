@@ -12,10 +12,10 @@ pub const WIDTH: i32 = 960;
 /// The colours of the background, text, axes, grid and errors. Each is a CSS variable of the page,
 /// which may be dark, with a fallback.
 pub const GROUND: &str = "var(--card,#fff)";
-pub const INK: &str = "var(--ink,#1f2937)";
-pub const FAINT: &str = "var(--faint,#6b7280)";
-pub const GRID: &str = "var(--grid,#e2e6ec)";
-pub const RED: &str = "var(--bad,#be121e)";
+pub const INK: &str = "var(--ink,#1a1f2b)";
+pub const FAINT: &str = "var(--faint,#566070)";
+pub const GRID: &str = "var(--grid,#eceef2)";
+pub const RED: &str = "var(--bad,#b81d18)";
 /// The size of most text.
 pub const SIZE: f64 = 12.0;
 
@@ -39,7 +39,7 @@ pub fn picture(
     shapes: &Markup,
 ) -> Markup {
     html! {
-        svg xmlns="http://www.w3.org/2000/svg" role="img" font-family="sans-serif"
+        svg xmlns="http://www.w3.org/2000/svg" role="img" font-family="system-ui, sans-serif"
             width=(width) height=(height) viewBox={ "0 0 " (width) " " (height) }
             data-lanes=[lanes.map(|it| it.0)] data-lasts-ns=[lanes.map(|it| it.1)] {
             title { (title) }
@@ -51,7 +51,7 @@ pub fn picture(
 
 /// The picture to show if there is nothing to draw.
 pub fn nothing(title: &str) -> Markup {
-    picture(title, (WIDTH, 48), None, &text("nothing was measured", (16, 24), "start", &PLAIN))
+    picture(title, (WIDTH, 48), None, &text("not measured", (16, 24), "start", &PLAIN))
 }
 
 /// A line through these points. `dashes` are the lengths of its dashes and gaps, if it has any.

@@ -69,13 +69,13 @@ fn whatever_was_measured_can_be_drawn() {
 #[test]
 fn what_is_left_out_is_said() {
     let bars = drawn(&Picture::Bars(groups(vec![vec![1.0]; 151])));
-    assert!(bars.contains("and 1 more group, not drawn"));
+    assert!(bars.contains("1 more group not shown"));
     let distribution = drawn(&Picture::Distribution(groups(vec![vec![1.0]; 22])));
-    assert!(distribution.contains("and 2 more groups, not drawn"));
+    assert!(distribution.contains("2 more groups not shown"));
     assert!(distribution.contains("group &lt;0&gt; (1 sample)"), "{distribution}");
     let wide = drawn(&Picture::Distribution(groups(vec![vec![1.0, 1_000.0]])));
     assert!(wide.contains("ms, logarithmic") && !distribution.contains("logarithmic"));
-    assert!(drawn(&Picture::Bars(groups(vec![]))).contains("nothing was measured"));
+    assert!(drawn(&Picture::Bars(groups(vec![]))).contains("not measured"));
 }
 
 fn timeline(lanes: usize, marks: &[(u64, char)]) -> Timeline {
@@ -95,7 +95,7 @@ fn timeline(lanes: usize, marks: &[(u64, char)]) -> Timeline {
         from_ns: 100,
         until_ns: 2_000,
         legend: vec![(Shade::Granted, "granted")],
-        letters: vec![('X', "sold a unit that was not there"), ('T', "ttl"), ('W', "sold")],
+        letters: vec![('X', "oversold"), ('T', "ttl"), ('W', "sold")],
         lanes: (0..lanes).map(lane).collect(),
     }
 }
@@ -117,23 +117,32 @@ fn whatever_happened_can_be_drawn() {
     drawn(&Picture::Timeline(backwards));
 }
 
-/// An arrow with words points at the write that oversold; but not in every lane.
+/// A symbol is labelled in place if there is room, and is otherwise in the legend.
 #[test]
-fn what_was_sold_too_much_is_pointed_at() {
-    let told = |lanes, marks| {
-        let svg = drawn(&Picture::Timeline(timeline(lanes, marks)));
-        svg.matches("sold a unit that was not there").count()
+fn oversold_writes_are_labelled() {
+    let labels = |lanes, marks| {
+        drawn(&Picture::Timeline(timeline(lanes, marks))).matches(">oversold<").count()
     };
-    assert_eq!(told(2, &[(5, 'W')]), 1, "in the legend");
-    assert_eq!(told(2, &[(5, 'X')]), 3);
-    assert_eq!(told(40, &[(5, 'X')]), 4);
+    assert_eq!(labels(2, &[(5, 'W')]), 0);
+    assert_eq!(labels(2, &[(5, 'X')]), 2, "one in each lane");
+    assert_eq!(labels(40, &[(5, 'X')]), 1, "in the legend");
+}
+
+#[test]
+fn a_pause_is_one_span() {
+    let svg = drawn(&Picture::Timeline(timeline(1, &[(200, 'S'), (700, 'C')])));
+    assert_eq!(svg.matches("class=\"pause\"").count(), 1, "{svg}");
+    assert!(svg.contains(">paused for ") && !svg.contains(">S<") && !svg.contains(">C<"), "{svg}");
+    // Other timelines use these letters on their own.
+    let svg = drawn(&Picture::Timeline(timeline(1, &[(200, 'C'), (700, 'S')])));
+    assert!(!svg.contains("pause") && svg.contains(">S<") && svg.contains(">C<"), "{svg}");
 }
 
 /// On a telephone, long words are on several lines, and none are cut.
 #[test]
 fn a_telephone_shows_all_words() {
-    let meaning = "goes on: the rest of its work, then its write";
-    let mut timeline = timeline(2, &[(1_050, 'X')]);
+    let meaning = "resumes, finishes the rest of its work, and then writes the stock";
+    let mut timeline = timeline(2, &[(1_050, 'C')]);
     timeline.letters.push(('C', meaning));
     let svg = narrow(&timeline, 330).into_string();
     let document = roxmltree::Document::parse(&svg).unwrap();

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{EXPIRY, Lane, Mark, REFUSED, SOLD, Shade, Span, TOO_MUCH, Timeline};
+use super::{EXPIRY, Lane, Mark, REFUSED, SOLD, Shade, Span, TOO_MUCH, Timeline, WAITING};
 use locklab_locks::step::Step;
 use locklab_shop::{
     history::{
@@ -17,9 +17,9 @@ use locklab_shop::{
 };
 
 /// The title if no buyer held a lock.
-const UNLOCKED: &str = "Who was between read and write: there is no lock";
+const UNLOCKED: &str = "Timeline without a lock";
 /// The title if the store serializes purchases without a lock.
-const DECIDED: &str = "When the store sold to whom: nobody can come in between";
+const DECIDED: &str = "Atomic writes";
 
 /// Builds a timeline with a lane for each order that had a lease or that the store serialized;
 /// `None` if there was none. `name` maps an order id to its name. Unnamed orders are numbered.
@@ -36,24 +36,34 @@ pub fn timeline(
     for (number, (trace, lane)) in lanes.iter_mut().enumerate() {
         lane.name = name(trace.order_id).unwrap_or_else(|| format!("buyer {}", number + 1));
     }
-    let mut lanes: Vec<Lane> = lanes.into_iter().map(|(_, lane)| lane).collect();
+    let (orders, mut lanes): (Vec<&Trace<'_>>, Vec<Lane>) = lanes.into_iter().unzip();
     mark_overlaps(&mut lanes);
     let spans = || lanes.iter().flat_map(|lane| &lane.spans);
     let marks = || lanes.iter().flat_map(|lane| &lane.marks).map(|mark| mark.at_ns);
     let from_ns = spans().map(|span| span.from_ns).chain(marks()).min()?;
     let until_ns = spans().map(|span| span.until_ns).chain(marks()).max()?;
+    for (trace, lane) in orders.into_iter().zip(&mut lanes) {
+        lane.marks.extend(waiting(trace, from_ns, until_ns));
+    }
     let has_lock = traces.iter().any(|trace| trace.leases().any(|it| it.exclusive));
     let is_decided = !traces.iter().any(|trace| trace.leases().next().is_some());
     let shades = [
-        (Shade::Granted, if is_decided { "the store was at it" } else { "held the lock" }),
-        (Shade::Believed, if has_lock { "only thought so" } else { "at work, without a lock" }),
-        (Shade::Overlap, "several at work at the same time"),
+        (Shade::Granted, if is_decided { "in the database" } else { "holds the lock" }),
+        (
+            Shade::Believed,
+            if has_lock { "lock expired, still running" } else { "running without a lock" },
+        ),
+        (
+            Shade::Overlap,
+            if has_lock { "concurrent holders" } else { "concurrent read-modify-write" },
+        ),
     ];
     let letters = [
-        (EXPIRY, "the lease ends by its ttl"),
+        (WAITING, "waiting"),
+        (EXPIRY, "TTL expires"),
         (SOLD, "sold"),
-        (TOO_MUCH, "sold a unit that was not there"),
-        (REFUSED, "its late write is refused"),
+        (TOO_MUCH, "oversold"),
+        (REFUSED, "write rejected"),
     ];
     // A span that others cover completely is not visible. The legend explains only what is visible.
     let covers = |front: &Span, behind: &Span| {
@@ -69,9 +79,9 @@ pub fn timeline(
         lanes.iter().flat_map(|lane| &lane.marks).map(|mark| mark.letter).collect();
     // One number explains the others.
     let most = marked.iter().rev().find(|letter| letter.is_ascii_digit());
-    let seen_units = most.map(|letter| (*letter, "how many units the buyer saw"));
+    let seen_units = most.map(|letter| (*letter, "stock that the buyer read"));
     let title = match (has_lock, is_decided) {
-        (true, _) => "Who held the lock, and who only thought so",
+        (true, _) => "Lock timeline",
         (_, true) => DECIDED,
         _ => UNLOCKED,
     };
@@ -87,6 +97,20 @@ pub fn timeline(
             .collect(),
         lanes,
     })
+}
+
+/// Marks when an order began to wait for each of its leases. Omits waits that are too short to see
+/// in a timeline with these ends.
+fn waiting(trace: &Trace<'_>, from_ns: u64, until_ns: u64) -> Vec<Mark> {
+    let Some((invoked, _)) = trace.invoked() else { return Vec::new() };
+    let (mut at_ns, mut marks) = (invoked.event.at_ns.max(from_ns), Vec::new());
+    for lease in trace.leases().filter(|lease| lease.exclusive) {
+        if lease.at_ns.saturating_sub(at_ns) > until_ns.saturating_sub(from_ns) / 50 {
+            marks.push(Mark { at_ns, letter: WAITING });
+        }
+        at_ns = at_ns.max(lease.believed_until());
+    }
+    marks
 }
 
 /// The latest time at which each unit can have been sold, by the number of the unit in the ledger.

@@ -20,18 +20,18 @@ impl Timeline {
             moments.extend(begins.map(|span| {
                 let mut granted = lane.spans.iter().filter(|other| other.shade == Shade::Granted);
                 let has_lock = granted.any(|other| other.from_ns == span.from_ns);
-                let what = if has_lock { "holds the lock" } else { "is at work, without a lock" };
+                let what = if has_lock { "acquires the lock" } else { "starts without a lock" };
                 let others = self.at_work(number, span.from_ns);
                 let others = match others {
                     0 => String::new(),
-                    1 => ", while another one is at work".to_owned(),
-                    many => format!(", while {many} others are at work"),
+                    1 => ", while another is still running".to_owned(),
+                    many => format!(", while {many} others are still running"),
                 };
                 (span.from_ns, format!("{} {what}{others}", lane.name))
             }));
             let seen = lane.marks.iter().filter(|mark| mark.letter.is_ascii_digit());
             moments.extend(
-                seen.map(|mark| (mark.at_ns, format!("{} sees {} left", lane.name, mark.letter))),
+                seen.map(|mark| (mark.at_ns, format!("{} reads stock {}", lane.name, mark.letter))),
             );
             moments.extend(lane.marks.iter().filter_map(|mark| {
                 if mark.letter.is_ascii_digit() {
@@ -82,8 +82,8 @@ mod tests {
             (vec![(SOLD, "sold")], vec![lane("a", first, 29), lane("b", second, 39)]);
         let timeline = Timeline { from_ns: 10, letters, lanes, ..Timeline::default() };
         let expected = [
-            (0, "a holds the lock"),
-            (10, "b holds the lock, while another one is at work"),
+            (0, "a acquires the lock"),
+            (10, "b acquires the lock, while another is still running"),
             (19, "a: sold"),
             (29, "b: sold"),
         ];
