@@ -26,13 +26,21 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
         return;
     }
     let mut asked = lab.races().attend();
-    while let Some(Some(race)) = stop.run_until_cancelled(asked.recv()).await {
-        let shown =
-            locklab_scenarios::carry_out(&lab.inner, config, &race.command, &race.watched, &stop);
-        let report = AssertUnwindSafe(shown).catch_unwind().await;
-        let report = report.unwrap_or_else(|_| {
-            Err(ScenarioError::NotMeasured("the race failed; see the server log".to_owned()))
-        });
-        race.end(report.map_err(|error| error.to_string())).await;
-    }
+    let races = async {
+        while let Some(Some(race)) = stop.run_until_cancelled(asked.recv()).await {
+            let shown = locklab_scenarios::carry_out(
+                &lab.inner,
+                config,
+                &race.command,
+                &race.watched,
+                &stop,
+            );
+            let report = AssertUnwindSafe(shown).catch_unwind().await;
+            let report = report.unwrap_or_else(|_| {
+                Err(ScenarioError::NotMeasured("the race failed; see the server log".to_owned()))
+            });
+            race.end(report.map_err(|error| error.to_string())).await;
+        }
+    };
+    tokio::join!(races, Box::pin(lab.races().example().run_on_demand(&stop)));
 }

@@ -1,6 +1,7 @@
 //! The registry of races started from the web UI. One runs at a time, and the most recent are kept.
 //! This module does not run them: a host receives each race's command line and returns its report.
 
+pub mod example;
 pub mod params;
 pub mod presets;
 pub mod routes;
@@ -14,7 +15,7 @@ use tokio::{
     task,
 };
 
-use self::params::RaceRequest;
+use self::{example::Example, params::RaceRequest};
 use crate::http::response::problem::Problem;
 use locklab_locks::token::OwnerToken;
 use locklab_report::{Report, html, provenance};
@@ -32,12 +33,13 @@ pub struct Races {
     host: Mutex<Result<mpsc::Sender<Arc<Race>>, String>>,
     /// The last races, the newest first.
     kept: Mutex<VecDeque<Arc<Race>>>,
+    example: Example,
 }
 
 impl Default for Races {
     fn default() -> Self {
         let reason = "this server cannot run races".to_owned();
-        Self { host: Mutex::new(Err(reason)), kept: Mutex::default() }
+        Self { host: Mutex::new(Err(reason)), kept: Mutex::default(), example: Example::default() }
     }
 }
 
@@ -80,6 +82,10 @@ impl Races {
             bytes <= BYTES_MAX
         });
         Ok(race)
+    }
+
+    pub(crate) fn example(&self) -> &Example {
+        &self.example
     }
 
     pub fn all(&self) -> Vec<Arc<Race>> {
@@ -153,8 +159,10 @@ impl Race {
 }
 
 pub struct Ended {
-    /// The result as HTML, for the page of the race.
+    /// The verdicts and timelines as HTML, for the page of the race.
     pub shown: String,
+    /// The numbers and evidence as HTML.
+    pub details: String,
     /// What each lock did, in sentences for screen readers.
     pub told: String,
     pub report: Result<Written, String>,
@@ -177,11 +185,9 @@ impl Ended {
             let did = report.locks().into_iter();
             let did = did.map(|(did, names)| format!(" {names}: {}.", did.words()));
             let told = format!("The race has ended.{}", did.collect::<String>());
-            let shown = maud::html! {
-                (html::result(&report, true))
-                p.seen.provenance { (report.provenance()) }
-            };
-            Ok(Self { shown: shown.into_string(), told, report: Ok(written) })
+            let shown = html::race_summary(&report).into_string();
+            let details = html::race_details(&report).into_string();
+            Ok(Self { shown, details, told, report: Ok(written) })
         });
         written.unwrap_or_else(Self::failed)
     }
@@ -192,6 +198,7 @@ impl Ended {
         };
         Self {
             shown: shown.into_string(),
+            details: String::new(),
             told: "This race has no result.".to_owned(),
             report: Err(why),
         }
@@ -199,7 +206,7 @@ impl Ended {
 
     pub fn bytes(&self) -> usize {
         let written = self.report.as_ref().map_or(0, |it| it.page.len() + it.json.len());
-        self.shown.len() + written
+        self.shown.len() + self.details.len() + written
     }
 }
 

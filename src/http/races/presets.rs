@@ -21,6 +21,8 @@ pub enum Lesson {
 
 pub struct About {
     pub title: &'static str,
+    /// One line for the lesson's card.
+    pub summary: &'static str,
     pub story: &'static str,
     /// The command that runs the lesson, with the flags that it always has.
     pub command: &'static [&'static str],
@@ -37,52 +39,56 @@ impl Lesson {
     pub fn about(self) -> &'static About {
         match self {
             Self::NoLock => &About {
-                title: "Without a lock",
-                story: "Five people want the last three pairs. Watch what happens without a lock.",
+                title: "Race condition",
+                summary: "Without a lock, concurrent buyers all read the same stock.",
+                story: "Five buyers try to buy the last three pairs of sneakers at once.",
                 command: &["oversell", "--expect=listed"],
                 locks: &["none", "safe"],
                 usual: MANY_BUYERS,
             },
             Self::LongWork => &About {
-                title: "The lock runs out too early",
-                story: "A lease is a lock that ends by itself after a time, its ttl. So a process \
-                        that dies does not block others for ever. But the lease also ends when its \
-                        holder is still at work: then the next buyer gets the lock, and both sell.",
+                title: "The lock expires mid-work",
+                summary: "The work outlasts the TTL, and a second buyer gets the lock.",
+                story: "A lock expires after its TTL (time to live), so that a crashed process \
+                        cannot block others forever. But it also expires if the work takes longer \
+                        than that.",
                 command: &["crash", "--ttl-edge"],
                 locks: &["safe", "fenced"],
                 usual: &[("ttl", "500ms"), ("work", "800ms")],
             },
             Self::Pause => &About {
-                title: "A server freezes",
-                story: "A process holds the lock, and stands still before it writes the new stock. \
-                        A long garbage collection can do this. Meanwhile its lease ends, and \
-                        somebody else buys the unit. Then the process goes on, and writes.",
+                title: "A process pauses",
+                summary: "A holder resumes after its lock has expired, and writes anyway.",
+                story: "The lock holder is paused just before its write, as by a long garbage \
+                        collection. Meanwhile, another buyer asks for the last unit. Then the \
+                        holder resumes.",
                 command: &["pause"],
                 locks: &["watchdog", "fenced"],
                 usual: &[("ttl", "500ms")],
             },
             Self::Crash => &About {
-                title: "A server dies",
-                story: "A process holds the lock, and is killed before it writes the new stock. \
-                        So it never releases the lock. The race shows how long the next buyer has \
-                        to wait, and whether the unfinished purchase sold anything.",
+                title: "A process crashes",
+                summary: "The holder is killed. How long does the next buyer wait?",
+                story: "The lock holder is killed just before its write, so it never releases the \
+                        lock. How long does the next buyer wait?",
                 command: &["crash"],
                 locks: &["safe", "atomic"],
                 usual: &[("ttl", "2s")],
             },
             Self::TwoServers => &About {
-                title: "Two servers, one shop",
+                title: "A mutex across two processes",
+                summary: "An in-process lock stops working when you scale out.",
                 story: "The buyers are spread over two processes, as behind a load balancer. A \
-                        mutex works only between buyers in the same process.",
+                        mutex only excludes buyers within its own process.",
                 command: &["oversell", "--expect=listed", "--processes=2"],
                 locks: &["mutex", "safe"],
                 usual: MANY_BUYERS,
             },
             Self::Deadlock => &About {
-                title: "Each waits for the other",
-                story: "Two buyers want the same two products. Each takes the lock of one product, \
-                        and then waits for the other lock. Neither can continue until a lease \
-                        ends, or until one of them gives up.",
+                title: "Deadlock",
+                summary: "Two buyers each hold the lock that the other needs.",
+                story: "Two buyers both want items A and B. One starts with A, and the other with \
+                        B. With a lock per item, each then waits for the other.",
                 command: &["deadlock"],
                 locks: &["safe", "atomic"],
                 usual: &[("ttl", "1s")],

@@ -41,22 +41,22 @@ const DRAWN_EVERY: Duration = Duration::from_millis(250);
 pub struct RaceReply {
     /// The id of the race in URLs.
     id: String,
-    /// When the race was started, in the format of RFC 3339.
+    /// When the race was started, in RFC 3339 format.
     began: String,
     /// Whether the race has ended.
     ended: bool,
     /// The command line that runs the same race.
     command: String,
-    /// Why the race has no report; null if it has one, or is still under way.
+    /// Why the race has no report; null if it has one, or is still running.
     error: Option<String>,
     /// The path of the report as JSON; null if there is none.
     report: Option<String>,
 }
 
-/// The races that are kept.
+/// Recent races.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RacesReply {
-    /// The races, the newest first.
+    /// The races, newest first.
     races: Vec<RaceReply>,
 }
 
@@ -77,43 +77,49 @@ impl RaceReply {
     }
 }
 
-/// Shows the page that starts races.
+/// Shows the first page or, with race parameters, the race form.
 #[utoipa::path(
     get,
     path = "/",
     tag = "pages",
     responses((
         status = 200,
-        description = "The page that starts races",
+        description = "The first page, or the race form",
         body = String,
         content_type = "text/html",
     ))
 )]
 pub async fn home(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Page {
-    race::start(&app, &pairs(query.unwrap_or_default().as_bytes()), None)
+    let given = pairs(query.unwrap_or_default().as_bytes());
+    // Shared links may carry other parameters, such as `utm_source`.
+    let is_setting = |name: &str| RaceParameters::ALL.iter().any(|it| it.name == name);
+    match given.iter().any(|(name, _)| is_setting(name)) {
+        true => race::form::page(&app, &given, None),
+        false => race::home::page(&app).await,
+    }
 }
 
-/// Lists the races that are kept.
+/// Lists recent races.
 #[utoipa::path(
     get,
     path = "/races",
     tag = "races",
     responses((
         status = 200,
-        description = "The last races; clients that accept HTML get the page that starts races",
+        description = "Recent races; clients that accept HTML get the race form",
         content((RacesReply = "application/json"), (String = "text/html")),
     ))
 )]
 pub async fn races(State(app): State<Arc<App>>, headers: HeaderMap) -> Response {
     if ui::is_wanted(&headers) {
-        return race::start(&app, &[], None).into_response();
+        return race::form::page(&app, &[], None).into_response();
     }
     let races = app.races.all();
     Json(RacesReply { races: races.iter().map(|race| RaceReply::of(race)).collect() })
         .into_response()
 }
 
-/// Starts a race, which has products of its own. Only one race can be under way at a time.
+/// Starts a race on new products. Only one race can run at a time.
 #[utoipa::path(
     post,
     path = "/races",
@@ -127,21 +133,21 @@ pub async fn races(State(app): State<Arc<App>>, headers: HeaderMap) -> Response 
         ),
     ),
     responses(
-        (status = 303, description = "The race has begun; Location is its relative URL"),
-        (status = 400, description = "A parameter is not valid; no race was started"),
-        (status = 409, description = "Another race is under way"),
+        (status = 303, description = "The race has started; Location is its relative URL"),
+        (status = 400, description = "A parameter is invalid; no race was started"),
+        (status = 409, description = "Another race is running"),
         (status = 415, description = "The body is neither JSON nor a form"),
     ),
     security((), ("admin" = []))
 )]
 pub async fn race(State(app): State<Arc<App>>, request: Request<Body>) -> Response {
-    let is_for_people = ui::is_wanted(request.headers());
+    let wants_html = ui::is_wanted(request.headers());
     let mut given = Vec::new();
     match start(&app, request, &mut given).await {
         // Relative, because a proxy may serve Locklab below a path.
         Ok(race) => Redirect::to(&format!("races/{}", race.id)).into_response(),
-        Err(problem) if is_for_people => {
-            let page = race::start(&app, &given, Some(&problem.refusal()));
+        Err(problem) if wants_html => {
+            let page = race::form::page(&app, &given, Some(&problem.refusal()));
             ui::instead(problem.into_response(), page)
         }
         Err(problem) => problem.into_response(),
@@ -184,16 +190,16 @@ async fn draw(app: Arc<App>, race: Arc<Race>) {
     }
 }
 
-/// Sends the progress of a race while it is under way, and then its result.
+/// Streams a race's progress, and then its result.
 #[utoipa::path(
     get,
     path = "/races/{id}/events",
     tag = "races",
-    params(("id" = String, Path, description = "What it is called")),
+    params(("id" = String, Path, description = "The id of the race")),
     responses(
         (status = 200, description = "Server-sent events with HTML for the page of the race",
          body = Object, content_type = "text/event-stream"),
-        (status = 404, description = "There is no such race"),
+        (status = 404, description = "Race not found"),
     )
 )]
 pub async fn race_events(
@@ -203,7 +209,7 @@ pub async fn race_events(
 ) -> Result<Sse<impl Stream<Item = Result<Event, Infallible>>>, Problem> {
     let race = app.races.find(&id)?;
     let mut shown = race.shown.subscribe();
-    // What there is already is sent at once.
+    // Send the current state immediately.
     shown.mark_changed();
     let wants_token = app.admin_token.is_some();
     let address = extensions.get::<Client>().map(|client| client.address);
@@ -234,7 +240,7 @@ pub async fn race_events(
     responses(
         (status = 200, description = "The race; clients that accept HTML get a page",
          content((RaceReply = "application/json"), (String = "text/html"))),
-        (status = 404, description = "There is no such race"),
+        (status = 404, description = "Race not found"),
     )
 )]
 pub async fn race_by_id(
@@ -249,7 +255,7 @@ pub async fn race_by_id(
     Ok(Json(RaceReply::of(&race)).into_response())
 }
 
-/// Sends the report of a race as the page that `--html` writes.
+/// Returns the report of a race as the page that `--html` writes.
 #[utoipa::path(
     get,
     path = "/races/{id}/report.html",
@@ -257,7 +263,7 @@ pub async fn race_by_id(
     params(("id" = String, Path, description = "The id of the race")),
     responses(
         (status = 200, description = "The report", body = String, content_type = "text/html"),
-        (status = 404, description = "There is no such race, or it has no report"),
+        (status = 404, description = "Race not found, or it has no report"),
     )
 )]
 pub async fn race_page(State(app): State<Arc<App>>, Named(id): Named) -> Result<Response, Problem> {
@@ -268,7 +274,7 @@ pub async fn race_page(State(app): State<Arc<App>>, Named(id): Named) -> Result<
         .into_response())
 }
 
-/// Sends the report of a race as the JSON that `--json` prints.
+/// Returns the report of a race as the JSON that `--json` prints.
 #[utoipa::path(
     get,
     path = "/races/{id}/report.json",
@@ -276,7 +282,7 @@ pub async fn race_page(State(app): State<Arc<App>>, Named(id): Named) -> Result<
     params(("id" = String, Path, description = "The id of the race")),
     responses(
         (status = 200, description = "The report", body = Object),
-        (status = 404, description = "There is no such race, or it has no report"),
+        (status = 404, description = "Race not found, or it has no report"),
     )
 )]
 pub async fn race_json(State(app): State<Arc<App>>, Named(id): Named) -> Result<Response, Problem> {

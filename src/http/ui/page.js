@@ -145,7 +145,7 @@ roles['[data-most]'] = choices => {
 // Plays timelines in slow motion.
 
 /** How long it takes to play a timeline, in ms, however long it lasted. */
-const PLAYS_MS = 8000;
+const PLAYS_MS = 6000;
 const SVG = 'http://www.w3.org/2000/svg';
 
 const shape = (svg, name, attributes) => {
@@ -155,13 +155,13 @@ const shape = (svg, name, attributes) => {
 };
 
 /**
- * Returns a function that covers what has not happened yet in a drawing. It takes the part of the
+ * Returns a function that dims what has not happened yet in a drawing. It takes the part of the
  * time that has passed, from 0 to 1.
  */
 const curtain = svg => {
   const [left, top, right, bottom] = svg.dataset.lanes.split(' ').map(Number);
   const lasts = Number(svg.dataset.lastsNs), width = svg.viewBox.baseVal.width;
-  const cover = shape(svg, 'rect', { y: top, height: bottom - top, fill: 'var(--card)' });
+  const cover = shape(svg, 'rect', { y: top, height: bottom - top, fill: 'var(--card)', opacity: 0.85 });
   const hand = shape(svg, 'path', { stroke: 'var(--accent)', 'stroke-width': 2 });
   return part => {
     const x = left + part * (right - left), isOver = part >= 1;
@@ -174,34 +174,36 @@ const curtain = svg => {
   };
 };
 
-/** Plays pictures that have one clock, and counts what is sold meanwhile. */
-const play = (figures, player, counts) => {
-  const drawings = figures.flatMap(it => [...it.querySelectorAll('svg[data-lanes]')]);
+/** Plays the timelines in `root` on one clock, narrated by the event logs in `logs`. */
+const play = (root, logs) => {
+  const drawings = [...root.querySelectorAll('svg[data-lanes]')];
+  const player = root.querySelector('.player'), counts = [...root.querySelectorAll('.count')];
   if (!drawings.length || !player) return null;
   const curtains = drawings.map(curtain);
   const lasts = Number(drawings[0].dataset.lastsNs);
   const [button, slider, told] = player.children;
-  const moments = figures.flatMap(it => [...it.querySelectorAll('li[data-after-ns]')])
+  const moments = [...logs.querySelectorAll('li[data-after-ns]')]
     .map(it => ({ after: Number(it.dataset.afterNs), what: it.lastElementChild.textContent }))
     .sort((one, other) => one.after - other.after);
   const lastBefore = after => moments.findLast(it => it.after <= after);
   const sales = counts.map(it => it.dataset.soldNs.split(' ').filter(Boolean).map(Number));
+  const totals = counts.map(it => Number(it.firstElementChild.textContent));
 
   /** Shows everything as it was when this part of the time had passed, from 0 to 1. */
   const show = part => {
     for (const draw of curtains) draw(part);
     counts.forEach((count, number) => {
-      const sold = sales[number].filter(after => part >= 1 || after <= part * lasts).length;
+      const soFar = sales[number].filter(after => after <= part * lasts).length;
+      const sold = part < 1 ? soFar : totals[number];
       const shown = count.firstElementChild;
       shown.textContent = sold;
       shown.classList.toggle('wrong', sold > Number(count.dataset.stock));
     });
-    // What came out is told at the end.
-    player.parentElement.toggleAttribute('data-plays', part < 1);
+    root.toggleAttribute('data-plays', part < 1);
     const ms = (part * lasts / 1e6).toFixed(1);
     told.textContent = part < 1
-      ? `${ms} ms: ${lastBefore(part * lasts)?.what ?? 'nothing yet'}`
-      : `It lasted ${ms} ms. Play shows it in ${PLAYS_MS / 1000} s.`;
+      ? `${ms} ms: ${lastBefore(part * lasts)?.what ?? 'waiting for the first event'}`
+      : `It took ${ms} ms. The replay takes ${PLAYS_MS / 1000} s.`;
     slider.setAttribute('aria-valuetext', told.textContent);
   };
 
@@ -232,13 +234,22 @@ const play = (figures, player, counts) => {
 };
 
 roles['figure.timeline'] = figure => {
-  if (!figure.closest('[data-together]')) play([figure], figure.querySelector('.player'), []);
+  if (!figure.closest('.race-summary')) play(figure, figure);
 };
 
 /** A race plays by itself, once: all its pictures at the same time. */
-roles['[data-together]'] = race => {
-  const counts = [...race.querySelectorAll('[data-sold-ns]')];
-  play([...race.querySelectorAll('figure.timeline')], race.querySelector('.player'), counts)?.();
+roles['[data-together]'] = race => play(race, race.parentElement)?.();
+
+/** Polls the first page until its example race has ended. */
+roles['#example[data-pending]'] = async pending => {
+  let example = null;
+  while (!example) {
+    await new Promise(resolve => { setTimeout(resolve, 1000); });
+    const text = await fetch(ROOT).then(reply => reply.text()).catch(() => '');
+    const page = new DOMParser().parseFromString(text, 'text/html');
+    example = page.querySelector('#example:not([data-pending])');
+  }
+  pending.replaceWith(example);
 };
 
 animate(document);

@@ -5,5 +5,6 @@ mod event_streams;
 mod live_page;
 mod pages;
 mod product_pages;
+mod race_commands;
 mod race_pages;
 mod report_page;

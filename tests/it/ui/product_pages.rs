@@ -19,7 +19,7 @@ async fn product_page_matches_the_audit() {
     for line in audit["evidence"].as_array().unwrap() {
         assert!(page.contains(line.as_str().unwrap()), "{line} in {page}");
     }
-    assert!(page.contains("sold a unit that was not there"), "the picture says so: {page}");
+    assert!(page.contains(">oversold</text>"), "the picture says so: {page}");
     let page = server.get("/products/safe?lock=safe").await.text;
     assert!(page.contains("no oversell") && page.contains("Every unit is accounted for"), "{page}");
     let all = server.get("/products").await.text;

@@ -1,12 +1,16 @@
 //! The first page, the race form and the page of a race.
 
+use std::collections::BTreeSet;
+
 use reqwest::{Method, header::ACCEPT};
 use serde_json::json;
 use thirtyfour::{By, Key};
 
 use crate::support::{
+    binary::command,
     browser::Browser,
     locklab_server::{Server, until},
+    redis_server::Redis,
     static_site::site,
 };
 
@@ -17,16 +21,16 @@ async fn race_page_shows_an_oversell() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     let page = &browser.driver;
     page.goto(&server.url).await.unwrap();
-    page.find(By::Css("form.race button")).await.unwrap().click().await.unwrap();
+    page.find(By::Css(".ways button")).await.unwrap().click().await.unwrap();
     until("the race has ended", async || {
         browser.eval("return document.querySelectorAll('.raced').length").await == 2
     })
     .await;
-    let verdicts = "return [...document.querySelectorAll('.raced .verdict strong')]\
+    let verdicts = "return [...document.querySelectorAll('.raced .result > strong')]\
                     .map(it => it.textContent)";
     let verdicts = browser.eval(verdicts).await;
-    assert!(verdicts[0].as_str().unwrap().starts_with("OVERSOLD without a lock: "), "{verdicts}");
-    assert_eq!(verdicts[1], "safe: sold exactly");
+    assert!(verdicts[0].as_str().unwrap().starts_with("Oversold by "), "{verdicts}");
+    assert_eq!(verdicts[1], "No oversell");
 
     let path = page.current_url().await.unwrap().path().to_owned();
     let report = server.get(&format!("{path}/report.json")).await.json;
@@ -34,15 +38,14 @@ async fn race_page_shows_an_oversell() {
         let evidence = report["parts"][number]["evidence"].as_array().unwrap();
         let product = evidence.last().unwrap()["product_id"].as_str().unwrap();
         let audit = server.audit(product).await;
-        let told =
-            format!("return document.querySelectorAll('.raced .verdict')[{number}].textContent");
-        let told = browser.eval(&told).await;
         let sold = audit["sold"].as_u64().unwrap();
         assert_eq!(run["sold"], sold);
         assert_eq!(audit["oversold"].as_u64().unwrap(), sold - 3);
-        assert!(told.as_str().unwrap().contains(&format!("and {sold} w")), "{told}: {audit}");
+        if sold > 3 {
+            assert_eq!(verdicts[number], format!("Oversold by {}", sold - 3), "{audit}");
+        }
         let units = format!(
-            "return [...document.querySelectorAll('.raced .units')[{number}]\
+            "return [...document.querySelectorAll('.units')[{number}]\
              .querySelectorAll('dd')].map(it => Number(it.textContent))"
         );
         let ledger = ["initial", "sold", "oversold", "lost_updates"].map(|it| &audit[it]);
@@ -53,15 +56,15 @@ async fn race_page_shows_an_oversell() {
         let told = browser.eval("return document.querySelector('.player output').textContent");
         told.await.as_str().unwrap().to_owned()
     };
-    let moments = "return document.querySelector('.raced').textContent";
+    let moments = "return document.querySelector('.moments').textContent";
     let moments = browser.eval(moments).await;
     assert!(moments.as_str().unwrap().contains(", while "), "others come in: {moments}");
     // It plays by itself, and counts what is sold.
-    until("it has played", async || told().await.starts_with("It lasted ")).await;
+    until("it has played", async || told().await.starts_with("It took ")).await;
     let counted = "return [...document.querySelectorAll('.count')].map(it => it.textContent)";
     let counted = browser.eval(counted).await;
-    assert!(counted[0].as_str().unwrap().ends_with(" sold of 3"), "{counted}");
-    assert_eq!(counted[1], "3 sold of 3");
+    assert!(counted[0].as_str().unwrap().ends_with(" sold, stock 3"), "{counted}");
+    assert_eq!(counted[1], "3 sold, stock 3");
     let play = page.find(By::Css(".player button")).await.unwrap();
     let stands_still = async || play.text().await.unwrap() == "Play";
     until("it plays again", async || {
@@ -86,9 +89,118 @@ async fn race_page_shows_an_oversell() {
     let hidden = "return [...document.querySelectorAll('.large g[data-after-ns]')]\
                   .every(it => it.style.visibility === 'hidden')";
     assert_eq!(browser.eval(hidden).await, true, "nothing points at what has yet to happen");
+    assert_eq!(
+        page.find(By::Css(".result > strong")).await.unwrap().text().await.unwrap(),
+        verdicts[0]
+    );
     slider.send_keys(Key::End).await.unwrap();
-    assert!(told().await.starts_with("It lasted "), "{}", told().await);
+    assert!(told().await.starts_with("It took "), "{}", told().await);
+
+    page.find(By::Css(".race-actions .main")).await.unwrap().click().await.unwrap();
+    until("the next lesson has started", async || {
+        browser.eval("return document.querySelector('h1')?.textContent").await
+            == "The lock expires mid-work"
+    })
+    .await;
     browser.assert_quiet(&server.url).await;
+}
+
+/// Waits for the example race, and returns the first page with its result.
+async fn first_page(server: &Server) -> String {
+    let mut page = String::new();
+    until("the example race has ended", async || {
+        page = server.get("/").await.text;
+        !page.contains("data-pending")
+    })
+    .await;
+    page
+}
+
+#[tokio::test]
+async fn first_page_shows_a_real_race_without_side_effects() {
+    // The example must ignore backends that the environment names.
+    let redis = Redis::start().await;
+    let mut command = command(&["--command-timeout=10s"]);
+    command.env("REDIS_URL", redis.url());
+    let server = Server::run(command).unheard();
+    server.ready().await;
+    let state = async || {
+        let metrics = server.get("/metrics").await.text;
+        let is_of_sales = |line: &&str| {
+            line.contains("lock=\"") || line.contains("strategy=\"") || line.contains("purchase")
+        };
+        let metrics: BTreeSet<String> =
+            metrics.lines().filter(is_of_sales).map(Into::into).collect();
+        assert!(metrics.len() > 20, "{metrics:?}");
+        let keys: BTreeSet<String> = redis.send(&["KEYS", "*"]).await;
+        let pages = [server.get("/products").await.text, server.get("/races").await.text];
+        (metrics, keys, pages)
+    };
+    let before = state().await;
+    let page = first_page(&server).await;
+    for text in [">Oversold by ", ">No oversell<", "Recorded by this server on ", "./which"] {
+        assert!(page.contains(text), "{text}: {page}");
+    }
+    assert_eq!(page.matches("<figure class=\"timeline\"").count(), 2, "{page}");
+    assert_eq!(state().await, before);
+    assert_eq!(server.get("/?utm_source=chat").await.text, page, "it runs once");
+
+    let other = first_page(&Server::start(&[])).await;
+    let cards = |page: &str| page.split_once("race-summary").unwrap().1.to_owned();
+    assert_ne!(cards(&other), cards(&page), "each server records its own timings");
+}
+
+#[tokio::test]
+async fn first_page_says_why_the_example_cannot_run() {
+    let page = first_page(&Server::start(&["--history=0"])).await;
+    assert!(page.contains("could not run") && page.contains("--history 200"), "{page}");
+    assert!(!page.contains("class=\"timeline") && !page.contains("<form"), "{page}");
+}
+
+/// On a desktop, everything up to the next lesson's button needs no scrolling, and the columns line
+/// up. On a phone, both timelines are on the first screen.
+#[tokio::test]
+#[ignore = "slow"]
+async fn every_lesson_fits_one_screen() {
+    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let edges = async |selector: &str, edge: &str| -> Vec<f64> {
+        let script = format!(
+            "return [...document.querySelectorAll('{selector}')]\
+             .map(it => it.getBoundingClientRect().{edge})"
+        );
+        serde_json::from_value(browser.eval(&script).await).unwrap()
+    };
+    for (lesson, why) in [
+        ("no-lock", "read the same stock before any"),
+        ("long-work", "expired while its holder was still working"),
+        ("pause", "The pause stopped the renewals"),
+        ("crash", "never released its lock"),
+        ("two-servers", "Each process has its own mutex"),
+        ("deadlock", "held one lock and waited for another"),
+    ] {
+        let started = server.post(&format!("/races?lesson={lesson}")).await;
+        let race = &format!("/{}", started.header("location"));
+        until("it has ended", async || server.get(race).await.json["ended"] == true).await;
+        browser.screen(1280, false).await;
+        browser.driver.goto(format!("{}{race}", server.url)).await.unwrap();
+        let shown = browser.eval("return document.querySelector('.why').textContent").await;
+        assert!(shown.as_str().unwrap().contains(why), "{lesson}: {shown}");
+        assert_eq!(
+            edges(".large .pause", "top").await.len(),
+            if lesson == "pause" { 2 } else { 0 }
+        );
+        for row in [".result", ".timeline", ".why", ".commands"] {
+            let tops = edges(row, "top").await;
+            assert!(tops.len() == 2 && tops[0] == tops[1], "{lesson}: {row} at {tops:?}");
+        }
+        let bottom = edges(".race-actions .main", "bottom").await[0];
+        assert!(bottom <= 900.0, "{lesson}: {bottom}");
+        browser.assert_usable(lesson).await;
+        browser.screen(390, true).await;
+        let bottom = edges(".timeline", "bottom").await[1];
+        assert!(bottom <= 844.0, "{lesson} on a phone: {bottom}");
+        browser.assert_usable(lesson).await;
+    }
 }
 
 /// Whoever has no mouse reaches everything by the keyboard.
@@ -103,7 +215,7 @@ async fn a_race_is_started_by_keyboard() {
     };
     let mut reached = Vec::new();
     let here = "return document.activeElement.textContent.trim() || document.activeElement.name";
-    while reached.last().is_none_or(|last| last != "Race" || reached.len() < 5) {
+    while reached.last().is_none_or(|last| last != "See how locks fail") {
         press(Key::Tab).await;
         reached.push(browser.eval(here).await.as_str().unwrap().to_owned());
         assert!(reached.len() < 50, "{reached:?}");
@@ -122,7 +234,7 @@ async fn double_click_submits_once() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     browser.driver.goto(&server.url).await.unwrap();
     // Nothing is really sent, so that the page stays.
-    let press = "const stopped = [], button = document.querySelector('form.race button');\
+    let press = "const stopped = [], button = document.querySelector('.ways button');\
                  document.addEventListener('submit', event => {\
                    stopped.push(event.defaultPrevented);\
                    event.preventDefault();\
@@ -137,7 +249,7 @@ async fn double_click_submits_once() {
 #[tokio::test]
 async fn a_race_without_a_strategy_is_not_started() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(&server.url).await.unwrap();
+    browser.driver.goto(format!("{}/races", server.url)).await.unwrap();
     let form = "return document.querySelector('form.race').checkValidity()";
     assert_eq!(browser.eval(form).await, true);
     browser.eval("document.querySelectorAll('.choices :checked').forEach(it => it.click())").await;
@@ -185,7 +297,7 @@ async fn timeline_respects_reduced_motion() {
 async fn races_work_without_javascript() {
     let server = Server::start(&[]);
     let offer = server.get("/?lesson=long-work").await.text;
-    assert!(offer.contains("If you choose nothing: safe, fenced"), "{offer}");
+    assert!(offer.contains("Default: safe, fenced"), "{offer}");
     let form = server.request(Method::POST, "/races").header(ACCEPT, "text/html");
     let form = form.header("content-type", "application/x-www-form-urlencoded");
     let form = form.body("lesson=long-work&lock=safe&ttl=200ms&work=2s");
@@ -197,7 +309,7 @@ async fn races_work_without_javascript() {
     };
     until("the page says how it ended", async || {
         let page = page().await;
-        let is_over = page.contains("OVERSOLD under");
+        let is_over = page.contains("Oversold by 1");
         assert_ne!(is_over, page.contains("http-equiv=\"refresh\""), "{page}");
         is_over
     })

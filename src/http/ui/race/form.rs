@@ -1,0 +1,159 @@
+//! The page that configures and starts a race.
+
+use maud::{Markup, html};
+use strum::VariantArray;
+
+use super::{
+    lessons::{self, Start},
+    recent, token,
+};
+use crate::http::{
+    races::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, STOCK_MAX},
+    state::App,
+    ui::Page,
+};
+use locklab_locks::wait::RetryPolicy;
+use locklab_report::counted;
+use locklab_shop::strategy::{Strategy, table::STRATEGIES};
+
+/// Renders the form with the given values. `rejected` says why the last submission was rejected.
+pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Page {
+    let lesson = value(given, "lesson").and_then(|name| name.parse().ok());
+    let lesson = lesson.unwrap_or(Lesson::NoLock);
+    let races = app.races.all();
+    let running = races.first().filter(|race| race.ended().is_none());
+    let main = html! {
+        p.lead { (lesson.about().story) }
+        @if let Some(rejected) = rejected { p.verdict.not-passed role="alert" { (rejected) } }
+        @if let Some(race) = running {
+            p {
+                "Only one race can run at a time. "
+                a href={ "/races/" (race.id) } { "Watch the running race" }
+            }
+        }
+        @match app.races.reason_against() {
+            None => (Form { app, given, lesson }.draw()),
+            Some(reason) => p.verdict.not-passed {
+                strong { "This server cannot start races." } " " (reason)
+            },
+        }
+        (lessons::cards(Start::of(app), "Other lessons", Some(lesson)))
+        (recent(&races))
+    };
+    Page::new("/", lesson.about().title, main)
+}
+
+fn value<'a>(given: &'a [(String, String)], name: &str) -> Option<&'a str> {
+    given.iter().find(|(it, _)| it == name).map(|(_, value)| value.as_str())
+}
+
+struct Form<'a> {
+    app: &'a App,
+    given: &'a [(String, String)],
+    lesson: Lesson,
+}
+
+impl Form<'_> {
+    fn draw(&self) -> Markup {
+        html! {
+            form.race.panel method="post" action="/races" {
+                input type="hidden" name="lesson" value=(<&str>::from(self.lesson));
+                @if let Some(seed) = value(self.given, "seed") {
+                    input type="hidden" name="seed" value=(seed);
+                }
+                (self.strategies())
+                div.fields {
+                    (self.number("buyers", "Buyers", "all arrive at once", 2, BUYERS_MAX))
+                    (self.number("stock", "Stock", "units for sale", 1, STOCK_MAX))
+                    (self.time("work", "Work", "time between read and write"))
+                    (self.time("ttl", "TTL", "time until a lock expires"))
+                    (self.retry_policy())
+                    @if self.app.admin_token.is_some() { (token()) }
+                }
+                button.main type="submit" { "Start the race" }
+            }
+        }
+    }
+
+    /// The value to fill in for a parameter: the given one, or else the default of the lesson.
+    fn text(&self, name: &str) -> &str {
+        let given = value(self.given, name);
+        given.or_else(|| self.lesson.usual(name)).unwrap_or_default()
+    }
+
+    /// A field of the form, if the lesson has this parameter.
+    fn field(&self, name: &str, label: &str, input: &Markup, what: &str) -> Markup {
+        html! {
+            @if self.lesson.takes(name) { label { span { (label) } (input) small { (what) } } }
+        }
+    }
+
+    fn number(&self, name: &str, label: &str, what: &str, least: u64, most: u64) -> Markup {
+        let input = html! {
+            input type="number" name=(name) value=(self.text(name)) min=(least) max=(most) required;
+        };
+        self.field(name, label, &input, what)
+    }
+
+    fn time(&self, name: &str, label: &str, what: &str) -> Markup {
+        let input = html! {
+            input type="text" name=(name) value=(self.text(name)) pattern="[0-9]+(ms|s)?"
+                title="a whole number with a unit, such as 20ms or 2s" required;
+        };
+        self.field(name, label, &input, what)
+    }
+
+    fn retry_policy(&self) -> Markup {
+        let is_chosen = |policy: &RetryPolicy| self.text("retry") == policy.name();
+        let input = html! {
+            select name="retry" {
+                @for policy in RetryPolicy::VARIANTS {
+                    option value=(policy.name()) selected[is_chosen(policy)] { (describe(*policy)) }
+                }
+            }
+        };
+        self.field("retry", "Retry policy", &input, "used when the lock is held")
+    }
+
+    fn strategies(&self) -> Markup {
+        let Self { app, given, lesson, .. } = self;
+        let locks = given.iter().filter(|(name, _)| name == "lock");
+        let given: Vec<&str> = locks.map(|(_, lock)| lock.as_str()).collect();
+        let chosen = if given.is_empty() { lesson.about().locks } else { &given };
+        let suit = || STRATEGIES.iter().filter(|row| lesson.suits(row.id));
+        let is_here = |row: &&Strategy| app.backends.unavailable_reason(row).is_none();
+        let unavailable: Vec<&Strategy> = suit().filter(|row| !is_here(row)).collect();
+        html! {
+            fieldset.choices data-most=(LOCKS_MAX) {
+                legend { "Strategies to compare (up to four)" }
+                @for row in suit().filter(is_here) {
+                    @let is_chosen = chosen.contains(&row.name);
+                    label.choice title=(row.summary) {
+                        input type="checkbox" name="lock" value=(row.name) checked[is_chosen];
+                        (row.name)
+                    }
+                }
+                @if let Some(first) = unavailable.first() {
+                    a.seen href={ "/strategies#" (first.name) } {
+                        (counted(unavailable.len() as u64, "more needs", "more need")) " other backends"
+                    }
+                }
+                // The script requires a choice.
+                noscript.seen { "Default: " (lesson.about().locks.join(", ")) }
+            }
+        }
+    }
+}
+
+fn describe(policy: RetryPolicy) -> String {
+    let words = match policy {
+        RetryPolicy::None => "No retries",
+        RetryPolicy::Fixed => "Fixed delay",
+        RetryPolicy::Exponential => "Exponential backoff",
+        RetryPolicy::Jitter => "Backoff with jitter",
+        RetryPolicy::Decorrelated => "Decorrelated jitter",
+        RetryPolicy::Notify => "Wake on release",
+        RetryPolicy::Fifo => "First in, first out",
+    };
+    format!("{words} ({})", policy.name())
+}

@@ -1,0 +1,71 @@
+//! The first page: what Locklab is, an example race, and where to go next.
+
+use maud::{Markup, PreEscaped, html};
+
+use super::{
+    lessons::{self, Start},
+    recent,
+};
+use crate::http::{
+    races::{
+        example::{Recorded, State},
+        presets::Lesson,
+    },
+    state::App,
+    ui::{Page, alerts},
+};
+
+const TITLE: &str = "Watch distributed locks fail";
+/// How many recent races are listed.
+const RECENT: usize = 5;
+
+pub async fn page(app: &App) -> Page {
+    let state = match app.races.reason_against() {
+        Some(reason) => Some(Err(reason).into()),
+        None => app.races.example().get().await,
+    };
+    let (start, races) = (Start::of(app), app.races.all());
+    let main = html! {
+        div.hero {
+            h1 { (TITLE) }
+            p.lead {
+                "Locklab is a test bed for distributed locks: it sells limited stock under real \
+                 Redis, etcd, ZooKeeper and SQL locks, and shows when they oversell."
+            }
+            div.ways {
+                (start.button(Lesson::NoLock, "main", "See how locks fail"))
+                a.button href="/which" { "Choose a lock" }
+                a.button href="/docs/check.md" { "Check your own lock" }
+            }
+        }
+        (example(&state))
+        (lessons::cards(start, "Lessons", None))
+        (recent(&races[..races.len().min(RECENT)]))
+        @if races.len() > RECENT { p { a href="/races" { "All races" } } }
+        @for full in alerts::full(&app.backends) { p.seen { (full) "." } }
+    };
+    Page { is_pending: state.is_none(), has_heading: false, ..Page::new("/", TITLE, main) }
+}
+
+/// The example race. While it is pending, the script polls this page and replaces the element.
+fn example(state: &State) -> Markup {
+    html! {
+        section #example data-pending[state.is_none()] aria-label="Example race" {
+            @match state.as_deref() {
+                Some(Ok(Recorded { cards, redis })) => {
+                    p.caption {
+                        strong { (Lesson::NoLock.about().story) }
+                        " Recorded by this server"
+                        @if let Some(redis) = redis { " on " (redis) }
+                        "."
+                    }
+                    (PreEscaped(cards))
+                }
+                Some(Err(reason)) => p.panel.notice {
+                    strong { "The example race could not run. " } (reason)
+                },
+                None => p.panel.notice.busy role="status" { "Running an example race…" },
+            }
+        }
+    }
+}

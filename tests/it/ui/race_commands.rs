@@ -1,0 +1,119 @@
+//! The commands that a race shows for a strategy are those that Redis receives.
+
+use locklab_report::{Part, Report, html};
+use locklab_shop::strategy::{
+    Strategy, StrategyId,
+    server::{Backend, Store},
+    table::STRATEGIES,
+};
+
+use crate::support::{
+    locklab_server::until,
+    redis_monitor::{Monitor, words},
+    redis_server::Farm,
+};
+
+/// A command as a race shows it, and its explanation.
+type Shown = (String, String);
+
+/// A command that a client sent, and the commands that its script ran.
+#[derive(Debug, PartialEq)]
+struct Sent {
+    words: Vec<String>,
+    in_script: Vec<String>,
+}
+
+fn shown(strategy: &Strategy) -> Vec<Shown> {
+    let parts = vec![Part::new(format!("{}: a race", strategy.name))];
+    let page = html::race_summary(&Report { parts, ..Report::new("oversell") }).into_string();
+    let rows = page.split("<dt><code>").skip(1).map(|row| {
+        let (command, rest) = row.split_once("</code></dt><dd>").unwrap();
+        (command.replace("&lt;", "<"), rest.split_once("</dd>").unwrap().0.to_owned())
+    });
+    rows.collect()
+}
+
+/// The lock and stock commands in the output of monitors, by time. Repeated renewals count once.
+fn sent(monitors: &[Vec<String>]) -> Vec<Sent> {
+    let mut all: Vec<(&str, Sent)> = Vec::new();
+    for line in monitors.iter().flatten() {
+        match (line.contains(" lua] "), all.last_mut()) {
+            (true, Some((_, script))) => script.in_script.push(words(line).swap_remove(0)),
+            (true, None) => {}
+            (false, _) => all.push((line, Sent { words: words(line), in_script: Vec::new() })),
+        }
+    }
+    all.retain(|(line, sent)| match sent.words[0].as_str() {
+        "MULTI" | "EXEC" => true,
+        "EVALSHA" => line.contains(":item\"") && !line.contains("history:item"),
+        _ => line.contains("\"lock:item\"") || line.contains("\"inventory:item\""),
+    });
+    // A line begins with its timestamp.
+    all.sort_by_key(|(line, _)| *line);
+    all.dedup_by(|(_, one), (_, other)| one == other);
+    all.into_iter().map(|(_, sent)| sent).collect()
+}
+
+fn is_match((command, purpose): &Shown, sent: &Sent) -> bool {
+    let mut words = sent.words.iter();
+    let begins_alike = command.split(' ').all(|expected| {
+        words.next().is_some_and(|word| expected.starts_with('<') || expected == word)
+    });
+    // The explanation of a script names the commands in it. The write script uses INCRBY.
+    let is_command = |word: &&str| *word != "TTL" && word.chars().all(|it| it.is_ascii_uppercase());
+    let write = command.contains("<write").then_some("INCRBY");
+    let mut named = purpose.split(' ').filter(is_command).chain(write);
+    begins_alike && named.all(|name| sent.in_script.iter().any(|it| it == name))
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn commands_shown_are_those_sent() {
+    let farm = Farm::voting().await;
+    let server = farm.server(&[]);
+    server.has_voters(farm.nodes.len() as u32).await;
+    let is_at_redis = |row: &&Strategy| {
+        row.store == Store::Redis && [Backend::Redis, Backend::Redlock].contains(&row.backend)
+    };
+    for strategy in STRATEGIES.iter().filter(is_at_redis) {
+        let (name, shown) = (strategy.name, shown(strategy));
+        assert!(!shown.is_empty(), "{name}");
+        let times = match strategy.id {
+            StrategyId::Watchdog => "ttl=3s&delay=1300ms",
+            _ => "ttl=30s",
+        };
+        let buy = async |product: &str| {
+            server.reset_for(name, product, 5).await;
+            let servers = [&farm.redis, &farm.nodes[0]];
+            let monitors = [Monitor::start(servers[0]).await, Monitor::start(servers[1]).await];
+            let path = format!("/purchase?product={product}&lock={name}&{times}");
+            assert_eq!(server.post(&path).await.outcome(), "sold", "{name}");
+            (servers, monitors)
+        };
+        // The first purchase loads the scripts.
+        buy("warm-up").await;
+        let (servers, mut monitors) = buy("item").await;
+        let mut lines = [Vec::new(), Vec::new()];
+        until(&format!("{name} has sent {shown:?}"), async || {
+            for ((lines, monitor), redis) in lines.iter_mut().zip(&mut monitors).zip(servers) {
+                lines.extend(monitor.told(redis).await);
+            }
+            sent(&lines).len() >= shown.len()
+        })
+        .await;
+        let sent = sent(&lines);
+        match strategy.id {
+            // It also elects a consumer and delivers the response, which the page leaves out.
+            StrategyId::Queue => {}
+            _ => assert_eq!(sent.len(), shown.len(), "{name}: {sent:#?}"),
+        }
+        // Redlock needs only a majority, so this node may vote after the store was read.
+        let is_ordered = strategy.id != StrategyId::Redlock;
+        let mut next = 0;
+        for command in &shown {
+            let found = sent[next..].iter().position(|sent| is_match(command, sent));
+            let found = found.unwrap_or_else(|| panic!("{name}: no {command:?} in {sent:#?}"));
+            next += if is_ordered { found + 1 } else { 0 };
+        }
+    }
+}
