@@ -1,6 +1,6 @@
 //! Runs every command shown in the tutorial pages of `docs/`, and compares the output with the
-//! page, ignoring figures. A page may show only some paragraphs of the output. `make docs` updates
-//! the pages.
+//! page, ignoring figures. A page may show only some paragraphs of the output, or the verdict and
+//! the timeline as an image. `make docs` updates the pages and their images.
 
 use std::{borrow::Cow, collections::BTreeMap, fmt::Write, fs, process::Output};
 
@@ -25,6 +25,8 @@ const WRITE: &str = "LOCKLAB_DOCS";
 struct Shown {
     command: String,
     printed: String,
+    /// The image that follows the command's block, relative to `docs/`.
+    image: Option<String>,
 }
 
 /// What is printed by a command now, as pages show it.
@@ -62,10 +64,14 @@ fn shown(page: &str) -> Vec<Shown> {
         if line.starts_with("```") {
             is_inside = line == "```console";
         } else if is_inside && line.starts_with(PROMPT) {
-            shown.push(Shown { command: line.to_owned(), printed: String::new() });
+            shown.push(Shown { command: line.to_owned(), printed: String::new(), image: None });
         } else if let (true, Some(last)) = (is_inside, shown.last_mut()) {
             last.printed += line;
             last.printed.push('\n');
+        } else if let Some((_, image)) = line.strip_prefix("![").and_then(|it| it.split_once("]("))
+            && let Some(last) = shown.last_mut()
+        {
+            last.image = image.strip_suffix(')').map(str::to_owned);
         }
     }
     shown
@@ -89,12 +95,48 @@ fn rewritten(page: &str, printed: &[String]) -> String {
     new
 }
 
-/// The paragraphs of what is printed now that begin as those do which a page shows.
-fn excerpt(shown: &str, printed: &str) -> String {
+/// The part of the output that a page shows: beside an image, the verdict and the exit code;
+/// otherwise, the paragraphs that begin like those on the page.
+fn excerpt(Shown { printed: shown, image, .. }: &Shown, printed: &str) -> String {
+    if image.is_some() {
+        let (verdict, _) = printed.split_once("\n\n").unwrap();
+        return format!("{verdict}\n{}\n", exit_code(printed));
+    }
     let begin = |paragraph: &str| paragraph.lines().next().unwrap_or_default().to_owned();
     let wanted: Vec<String> = shown.split("\n\n").map(begin).collect();
     let kept = printed.split("\n\n").filter(|it| wanted.contains(&begin(it)));
     kept.collect::<Vec<_>>().join("\n\n")
+}
+
+fn exit_code(printed: &str) -> &str {
+    printed.lines().find(|line| line.starts_with("(exit code ")).unwrap_or("(exit code 0)")
+}
+
+/// The first chart of an HTML report as a standalone SVG, with a light and a dark theme.
+fn first_chart(report: &str) -> String {
+    let chart = &report[report.find("<svg ").unwrap()..report.find("</svg>").unwrap()];
+    let size = |name: &str| -> u32 {
+        let (_, rest) = chart.split_once(&format!(" {name}=\"")).unwrap();
+        rest.split('"').next().unwrap().parse().unwrap()
+    };
+    let (width, height) = (size("width") + 24, size("height") + 24);
+    let (tokens, _) = locklab_report::html::STYLE.split_once("\n\n").unwrap();
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\" \
+         viewBox=\"-12 -12 {width} {height}\">\n<style>{tokens}</style>\n\
+         <rect x=\"-11.5\" y=\"-11.5\" width=\"{}\" height=\"{}\" rx=\"8\" \
+         fill=\"var(--card,#fff)\" stroke=\"var(--line,#dfe3ea)\"/>\n{chart}</svg>\n</svg>\n",
+        width * 6 / 5,
+        height * 6 / 5,
+        width - 1,
+        height - 1,
+    )
+}
+
+/// What a chart must show in every run: its title, and the events that decide the verdict.
+fn gist(chart: &str) -> (&str, [bool; 3]) {
+    let title = &chart[chart.find("<title>").unwrap()..chart.find("</title>").unwrap()];
+    (title, [">oversold<", ">write rejected<", "class=\"pause\""].map(|it| chart.contains(it)))
 }
 
 /// What has to be the same each time. Of tables and pictures, only that they are there; of figures,
@@ -159,8 +201,21 @@ async fn check(name: &str) {
     let binary = std::env::var(WRITE).ok();
     // Figures that are written down are measured alone. Otherwise, commands mostly wait.
     let at_once = if binary.is_some() { 1 } else { 3 };
-    let prints = shown.iter().enumerate().map(async |(place, Shown { command, .. })| {
-        (place, print(command, binary.as_deref()).await)
+    let prints = shown.iter().enumerate().map(async |(place, Shown { command, image, .. })| {
+        let Some(image) = image else { return (place, print(command, binary.as_deref()).await) };
+        let folder = tempfile::tempdir().unwrap();
+        let report = folder.path().join("report.html");
+        let command = format!("{command} --html={}", report.display());
+        let printed = print(&command, binary.as_deref()).await;
+        let chart = first_chart(&fs::read_to_string(report).unwrap());
+        let image = format!("{DOCS}/{image}");
+        if binary.is_some() {
+            fs::write(image, chart).unwrap();
+        } else {
+            let old = fs::read_to_string(&image).unwrap();
+            assert_eq!(gist(&old), gist(&chart), "{image} is out of date; run `make docs`");
+        }
+        (place, printed)
     });
     // Whichever ends first makes room for the next: some take far longer than others.
     let printed = stream::iter(prints).buffer_unordered(at_once);
@@ -168,11 +223,13 @@ async fn check(name: &str) {
     let printed: Vec<String> = printed.into_values().collect();
     if binary.is_some() {
         let printed: Vec<String> =
-            shown.iter().zip(&printed).map(|(old, new)| excerpt(&old.printed, new)).collect();
+            shown.iter().zip(&printed).map(|(old, new)| excerpt(old, new)).collect();
         return fs::write(&path, rewritten(&page, &printed)).unwrap();
     }
     for (shown, printed) in shown.iter().zip(&printed) {
-        let (old, new) = (skeleton(&shown.printed), skeleton(&excerpt(&shown.printed, printed)));
+        let now = excerpt(shown, printed);
+        assert_eq!(exit_code(&shown.printed), exit_code(&now), "{name}: {}", shown.command);
+        let (old, new) = (skeleton(&shown.printed), skeleton(&now));
         assert_eq!(
             old, new,
             "{name}: `{}` prints something else now; `make docs`?\n{printed}",
@@ -280,7 +337,7 @@ async fn screens() {
         let (server, browser) = (Server::start(&[]), Browser::start().await);
         let race = format!("/{}", server.post("/races?seed=7").await.header("location"));
         until("the race has ended", async || server.get(&race).await.json["ended"] == true).await;
-        browser.shoot(&format!("{}{race}", server.url), 1_000, "race").await;
+        browser.shoot(&format!("{}{race}", server.url), 800, "race").await;
     }
     let picture = fs::read(format!("{DOCS}/images/race.png")).expect("make docs draws it");
     assert!(picture.starts_with(b"\x89PNG\r\n\x1a\n"));
