@@ -24,16 +24,16 @@ use locklab_shop::{backends::Backends, strategy::table::STRATEGIES};
 /// Pages warn of a backend that uses more than this fraction of its capacity.
 const FULL: f64 = 0.8;
 
-/// The alerts that this page evaluates, and what each detects.
+/// The alerts that this page evaluates, and their conditions.
 const CHECKS: [(&str, &str); 8] = [
-    ("Oversold", "A safe strategy sold more than its stock"),
-    ("LostUpdates", "A write overwrote another sale"),
-    ("TtlViolations", "A lease expired mid-work"),
-    ("HoldNearTtl", "Hold times are close to the TTL"),
-    ("HighContention", "Most attempts find the lock held"),
-    ("LockWaitHigh", "Requests wait long for a lock"),
-    ("BackendDown", "A store or lock service is down"),
-    ("BackendAlmostFull", "A backend is running out of space"),
+    ("Oversold", "a safe strategy oversells"),
+    ("LostUpdates", "a write overwrites a sale"),
+    ("TtlViolations", "a lease expires mid-work"),
+    ("HoldNearTtl", "hold times approach the TTL"),
+    ("HighContention", "the lock is nearly always held"),
+    ("LockWaitHigh", "the p99 wait is too long"),
+    ("BackendDown", "a backend is unavailable"),
+    ("BackendAlmostFull", "a backend is low on space"),
 ];
 
 /// Shows the active alerts, each with its fix.
@@ -114,7 +114,8 @@ pub fn list(problems: &[Alarm]) -> Markup {
                     @let firing = unexpected(problems).find(|it| it.alert == alert);
                     @let (class, word) = firing.map_or(("right", "OK"), |it| label(it.severity));
                     a.panel href=(runbook(alert)) {
-                        strong { (alert) } " " span.pill.(class) { (word) } " " small { (detects) }
+                        strong { (alert) } " " span.pill.(class) { (word) } " "
+                        small { "Fires if " (detects) }
                     }
                 }
             }

@@ -185,6 +185,15 @@ fn steps(past: &Past) -> Vec<Step> {
 /// The value of a point at which nothing was measured. The line has a gap there.
 const NOTHING: f64 = f64::NAN;
 
+/// The shortest time range that shows all activity, so that a brief load test fills the charts.
+fn window(past: &Past) -> Duration {
+    let sample = past.seconds.iter().find(|second| !second.strategies.is_empty());
+    let oldest = sample.map(|it| it.at).into_iter().chain(past.happened.front().map(|it| it.at));
+    let age = past.last.as_ref().zip(oldest.min()).map_or(SPAN, |((now, _), at)| *now - at);
+    let mut windows = [50, 150].map(Duration::from_secs).into_iter();
+    windows.find(|window| age + STEP < *window).unwrap_or(SPAN)
+}
+
 fn pictures(past: &Past) -> [TimeSeries; 5] {
     let steps = steps(past);
     let outcome = |outcome: &Outcome| {
@@ -207,7 +216,7 @@ fn pictures(past: &Past) -> [TimeSeries; 5] {
         StrategyId::all().filter_map(line).collect()
     };
     let of = |place: usize, y, lines, limit| {
-        let (title, seconds) = (PICTURES[place].1.to_owned(), SPAN.as_secs_f64());
+        let (title, seconds) = (PICTURES[place].1.to_owned(), window(past).as_secs_f64());
         TimeSeries { title, y, seconds, lines, limit, marks: marks(past) }
     };
     let age = strategy(|it| it.age.quantile(0.99).map_or(NOTHING, |it| it * 1e2));
@@ -360,6 +369,18 @@ mod tests {
         }
         let now = now(&past).into_string();
         assert!(now.contains("0.333/s"), "one purchase in three seconds: {now}");
+    }
+
+    #[test]
+    fn charts_zoom_to_the_activity() {
+        let (mut past, start) = (Past::default(), Instant::now());
+        let windows = [(0, 0.0), (1, 1.0), (100, 1.0), (200, 1.0)].map(|(second, sold)| {
+            let mut reading = Reading::default();
+            reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = sold;
+            past.add(start + Duration::from_secs(second), reading, BTreeMap::new());
+            window(&past).as_secs()
+        });
+        assert_eq!(windows, [300, 50, 150, 300]);
     }
 
     #[test]

@@ -108,7 +108,8 @@ async fn badge_counts_only_unexpected_problems() {
     server.reset("p", 1).await;
     server.race(20, "product=p&lock=none&delay=1s").await;
     viewer.until("<code>lock=none</code> oversold").await;
-    server.post("/races?lesson=long-work&lock=safe&ttl=200ms&work=2s").await.with_status(303);
+    let race = "/races?lock=safe&buyers=2&stock=1&ttl=200ms&work=2s&retry=fixed";
+    server.post(race).await.with_status(303);
     viewer.until("<code>lock=safe</code> oversold 1 unit during a race").await;
     assert_eq!(badge().await, "");
     redis.hang();

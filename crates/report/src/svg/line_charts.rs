@@ -154,16 +154,17 @@ pub fn course(course: &TimeSeries, across: i32) -> Markup {
     let ends = |value: f64| chart.places(&[(-seconds, value), (0.0, value)]);
     let label = Font { colour: FAINT, ..PLAIN };
     let shapes = html! {
-        @for (value, words) in &ticks {
+        @for (value, words) in ticks.iter().filter(|_| !lines.is_empty()) {
             (line(&ends(*value), GRID, 1, None))
-            @if !lines.is_empty() { (text(words, (left - 8, chart.y.at(*value)), "end", &label)) }
+            (text(words, (left - 8, chart.y.at(*value)), "end", &label))
         }
         @for (at, words) in time_ticks(*seconds, right - left) {
             (text(&words, (chart.x.at(at), bottom + 14), "middle", &label))
         }
         (self::marks(&chart, marks))
         @if lines.is_empty() {
-            (text("No data", ((left + right) / 2, bottom - 18), "middle", &label))
+            (line(&ends(0.0), GRID, 1, None))
+            (text("No data", ((left + right) / 2, bottom / 2), "middle", &label))
         } @else if let Some(limit) = limit {
             (line(&ends(*limit), RED, 1, Some("6 4")))
         }

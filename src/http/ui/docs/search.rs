@@ -67,13 +67,20 @@ fn stem(word: &str) -> &str {
     word.strip_suffix('s').filter(|stem| stem.len() > 3).unwrap_or(word)
 }
 
+/// How many words begin with a term. "lease" does not match "release".
+fn matches(text: &str, term: &str) -> usize {
+    let starts_word = |index: usize| !text[..index].ends_with(char::is_alphabetic);
+    let is_word = term.starts_with(char::is_alphabetic);
+    text.match_indices(term).filter(|(index, _)| !is_word || starts_word(*index)).count()
+}
+
 /// How well a section matches. `None` if a term is missing. A match in a heading counts most.
 fn score(terms: &[&str], title: &str, section: &Section) -> Option<usize> {
     let [title, heading, text] = [title, &section.heading, &section.text].map(str::to_lowercase);
     let of_term = |term: &&str| {
         let in_headings =
             10 * usize::from(heading.contains(term)) + 2 * usize::from(title.contains(term));
-        Some(in_headings + text.matches(term).take(5).count()).filter(|score| *score > 0)
+        Some(in_headings + matches(&text, term).min(5)).filter(|score| *score > 0)
     };
     let is_heading = heading.split_whitespace().map(stem).eq(terms.iter().copied());
     Some(terms.iter().map(of_term).sum::<Option<usize>>()? + 20 * usize::from(is_heading))
@@ -82,7 +89,7 @@ fn score(terms: &[&str], title: &str, section: &Section) -> Option<usize> {
 /// The words around the first match, with all matches marked.
 fn excerpt(text: &str, terms: &[&str]) -> Markup {
     let words: Vec<&str> = text.split_whitespace().collect();
-    let is_match = |word: &&str| terms.iter().any(|term| word.to_lowercase().contains(term));
+    let is_match = |word: &&str| terms.iter().any(|term| matches(&word.to_lowercase(), term) > 0);
     let start = words.iter().position(is_match).unwrap_or(0).saturating_sub(LEAD_IN);
     html! {
         @if start > 0 { "… " }

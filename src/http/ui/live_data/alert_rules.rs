@@ -80,7 +80,7 @@ fn wrong(strategy: &Strategy, counts: &Counts) -> Vec<Alarm> {
         let lost = format!("lost {}", counted(counts.lost_updates as u64, "update", "updates"));
         add("LostUpdates", counts.lost_updates, lost, stop, Severity::Critical);
     } else {
-        let remedy = "This strategy is unsafe by design. If you need a safe one, choose another.";
+        let remedy = "This strategy is unsafe by design, so this does not count as a problem.";
         add("UnsafeStrategyOversold", counts.oversold, oversold, remedy, Severity::Expected);
     }
     let leases = counted(counts.violations as u64, "lease", "leases");
