@@ -68,7 +68,7 @@ async fn links_images_and_code_survive_rendering() {
     }
     for (name, class, token) in [
         ("charging.md", "keyword", "UPDATE"),
-        ("charging.md", "comment", "-- Take"),
+        ("charging.md", "comment", "-- Reserve"),
         ("http.md", "function", "curl"),
         ("http.md", "name", "&quot;outcome&quot;"),
         ("http.md", "string", "&quot;sold&quot;"),

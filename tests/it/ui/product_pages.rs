@@ -26,7 +26,8 @@ async fn product_page_matches_the_audit() {
     let places =
         ["safe", "none"].map(|lock| all.find(&format!("/products?product={lock}&amp;lock={lock}")));
     assert!(places[0].is_some() && places[0] < places[1], "the latest comes first: {all}");
-    assert!(all.contains(">oversold<") && all.contains("no oversell"), "{all}");
+    let oversold = format!(">oversold by {}<", audit["oversold"]);
+    assert!(all.contains(&oversold) && all.contains("no oversell"), "{all}");
     assert_eq!(server.get("/products/nothing").await.status, StatusCode::NOT_FOUND);
 }
 
