@@ -100,7 +100,8 @@ fn rewritten(page: &str, printed: &[String]) -> String {
 fn excerpt(Shown { printed: shown, image, .. }: &Shown, printed: &str) -> String {
     if image.is_some() {
         let (verdict, _) = printed.split_once("\n\n").unwrap();
-        return format!("{verdict}\n{}\n", exit_code(printed));
+        let lines = verdict.lines().chain(exit_code(printed));
+        return lines.flat_map(|line| [line, "\n"]).collect();
     }
     let begin = |paragraph: &str| paragraph.lines().next().unwrap_or_default().to_owned();
     let wanted: Vec<String> = shown.split("\n\n").map(begin).collect();
@@ -108,8 +109,9 @@ fn excerpt(Shown { printed: shown, image, .. }: &Shown, printed: &str) -> String
     kept.collect::<Vec<_>>().join("\n\n")
 }
 
-fn exit_code(printed: &str) -> &str {
-    printed.lines().find(|line| line.starts_with("(exit code ")).unwrap_or("(exit code 0)")
+/// The line with the exit code, unless it is 0.
+fn exit_code(printed: &str) -> Option<&str> {
+    printed.lines().find(|line| line.starts_with("(exit code "))
 }
 
 /// The first chart of an HTML report as a standalone SVG, with a light and a dark theme.
