@@ -59,9 +59,9 @@ impl Lesson {
             Self::Pause => &About {
                 title: "A process pauses",
                 summary: "A holder resumes after its lock has expired, and writes anyway.",
-                story: "The lock holder is paused just before its write, as by a long garbage \
-                        collection. Meanwhile, another buyer asks for the last unit. Then the \
-                        holder resumes.",
+                story: "The lock holder is paused between its read and its write, as by a long \
+                        garbage collection. Meanwhile, another buyer asks for the last unit. Then \
+                        the holder resumes, finishes its work, and writes.",
                 command: &["pause"],
                 locks: &["watchdog", "fenced"],
                 usual: &[("ttl", "500ms")],
