@@ -55,7 +55,15 @@ fn subject(part: &Part) -> Option<(StrategyId, &str)> {
 
 /// Renders these parts side by side. Their timelines share one time axis and play together.
 pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
-    let all = Raced::all(report, parts);
+    let mut all = Raced::all(report, parts);
+    if view == View::Preview {
+        // Elsewhere, a lane keeps the number that its buyer has in the JSON report.
+        for timeline in all.iter_mut().flat_map(|raced| &mut raced.timelines) {
+            for (number, lane) in (1..).zip(&mut timeline.lanes) {
+                lane.name = format!("buyer {number}");
+            }
+        }
+    }
     let timelines = all.iter().flat_map(|raced| &raced.timelines);
     let lasts_ns = timelines.map(|it| it.until_ns.saturating_sub(it.from_ns)).max().unwrap_or(0);
     html! {
