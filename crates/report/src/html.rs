@@ -58,7 +58,9 @@ pub fn result(report: &Report, is_served: bool) -> Markup {
         @if let Some(answer) = &report.answer { p.answer { strong { (prose(answer)) } } }
         @if !first.iter().any(|part| race::is_about_one(part)) {
             @for Headline { did, first, rest } in report.headlines() {
-                p class={ "verdict " (colour(did)) } { strong { (prose(&first)) } ": " (prose(&rest)) }
+                p class={ "verdict " (colour(did)) } {
+                    strong { (prose(&first)) } ": " (prose(&rest))
+                }
             }
         }
         @for parts in [first, details] { (together(report, parts, is_served)) }

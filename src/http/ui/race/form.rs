@@ -135,7 +135,8 @@ impl Form<'_> {
                 }
                 @if let Some(first) = unavailable.first() {
                     a.seen href={ "/strategies#" (first.name) } {
-                        (counted(unavailable.len() as u64, "more needs", "more need")) " other backends"
+                        (counted(unavailable.len() as u64, "more needs", "more need"))
+                        " other backends"
                     }
                 }
                 // The script requires a choice.

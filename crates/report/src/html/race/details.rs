@@ -168,7 +168,9 @@ fn figures(part: &Part, run: Option<&Run>) -> Markup {
     html! {
         @if !rows.is_empty() {
             h3 { "Latency (median and range) and retries" }
-            dl.figures { @for (name, value) in rows { div { dt { (capitalized(name)) } dd { (value) } } } }
+            dl.figures {
+                @for (name, value) in rows { div { dt { (capitalized(name)) } dd { (value) } } }
+            }
         }
     }
 }
