@@ -138,7 +138,8 @@ async fn first_page_shows_a_real_race_without_side_effects() {
     };
     let before = state().await;
     let page = first_page(&server).await;
-    for text in [">Oversold by ", ">No oversell<", "Recorded by this server on ", "./which"] {
+    for text in [">Oversold by ", ">No oversell<", "Recorded by this server on ", ">Choose a lock<"]
+    {
         assert!(page.contains(text), "{text}: {page}");
     }
     assert_eq!(page.matches("<figure class=\"timeline\"").count(), 2, "{page}");
