@@ -1,12 +1,13 @@
-//! A minimal hand-written baseline for the cost of a purchase: one lock, and no metrics, history,
-//! faults, limits or other strategies. `benches/purchases` compares Locklab with it in the same
-//! run.
+//! A minimal hand-written baseline for the cost of a purchase: no metrics, history, faults or
+//! limits. `scaling baseline` compares Locklab with it in the same run.
 //!
 //! It sends Redis the same commands as Locklab, over one connection: for `safe`, read the
 //! generation, SET NX PX, read the stock, write it, and release the lock; for `atomic`, one script.
-//! It is single-threaded, which was its fastest runtime.
+//! `postgres.rs` has the PostgreSQL strategies. It is single-threaded, its fastest runtime.
 //!
-//! Usage: twin REDIS_URL. Prints its own URL.
+//! Usage: twin REDIS_URL [POSTGRES_URL]. Prints its own URL.
+
+mod postgres;
 
 use std::{error::Error, sync::Arc};
 
@@ -14,11 +15,15 @@ use axum::{
     Json, Router,
     extract::{Query, State},
     http::StatusCode,
-    routing::{get, post},
+    routing::get,
 };
 use redis::{Script, aio::MultiplexedConnection};
 use serde::Deserialize;
 use serde_json::{Value, json};
+
+use self::postgres::Database;
+
+type Failure = Box<dyn Error + Send + Sync>;
 
 const WRITE: &str = r"
 if redis.call('HGET', KEYS[2], 'generation') ~= ARGV[1] then return 0 end
@@ -41,6 +46,7 @@ struct Shop {
     write: Script,
     release: Script,
     take: Script,
+    postgres: Option<Database>,
 }
 
 #[derive(Deserialize)]
@@ -53,7 +59,14 @@ struct Wanted {
 }
 
 impl Shop {
-    async fn reset(&self, Wanted { product, stock, .. }: &Wanted) -> redis::RedisResult<Value> {
+    fn postgres(&self) -> Result<&Database, &'static str> {
+        self.postgres.as_ref().ok_or("this strategy needs POSTGRES_URL as the second argument")
+    }
+
+    async fn reset(&self, Wanted { product, lock, stock }: &Wanted) -> Result<Value, Failure> {
+        if lock.starts_with("postgres") {
+            return self.postgres()?.reset(product, *stock).await;
+        }
         let ledger = format!("ledger:{product}");
         let mut pipe = redis::pipe();
         pipe.set(format!("inventory:{product}"), stock).ignore();
@@ -62,7 +75,11 @@ impl Shop {
         Ok(json!({ "stock": stock }))
     }
 
-    async fn buy(&self, Wanted { product, lock, .. }: &Wanted) -> redis::RedisResult<Value> {
+    async fn buy(&self, Wanted { product, lock, .. }: &Wanted) -> Result<Value, Failure> {
+        if lock.starts_with("postgres") {
+            // Boxed, or its large future would add to the cost of the Redis strategies.
+            return Box::pin(self.postgres()?.buy(product, lock)).await;
+        }
         let mut redis = self.redis.clone();
         let (stock, ledger) = (format!("inventory:{product}"), format!("ledger:{product}"));
         if lock == "atomic" {
@@ -90,23 +107,28 @@ impl Shop {
     }
 }
 
-fn reply(done: redis::RedisResult<Value>) -> Result<Json<Value>, (StatusCode, String)> {
+fn reply(done: Result<Value, Failure>) -> Result<Json<Value>, (StatusCode, String)> {
     done.map(Json).map_err(|error| (StatusCode::SERVICE_UNAVAILABLE, error.to_string()))
 }
 
 #[tokio::main(flavor = "current_thread")]
-async fn main() -> Result<(), Box<dyn Error>> {
-    let url = std::env::args().nth(1).ok_or("usage: twin REDIS_URL")?;
+async fn main() -> Result<(), Failure> {
+    let url = std::env::args().nth(1).ok_or("usage: twin REDIS_URL [POSTGRES_URL]")?;
+    let postgres = match std::env::args().nth(2) {
+        Some(url) => Some(Database::open(url).await?),
+        None => None,
+    };
     let shop = Arc::new(Shop {
         redis: redis::Client::open(url)?.get_multiplexed_async_connection().await?,
         write: Script::new(WRITE),
         release: Script::new(RELEASE),
         take: Script::new(TAKE),
+        postgres,
     });
     let buy = async |shop: State<Arc<Shop>>, wanted: Query<Wanted>| reply(shop.buy(&wanted).await);
     let reset =
         async |shop: State<Arc<Shop>>, wanted: Query<Wanted>| reply(shop.reset(&wanted).await);
-    let router = Router::new().route("/purchase", post(buy)).route("/reset", get(reset));
+    let router = Router::new().route("/purchase", get(buy).post(buy)).route("/reset", get(reset));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
     println!("http://{}", listener.local_addr()?);
     axum::serve(listener, router.with_state(shop)).await?;
