@@ -1,15 +1,15 @@
 //! The load generator: clients that send purchases in a loop, each on its own connection.
 
-use std::{cell::RefCell, net::SocketAddr};
+use std::{cell::RefCell, net::SocketAddr, slice};
 
 use futures_util::future::try_join_all;
-use hyper::{Request, body::Bytes, header};
+use hyper::{Request, Response, Uri, body::Bytes, header};
 use locklab_lab::http_client::Connection;
 use locklab_locks::error::Cause;
 use tokio::time::{self, Duration, Instant};
 
-/// The prefix of a successful purchase response.
-const SOLD: &[u8] = br#"{"success":true"#;
+/// What the response to a successful purchase contains, from Locklab and from the baseline.
+const SOLD: &str = r#""outcome":"sold""#;
 
 /// A group of connected clients.
 pub struct Crowd(Vec<Buyer>);
@@ -17,6 +17,11 @@ pub struct Crowd(Vec<Buyer>);
 struct Buyer {
     connection: Connection,
     request: Request<Bytes>,
+    /// The paths that it cycles through, and how many requests it has sent.
+    paths: Vec<Uri>,
+    sent: usize,
+    /// The latencies of its last run, in seconds.
+    latencies: Vec<f64>,
 }
 
 /// The totals of one load run.
@@ -33,7 +38,19 @@ pub struct Did {
 impl Crowd {
     /// Connects one client per path and sends one warm-up request, to exclude setup costs.
     pub async fn gather(at: SocketAddr, paths: &[String]) -> Result<Self, Cause> {
-        let mut crowd = Self(try_join_all(paths.iter().map(|path| Buyer::new(at, path))).await?);
+        Self::connect(at, paths.iter().map(slice::from_ref)).await
+    }
+
+    /// Like [`Self::gather`], but each client cycles through several paths.
+    pub async fn cycling(at: SocketAddr, paths: &[Vec<String>]) -> Result<Self, Cause> {
+        Self::connect(at, paths.iter().map(Vec::as_slice)).await
+    }
+
+    async fn connect(
+        at: SocketAddr,
+        paths: impl Iterator<Item = &[String]>,
+    ) -> Result<Self, Cause> {
+        let mut crowd = Self(try_join_all(paths.map(|paths| Buyer::new(at, paths))).await?);
         crowd.act(Duration::ZERO).await?;
         Ok(crowd)
     }
@@ -41,7 +58,7 @@ impl Crowd {
     /// Sends `path` once on every existing connection.
     pub async fn ask(&mut self, path: &str) -> Result<Did, Cause> {
         for buyer in &mut self.0 {
-            *buyer.request.uri_mut() = path.parse()?;
+            buyer.paths = vec![path.parse()?];
         }
         self.act(Duration::ZERO).await
     }
@@ -60,6 +77,11 @@ impl Crowd {
         Ok(each.into_iter().fold(Did::default(), add))
     }
 
+    /// The latencies of the last closed-loop run, in seconds.
+    pub fn latencies(&self) -> impl Iterator<Item = f64> {
+        self.0.iter().flat_map(|buyer| buyer.latencies.iter().copied())
+    }
+
     /// Sends a burst from all clients every `pace`, until dropped. Records each latency in seconds;
     /// an error counts as infinite.
     pub async fn come(
@@ -74,10 +96,18 @@ impl Crowd {
 }
 
 impl Buyer {
-    async fn new(at: SocketAddr, path: &str) -> Result<Self, Cause> {
-        let request = Request::builder().uri(path).header(header::HOST, at.to_string());
-        let request = request.body(Bytes::new())?;
-        Ok(Self { connection: Connection::open(at).await?, request })
+    async fn new(at: SocketAddr, paths: &[String]) -> Result<Self, Cause> {
+        let request = Request::builder().header(header::HOST, at.to_string()).body(Bytes::new())?;
+        let paths = paths.iter().map(|path| path.parse()).collect::<Result<_, _>>()?;
+        let connection = Connection::open(at).await?;
+        Ok(Self { connection, request, paths, sent: 0, latencies: Vec::new() })
+    }
+
+    async fn send(&mut self) -> Result<Response<Bytes>, Cause> {
+        let mut request = self.request.clone();
+        *request.uri_mut() = self.paths[self.sent % self.paths.len()].clone();
+        self.sent += 1;
+        self.connection.send(request).await
     }
 
     async fn come(
@@ -90,7 +120,7 @@ impl Buyer {
         loop {
             // Measure from the scheduled time, to avoid coordinated omission.
             let turn = turns.tick().await;
-            let answer = self.connection.send(self.request.clone()).await?;
+            let answer = self.send().await?;
             let is_decided = answer.status().is_success();
             let waited = if is_decided { turn.elapsed().as_secs_f64() } else { f64::INFINITY };
             took.borrow_mut().push(waited);
@@ -99,13 +129,17 @@ impl Buyer {
 
     async fn act(&mut self, until: Instant) -> Result<Did, Cause> {
         let mut did = Did::default();
+        self.latencies.clear();
         loop {
-            let answer = self.connection.send(self.request.clone()).await?;
+            let sent = Instant::now();
+            let answer = self.send().await?;
+            let answered = Instant::now();
+            self.latencies.push((answered - sent).as_secs_f64());
             did.answers += 1.0;
-            if answer.body().starts_with(SOLD) {
+            if str::from_utf8(answer.body()).is_ok_and(|body| body.contains(SOLD)) {
                 did.sold += 1.0;
             }
-            if Instant::now() >= until {
+            if answered >= until {
                 return Ok(did);
             }
         }

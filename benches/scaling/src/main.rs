@@ -4,25 +4,31 @@
 //! Usage: `scaling [PAGE]`. Prints tables, and writes them into that page. It runs for MINUTES
 //! (default 6) and measures STRATEGIES (default: all that are safe on several servers).
 //!
-//! `scaling soak [PAGE]` runs the soak test: see `soak.rs`.
+//! `scaling strategies`, `scaling baseline` and `scaling soak` are the parts of `make bench`: see
+//! the modules of those names.
 
+mod baseline;
 mod buyers;
+mod figures;
 mod k6;
 mod measured;
 mod model;
 mod page;
 mod relay;
+mod round_trips;
 mod servers;
+mod settings;
 mod soak;
+mod strategies;
 mod tables;
+mod workload;
 
-use std::{env, process::ExitCode, thread};
+use std::{env, process::ExitCode};
 
 use locklab_locks::error::Cause;
 use locklab_shop::strategy::{
     Strategy,
     server::{Backend, Store},
-    table::STRATEGIES,
 };
 use tokio::time::{Duration, Instant};
 
@@ -32,23 +38,26 @@ use self::{measured::Measured, servers::Ground};
 async fn main() -> Result<ExitCode, Cause> {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    if let ["soak", page @ ..] = &arguments[..] {
-        return Ok(soak::run(page.first().copied()).await);
+    match arguments[..] {
+        ["soak", ref page @ ..] => return Ok(soak::run(page.first().copied()).await),
+        ["strategies", ref page @ ..] => strategies::run(page.first().copied()).await?,
+        ["baseline", ref page @ ..] => baseline::run(page.first().copied()).await?,
+        _ => validate_model(arguments.first().copied()).await?,
     }
-    // The model has a bit for each core.
-    let machine = u32::try_from(thread::available_parallelism()?.get())?.min(64);
-    if machine < 2 {
-        return Err("this takes two cores: one for Locklab, and one for everything else".into());
-    }
-    let minutes = env::var("MINUTES").ok().filter(|it| !it.is_empty());
-    let minutes: f64 = minutes.map_or(Ok(6.0), |it| it.parse::<f64>())?;
+    Ok(ExitCode::SUCCESS)
+}
+
+async fn validate_model(page: Option<&str>) -> Result<(), Cause> {
+    let (machine, minutes) = (servers::cores()?, settings::number("MINUTES", 6.0)?);
+    let wanted = settings::strategies(Strategy::is_safe_on_many)?;
     let (began, all) = (Instant::now(), Duration::try_from_secs_f64(minutes * 60.0)?);
     servers::stay_on_last(machine)?;
     let k6 = k6::cost().await.unwrap_or_else(|error| {
         eprintln!("k6: {error}");
         f64::NAN
     });
-    let (mut left, mut done) = (wanted()?, Vec::new());
+    let mut left: Vec<Measured> = wanted.into_iter().map(Measured::new).collect();
+    let mut done = Vec::new();
     while let Some(kind) = left.first().map(needs) {
         let (mut group, rest): (Vec<_>, _) = left.into_iter().partition(|it| needs(it) == kind);
         let time_left = all.saturating_sub(began.elapsed());
@@ -59,19 +68,7 @@ async fn main() -> Result<ExitCode, Cause> {
     }
     done.sort_by_key(|it| it.row.id as usize);
     let (printed, written) = (tables::blocks(&done, k6, machine), tables::on_page(&done, machine));
-    tables::publish(&printed, &written, arguments.first().copied())?;
-    Ok(ExitCode::SUCCESS)
-}
-
-/// The strategies to measure.
-fn wanted() -> Result<Vec<Measured>, Cause> {
-    let names = env::var("STRATEGIES").unwrap_or_default();
-    let is_wanted = |row: &&Strategy| match names.is_empty() {
-        true => row.is_safe_on_many(),
-        false => names.split_whitespace().any(|name| name == row.name),
-    };
-    let wanted: Vec<Measured> = STRATEGIES.iter().filter(is_wanted).map(Measured::new).collect();
-    if wanted.is_empty() { Err("STRATEGIES names no strategy".into()) } else { Ok(wanted) }
+    tables::publish(&printed, &written, page)
 }
 
 /// The backends that a strategy needs, besides Redis. No others run during its measurement, so all

@@ -145,12 +145,17 @@ pub async fn reset(at: SocketAddr, row: &Strategy, product: &str) -> Result<(), 
     if status.is_success() { Ok(()) } else { Err(String::from_utf8_lossy(&why).into()) }
 }
 
-/// A purchase request without simulated work that waits for the lock.
-fn purchase(row: &Strategy, case: &Case, buyer: usize) -> String {
-    let patience = match row.family {
+/// The retry policy on a hot key.
+pub fn patience(row: &Strategy) -> &'static str {
+    match row.family {
         Family::Lock => "retry=notify",
         Family::LockFree => "retry=jitter&base=2ms&cap=20ms",
-    };
+    }
+}
+
+/// A purchase request without simulated work that waits for the lock.
+fn purchase(row: &Strategy, case: &Case, buyer: usize) -> String {
+    let patience = patience(row);
     let product = product(row, case, buyer);
     let order = format!("lock={}&product={product}&delay=0&wait=30s", row.name);
     format!("/purchase?{order}&max_retries=1000&{patience}")

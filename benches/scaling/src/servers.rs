@@ -4,11 +4,16 @@ use std::{
     env,
     io::{BufRead, BufReader},
     net::{Ipv4Addr, SocketAddr},
+    path::Path,
     process::{self, Child, Command, Stdio},
+    thread,
 };
 
 use locklab_locks::error::Cause;
-use locklab_shop::measure::{cpu, proc};
+use locklab_shop::{
+    measure::{cpu, proc},
+    strategy::Strategy,
+};
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
@@ -67,6 +72,15 @@ impl Place {
     }
 }
 
+/// The number of cores, at most 64: the model has a bit for each.
+pub fn cores() -> Result<u32, Cause> {
+    let cores = u32::try_from(thread::available_parallelism()?.get())?.min(64);
+    if cores < 2 {
+        return Err("this takes two cores: one for Locklab, and one for everything else".into());
+    }
+    Ok(cores)
+}
+
 /// Pins this process and its future children to the last core.
 pub fn stay_on_last(machine: u32) -> Result<(), Cause> {
     let mut taskset = Command::new("taskset");
@@ -75,7 +89,7 @@ pub fn stay_on_last(machine: u32) -> Result<(), Cause> {
     if is_kept { Ok(()) } else { Err("taskset has failed".into()) }
 }
 
-/// A running `locklab`, which may consist of several servers.
+/// A running `locklab`, which may consist of several servers, or its hand-written baseline.
 pub struct Locklab {
     child: Child,
     pub address: SocketAddr,
@@ -91,6 +105,39 @@ impl Locklab {
         environment: &[(&str, String)],
     ) -> Result<Self, Cause> {
         let program = env::current_exe()?.with_file_name("locklab");
+        Self::start_program(&program, cores, arguments, environment)
+    }
+
+    /// Starts a Locklab that only hosts the embedded backends of these strategies.
+    pub fn host(cores: &str, strategies: &[&Strategy]) -> Result<Self, Cause> {
+        let kinds = strategies.iter().flat_map(|row| [row.backend, row.store.into()]);
+        let kinds: Vec<&str> = kinds.map(Into::into).collect();
+        Self::start(cores, &["--embed", &kinds.join(",")], &[])
+    }
+
+    /// Starts `benches/twin` on the Redis and the PostgreSQL that these variables name.
+    pub fn twin(cores: &str, variables: &[(&str, String)]) -> Result<Self, Cause> {
+        let mut command = Command::new("taskset");
+        command.args(["--cpu-list", cores]).arg(env::current_exe()?.with_file_name("twin"));
+        for wanted in ["REDIS_URL", "POSTGRES_URL"] {
+            command.args(variables.iter().filter(|(name, _)| *name == wanted).map(|(_, url)| url));
+        }
+        let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn()?;
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
+        let mut twin = Self { child, address, uses: Vec::new() };
+        let output = twin.child.stdout.take().ok_or("the baseline has no standard output")?;
+        let url = BufReader::new(output).lines().next().ok_or("the baseline did not start")??;
+        twin.address = url.trim_start_matches("http://").parse()?;
+        Ok(twin)
+    }
+
+    /// Starts this `locklab` binary, and waits until it serves.
+    pub fn start_program(
+        program: &Path,
+        cores: &str,
+        arguments: &[&str],
+        environment: &[(&str, String)],
+    ) -> Result<Self, Cause> {
         let mut command = Command::new("taskset");
         command.args(["--cpu-list", cores]).arg(program).args(arguments);
         command.args(["--listen", "127.0.0.1:0", "--stock", "0", "--log", "error"]);
@@ -121,6 +168,11 @@ impl Locklab {
 
     pub fn pid(&self) -> Pid {
         Pid::from_raw(self.child.id().cast_signed())
+    }
+
+    /// Its address and process id, for a workload.
+    pub fn target(&self) -> (SocketAddr, Pid) {
+        (self.address, self.pid())
     }
 
     /// The variables with which another `locklab` uses the same servers.

@@ -6,7 +6,7 @@
 //! STRATEGIES (default: all that are safe on several servers). As for scenarios, the exit code is 1
 //! if a value grew, and 2 if one could not be measured.
 
-use std::{cell::RefCell, collections::BTreeMap, env, process::ExitCode, thread};
+use std::{cell::RefCell, collections::BTreeMap, process::ExitCode, thread};
 
 use futures_util::{
     future::try_join_all,
@@ -28,6 +28,7 @@ use crate::{
     buyers::Crowd,
     measured::reset,
     servers::Locklab,
+    settings,
     tables::{self, number},
 };
 
@@ -95,18 +96,16 @@ pub async fn run(page: Option<&str>) -> ExitCode {
 }
 
 async fn measure(page: Option<&str>) -> Result<u8, Cause> {
-    let wanted = env::var("FOR").ok().filter(|it| !it.is_empty());
+    let wanted = settings::text("FOR");
     let all = duration::parse_flag(wanted.as_deref().unwrap_or("600s"))?;
     if all < SHORTEST {
         return Err(format!("FOR must be at least {}s", SHORTEST.as_secs()).into());
     }
-    let strategies: Vec<&Strategy> = crate::wanted()?.iter().map(|it| it.row).collect();
-    let kinds = strategies.iter().flat_map(|row| [row.backend, row.store.into()]);
-    let kinds: Vec<&str> = kinds.map(Into::into).collect();
+    let strategies = settings::strategies(Strategy::is_safe_on_many)?;
     let machine = thread::available_parallelism()?.get();
     let cores = format!("0-{}", machine - 1);
     // Another process hosts the embedded servers, so that they do not count for this one.
-    let home = Locklab::start(&cores, &["--embed", &kinds.join(",")], &[])?;
+    let home = Locklab::host(&cores, &strategies)?;
     let servers = home.variables()?;
     let locklab = Locklab::start(&cores, &[], &servers)?;
     time::sleep(SETTLES).await;

@@ -1,6 +1,6 @@
 //! Formats measurements and the model's predictions as Markdown tables.
 
-use std::{fmt::Display, fs, iter, ops::RangeInclusive};
+use std::{env, fmt::Display, fs, iter, ops::RangeInclusive};
 
 use locklab_locks::error::Cause;
 use locklab_report::{Report, summary};
@@ -75,8 +75,12 @@ pub fn place(cores: impl Display) -> String {
     let processor = proc::processor().unwrap_or_else(|| "unknown processor".to_owned());
     let Report { timestamp, version, .. } = Report::new("scaling");
     let day = timestamp.split('T').next().unwrap_or_default();
+    // Cargo names the output folder after the profile.
+    let program = env::current_exe().unwrap_or_default();
+    let profile = program.parent().and_then(|folder| folder.file_name()).unwrap_or_default();
     format!(
-        "{day}: locklab {version} on {cores} cores ({processor}), with every server on this one machine."
+        "{day}: locklab {version} on {cores} cores ({processor}), built with Cargo's `{}` profile.",
+        profile.display()
     )
 }
 

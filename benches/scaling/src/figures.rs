@@ -1,0 +1,94 @@
+//! Formats results: two significant digits, the range of the rounds, and ranks that show ties.
+
+use locklab_shop::measure::sample::{median, quantile};
+
+/// Formats a non-negative number with two significant digits, such as `0.50`, `7.0` or `13,000`.
+pub fn figure(number: f64) -> String {
+    if !number.is_finite() {
+        return "–".to_owned();
+    }
+    let number = rounded(number);
+    if number < 10.0 {
+        let decimals = if number > 0.0 { 1.0 - number.log10().floor() } else { 0.0 };
+        return format!("{number:.*}", decimals as usize);
+    }
+    let mut digits = format!("{number:.0}");
+    for place in (1..digits.len()).rev().skip(2).step_by(3) {
+        digits.insert(place, ',');
+    }
+    digits
+}
+
+fn rounded(number: f64) -> f64 {
+    format!("{number:.1e}").parse().unwrap_or(number)
+}
+
+/// The least and the greatest sample, rounded as they are printed.
+fn range(samples: &[f64]) -> [f64; 2] {
+    [0.0, 1.0].map(|part| rounded(quantile(samples, part)))
+}
+
+/// Formats the median with its range, such as `590 (570–620)`.
+pub fn spread(samples: &[f64]) -> String {
+    let [least, most] = range(samples).map(figure);
+    format!("{} ({least}–{most})", figure(median(samples)))
+}
+
+/// The places that `own` may take among `all`, which include it. The greatest is first, and
+/// samples whose printed ranges overlap are tied.
+pub fn rank(own: &[f64], all: &[&[f64]]) -> String {
+    let [least, most] = range(own);
+    let best = 1 + all.iter().filter(|other| range(other)[0] > most).count();
+    let worst = all.len() - all.iter().filter(|other| range(other)[1] < least).count();
+    if best == worst { best.to_string() } else { format!("{best}–{worst}") }
+}
+
+/// A Markdown table.
+pub fn table(heads: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
+    let mut table = format!("| {} |\n|{}\n", heads.join(" | "), "---|".repeat(heads.len()));
+    for row in rows {
+        table += &format!("| {} |\n", row.join(" | "));
+    }
+    table
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn figures_have_two_significant_digits() {
+        for (number, printed) in [
+            (0.0, "0"),
+            (0.0456, "0.046"),
+            (0.1, "0.10"),
+            (0.499, "0.50"),
+            (0.996, "1.0"),
+            (7.0, "7.0"),
+            (9.96, "10"),
+            (586.0, "590"),
+            (996.0, "1,000"),
+            (12_568.0, "13,000"),
+            (123_456.0, "120,000"),
+            (1_234_567.0, "1,200,000"),
+            (f64::NAN, "–"),
+        ] {
+            assert_eq!(figure(number), printed);
+        }
+        assert_eq!(spread(&[615.0, 566.0, 590.0, 621.0, 580.0]), "590 (570–620)");
+    }
+
+    #[test]
+    fn overlapping_ranges_are_tied() {
+        // The last two differ only in digits that are not printed.
+        let all: [&[f64]; 6] = [
+            &[900.0, 990.0],
+            &[700.0, 800.0],
+            &[600.0, 750.0],
+            &[500.0, 650.0],
+            &[101.0, 102.0],
+            &[103.0, 104.0],
+        ];
+        assert_eq!(all.map(|own| rank(own, &all)), ["1", "2–3", "2–4", "3–4", "5–6", "5–6"]);
+    }
+}

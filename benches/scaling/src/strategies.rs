@@ -1,0 +1,119 @@
+//! Compares the throughput and latency of all strategies, uncontended and on a hot key.
+//!
+//! Usage: `scaling strategies [PAGE]`. Prints tables, and writes them into that page. It measures
+//! STRATEGIES (default: all) for a total of MINUTES (default 5), in ROUNDS (default 5).
+
+use locklab_locks::error::Cause;
+use locklab_shop::{measure::sample::median, strategy::Strategy};
+use tokio::time::Duration;
+
+use crate::{
+    figures::{figure, rank, spread, table},
+    relay, round_trips,
+    servers::{self, Locklab},
+    settings, tables,
+    workload::{Load, Workload, interleave},
+};
+
+/// A workload that every strategy is measured with.
+struct Case {
+    label: &'static str,
+    load: Load,
+    /// Whether the backends are behind added network latency.
+    is_away: bool,
+    /// Its share of the time.
+    share: f64,
+}
+
+const UNCONTENDED: usize = 0;
+const ALONE: usize = 1;
+const HOT: usize = 2;
+const HOT_AWAY: usize = 3;
+
+const CASES: [Case; 4] = [
+    Case { label: "many", load: Load { clients: 32, products: 32 }, is_away: false, share: 0.35 },
+    Case { label: "alone", load: Load { clients: 1, products: 1 }, is_away: false, share: 0.2 },
+    Case { label: "hot", load: Load { clients: 8, products: 1 }, is_away: false, share: 0.3 },
+    Case { label: "away", load: Load { clients: 8, products: 1 }, is_away: true, share: 0.15 },
+];
+
+struct Results {
+    row: &'static Strategy,
+    round_trips: u32,
+    /// In the order of [`CASES`].
+    workloads: Vec<Workload>,
+}
+
+pub async fn run(page: Option<&str>) -> Result<(), Cause> {
+    let (strategies, rounds) = (settings::strategies(|_| true)?, settings::rounds(5)?);
+    let total = Duration::try_from_secs_f64(settings::number("MINUTES", 5.0)? * 60.0)?;
+    let each = total / rounds / u32::try_from(strategies.len())?;
+    let mut all = Vec::new();
+    for &row in &strategies {
+        all.push(Results { row, round_trips: round_trips::actual(row)?, workloads: Vec::new() });
+    }
+    let machine = servers::cores()?;
+    servers::stay_on_last(machine)?;
+    eprintln!("Starting the backends, and warming up every strategy…");
+    let home = Locklab::host(&(machine - 1).to_string(), &strategies)?;
+    let mut backends = home.variables()?;
+    // A busy core must not make Redlock's nodes look down.
+    let arguments = ["--redlock-timeout", "500ms"];
+    let near = Locklab::start("0", &arguments, &backends)?;
+    for (_, urls) in &mut backends {
+        *urls = relay::farther(urls)?;
+    }
+    let away = Locklab::start("0", &arguments, &backends)?;
+    for Results { row, workloads, .. } in &mut all {
+        for Case { label, load, is_away, .. } in CASES {
+            let server = if is_away { &away } else { &near };
+            workloads.push(Workload::prepare(server.target(), row, label, load).await?);
+        }
+    }
+    let durations = CASES.map(|case| each.mul_f64(case.share));
+    let workloads = all.iter_mut().flat_map(|it| it.workloads.iter_mut().zip(durations));
+    interleave(workloads.collect(), rounds).await?;
+
+    let about = format!(
+        "{} Throughput is the median (min–max) of {rounds} interleaved rounds.\n",
+        tables::place(machine)
+    );
+    let blocks = [("run", about), ("uncontended", uncontended(&all)), ("hot key", hot_key(&all))];
+    tables::publish(&blocks, &blocks, page)
+}
+
+fn uncontended(all: &[Results]) -> String {
+    let heads = ["p50, ms", "p99, ms", "round trips", "protocol minimum"];
+    ranking(all, UNCONTENDED, &heads, |it| {
+        let latencies = [0.5, 0.99].map(|part| figure(it.workloads[ALONE].latency(part)));
+        let counts = [it.round_trips, round_trips::needed(it.row)].map(|it| it.to_string());
+        [latencies, counts].concat()
+    })
+}
+
+fn hot_key(all: &[Results]) -> String {
+    let away = format!("purchases/s at +{} ms", relay::AWAY.as_millis());
+    ranking(all, HOT, &["p50, ms", "p99, ms", &away], |it| {
+        let [p50, p99] = [0.5, 0.99].map(|part| figure(it.workloads[HOT].latency(part)));
+        vec![p50, p99, figure(median(&it.workloads[HOT_AWAY].throughput))]
+    })
+}
+
+/// A table of the strategies by their throughput in one case, followed by further columns.
+fn ranking(
+    all: &[Results],
+    case: usize,
+    heads: &[&str],
+    cells: impl Fn(&Results) -> Vec<String>,
+) -> String {
+    let mut sorted: Vec<(&Results, &[f64])> =
+        all.iter().map(|it| (it, it.workloads[case].throughput.as_slice())).collect();
+    sorted.sort_by(|(_, one), (_, other)| median(other).total_cmp(&median(one)));
+    let samples: Vec<&[f64]> = sorted.iter().map(|(_, samples)| *samples).collect();
+    let rows = sorted.iter().map(|(it, own)| {
+        let mark = if it.row.is_safe_on_many() { "" } else { "†" };
+        let name = format!("`{}`{mark}", it.row.name);
+        [vec![name, rank(own, &samples), spread(own)], cells(it)].concat()
+    });
+    table(&[&["strategy", "rank", "purchases/s"], heads].concat(), rows)
+}

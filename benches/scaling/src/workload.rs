@@ -1,0 +1,153 @@
+//! A closed-loop workload on one server, and its results over several rounds.
+
+use std::net::SocketAddr;
+
+use futures_util::{StreamExt, TryStreamExt, stream};
+use locklab_locks::error::Cause;
+use locklab_shop::{
+    measure::{proc, sample::quantile},
+    strategy::Strategy,
+};
+use nix::unistd::Pid;
+use tokio::time::{self, Duration, Instant};
+
+use crate::{
+    buyers::{Crowd, Did},
+    measured::{patience, reset},
+};
+
+/// How long a backend may take to become available.
+const STARTUP: Duration = Duration::from_secs(60);
+/// An unrecorded run that fills pools and statement caches.
+const WARM_UP: Duration = Duration::from_millis(200);
+/// A pause after each sample, for background work such as writing the history.
+const COOL_DOWN: Duration = Duration::from_millis(50);
+/// How long the requests in flight may take at the end of a sample.
+const DRAIN: Duration = Duration::from_secs(60);
+/// A rejected request is cheaper than a sale, so a sample with a lower share of sales is invalid.
+const SALES_MIN: f64 = 0.95;
+/// How often a sample is attempted before the benchmark fails.
+const ATTEMPTS: u32 = 3;
+
+/// The shape of a workload. Requests do no simulated work.
+#[derive(Debug, Clone, Copy)]
+pub struct Load {
+    pub clients: usize,
+    /// Either one hot product, or at least one per client. Then no two clients share a product.
+    pub products: usize,
+}
+
+pub struct Workload {
+    /// Also the prefix of its products.
+    name: String,
+    address: SocketAddr,
+    server: Pid,
+    /// The requests that each client cycles through.
+    paths: Vec<Vec<String>>,
+    /// Sales per second, in each round.
+    pub throughput: Vec<f64>,
+    /// The server's CPU time per sale in each round, in µs.
+    pub cpu: Vec<f64>,
+    /// The latencies of all rounds, in seconds.
+    latencies: Vec<f64>,
+}
+
+impl Workload {
+    /// Stocks the products, and warms up until the server sells. `label` must be unique among the
+    /// workloads of a strategy.
+    pub async fn prepare(
+        (address, server): (SocketAddr, Pid),
+        row: &Strategy,
+        label: &str,
+        load: Load,
+    ) -> Result<Self, Cause> {
+        let name = format!("{}-{label}", row.name);
+        let products: Vec<String> = (0..load.products).map(|it| format!("{name}-{it}")).collect();
+        let retry = if load.products < load.clients { patience(row) } else { "retry=none" };
+        let path = |product: &String| {
+            let order = format!("lock={}&product={product}&delay=0&wait=30s", row.name);
+            format!("/purchase?{order}&max_retries=1000&{retry}")
+        };
+        let paths = (0..load.clients).map(|client| {
+            products.iter().skip(client % load.products).step_by(load.clients).map(path).collect()
+        });
+        let workload = Self {
+            name,
+            address,
+            server,
+            paths: paths.collect(),
+            throughput: Vec::new(),
+            cpu: Vec::new(),
+            latencies: Vec::new(),
+        };
+        let deadline = Instant::now() + STARTUP;
+        loop {
+            let warmed_up = async {
+                let resets = stream::iter(&products).map(|product| reset(address, row, product));
+                resets.buffer_unordered(8).try_collect::<()>().await?;
+                workload.run(WARM_UP).await.map(drop)
+            };
+            match warmed_up.await {
+                Ok(()) => break,
+                Err(error) if Instant::now() >= deadline => {
+                    return Err(format!("{}: {error}", workload.name).into());
+                }
+                Err(_) => time::sleep(WARM_UP).await,
+            }
+        }
+        Ok(workload)
+    }
+
+    /// Measures one round.
+    pub async fn sample(&mut self, during: Duration) -> Result<(), Cause> {
+        for _ in 0..ATTEMPTS {
+            match self.run(during).await {
+                Ok((did, cpu, crowd)) => {
+                    self.throughput.push(did.sold / did.seconds);
+                    self.cpu.push(cpu.as_secs_f64() * 1e6 / did.sold);
+                    self.latencies.extend(crowd.latencies());
+                    return Ok(());
+                }
+                Err(error) => eprintln!("{}: sample discarded: {error}", self.name),
+            }
+        }
+        Err(format!("{}: {ATTEMPTS} samples in a row were discarded", self.name).into())
+    }
+
+    /// A quantile of the latency over all rounds, in ms.
+    pub fn latency(&self, part: f64) -> f64 {
+        quantile(&self.latencies, part) * 1e3
+    }
+
+    /// Applies the load. Returns its totals, the server's CPU time, and the clients.
+    async fn run(&self, during: Duration) -> Result<(Did, Duration, Crowd), Cause> {
+        let cpu = || proc::cpu(self.server).ok_or("the server's CPU time is unknown");
+        let run = async {
+            let mut crowd = Crowd::cycling(self.address, &self.paths).await?;
+            let before = cpu()?;
+            let did = crowd.act(during).await?;
+            time::sleep(COOL_DOWN).await;
+            if did.sold < SALES_MIN * did.answers {
+                return Err(format!("only {} of {} requests sold", did.sold, did.answers).into());
+            }
+            Ok::<_, Cause>((did, cpu()?.saturating_sub(before), crowd))
+        };
+        time::timeout(during + DRAIN, run).await.map_err(|_| "a request timed out")?
+    }
+}
+
+/// Samples every workload once per round, each for its duration. Successive rounds run in opposite
+/// orders, so that drift favours none.
+pub async fn interleave(
+    mut workloads: Vec<(&mut Workload, Duration)>,
+    rounds: u32,
+) -> Result<(), Cause> {
+    for round in 1..=rounds {
+        eprintln!("[{round}/{rounds}] Measuring {} workloads…", workloads.len());
+        for (workload, during) in &mut workloads {
+            workload.sample(*during).await?;
+        }
+        workloads.reverse();
+    }
+    Ok(())
+}
