@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, error::Error, fmt::Write};
 
 use locklab_locks::fault::Action;
-use locklab_report::timeline::from_history;
+use locklab_report::{Timeline, timeline::from_history};
 
 use crate::{
     schedule::{Case, Event, Plan},
@@ -43,7 +43,6 @@ pub fn tell(
 ) -> Result<String, Box<dyn Error>> {
     let plan = case.plan(seed).without(left_out);
     let seen = play(case, &plan, seed, mistake, false)?;
-    let recorded = play(case, &plan, seed, mistake, true)?;
     let verdict = if seen.findings.is_empty() { "PASS" } else { "FAIL" };
     let mut story = format!("{verdict}: {case}, seed {seed}\n\n");
     match &seen.findings[..] {
@@ -57,18 +56,34 @@ pub fn tell(
     for (at_ms, what) in happened {
         writeln!(story, "  {at_ms:>6} ms  {what}")?;
     }
-    // A reset waits for records. If that changes what happens, there is no picture of it.
-    if let Some((evidence, orders)) = recorded.record.filter(|_| recorded.events == seen.events) {
-        let name = |order: &str| {
-            let number = orders.iter().position(|it| it == order)?;
-            Some(format!("buyer {}", number + 1))
-        };
-        if let Some(timeline) = from_history::timeline(&evidence.tally, &evidence.history, name) {
-            write!(story, "\n  {}:\n{timeline}", timeline.title)?;
-        }
+    if let Some(timeline) = timeline(case, seed, left_out, mistake)? {
+        write!(story, "\n  {}:\n{timeline}", timeline.title)?;
     }
     write!(story, "\n\n  To replay: {}\n", command(case, seed, left_out))?;
     Ok(story)
+}
+
+/// Returns the lock timeline of a seed. `None` if no buyer has a lane, or if recording changes what
+/// happens, as it can because a reset waits for records.
+///
+/// # Errors
+/// The simulation could not be set up.
+pub fn timeline(
+    case: &Case,
+    seed: u64,
+    left_out: &BTreeSet<usize>,
+    mistake: Option<Mistake>,
+) -> Result<Option<Timeline>, Box<dyn Error>> {
+    let plan = case.plan(seed).without(left_out);
+    let seen = play(case, &plan, seed, mistake, false)?;
+    let recorded = play(case, &plan, seed, mistake, true)?;
+    let record = recorded.record.filter(|_| recorded.events == seen.events);
+    Ok(record.and_then(|(evidence, orders)| {
+        from_history::timeline(&evidence.tally, &evidence.history, |order| {
+            let number = orders.iter().position(|it| it == order)?;
+            Some(format!("buyer {}", number + 1))
+        })
+    }))
 }
 
 /// Describes each buyer's arrival, behavior and outcome.

@@ -5,8 +5,12 @@
 use std::{borrow::Cow, collections::BTreeMap, fmt::Write, fs, process::Output};
 
 use futures_util::{StreamExt, stream};
+use locklab_report::html;
 use locklab_shop::strategy::StrategyId;
-use locklab_simulator::schedule::{Case, FaultKind};
+use locklab_simulator::{
+    explain::{shrink, timeline},
+    schedule::{Case, FaultKind},
+};
 
 use crate::support::{
     binary::{command, command_of, measured},
@@ -122,7 +126,7 @@ fn first_chart(report: &str) -> String {
         rest.split('"').next().unwrap().parse().unwrap()
     };
     let (width, height) = (size("width") + 24, size("height") + 24);
-    let (tokens, _) = locklab_report::html::STYLE.split_once("\n\n").unwrap();
+    let (tokens, _) = html::STYLE.split_once("\n\n").unwrap();
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\" \
          viewBox=\"-12 -12 {width} {height}\">\n<style>{tokens}</style>\n\
@@ -332,14 +336,18 @@ async fn charge_is_demonstrated() {
     demonstrate("charge").await;
 }
 
-/// The picture of the README: a race, as its page shows it when it is over.
+/// The picture of the README: the first page, with its example race.
 #[tokio::test]
 async fn screens() {
     if std::env::var(WRITE).is_ok() {
         let (server, browser) = (Server::start(&[]), Browser::start().await);
-        let race = format!("/{}", server.post("/races?seed=7").await.header("location"));
-        until("the race has ended", async || server.get(&race).await.json["ended"] == true).await;
-        browser.shoot(&format!("{}{race}", server.url), 800, "race").await;
+        // The race starts with the first request for the page.
+        until("the first page shows its race", async || {
+            let page = server.request(reqwest::Method::GET, "/").header("accept", "text/html");
+            page.send().await.unwrap().text().await.unwrap().contains("race-summary")
+        })
+        .await;
+        browser.shoot(&server.url, 776, "race").await;
     }
     let picture = fs::read(format!("{DOCS}/images/race.png")).expect("make docs draws it");
     assert!(picture.starts_with(b"\x89PNG\r\n\x1a\n"));
@@ -351,11 +359,26 @@ fn simulation_seed_reproduces_the_manuals_output() {
     let (strategy, troubles) = (StrategyId::Safe, Cow::Borrowed(&[FaultKind::Pauses][..]));
     let case = Case { strategy, troubles, processes: 2, is_hasty: false };
     let told = locklab_simulator::explain(&case, 1, None).unwrap();
-    let (story, _) = told.split_once("  To replay").unwrap();
+    let (story, _) = told.split_once("  Lock timeline:").unwrap();
     let lines = story.trim_end().lines().map(|line| line.strip_prefix("  ").unwrap_or(line));
     let story = lines.collect::<Vec<_>>().join("\n");
     let page = fs::read_to_string("docs/simulation.md").unwrap();
     assert!(page.contains(&format!("```\n{story}\n```")), "{story}");
+
+    let timeline = timeline(&case, 1, &shrink(&case, 1, None).unwrap(), None).unwrap().unwrap();
+    let chart = first_chart(&html::timeline(&timeline, 556).into_string());
+    let image = format!("{DOCS}/images/simulation.svg");
+    if std::env::var(WRITE).is_ok() {
+        fs::write(&image, &chart).unwrap();
+    }
+    // Recorded times differ by microseconds between runs, so only the labels are compared.
+    let labels = |chart: &str| -> Vec<String> {
+        let texts = chart.split("<text ").skip(1);
+        texts.map(|text| text.split(['>', '<']).nth(1).unwrap().to_owned()).collect()
+    };
+    let (old, new) = (labels(&fs::read_to_string(&image).unwrap()), labels(&chart));
+    assert!(new.iter().any(|label| label == "TTL expires"), "{new:?}");
+    assert_eq!(old, new, "{image} is out of date; run `make docs`");
 }
 
 /// Every page that shows a command of `locklab` and what it prints is one of those above.
