@@ -9,6 +9,7 @@
 use std::{
     collections::VecDeque,
     io::ErrorKind,
+    pin::pin,
     sync::{Arc, Weak},
 };
 
@@ -73,7 +74,7 @@ struct State {
     waiters: VecDeque<oneshot::Sender<Result<Link, sqlx::Error>>>,
     /// Connections that are idle, in use, or in their handshake.
     slots: usize,
-    /// Connect tasks, including those that are backing off.
+    /// Connect tasks that are not overdue, including those that are backing off.
     connecting: usize,
     /// Consecutive failed handshakes.
     failures: u32,
@@ -235,11 +236,22 @@ impl Shared {
     /// Opens a connection for the pool, even if the caller that needed it gives up meanwhile.
     async fn connect(self: Arc<Self>, slot: Slot, epoch: CancellationToken) {
         let handshake = time::timeout(self.timeout.max(HANDSHAKE_TIMEOUT), self.handshake());
-        let connected = epoch.run_until_cancelled(handshake).await;
+        let epoch_of_link = epoch.clone();
+        let mut handshake = pin!(epoch.run_until_cancelled(handshake));
+        let in_time = time::timeout(self.timeout, &mut handshake).await;
+        let is_overdue = in_time.is_err();
+        let connected = match in_time {
+            Ok(connected) => connected,
+            // It may hang at one bad backend of a load balancer, so it must not block others.
+            Err(_) => {
+                self.end_connecting();
+                handshake.await
+            }
+        };
         match connected {
             Some(Ok(Ok(connection))) => {
                 self.state.lock().failures = 0;
-                let (opened, replied) = (Instant::now(), Instant::now());
+                let (opened, replied, epoch) = (Instant::now(), Instant::now(), epoch_of_link);
                 self.offer(Link { connection, replied, is_suspect: false, opened, epoch, slot });
             }
             Some(Ok(Err(error))) => {
@@ -254,6 +266,12 @@ impl Shared {
             // Waiters have deadlines of their own.
             Some(Err(_)) | None => drop(slot),
         }
+        if !is_overdue {
+            self.end_connecting();
+        }
+    }
+
+    fn end_connecting(self: &Arc<Self>) {
         self.state.lock().connecting -= 1;
         self.grow();
     }
