@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use futures_util::future::join_all;
 use locklab_locks::clients::{metrics::Op, sql::SqlClient};
-use tokio::time::{Duration, Instant};
+use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     locklab_server::until,
@@ -46,6 +46,46 @@ async fn handshakes_are_limited_and_outlive_their_callers() {
     proxy.hold_at(STARTUP);
     until("all four connections are used", async || burst(&client).await == 4).await;
     assert!(proxy.clients() - before <= 8, "{} handshakes", proxy.clients() - before);
+}
+
+/// A client with a short timeout, behind a proxy, and the database.
+async fn impatient_client() -> (Database, Proxy, Arc<SqlClient>) {
+    let database = Database::Postgres(Postgres::shared().await);
+    let proxy = Proxy::start(database.address()).await;
+    let url = database.url().replace(database.address(), &proxy.address);
+    let client = client(&url, POOL_SIZE, Duration::from_secs(1)).await;
+    until("the database is up", async || client.health().is_up()).await;
+    (database, proxy, client)
+}
+
+#[tokio::test]
+async fn a_hung_handshake_does_not_block_the_next() {
+    let (_database, proxy, client) = impatient_client().await;
+    proxy.hold_at(STARTUP);
+    // The first handshake would be given up only after 10 s, when this caller has gone.
+    until("one caller causes a second handshake", async || {
+        let before = proxy.clients();
+        assert!(client.session(Instant::now() + Duration::from_secs(2)).await.is_err());
+        proxy.clients() - before >= 2
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_wait_for_a_row_ends_when_the_database_vanishes() {
+    let (_database, proxy, client) = impatient_client().await;
+    let mut session = None;
+    until("a connection is open", async || {
+        session = client.session_soon().await.ok();
+        session.is_some()
+    })
+    .await;
+    let mut session = session.unwrap();
+    proxy.hold_at("");
+    let hour = Duration::from_secs(3_600);
+    let read = session.rows_within::<(i32,)>(hour, Op::LockRow, "SELECT 1", &[]);
+    let error = time::timeout(TIMEOUT, read).await.expect("the wait ends").unwrap_err();
+    assert!(error.is_outage(), "{error}");
 }
 
 /// A recently used connection is not pinged, so the first statement after the server has ended all

@@ -352,7 +352,14 @@ impl Session {
         let reply = async move {
             let mut link = link.lock().await;
             let link = link.0.as_mut().ok_or(sqlx::Error::PoolClosed)?.link();
-            let reply = send(&mut link.connection).await;
+            let reply = tokio::select! {
+                biased;
+                reply = send(&mut link.connection) => reply,
+                // A wait for a row may be long, and looks the same if the server has vanished.
+                () = client.health.until(false), if matches!(op, Op::LockRow) => {
+                    Err(sqlx::Error::Io(std::io::Error::other(client_state.reason().to_string())))
+                }
+            };
             link.replied = Instant::now();
             reply
         };
