@@ -175,7 +175,7 @@ fn only_available_backends_fit() {
     let postgres = vec!["postgres-atomic", "postgres-row", "postgres-optimistic"];
     assert_eq!(fitting(&case), (postgres, vec![]));
     assert_eq!(rejection(&case, "layered"), "--have does not list redis.");
-    let unlisted = Case { servers: vec![Backend::Redis], ..case.clone() };
+    let unlisted = Case { servers: vec![Backend::Redis], ..case };
     assert_eq!(fitting(&unlisted).0[0], "postgres-atomic", "a row implies a database");
     let etcd = Case { servers: vec![Backend::Etcd], change: Change::Outside, ..case };
     assert_eq!(fitting(&etcd).1, ["etcd"]);
