@@ -204,7 +204,7 @@ async fn lock_and_row_share_one_wait_timeout() {
     let server = farm.server(&[]);
     reset(&server, 1).await;
     let () = farm.redis.send(&["SET", "lock:postgres/p", "somebody"]).await;
-    let path = buy("wait=60s&retry=fixed&max_retries=1000&fault=pause:60s@read");
+    let path = buy("wait=60s&retry=fixed&max_retries=1000&fault=pause:60s@work");
     // What its open transaction was told; nothing, if it has not come so far.
     let told = "SELECT coalesce(max(substring(query FROM 'lock_timeout\\D+([0-9]+)')::bigint), 0) \
                 FROM pg_stat_activity \
