@@ -265,8 +265,8 @@ async fn pages_aggregate_all_servers() {
         // Over a new connection, which leads to any of them.
         let page =
             reqwest::get(format!("{}/live", server.url)).await.unwrap().text().await.unwrap();
-        let sum: Vec<_> = cells(&page, "live-strategies", "purchases");
-        cells(&page, "live-servers", "purchases") == each && sum.len() == 1 && sum[0].1 == "6"
+        let sum: Vec<_> = cells(&page, "live-strategies", "Requests");
+        cells(&page, "live-servers", "Requests") == each && sum.len() == 1 && sum[0].1 == "6"
     })
     .await;
     let sold = "locklab_purchases_total{server=\"3\",lock=\"atomic\",outcome=\"sold\"} 3";
