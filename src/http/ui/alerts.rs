@@ -26,8 +26,8 @@ const FULL: f64 = 0.8;
 
 /// The alerts that this page evaluates, and their conditions.
 const CHECKS: [(&str, &str); 8] = [
-    ("Oversold", "a safe strategy oversells"),
-    ("LostUpdates", "a write overwrites a sale"),
+    ("Oversold", "a strategy that guarantees correctness oversells"),
+    ("LostUpdates", "a strategy that guarantees correctness overwrites a sale"),
     ("TtlViolations", "a lease expires mid-work"),
     ("HoldNearTtl", "hold times approach the TTL"),
     ("HighContention", "the lock is nearly always held"),
@@ -70,6 +70,11 @@ fn unexpected(problems: &[Alarm]) -> impl Iterator<Item = &Alarm> {
     problems.iter().filter(|it| it.severity != Severity::Expected)
 }
 
+/// The status if no alert is unexpected.
+fn all_clear(problems: &[Alarm]) -> &'static str {
+    if problems.is_empty() { "No problems" } else { "No unexpected problems" }
+}
+
 pub fn badge(problems: &[Alarm]) -> Badge {
     let is_critical = problems.iter().any(|it| it.severity == Severity::Critical);
     Badge { count: unexpected(problems).count(), is_critical }
@@ -82,7 +87,7 @@ pub fn summary(problems: &[Alarm]) -> Markup {
         (Some(first), count @ 1..) => {
             (label(first.severity).0, counted(count as u64, "problem", "problems"))
         }
-        _ => ("right", "No problems".to_owned()),
+        _ => ("right", all_clear(problems).to_owned()),
     };
     html! {
         p.status.(class) #live-status {
@@ -102,7 +107,7 @@ pub fn list(problems: &[Alarm]) -> Markup {
         div #problems {
             @if unexpected(problems).next().is_none() {
                 p.status.right {
-                    strong { "No problems" } " " span { "Every check below passes." }
+                    strong { (all_clear(problems)) } " " span { "Every check below passes." }
                 }
             }
             @if !problems.is_empty() {
@@ -120,6 +125,8 @@ pub fn list(problems: &[Alarm]) -> Markup {
                 }
             }
             p.note {
+                "These checks ignore purchases in " a href="/races" { "races" }
+                ", which cause failures on purpose. "
                 "Prometheus evaluates " a href="/docs/alerts.md" { "many more alerts" } "."
             }
         }

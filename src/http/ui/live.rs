@@ -15,7 +15,7 @@ use crate::http::{
         self, Page, alerts,
         live_data::{
             View,
-            alert_rules::Alarm,
+            alert_rules::{Alarm, Severity, alarms},
             scrape::{Buckets, Counts},
             time_series::{Happened, Past, SPAN},
         },
@@ -52,7 +52,8 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
     let whole = app.live.open(View::Live, draw).await;
     let main = html! {
         p.lead {
-            "The last five minutes of " (process_table::whose(&app.fleet)) ", updated every second."
+            "Up to five minutes of metrics from " (process_table::whose(&app.fleet))
+            ", updated every second."
         }
         div.live data-stream="/events?page=live" {
             // The stylesheet hides this panel once there is traffic.
@@ -68,6 +69,10 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
             }
             (whole)
         }
+        p.note {
+            "Some lessons, such as the pause and the crash, run buyers in child processes. Those \
+             purchases are not counted here, but " a href="/products" { "Products" } " audits them."
+        }
     };
     Page { is_pending: true, ..Page::new("/live", "Live", main) }
 }
@@ -75,10 +80,10 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
 /// The element id, title and description of each chart.
 const PICTURES: [(&str, &str, &str); 5] = [
     ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
-    ("live-oversold", "Units oversold", "Running total. It should stay at 0"),
+    ("live-oversold", "Units oversold", "Running total, including expected oversells"),
     ("live-contention", "Contention", "Attempts that found the lock held"),
     ("live-wait", "Lock wait", "Estimated p99"),
-    ("live-age", "TTL used at release", "Estimated p99. Above 100%, the lease expired"),
+    ("live-age", "TTL used at release", "Estimated p99. Leases expire at the dashed line"),
 ];
 
 /// The changing parts of the page, between their static headings.
@@ -94,7 +99,9 @@ fn whole(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
                 }
             }
             figure.panel.events {
-                figcaption { "Events " small { "Marked " (MARK) " in the charts" } }
+                figcaption {
+                    "Events " small { "Marked " (MARK) " in charts. A reset sets the stock" }
+                }
                 div tabindex="0" role="group" aria-label="Events" { (happened(past)) }
             }
         }
@@ -118,7 +125,7 @@ pub fn parts(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
     }
 }
 
-/// The tiles. Values that indicate a fault are red.
+/// The tiles. A fault is red if it raises an alert, and is otherwise marked as expected.
 fn now(past: &Past) -> Markup {
     let mut all = Counts::default();
     past.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
@@ -136,19 +143,27 @@ fn now(past: &Past) -> Markup {
         open.map(|(it, state)| format!("{it} {}", state.replace('_', " "))).collect();
     let closed = if open.is_empty() { "Closed".to_owned() } else { open.join(", ") };
     let rate = if rate < 1e3 { short(rate) } else { ui::grouped(rate) };
+    let active = alarms(past);
+    let fault = |name: &'static str, count: f64, alert: &str| {
+        let fires = active.iter().any(|it| it.alert == alert && it.severity != Severity::Expected);
+        (name, ui::grouped(count), !fires, count > 0.0 && !fires)
+    };
     let tiles = [
-        ("Throughput", format!("{rate}/s"), true),
-        ("Units oversold", ui::grouped(all.oversold), all.oversold == 0.0),
-        ("Lost updates", ui::grouped(all.lost_updates), all.lost_updates == 0.0),
-        ("TTL violations", ui::grouped(all.violations), all.violations == 0.0),
-        ("Retries", ui::grouped(all.retries), true),
-        ("Backends up", format!("{up} of {servers}"), up == servers),
-        ("Circuit breakers", closed, open.is_empty()),
+        ("Throughput", format!("{rate}/s"), true, false),
+        fault("Units oversold", all.oversold, "Oversold"),
+        fault("Lost updates", all.lost_updates, "LostUpdates"),
+        fault("TTL violations", all.violations, "TtlViolations"),
+        ("Retries", ui::grouped(all.retries), true, false),
+        ("Backends up", format!("{up} of {servers}"), up == servers, false),
+        ("Circuit breakers", closed, open.is_empty(), false),
     ];
     html! {
         dl.tiles #live-now {
-            @for (name, value, is_right) in &tiles {
-                div class=[(!is_right).then_some("wrong")] { dt { (name) } dd { (value) } }
+            @for (name, value, is_right, is_expected) in &tiles {
+                div class=[(!is_right).then_some("wrong")] {
+                    dt { (name) } dd { (value) }
+                    @if *is_expected { " " dd.expected { "expected" } }
+                }
             }
         }
     }
@@ -369,6 +384,22 @@ mod tests {
         }
         let now = now(&past).into_string();
         assert!(now.contains("0.333/s"), "one purchase in three seconds: {now}");
+    }
+
+    #[test]
+    fn only_unexpected_oversells_are_red() {
+        for (id, is_expected) in [(StrategyId::None, true), (StrategyId::Safe, false)] {
+            let (mut past, start) = (Past::default(), Instant::now());
+            for second in 0..=1_u32 {
+                let mut reading = Reading::default();
+                reading.strategies[id].purchases[Outcome::Sold] = f64::from(second);
+                reading.strategies[id].oversold = f64::from(second);
+                past.add(start + Duration::from_secs(second.into()), reading, BTreeMap::new());
+            }
+            let tiles = now(&past).into_string();
+            assert_eq!(tiles.contains(">expected<"), is_expected, "{tiles}");
+            assert_eq!(tiles.contains("wrong"), !is_expected, "{tiles}");
+        }
     }
 
     #[test]
