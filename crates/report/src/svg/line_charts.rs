@@ -167,6 +167,10 @@ pub fn course(course: &TimeSeries, across: i32) -> Markup {
             (text("No data", ((left + right) / 2, bottom / 2), "middle", &label))
         } @else if let Some(limit) = limit {
             (line(&ends(*limit), RED, 1, Some("6 4")))
+            @let words = with_unit(&short(*limit), unit);
+            @let y = chart.y.at(*limit);
+            @let y = y + if y < bottom / 2 { 9 } else { -9 };
+            (text(&words, (left + 2, y), "start", &label))
         }
         @for (at, line) in lines {
             @let stroke = stroke_of(*at, &line.name);
@@ -206,9 +210,13 @@ fn value_ticks(scale: &Scale, unit: &str, is_whole: bool) -> Vec<(f64, String)> 
     let mut ticks = scale.ticks();
     ticks.retain(|(value, _)| !is_whole || value.fract() == 0.0);
     let stride = ticks.len().div_ceil(5).max(1);
-    let space = if matches!(unit, "" | "%") { "" } else { " " };
     let ticks = ticks.into_iter().step_by(stride);
-    ticks.map(|(value, label)| (value, format!("{label}{space}{unit}"))).collect()
+    ticks.map(|(value, label)| (value, with_unit(&label, unit))).collect()
+}
+
+fn with_unit(number: &str, unit: &str) -> String {
+    let space = if matches!(unit, "" | "%") { "" } else { " " };
+    format!("{number}{space}{unit}")
 }
 
 /// The labels of a time axis of this length in pixels, from now backwards.
@@ -218,7 +226,7 @@ fn time_ticks(seconds: f64, pixels: i32) -> impl Iterator<Item = (f64, String)> 
         let ago = seconds * f64::from(fifths) / 5.0;
         let label = match fifths {
             0 => "now".to_owned(),
-            _ if ago % 60.0 == 0.0 => format!("−{} min", ago / 60.0),
+            _ if seconds % 300.0 == 0.0 => format!("−{} min", ago / 60.0),
             _ => format!("−{} s", short(ago)),
         };
         (-ago, label)
