@@ -97,6 +97,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             let took = entries.map(|entry| entry.duration_ms).collect();
             let lesson = match EndsWait::of(lock) {
                 EndsWait::Lease if !args.mitigate => "deadlocked, and finished after {}",
+                EndsWait::Nothing => "no deadlock, finished in {}",
                 _ => "no lasting deadlock, finished in {}",
             };
             part.waited("purchase latency, including timeouts", lesson, took);

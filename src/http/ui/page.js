@@ -200,10 +200,11 @@ const play = (root, logs) => {
       shown.classList.toggle('wrong', sold > Number(count.dataset.stock));
     });
     root.toggleAttribute('data-plays', part < 1);
-    const ms = (part * lasts / 1e6).toFixed(1);
+    const ms = Number((part * lasts / 1e6).toPrecision(3));
+    const time = ms < 1000 ? `${ms} ms` : `${ms / 1000} s`;
     told.textContent = part < 1
-      ? `${ms} ms: ${lastBefore(part * lasts)?.what ?? 'waiting for the first event'}`
-      : `It took ${ms} ms. The replay takes ${PLAYS_MS / 1000} s.`;
+      ? `${time}: ${lastBefore(part * lasts)?.what ?? 'waiting for the first event'}`
+      : `It took ${time}. The replay takes ${PLAYS_MS / 1000} s.`;
     slider.setAttribute('aria-valuetext', told.textContent);
   };
 

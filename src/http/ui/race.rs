@@ -156,7 +156,7 @@ pub fn progress(what: &str, tally: Option<&Tally>, here: Option<(u32, u32)>) -> 
                     div { dt { "waiting for the lock" } dd { (waiting) } }
                     div { dt { "between read and write" } dd { (inside) } }
                 }
-                div { dt { "sold, stock " (initial) } dd { (sold) } }
+                div { dt { "sold of " (initial) } dd { (sold) } }
             }
         }
     }

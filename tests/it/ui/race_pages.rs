@@ -63,8 +63,8 @@ async fn race_page_shows_an_oversell() {
     until("it has played", async || told().await.starts_with("It took ")).await;
     let counted = "return [...document.querySelectorAll('.count')].map(it => it.textContent)";
     let counted = browser.eval(counted).await;
-    assert!(counted[0].as_str().unwrap().ends_with(" sold, stock 3"), "{counted}");
-    assert_eq!(counted[1], "3 sold, stock 3");
+    assert!(counted[0].as_str().unwrap().ends_with(" sold of 3"), "{counted}");
+    assert_eq!(counted[1], "3 sold of 3");
     let play = page.find(By::Css(".player button")).await.unwrap();
     let stands_still = async || play.text().await.unwrap() == "Play";
     until("it plays again", async || {

@@ -125,7 +125,7 @@ impl<'a> Raced<'a> {
     fn heading(&self) -> Markup {
         let name = self.strategy.row().name;
         let title = commands::of(self.strategy).title;
-        html! { (title) " " code.strategy data-strategy=(name) { (name) } }
+        html! { (title) " " code.strategy data-strategy=(name) { "lock=" (name) } }
     }
 
     fn card(&self, lasts_ns: u64, view: View) -> Markup {
@@ -213,7 +213,7 @@ impl<'a> Raced<'a> {
         html! {
             span.count data-sold-ns=(after_ns) data-stock=(run.initial_stock) {
                 strong class=[run.oversold.then_some("wrong")] { (run.sold) }
-                " sold, stock " (run.initial_stock)
+                " sold of " (run.initial_stock)
             }
         }
     }

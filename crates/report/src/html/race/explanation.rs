@@ -82,8 +82,9 @@ fn success(raced: &Raced<'_>) -> &'static str {
         };
     }
     if raced.scenario == "deadlock" && has(raced, EXPIRY) {
-        return "Each buyer held one lock and waited for another, until a TTL expired. Acquiring \
-                locks in sorted order prevents this.";
+        return "Each buyer held one lock and waited for another, until a TTL expired. A buyer \
+                whose lock expires starts over after a random backoff of up to one TTL. \
+                Acquiring locks in sorted order prevents this.";
     }
     if raced.gave_up() > 0 {
         return "Buyers found the lock held and gave up, so some stock was left unsold.";
