@@ -130,6 +130,8 @@ struct Judged {
     did: Option<LockOutcome>,
     /// Whether the store may have lost sales, so that it cannot rule out an oversell.
     may_lack_sales: bool,
+    /// The strategy of the latest recorded purchase, which another process may have made.
+    last_lock: Option<String>,
 }
 
 impl Judged {
@@ -139,7 +141,8 @@ impl Judged {
         let refused = EventKind::Fail { outcome: Outcome::Fenced };
         let mut events = history.iter().flat_map(|record| &record.events);
         let did = LockOutcome::of(tally, verdict.ok, events.any(|event| event.kind == refused));
-        Self { tally: *tally, verdict, did, may_lack_sales: *is_replaced }
+        let last_lock = history.last().map(|record| String::from(&*record.lock));
+        Self { tally: *tally, verdict, did, may_lack_sales: *is_replaced, last_lock }
     }
 
     /// The result: green if correct, red if not, and uncoloured if unknown.
@@ -157,12 +160,14 @@ impl Judged {
 }
 
 fn row(RecentProduct { product, at, strategy }: &RecentProduct, found: Option<&Judged>) -> Markup {
+    let recorded = found.and_then(|judged| judged.last_lock.as_deref());
+    let lock = strategy.map(|id| id.row().name).or(recorded);
     html! {
         tr {
             th scope="row" {
                 a href={ "/products" (query_of(product, *strategy)) } {
                     @if let Some(origin) = origin(&product.to_string()) {
-                        (origin) " " small { (product) }
+                        (product) " " small { (origin) }
                     } @else { (product) }
                 }
             }
@@ -180,7 +185,7 @@ fn row(RecentProduct { product, at, strategy }: &RecentProduct, found: Option<&J
                 }
             }
             td data-head=(HEADS[2]) {
-                @if let Some(id) = strategy { (ui::strategy_name(id.row().name)) } @else { "–" }
+                @if let Some(name) = lock { (ui::strategy_name(name)) } @else { "–" }
             }
             td data-head=(HEADS[3]) { (ago(at.elapsed())) }
         }
