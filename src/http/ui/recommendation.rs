@@ -35,12 +35,14 @@ use locklab_shop::strategy::StrategyId;
     ))
 )]
 pub async fn which(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Page {
-    let decision = Decision::from_query(&pairs(query.unwrap_or_default().as_bytes()));
+    let query = pairs(query.unwrap_or_default().as_bytes());
+    let decision = Decision::from_query(&query);
     let main = html! {
         div.which {
             div.questions {
                 @for (question, chosen) in &decision.steps {
                     (choices(&decision, question, chosen))
+                    (unknown_answer(&query, question, chosen))
                 }
                 (inputs(&decision))
             }
@@ -73,6 +75,18 @@ fn choices(decision: &Decision, question: &Question, chosen: &Answer) -> Markup 
                     aria-current=[(answer.value == chosen.value).then_some("true")] {
                     (answer.label)
                 }
+            }
+        }
+    }
+}
+
+/// Says so if the query's answer was replaced by the default. Old links must still open.
+fn unknown_answer(query: &[(String, String)], question: &Question, chosen: &Answer) -> Markup {
+    let given = query.iter().find(|(name, _)| name == question.name);
+    html! {
+        @if let Some((name, value)) = given.filter(|(_, value)| value != chosen.value) {
+            p.wrong role="alert" {
+                "Unknown answer " code { (name) "=" (value) } ". Using " code { (chosen.value) } "."
             }
         }
     }
@@ -140,10 +154,11 @@ fn cost(measured: &Measured) -> Markup {
         dl.cost {
             div { dt { "Throughput, hot key" } dd { (measured.of_one) small { " /s" } } }
             div { dt { "Throughput, uncontended" } dd { (measured.of_many) small { " /s" } } }
-            div { dt { "Latency" } dd { (measured.alone_ms) small { " ms" } } }
+            div { dt { "Latency, p50" } dd { (measured.alone_ms) small { " ms" } } }
         }
         small.seen {
-            "With no work. Measured " (measured.place) ". "
+            "Latency is for a single client. Application work is not included. Measured "
+            (measured.place) ". "
             a href="/docs/benchmarks.md" { "Benchmarks" }
         }
     }
@@ -163,7 +178,7 @@ fn race(app: &App, strategy: Option<StrategyId>) -> Markup {
             },
             None => a.button href={ "/?lock=none&lock=" (row.name) } { "Race it against no lock" },
             Some(reason) => details.others {
-                summary { "How to race it here" }
+                summary { "Enable this strategy to race it" }
                 p { (flags(&reason)) }
             },
         }
@@ -180,8 +195,8 @@ fn workers(advice: &Advice) -> Markup {
             h2 { (title) }
             p {
                 a href="/docs/check.md" { "Check your own lock" } " with " code { "locklab check" }
-                ", or copy one of these. Each passes all six mistake trials. Replace its two HTTP \
-                 calls with your work."
+                ", or copy one of these. Each passes the tests for six common locking mistakes. \
+                 Replace the two HTTP calls, which read and write the stock, with your own work."
             }
             @for (language, source) in EXAMPLES {
                 details.others {

@@ -73,14 +73,16 @@ fn group(row: &Strategy) -> &'static str {
 pub fn page(backends: &Backends, wants_token: bool) -> Page {
     let main = html! {
         p.lead {
-            "A strategy is a way to prevent overselling, selected with " code { "lock=" } ". Most \
-             people need one of these five: use the first that fits, or "
+            "A strategy is a way to prevent overselling. Each request names one, as in "
+            code { "/purchase?lock=fenced" }
+            ". Most people need one of these five: use the first that fits, or "
             a href="/which" { "answer a few questions" } "."
         }
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
         @if let Some(measured) = docs::measured(StrategyId::Safe.row().name) {
             p.note {
-                "Throughput is purchases per second with no work, on one hot key or uncontended. "
+                "Throughput is purchases per second, on one hot key or uncontended. Latency is for \
+                 a single client. Neither includes application work. "
                 a href="/docs/benchmarks.md" { "Benchmarks" } " from " (measured.place) "."
             }
         }
@@ -100,7 +102,7 @@ pub fn page(backends: &Backends, wants_token: bool) -> Page {
     Page::new("/strategies", "Strategies", main)
 }
 
-const COSTS: [&str; 3] = ["Hot key", "Uncontended", "Latency"];
+const COSTS: [&str; 3] = ["Hot key", "Uncontended", "p50 latency"];
 
 /// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
 fn costs(row: &Strategy) -> Option<[String; 3]> {

@@ -42,6 +42,7 @@ async fn advice_uses_the_given_figures() {
         ("between=logic&work=1ms&buyers=1", "at most 1000 sales a second per product."),
         ("between=logic&work=300&buyers=200", "too slow for a hot product"),
         ("between=undo&work=soon", "Invalid value: expected a number with a unit"),
+        ("between=payment", "Unknown answer between=payment. Using nothing."),
         ("between=undo&buyers=0", "Invalid value: expected a whole number from 1"),
         ("stock=job&duplicate=harmless&worst=10m", "Recommendation watchdog"),
     ] {
