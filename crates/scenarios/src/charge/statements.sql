@@ -7,7 +7,7 @@ CREATE TABLE reservation (
 
 -- Reserve
 BEGIN;
-INSERT INTO reservation (id, product, ends)                  -- duplicate key: ROLLBACK, reserved
+INSERT INTO reservation (id, product, ends)         -- duplicate key: ROLLBACK, already reserved
 VALUES (:id, :product, CURRENT_TIMESTAMP + INTERVAL '10' MINUTE);
 UPDATE stock SET units = units - 1                           -- no row: ROLLBACK, sold out
 WHERE product = :product AND units >= 1;
