@@ -176,7 +176,7 @@ fn judge(
     part.check(fate.claim(), seen, is_so);
     if lock.row().has_lock() && fate != LateWrite::Harmless {
         let beliefs = recorded.verdict.overlaps.beliefs;
-        let claim = "two buyers assume they hold the lock at once, which no lock can prevent";
-        part.check(claim, format!("overlapping pairs of holders: {beliefs}"), beliefs > 0);
+        let claim = "the lock expires during the pause, so two buyers both think they hold it";
+        part.check(claim, format!("times this happened: {beliefs}"), beliefs > 0);
     }
 }

@@ -331,7 +331,7 @@ fn strategies(past: &Past) -> Markup {
                 }
                 p.note {
                     "Wait is the time to acquire the lock, and hold is the time until its release. \
-                     Means are exact. Each p99 is the bound of a histogram bucket."
+                     Means are exact. Each p99 is rounded up to a histogram bucket."
                 }
             }
         }
