@@ -71,7 +71,7 @@ fn invalid_flags_name_what_is_valid() {
         (&["check", "--example", "go"], "php, python, node, sh"),
         (&["check", "--only", "races", "--", "true"], "late-release"),
         (&["check", "--require", "race", "--", "true"], "lost-reply, slow"),
-        (&["check", "--ttl", "2", "--", "true"], "500 ms to 60 s, with a unit"),
+        (&["check", "--ttl", "2", "--", "true"], "from 500 ms to 60 s, such as 5s"),
         (&["check", "--jobs", "0", "--", "true"], "1..=64"),
     ] {
         let error = refused(flags);

@@ -42,7 +42,8 @@ pub struct CheckArgs {
     #[arg(value_parser = EXAMPLES.map(|(name, _)| name))]
     example: Option<String>,
 
-    /// Run only these trials, besides release and held, which the others depend on
+    /// Run only these trials. The trials release and held always run, because the others depend on
+    /// them
     #[arg(long, value_name = "TRIALS", value_delimiter = ',')]
     only: Vec<Trial>,
 
@@ -50,16 +51,18 @@ pub struct CheckArgs {
     #[arg(long, value_name = "LIMITS", value_delimiter = ',', value_parser = limit())]
     pub(crate) require: Vec<Trial>,
 
-    /// The lease duration, if it is not the TTL of a key: for example, a timestamp in the value
+    /// How long your lock lasts. Set this flag only if your lock does not use a Redis key's TTL,
+    /// for example if it stores an expiry time in the value
     #[arg(long, value_name = "DURATION", value_parser = between(TTL_MIN, TTL_MAX))]
     pub(crate) ttl: Option<Duration>,
 
-    /// How long to watch a worker that keeps retrying; set it above your acquire timeout
+    /// How long to watch a worker that keeps retrying. Set it longer than your worker's acquire
+    /// timeout
     #[arg(long, value_name = "DURATION", default_value = "15s")]
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
 
-    /// How many cases run concurrently, each with its own Redis and up to 3 workers
+    /// How many test cases run concurrently. Each case starts its own Redis and up to 3 workers
     #[arg(long, value_name = "N", default_value_t = 16)]
     #[arg(value_parser = clap::value_parser!(u8).range(1..=64))]
     pub(crate) jobs: u8,
@@ -92,8 +95,12 @@ fn limit() -> impl TypedValueParser<Value = Trial> {
 }
 
 fn between(min: Duration, max: Duration) -> impl Fn(&str) -> Result<Duration, String> + Clone {
-    move |text| match duration::parse_flag(text)? {
-        duration if (min..=max).contains(&duration) => Ok(duration),
-        _ => Err(format!("expected {} to {}, with a unit", seconds(min), seconds(max))),
+    move |text| match duration::parse_flag(text) {
+        Ok(duration) if (min..=max).contains(&duration) => Ok(duration),
+        _ => Err(format!(
+            "expected a duration from {} to {}, such as 5s",
+            seconds(min),
+            seconds(max)
+        )),
     }
 }

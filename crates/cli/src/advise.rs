@@ -19,8 +19,8 @@ pub const WANTING_MAX: u32 = 1_000_000;
 #[derive(Debug, Clone, Args)]
 #[command(args = AdviseOptions::flags())]
 pub struct AdviseArgs {
-    /// Typical duration of the work (a bare number is in ms) [default: 300ms for an external call,
-    /// 5ms with --local-work]
+    /// How long your work usually takes (a bare number is in ms) [default: 300ms, or 5ms with
+    /// --local-work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub work: Option<Duration>,
 
@@ -41,11 +41,12 @@ pub struct AdviseArgs {
     #[arg(long, value_enum)]
     pub processes: Option<Spread>,
 
-    /// What you need to protect; required without a terminal
+    /// What you need to protect: stock (counter or row), or a job or external API call (outside).
+    /// This flag is required in scripts, where Locklab cannot prompt you
     #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 
-    /// What happens between the stock check and the sale [default: after-sale]
+    /// When your work runs [default: after-sale]
     #[arg(long, value_enum, display_order = 1)]
     pub work_when: Option<WorkWhen>,
 
@@ -88,13 +89,13 @@ impl AdviseOptions {
             Arg::new(name).long(name).help(help).help_heading(None::<&str>).display_order(1)
         };
         [
-            flag("local-work", "Instead of --work-when: your own logic, with no external calls")
+            flag("local-work", "Your work makes no external calls. Replaces --work-when")
                 .action(ArgAction::SetTrue)
                 .conflicts_with("work_when"),
-            flag("target", "What the job of --change outside writes to [default: api]")
+            flag("target", "Where your job writes, with --change outside [default: api]")
                 .value_name("TARGET")
                 .value_parser(value_parser!(Target)),
-            flag("details", "Also explain why each strategy fits or not, and test those that fit")
+            flag("details", "Also explain each strategy's fit, and test the suitable strategies")
                 .action(ArgAction::SetTrue)
                 .conflicts_with_all(["json", "quiet"])
                 .help_heading("Report")
@@ -146,7 +147,7 @@ pub enum DoubleSale {
 pub enum Spread {
     /// Exactly one, even during a deploy
     One,
-    /// Several: workers on one server, several hosts, or rolling deploys
+    /// More than one, as with several workers, several hosts or rolling deploys
     Many,
 }
 
@@ -155,11 +156,12 @@ pub enum Spread {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Change {
-    /// Stock or another counter in Redis, unless --have lists only a database
+    /// Stock or another counter. It is in Redis, unless --have lists only a database
     Counter,
     /// Stock or another row in PostgreSQL or MySQL
     Row,
-    /// A scheduled job or background task, such as a payout or an e-mail
+    /// A job or a call to an external API, such as a payout or an e-mail (alias: job)
+    #[value(alias = "job")]
     Outside,
 }
 
@@ -168,12 +170,12 @@ pub enum Change {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum WorkWhen {
-    /// Nothing: any work can follow the sale
+    /// After the sale, such as sending a receipt
     #[default]
     AfterSale,
-    /// A payment, or another call that you can undo
+    /// Before the sale, and you can undo it, such as a payment that you can refund
     BeforeSale,
-    /// A call that you cannot undo
+    /// Before the sale, and you cannot undo it, so it must run only once
     Once,
 }
 

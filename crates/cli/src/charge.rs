@@ -10,8 +10,8 @@ use super::{
 /// Who buys in `locklab charge`.
 #[derive(Debug, Clone, Args)]
 pub struct ChargeArgs {
-    /// Number of clients. Of every ten, one disappears, one pays too late, and one has its card
-    /// declined
+    /// Number of clients. Of every ten clients, one abandons its order, one pays after its
+    /// reservation expires, and one is declined
     #[arg(long, default_value_t = 40, value_parser = clap::value_parser!(u32).range(10..=500))]
     pub concurrency: u32,
 
@@ -19,7 +19,7 @@ pub struct ChargeArgs {
     #[arg(long, default_value_t = 10, value_parser = units)]
     pub stock: u64,
 
-    /// Random seed for the arrival order; if omitted, one is chosen and printed
+    /// Random seed for the arrival order. By default, a new seed is chosen and printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 

@@ -25,9 +25,9 @@ const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
 /// The hold times, the lock and the risk from which a ttl is chosen.
 #[derive(Debug, Clone, Args)]
 pub struct ChooseTtlArgs {
-    /// File of lock hold times from your own system, or - for standard input. Accepts one duration
-    /// per line, CSV (Grafana, JMeter, a spreadsheet), k6's CSV or JSON output, and Locklab's
-    /// /history. If omitted, hold times are measured with simulated work
+    /// File of lock hold times from your own system, or - for standard input. The file can list one
+    /// duration per line. It can also be CSV (Grafana, JMeter, a spreadsheet), k6 output (CSV or
+    /// JSON) or Locklab's /history. Without this flag, hold times are measured with simulated work
     #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
     pub holds: Option<PathBuf>,
 
@@ -35,7 +35,7 @@ pub struct ChooseTtlArgs {
     #[arg(long, default_value_t = 0.001, value_parser = risk)]
     pub risk: f64,
 
-    /// Strategy to test; its lock must have a fixed TTL, without renewal
+    /// Strategy to test. Only locks with a fixed TTL are supported
     #[arg(long, default_value = "safe", value_parser = expiring())]
     pub lock: StrategyId,
 
@@ -48,12 +48,12 @@ pub struct ChooseTtlArgs {
     #[arg(long, default_value = "10ms", value_name = "WORK", value_parser = work)]
     pub work_p50: Duration,
 
-    /// p99 of the simulated work, at most 2s (a bare number is in ms). Work is capped at ten times
-    /// this value
+    /// p99 of the simulated work, at most 2s (a bare number is in ms). No simulated work takes
+    /// longer than ten times the p99
     #[arg(long, default_value = "60ms", value_name = "WORK", value_parser = work)]
     pub work_p99: Duration,
 
-    /// Concurrent clients while hold times are measured, each on its own product
+    /// Number of concurrent clients while hold times are measured. Each client buys its own product
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=64))]
     pub concurrency: u32,
 
@@ -61,7 +61,7 @@ pub struct ChooseTtlArgs {
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(20..=10_000))]
     pub purchases: u32,
 
-    /// Random seed for the simulated work; if omitted, one is chosen and printed
+    /// Random seed for the simulated work. By default, a new seed is chosen and printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -93,8 +93,8 @@ impl HoldsFormat {
             flag.help_heading(None::<&str>).display_order(0)
         };
         let column = flag("column").value_name("NAME").help(
-            "The column, JSON member or k6 metric of --holds with the hold times, by name or by \
-             number from 1; by default, it is detected from the headings",
+            "The column, JSON field or k6 metric that contains the hold times. Give its name or \
+             its position (the first is 1). Default: detected from the headings",
         );
         let units = ["ns", "us", "ms", "s", "min"].map(|unit| match unit {
             "us" => PossibleValue::new(unit).aliases(["µs", "μs"]),
@@ -103,7 +103,7 @@ impl HoldsFormat {
         let unit = flag("unit")
             .value_name("UNIT")
             .value_parser(PossibleValuesParser::new(units))
-            .help("The unit of bare numbers in --holds; by default, the heading's unit, or ms");
+            .help("The unit of bare numbers in --holds. Default: the heading's unit, or else ms");
         subcommand.args([column, unit])
     }
 
@@ -122,8 +122,8 @@ fn expiring() -> impl TypedValueParser<Value = StrategyId> {
 }
 
 fn work(text: &str) -> Result<Duration, String> {
-    let work = positive_duration(text)?;
-    if work <= WORK_MAX { Ok(work) } else { Err("expected at most 2s".to_owned()) }
+    let work = positive_duration(text).ok().filter(|work| *work <= WORK_MAX);
+    work.ok_or_else(|| "expected a duration above 0 and at most 2s, such as 50ms".to_owned())
 }
 
 fn risk(text: &str) -> Result<f64, &'static str> {

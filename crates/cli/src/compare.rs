@@ -32,11 +32,12 @@ pub struct CompareArgs {
           hide_default_value = true)]
     pub retry: Vec<RetryPolicy>,
 
-    /// Concurrent clients on one product; each sends its next request as soon as it has a response
+    /// Number of concurrent clients, all buying one product. Each client sends its next request as
+    /// soon as it has a response
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// Measurement time for each strategy and retry policy, per run (a bare number is in ms)
+    /// How long each run measures one strategy with one retry policy (a bare number is in ms)
     #[arg(long, default_value = "500ms", value_parser = measured)]
     pub duration: Duration,
 
@@ -64,7 +65,8 @@ pub struct CompareArgs {
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
-    /// Random seed for the measurement order and for jitter; if omitted, one is chosen and printed
+    /// Random seed for the measurement order and for jitter. By default, a new seed is chosen and
+    /// printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 

@@ -33,25 +33,26 @@ pub(super) const LOGS: &str = "Logs and traces";
 #[command(next_help_heading = SERVERS)]
 #[non_exhaustive]
 pub struct Config {
-    /// IP address and port to listen on; port 0 picks a free port
+    /// IP address and port to listen on. Port 0 picks a free port
     #[arg(long, env = "LOCKLAB_LISTEN", default_value = "127.0.0.1:8080", help_heading = SERVING,
           value_parser = address)]
     pub listen: SocketAddr,
 
-    /// Number of server processes that share the port (Linux only); each also gets its own port
+    /// Number of server processes that share the port (Linux only). Each process also gets its own
+    /// port
     #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub servers: u16,
 
-    /// Worker threads per process. One is usually fastest, because it pipelines backend commands;
-    /// more help only when all cores are needed
+    /// Worker threads per process. One thread is usually fastest, because it pipelines backend
+    /// commands. Add threads only if one core is not enough
     #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub workers: u16,
 
-    /// Redis for stock and locks: redis://[user:password@]host:port[/db], rediss:// for TLS,
-    /// unix:///path/to/socket, or redis+cluster://[user:password@]host:port,host:port for a
-    /// cluster. If unset or empty, an embedded Redis is started
+    /// Redis for stock and locks: redis://[user:password@]host:port[/db]. Use rediss:// for TLS.
+    /// For Sentinel, Cluster and Unix sockets, see docs/servers.md. Without a URL, an embedded
+    /// Redis is started
     #[arg(long, env = "REDIS_URL", hide_env_values = true)]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
@@ -76,9 +77,9 @@ pub struct Config {
           value_parser = positive_duration)]
     pub redlock_timeout: Duration,
 
-    /// How long a Redlock node is excluded from voting after it loses its data; also the maximum
-    /// TTL (a bare number is in ms). With 0, it votes immediately, and two clients may hold the
-    /// same lock
+    /// How long a Redlock node may not grant locks after it loses its data (a bare number is in
+    /// ms). This is also the maximum TTL of a Redlock lock. With 0, the node grants locks
+    /// immediately, so two clients may hold the same lock
     #[arg(long, env = "LOCKLAB_REDLOCK_RESTART_DELAY", default_value = "60s",
           hide_short_help = true, value_parser = duration::parse_flag)]
     pub redlock_restart_delay: Duration,
@@ -105,14 +106,14 @@ pub struct Config {
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub etcd_endpoints: Vec<Secret>,
 
-    /// File that contains user:password for etcd, re-read at each login. An alternative to
-    /// credentials in the URLs
+    /// File that contains user:password for etcd. The file is read again at each login. Use it to
+    /// keep credentials out of the URLs
     #[arg(long, env = "LOCKLAB_ETCD_USER_FILE", hide_short_help = true)]
     #[doc(hidden)]
     pub etcd_user_file: Option<String>,
 
-    /// Connect and response timeout for etcd (a bare number is in ms). Allow for a disk write on a
-    /// quorum of members, and for a leader election
+    /// Connect and response timeout for etcd (a bare number is in ms). Set it longer than an etcd
+    /// leader election plus a replicated disk write
     #[arg(long, env = "LOCKLAB_ETCD_TIMEOUT", default_value = "5s", hide_short_help = true,
           value_parser = positive_duration)]
     pub etcd_timeout: Duration,
@@ -124,14 +125,15 @@ pub struct Config {
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub zookeeper_hosts: Option<Secret>,
 
-    /// Connect and response timeout for ZooKeeper (a bare number is in ms). Allow for a disk write
-    /// on a quorum of servers
+    /// Connect and response timeout for ZooKeeper (a bare number is in ms). Set it longer than a
+    /// replicated disk write
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub zookeeper_timeout: Duration,
 
     /// ZooKeeper session timeout: how long a crashed instance keeps its locks (a bare number is in
-    /// ms). The server may negotiate a different value. The TTL is capped at two thirds of it
+    /// ms). ZooKeeper may negotiate a different timeout. A lock's TTL is capped at two thirds of
+    /// the session timeout
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_SESSION_TIMEOUT", default_value = "6s",
           hide_short_help = true, value_parser = positive_duration)]
     pub zookeeper_session_timeout: Duration,
@@ -148,8 +150,8 @@ pub struct Config {
     #[command(flatten)]
     pub databases: DatabaseArgs,
 
-    /// Embedded servers to start for backends that have no URL, separated by commas; empty means
-    /// none
+    /// Embedded servers to start, separated by commas. A backend that has a URL uses that URL
+    /// instead. An empty list starts none
     #[arg(long, env = "LOCKLAB_EMBED", value_delimiter = ',')]
     embed: Vec<Embed>,
 
@@ -158,36 +160,37 @@ pub struct Config {
           value_parser = positive_duration)]
     pub command_timeout: Duration,
 
-    /// Initial stock of the product "default", unless it already exists
+    /// Initial stock of the product "default". Ignored if that product already exists
     #[arg(long, env = "LOCKLAB_STOCK", default_value_t = 100, help_heading = SERVING,
           value_parser = units_from_0)]
     pub stock: u64,
 
-    /// Maximum concurrent purchases; further requests get a 503
+    /// Maximum concurrent purchases. Further requests get a 503
     #[arg(long, env = "LOCKLAB_MAX_IN_FLIGHT", default_value_t = 4_096, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub max_in_flight: u32,
 
-    /// Purchase records to keep per product, for up to 100 products; 0 disables the history
+    /// Number of purchase records to keep per product. Up to 100 products have a history. Use 0 to
+    /// disable the history
     #[arg(long, env = "LOCKLAB_HISTORY", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub history: u32,
 
-    /// Idle expiry of products in Redis (a bare number is in ms); /reset?keep= overrides it.
-    /// Products in PostgreSQL and MySQL never expire. Idempotency keys expire after this time in
-    /// every store, and after an hour at most
+    /// How long an unused product stays in Redis (a bare number is in ms). To override this for one
+    /// product, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire. In every
+    /// store, idempotency keys expire after this duration or one hour, whichever is shorter
     #[arg(long, env = "LOCKLAB_KEEP", default_value = FOR_EVER, help_heading = SERVING,
           value_parser = keep)]
     pub keep: Duration,
 
-    /// Maximum queue length per product. A request gets a 429 if the queue is full, or if its turn
-    /// would come after its `wait`
+    /// Maximum queue length per product. A request gets a 429 if the queue is full. It also gets a
+    /// 429 if it would queue for longer than its `wait` parameter allows
     #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub queue_max: u32,
 
-    /// How long to keep serving after a shutdown signal while /readyz returns 503, so that load
-    /// balancers can react (a bare number is in ms)
+    /// How long to keep serving after a shutdown signal (a bare number is in ms). During this
+    /// delay, /readyz returns 503 so that load balancers stop sending requests
     #[arg(long, env = "LOCKLAB_DRAIN_DELAY", default_value = "0s", help_heading = SERVING,
           value_parser = duration::parse_flag)]
     pub drain_delay: Duration,
@@ -197,13 +200,15 @@ pub struct Config {
           value_parser = duration::parse_flag)]
     pub drain_timeout: Duration,
 
-    /// Host names to accept besides localhost, separated by commas, such as your proxy's public
-    /// name. Other names are rejected if this is set, or if --listen is a loopback address
+    /// Host names to accept besides localhost, separated by commas. Behind a proxy, list the
+    /// proxy's public name. Other host names are rejected if this flag is set, or if --listen is a
+    /// loopback address
     #[arg(long, env = "LOCKLAB_ALLOWED_HOSTS", value_delimiter = ',', help_heading = SERVING,
           value_parser = host)]
     pub allowed_hosts: Vec<String>,
 
-    /// Bearer token required for /reset, fault=, and POST to /locks and /races; empty means none
+    /// Bearer token that admin requests must send. Admin requests are /reset, purchases with
+    /// fault=, and POST to /locks or /races. If the token is empty, anyone can send them
     #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = SERVING)]
     pub admin_token: Option<Secret>,
 
@@ -225,7 +230,8 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_OTLP_ENDPOINT", hide_env_values = true, help_heading = LOGS)]
     pub otlp_endpoint: Option<Secret>,
 
-    /// Fraction of purchases to trace, from 0 to 1; a traceparent header takes precedence
+    /// Fraction of purchases to trace, from 0 to 1. A request's traceparent header overrides this
+    /// sampling
     #[arg(long, env = "LOCKLAB_OTLP_SAMPLE", default_value_t = 1.0, help_heading = LOGS,
           value_parser = ratio)]
     pub otlp_sample: f64,

@@ -7,12 +7,12 @@ use super::output::OutputArgs;
 /// Which parts `locklab failover` runs, and how often.
 #[derive(Debug, Clone, Args)]
 pub struct FailoverArgs {
-    /// The parts to run, separated by commas [default: all]
+    /// The failure cases to run, separated by commas [default: all]
     #[arg(long = "part", value_name = "PART", value_enum, value_delimiter = ',',
           default_values_t = FailoverPart::value_variants(), hide_default_value = true)]
     pub parts: Vec<FailoverPart>,
 
-    /// Number of runs for each part
+    /// Number of runs for each failure case
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
@@ -26,9 +26,9 @@ pub struct FailoverArgs {
 pub enum FailoverPart {
     /// The Redis primary crashes before a lock is replicated.
     LostLock,
-    /// The same crash, but a replica must acknowledge a lock before it is granted (WAIT).
+    /// The Redis primary crashes, but a replica had to acknowledge the lock first (WAIT).
     Wait,
-    /// The replica that acknowledged the lock crashes too, and the other one is promoted.
+    /// The primary crashes, and so does the replica that acknowledged the lock.
     WaitLost,
     /// A holder renews its lock on a new primary that never received it.
     Watchdog,

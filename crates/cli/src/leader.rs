@@ -28,7 +28,8 @@ pub struct LeaderArgs {
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(2..=20))]
     pub candidates: u8,
 
-    /// Rounds per strategy; in each, a leader is killed, paused and told to resign
+    /// Number of rounds per strategy. Each round kills a leader, pauses a leader, and makes a
+    /// leader resign
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=20))]
     pub rounds: u8,
 
@@ -60,9 +61,9 @@ fn electing() -> impl TypedValueParser<Value = StrategyId> {
 /// Parses the leader's TTL. A shorter one leaves no time for work, and a longer one makes elections
 /// too slow.
 fn term(text: &str) -> Result<Duration, String> {
-    let term = positive_duration(text)?;
-    let is_valid = (Duration::from_millis(100)..=Duration::from_secs(30)).contains(&term);
-    is_valid.then_some(term).ok_or_else(|| "expected 100ms to 30s".to_owned())
+    let valid = Duration::from_millis(100)..=Duration::from_secs(30);
+    let term = positive_duration(text).ok().filter(|term| valid.contains(term));
+    term.ok_or_else(|| "expected a duration from 100ms to 30s, such as 2s".to_owned())
 }
 
 /// Parses the duration of one job.

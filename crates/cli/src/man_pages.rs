@@ -22,8 +22,8 @@ pub struct CompletionsArgs {
 /// The place to which `locklab man` writes.
 #[derive(Debug, Clone, Args)]
 pub struct ManArgs {
-    /// Write a man page for each command to this directory, creating it if needed. If omitted, the
-    /// main page is printed
+    /// Write a man page for each command to this directory. The directory is created if needed.
+    /// Without this flag, the main man page is printed
     #[arg(long, value_name = "DIR")]
     dir: Option<PathBuf>,
 }

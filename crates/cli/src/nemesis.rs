@@ -12,17 +12,18 @@ use locklab_shop::strategy::StrategyId;
 /// Which faults `locklab nemesis` causes, and who buys meanwhile.
 #[derive(Debug, Clone, Args)]
 pub struct NemesisArgs {
-    /// How long to inject faults (a bare number is in ms); the last fault is always healed
+    /// How long to inject faults (a bare number is in ms). The last fault is always healed before
+    /// the run ends
     #[arg(long = "for", value_name = "DURATION", default_value = "120s",
           value_parser = positive_duration)]
     pub duration: Duration,
 
-    /// Random seed for the order, duration and targets of faults; if omitted, one is chosen and
-    /// printed
+    /// Random seed for the order, duration and targets of faults. By default, a new seed is chosen
+    /// and printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
-    /// Clients per strategy; each sends requests in a loop, to either of two instances
+    /// Number of clients per strategy. Each client keeps sending requests to two Locklab instances
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(2..=100))]
     pub buyers: u32,
 
@@ -36,8 +37,8 @@ pub struct NemesisArgs {
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
-    /// Faults to inject, separated by commas. Each is injected at least once, even if that takes
-    /// longer than --for [default: all]
+    /// Faults to inject, separated by commas. Every selected fault runs at least once, even if the
+    /// run then exceeds --for [default: all]
     #[arg(long = "fault", value_name = "FAULT", value_delimiter = ',')]
     faults: Vec<FaultName>,
 
@@ -72,7 +73,7 @@ pub enum FaultName {
     LocklabsKill,
     /// The Redis that holds the stock is paused (SIGSTOP)
     RedisStop,
-    /// Redis is partitioned from Locklab; in-flight data arrives after the partition heals
+    /// Redis is partitioned from Locklab. In-flight data arrives after the partition heals
     RedisCut,
     /// Redis executes commands, but its replies time out
     RedisReplies,

@@ -13,7 +13,7 @@ use strum::VariantArray;
 use tokio::time::Duration;
 
 use locklab_locks::{
-    duration::{self, BareUnit, DURATION_VALID},
+    duration::{self, BareUnit},
     wait::RetryPolicy,
 };
 use locklab_shop::{
@@ -32,8 +32,8 @@ const KEPT: RangeInclusive<Duration> = Duration::from_secs(1)..=Duration::from_s
 
 /// Parses a duration longer than 0. A bare number counts milliseconds.
 pub(super) fn positive_duration(text: &str) -> Result<Duration, String> {
-    let duration = duration::parse_flag(text)?;
-    if duration.is_zero() { Err("expected more than 0".to_owned()) } else { Ok(duration) }
+    let duration = duration::parse(text, BareUnit::Millis).filter(|it| !it.is_zero());
+    duration.ok_or_else(|| "expected a duration above 0, such as 2s".to_owned())
 }
 
 /// The default idle expiry of a product.
@@ -44,9 +44,8 @@ pub(super) fn keep(text: &str) -> Result<Duration, String> {
     if text == FOR_EVER {
         return Ok(Duration::MAX);
     }
-    let kept = duration::parse_flag(text)?;
-    let valid = KEPT.contains(&kept).then_some(kept);
-    valid.ok_or_else(|| format!("expected {FOR_EVER}, or from 1s to {}s", KEPT.end().as_secs()))
+    let kept = duration::parse(text, BareUnit::Millis).filter(|it| KEPT.contains(it));
+    kept.ok_or_else(|| format!("expected {FOR_EVER} or a duration from 1s to 365d, such as 12h"))
 }
 
 /// Formats an idle expiry as a flag value.
@@ -129,7 +128,8 @@ pub(super) fn processes() -> impl TypedValueParser<Value = u32> {
 pub(super) fn ttl(text: &str) -> Result<Duration, String> {
     let is_valid = |ttl: &Duration| ttl.subsec_micros().is_multiple_of(1_000) && TTLS.contains(ttl);
     duration::parse(text, BareUnit::Millis).filter(is_valid).ok_or_else(|| {
-        format!("expected {DURATION_VALID}, whole ms from 1ms to {} s", TTLS.end().as_secs())
+        let max = TTLS.end().as_secs();
+        format!("expected a duration from 1ms to {max}s in whole milliseconds, such as 500ms")
     })
 }
 
@@ -144,8 +144,9 @@ pub(super) fn work_in_micros(text: &str) -> Result<Duration, String> {
 }
 
 fn bounded(work: Option<Duration>) -> Result<Duration, String> {
+    let max = WORK_MAX.as_secs();
     work.filter(|work| *work <= WORK_MAX)
-        .ok_or_else(|| format!("expected {DURATION_VALID}, at most {} s", WORK_MAX.as_secs()))
+        .ok_or_else(|| format!("expected a duration of at most {max}s, such as 5ms"))
 }
 
 #[cfg(test)]

@@ -16,13 +16,13 @@ const HEEDING: [PartName; 4] =
 /// Which parts `locklab partition` runs, and how servers fail in them.
 #[derive(Debug, Clone, Args)]
 pub struct PartitionArgs {
-    /// The parts to run, separated by commas [default: all]
+    /// The failure cases to run, separated by commas [default: all]
     #[arg(long = "part", value_name = "PART", value_enum, value_delimiter = ',',
           default_values_t = PartName::value_variants(), hide_default_value = true)]
     pub parts: Vec<PartName>,
 
-    /// Failure modes for the parts minority, majority, etcd-member and zookeeper-server, separated
-    /// by commas [default: all]
+    /// How servers fail, separated by commas. Applies when --part is minority, majority,
+    /// etcd-member or zookeeper-server [default: all]
     #[arg(long = "how", value_name = "HOW", value_enum, value_delimiter = ',',
           default_values_t = How::value_variants(), hide_default_value = true)]
     pub hows: Vec<How>,
@@ -43,12 +43,12 @@ pub struct PartitionArgs {
     #[arg(long, default_value = "3s", value_parser = short_ttl)]
     pub ttl: Duration,
 
-    /// How long a node is excluded from voting after it loses its data: from the TTL to 30s, or 0
-    /// to vote immediately (a bare number is in ms)
+    /// How long a Redlock node may not grant locks after it loses its data (a bare number is in
+    /// ms). The delay must be between --ttl and 30s. Use 0 for no delay
     #[arg(long, default_value = "3s", value_parser = short_delay)]
     pub restart_delay: Duration,
 
-    /// Number of runs for each part
+    /// Number of runs for each failure case
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
@@ -67,16 +67,20 @@ impl PartitionArgs {
 }
 
 fn short_ttl(text: &str) -> Result<Duration, String> {
-    ttl(text).and_then(short)
+    let max = LONGEST.as_secs();
+    short(ttl(text).ok()).ok_or_else(|| {
+        format!("expected a duration from 1ms to {max}s in whole milliseconds, such as 3s")
+    })
 }
 
 fn short_delay(text: &str) -> Result<Duration, String> {
-    duration::parse_flag(text).and_then(short)
+    let max = LONGEST.as_secs();
+    short(duration::parse_flag(text).ok())
+        .ok_or_else(|| format!("expected a duration of at most {max}s, such as 3s"))
 }
 
-fn short(time: Duration) -> Result<Duration, String> {
-    let is_valid = time <= LONGEST;
-    is_valid.then_some(time).ok_or_else(|| format!("expected at most {}s", LONGEST.as_secs()))
+fn short(time: Option<Duration>) -> Option<Duration> {
+    time.filter(|time| *time <= LONGEST)
 }
 
 /// A part of the scenario.

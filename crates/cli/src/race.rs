@@ -25,7 +25,8 @@ pub struct RunArgs {
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
-    /// Random seed for the order of clients and for jitter; if omitted, one is chosen and printed
+    /// Random seed for the order of clients and for jitter. By default, a new seed is chosen and
+    /// printed
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -39,7 +40,7 @@ pub struct RunArgs {
 pub enum Expect {
     /// No oversell
     Exact,
-    /// An oversell that the audit detects; passes only if the lock fails
+    /// The product is oversold, and the audit detects it
     Oversell,
     /// Whatever the strategy guarantees under these conditions
     Listed,
@@ -61,7 +62,7 @@ pub struct OversellArgs {
     #[arg(long, default_value_t = 1, value_parser = units)]
     pub stock: u64,
 
-    /// Concurrent clients; all start at the same instant
+    /// Number of concurrent clients. All clients start at the same instant
     #[arg(long, default_value_t = 50,
           value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
     pub concurrency: u32,
@@ -78,13 +79,13 @@ pub struct OversellArgs {
     #[arg(long, default_value = "none", value_parser = policy())]
     pub retry: RetryPolicy,
 
-    /// Expected result [default: exact; with --all, listed]
+    /// The result that counts as a pass [default: exact, or listed with --all]
     #[arg(long, value_enum, default_value_t = Expect::Exact, hide_default_value = true,
           default_value_if("all", "true", "listed"))]
     pub expect: Expect,
 
-    /// Write every purchase result to this file, as JSON. With several strategies or runs, each
-    /// gets its own file, prefixed with the strategy and the run
+    /// Write every purchase result to this file, as JSON. With several strategies or runs, each run
+    /// gets its own file. The file name then starts with the strategy and the run number
     #[arg(long, value_name = "FILE")]
     pub output: Option<PathBuf>,
 
@@ -113,7 +114,7 @@ pub struct DeadlockArgs {
     #[arg(long)]
     pub mitigate: bool,
 
-    /// Number of processes; each requests a lock that the next one holds
+    /// Number of processes in the deadlock cycle. Each waits for the next one's lock
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u32).range(2..=10))]
     pub processes: u32,
 
@@ -163,7 +164,7 @@ pub struct CrashArgs {
 /// Which buyers and retry policies take part in `locklab retry`.
 #[derive(Debug, Clone, Args)]
 pub struct RetryArgs {
-    /// Concurrent clients; all start at the same instant
+    /// Number of concurrent clients. All clients start at the same instant
     #[arg(long, default_value_t = 20,
           value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
     pub concurrency: u32,

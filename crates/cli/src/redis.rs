@@ -9,23 +9,23 @@ use locklab_locks::clients;
 /// How commands reach Redis, and how many replicas are waited for.
 #[derive(Debug, Clone, Args)]
 pub struct RedisArgs {
-    /// Redis connection mode; pooled exists only to demonstrate unfair queueing
+    /// How Locklab connects to Redis. The pooled mode exists only to demonstrate unfair queueing
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 
-    /// Redis connection pool size, with --redis-mode pooled
+    /// Size of the Redis connection pool. Applies to --redis-mode pooled
     #[arg(long, env = "LOCKLAB_REDIS_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub redis_pool_size: u32,
 
-    /// Redis replicas that must acknowledge a lock or a sale before it is confirmed (WAIT). This
-    /// makes data loss in a failover less likely, but does not prevent it
+    /// Number of Redis replicas that must acknowledge each lock and sale (WAIT). Waiting for
+    /// replicas makes data loss in a failover less likely, but does not prevent it
     #[arg(long, env = "LOCKLAB_REDIS_REPLICAS_ACKED", default_value_t = 0, value_name = "N",
           hide_short_help = true, value_parser = clap::value_parser!(u32).range(0..=100))]
     pub redis_replicas_acked: u32,
 
-    /// Timeout for replica acknowledgements (a bare number is in ms). After it, the lock is
-    /// released, and no sale is confirmed to the client
+    /// Timeout for replica acknowledgements (a bare number is in ms). On a timeout, the lock is
+    /// released and the sale is not confirmed
     #[arg(long, env = "LOCKLAB_REDIS_ACK_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redis_ack_timeout: Duration,

@@ -10,7 +10,7 @@ use super::{parsers::processes, race::RunArgs};
 #[derive(Debug, Clone, Args)]
 pub struct RunAllArgs {
     /// Write every purchase result of the oversell races to this directory, as JSON. With several
-    /// runs, file names are prefixed with the run
+    /// runs, each file name starts with the run number
     #[arg(long, value_name = "FOLDER")]
     pub output: Option<PathBuf>,
 

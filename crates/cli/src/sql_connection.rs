@@ -11,30 +11,30 @@ use super::{
 /// The URLs of SQL databases, and how Locklab connects to them.
 #[derive(Debug, Clone, Args)]
 pub struct DatabaseArgs {
-    /// PostgreSQL for stock and locks: postgres://[user[:password]@]host[:port]/database. Table
-    /// names begin with locklab_
+    /// PostgreSQL for stock and locks: postgres://[user[:password]@]host[:port]/database. Locklab's
+    /// table names begin with locklab_
     #[arg(long, env = "POSTGRES_URL", hide_env_values = true)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub postgres_url: Option<Secret>,
 
-    /// PostgreSQL connection pool size; sessions that hold locks use a second pool of the same size
+    /// PostgreSQL connection pool size. Sessions that hold locks use a second pool of the same size
     #[arg(long, env = "LOCKLAB_POSTGRES_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub postgres_pool_size: u32,
 
-    /// MySQL or MariaDB for stock and locks: mysql://[user[:password]@]host[:port]/database. Table
-    /// names begin with locklab_
+    /// MySQL or MariaDB for stock and locks: mysql://[user[:password]@]host[:port]/database.
+    /// Locklab's table names begin with locklab_
     #[arg(long, env = "MYSQL_URL", hide_env_values = true)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub mysql_url: Option<Secret>,
 
-    /// MySQL connection pool size; sessions that hold locks use a second pool of the same size
+    /// MySQL connection pool size. Sessions that hold locks use a second pool of the same size
     #[arg(long, env = "LOCKLAB_MYSQL_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub mysql_pool_size: u32,
 
     /// Connect and response timeout for PostgreSQL and MySQL, excluding lock waits (a bare number
-    /// is in ms). Allow for a commit's disk write
+    /// is in ms). Set it longer than a commit takes
     #[arg(long, env = "LOCKLAB_SQL_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub sql_timeout: Duration,

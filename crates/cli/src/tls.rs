@@ -7,7 +7,7 @@ use locklab_locks::clients::tls::TlsFiles;
 /// Certificates and keys for connections with TLS.
 #[derive(Debug, Clone, Args)]
 pub struct TlsArgs {
-    /// CA certificate (PEM) to verify Redis and Redlock nodes, for rediss:// URLs. By default, the
+    /// CA certificate (PEM) to verify Redis and Redlock nodes, for rediss:// URLs. Default: the
     /// system's trusted CAs
     #[arg(long, env = "REDIS_TLS_CA", hide_short_help = true, value_name = "FILE")]
     redis_tls_ca: Option<String>,
@@ -20,7 +20,7 @@ pub struct TlsArgs {
     #[arg(long, env = "REDIS_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     redis_tls_key: Option<String>,
 
-    /// CA certificate (PEM) to verify etcd, for https:// URLs. By default, the system's trusted CAs
+    /// CA certificate (PEM) to verify etcd, for https:// URLs. Default: the system's trusted CAs
     #[arg(long, env = "ETCD_TLS_CA", hide_short_help = true, value_name = "FILE")]
     etcd_tls_ca: Option<String>,
 
@@ -32,7 +32,7 @@ pub struct TlsArgs {
     #[arg(long, env = "ETCD_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     etcd_tls_key: Option<String>,
 
-    /// CA certificate (PEM) to verify ZooKeeper, for tls:// hosts. By default, the system's trusted
+    /// CA certificate (PEM) to verify ZooKeeper, for tls:// hosts. Default: the system's trusted
     /// CAs
     #[arg(long, env = "ZOOKEEPER_TLS_CA", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_ca: Option<String>,

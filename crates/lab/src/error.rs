@@ -6,13 +6,32 @@ use locklab_locks::clients::{
     zookeeper::InvalidHosts,
 };
 
+const REDIS: &str = "redis://host:6379. For TLS, Sentinel, Cluster and Unix sockets, see \
+                     docs/servers.md";
+const REDLOCK: &str = "redis://host:6379 for each node";
+const POSTGRES: &str =
+    "postgres://user:password@host:5432/database. For a mysql:// URL, use --mysql-url";
+const MYSQL: &str =
+    "mysql://user:password@host:3306/database. For a postgres:// URL, use --postgres-url";
+
+/// Replaces the URL grammar in a client's error with one example. Other errors stay as they are.
+fn with_example(error: &impl ToString, example: &str) -> String {
+    let text = error.to_string();
+    match text.split_once("); expected ") {
+        Some((cause, grammar)) if grammar.contains("://[user") => {
+            format!("{cause}). Use a URL such as {example}")
+        }
+        _ => text,
+    }
+}
+
 /// Why a lab could not be opened.
 #[derive(Debug, thiserror::Error)]
 #[expect(missing_docs, reason = "the messages say what they are about")]
 pub enum LabError {
-    #[error("--redis-url (REDIS_URL): {0}")]
+    #[error("--redis-url (REDIS_URL): {}", with_example(.0, REDIS))]
     RedisUrl(#[from] InvalidUrl),
-    #[error("--redlock-urls (REDLOCK_URLS): {0}")]
+    #[error("--redlock-urls (REDLOCK_URLS): {}", with_example(.0, REDLOCK))]
     RedlockUrls(InvalidNodes),
     #[error("--etcd-endpoints (ETCD_ENDPOINTS): {0}")]
     EtcdEndpoints(InvalidEndpoint),
@@ -20,9 +39,9 @@ pub enum LabError {
     ZooKeeperHosts(#[from] InvalidHosts),
     #[error("--zookeeper-tls-ca, -cert, -key (ZOOKEEPER_TLS_…): {0}")]
     ZooKeeperTls(#[from] InvalidFiles),
-    #[error("--postgres-url (POSTGRES_URL): {0}")]
+    #[error("--postgres-url (POSTGRES_URL): {}", with_example(.0, POSTGRES))]
     PostgresUrl(sql::InvalidUrl),
-    #[error("--mysql-url (MYSQL_URL): {0}")]
+    #[error("--mysql-url (MYSQL_URL): {}", with_example(.0, MYSQL))]
     MySqlUrl(sql::InvalidUrl),
     #[error(
         "--embed (LOCKLAB_EMBED): expected only one of redis, sentinel and cluster, because one \

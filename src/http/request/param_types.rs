@@ -14,7 +14,7 @@ use crate::http::{
     ui::live_data::View,
 };
 use locklab_locks::{
-    duration::{self, BareUnit, DURATION_PATTERN, DURATION_VALID},
+    duration::{self, BareUnit, DURATION_PATTERN},
     fault::{FAULT_PATTERN, FAULT_VALID, Fault},
     wait::RetryPolicy,
 };
@@ -93,7 +93,8 @@ impl Input for Delay {
     }
 
     fn valid() -> Valid {
-        format!("{DURATION_VALID}, or a number of µs; at most {}s", DELAY_MAX.as_secs()).into()
+        let max = DELAY_MAX.as_secs();
+        format!("a duration of at most {max}s, such as 5ms (a bare number is in µs)").into()
     }
 
     fn schema() -> ObjectBuilder {
@@ -121,8 +122,11 @@ impl<const MAX: u64, const IS_WHOLE: bool> Input for Time<MAX, IS_WHOLE> {
     }
 
     fn valid() -> Valid {
-        let range = if IS_WHOLE { "in whole ms, from 1ms to" } else { "at most" };
-        format!("{DURATION_VALID}, or a number of ms; {range} {MAX}s").into()
+        if IS_WHOLE {
+            format!("a duration from 1ms to {MAX}s in whole milliseconds, such as 500ms").into()
+        } else {
+            format!("a duration of at most {MAX}s, such as 500ms").into()
+        }
     }
 
     fn schema() -> ObjectBuilder {
@@ -147,7 +151,7 @@ impl Input for Kept {
     }
 
     fn valid() -> Valid {
-        format!("{DURATION_VALID}, or a number of ms; from 1m to 365d; or {FOREVER}").into()
+        format!("{FOREVER} or a duration from 1m to 365d, such as 12h").into()
     }
 
     fn schema() -> ObjectBuilder {
@@ -250,8 +254,12 @@ impl Input for Item {
 
     fn valid() -> Valid {
         let (product, quantity) = (Product::valid(), Quantity::valid());
-        let quantity = format!("{quantity}; default 1");
-        format!("an object with \"product_id\" ({product}) and \"quantity\" ({quantity})").into()
+        let example = r#"items={"product_id":"a"}&items={"product_id":"b","quantity":2}"#;
+        format!(
+            "one JSON object per item, such as {example}. A product_id has {product}. A quantity \
+             is {quantity}"
+        )
+        .into()
     }
 
     fn schema() -> ObjectBuilder {

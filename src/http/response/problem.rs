@@ -204,7 +204,7 @@ impl Problem {
             (_, Some(failure @ Failure::QueueFull(_))) => Self::queue_full(failure.to_string()),
             (_, Some(failure @ Failure::KeyInUse)) => Self::key_in_use(failure.to_string()),
             (_, Some(failure @ Failure::KeyReused(_))) => Self::key_reused(failure.to_string()),
-            (Outcome::Unavailable, Some(failure)) => Self::unavailable(failure.to_string()),
+            (Outcome::Unavailable, Some(failure)) => Self::unavailable(brief(failure.to_string())),
             (_, Some(Failure::Backend { error, .. })) if error.is_crash() => {
                 Self::crashed(error.to_string())
             }
@@ -322,6 +322,14 @@ fn about(status: u16) -> &'static str {
         415 => "The body is not JSON",
         500 => "A backend rejected a command, an injected crash, or an internal error",
         _ => "A backend is down, or the server is overloaded or shutting down; see Retry-After",
+    }
+}
+
+/// Drops the step and the backend from the error of an unconfigured backend, whose cause names it.
+fn brief(detail: String) -> String {
+    match detail.split_once(" is unavailable: ") {
+        Some((_, cause)) if cause.contains(" is not configured") => cause.to_owned(),
+        _ => detail,
     }
 }
 

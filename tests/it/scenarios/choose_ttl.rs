@@ -217,7 +217,7 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--risk", "0"], "", "such as 0.001"),
         (&["--risk", "0.000002"], "", "from 0.000003 to 0.5"),
         (&["--work-p50", "60ms", "--work-p99", "10ms"], "", "must be at least --work-p50"),
-        (&["--work-p99", "soon"], "", "such as 250us, 5ms, 1.5s or 2m"),
+        (&["--work-p99", "soon"], "", "at most 2s, such as 50ms"),
         (&["--samples", "1"], "", "20..=1000000"),
     ] {
         let output = run(flags, input);

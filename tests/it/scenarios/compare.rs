@@ -181,5 +181,5 @@ fn bad_input_lists_the_valid_values() {
     assert!(RetryPolicy::VARIANTS.iter().all(|it| policies.contains(it.name())), "{policies}");
     assert!(said(&["--duration", "1ms"]).contains("from 50ms to 20s"));
     assert!(said(&["--concurrency", "0"]).contains("1..=200"));
-    assert!(said(&["--ttl", "1500us"]).contains("whole ms from 1ms to 600 s"));
+    assert!(said(&["--ttl", "1500us"]).contains("from 1ms to 600s in whole milliseconds"));
 }
