@@ -89,7 +89,7 @@ impl AdviseOptions {
             Arg::new(name).long(name).help(help).help_heading(None::<&str>).display_order(1)
         };
         [
-            flag("local-work", "Your work makes no external calls. Replaces --work-when")
+            flag("local-work", "Use instead of --work-when if your work makes no external calls")
                 .action(ArgAction::SetTrue)
                 .conflicts_with("work_when"),
             flag("target", "Where your job writes, with --change outside [default: api]")
