@@ -37,32 +37,33 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 /// reaches your real Redis. Locklab reports that after the first run, but cannot prevent it.
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {
-    /// Print a correct worker to start from
+    /// Print an example program that uses a Redis lock correctly
     #[arg(long, value_name = "LANGUAGE", conflicts_with = "command")]
     #[arg(value_parser = EXAMPLES.map(|(name, _)| name))]
     example: Option<String>,
 
-    /// Run only these trials. The trials release and held always run, because the others depend on
-    /// them
+    /// Run only these trials. Locklab always runs the `release` and `held` trials, because all
+    /// other trials depend on them
     #[arg(long, value_name = "TRIALS", value_delimiter = ',')]
     only: Vec<Trial>,
 
-    /// Fail unless the lock withstands these faults
+    /// Fail the check unless your lock withstands these faults
     #[arg(long, value_name = "LIMITS", value_delimiter = ',', value_parser = limit())]
     pub(crate) require: Vec<Trial>,
 
-    /// How long your lock lasts. Set this flag only if your lock does not use a Redis key's TTL,
-    /// for example if it stores an expiry time in the value
+    /// How long your lock lasts. Set this flag only if your lock does not use a Redis key's TTL.
+    /// For example, some locks store their expiry time in a key's value
     #[arg(long, value_name = "DURATION", value_parser = between(TTL_MIN, TTL_MAX))]
     pub(crate) ttl: Option<Duration>,
 
-    /// How long to watch a worker that keeps retrying. Set it longer than your worker's acquire
-    /// timeout
+    /// How long Locklab waits while your program keeps retrying. Choose a duration longer than your
+    /// program's timeout for acquiring a lock
     #[arg(long, value_name = "DURATION", default_value = "15s")]
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
 
-    /// How many test cases run concurrently. Each case starts its own Redis and up to 3 workers
+    /// How many test cases run concurrently. Each test case starts its own Redis and up to 3 copies
+    /// of your program
     #[arg(long, value_name = "N", default_value_t = 16)]
     #[arg(value_parser = clap::value_parser!(u8).range(1..=64))]
     pub(crate) jobs: u8,

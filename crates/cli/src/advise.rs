@@ -24,8 +24,8 @@ pub struct AdviseArgs {
     #[arg(long, value_parser = duration::parse_flag)]
     pub work: Option<Duration>,
 
-    /// Longest duration of the work, including process pauses (a bare number is in ms) [default: 10
-    /// times --work]
+    /// The longest that your work can take, including process pauses (a bare number is in ms)
+    /// [default: 10 times --work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub worst: Option<Duration>,
 
@@ -33,20 +33,20 @@ pub struct AdviseArgs {
     #[arg(long, value_parser = value_parser!(u32).range(1..=i64::from(WANTING_MAX)))]
     pub buyers: Option<u32>,
 
-    /// The cost of a duplicate sale or run [default: forbidden]
+    /// How harmful it is to sell a unit twice or run a job twice [default: forbidden]
     #[arg(long, value_enum)]
     pub double_sale: Option<DoubleSale>,
 
-    /// How many processes can run the code [default: many]
+    /// How many processes can run the code that you need to protect [default: many]
     #[arg(long, value_enum)]
     pub processes: Option<Spread>,
 
-    /// What you need to protect: stock (counter or row), or a job or external API call (outside).
-    /// This flag is required in scripts, where Locklab cannot prompt you
+    /// What you need to protect. Choose `counter` or `row` for stock. Choose `outside` for a job or
+    /// an external API call. Scripts must set this flag, because Locklab cannot prompt them
     #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 
-    /// When your work runs [default: after-sale]
+    /// Whether your work, such as a payment, runs before or after a sale [default: after-sale]
     #[arg(long, value_enum, display_order = 1)]
     pub work_when: Option<WorkWhen>,
 
@@ -58,7 +58,7 @@ pub struct AdviseArgs {
     #[arg(long, value_enum, value_delimiter = ',')]
     pub have: Option<Vec<Runs>>,
 
-    /// Lock TTL (a bare number is in ms); `locklab choose-ttl` recommends a value
+    /// Lock TTL (a bare number is in ms). Run `locklab choose-ttl` to get a recommended TTL
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
@@ -89,17 +89,26 @@ impl AdviseOptions {
             Arg::new(name).long(name).help(help).help_heading(None::<&str>).display_order(1)
         };
         [
-            flag("local-work", "Use instead of --work-when if your work makes no external calls")
-                .action(ArgAction::SetTrue)
-                .conflicts_with("work_when"),
-            flag("target", "Where your job writes, with --change outside [default: api]")
-                .value_name("TARGET")
-                .value_parser(value_parser!(Target)),
-            flag("details", "Also explain each strategy's fit, and test the suitable strategies")
-                .action(ArgAction::SetTrue)
-                .conflicts_with_all(["json", "quiet"])
-                .help_heading("Report")
-                .display_order(99),
+            flag(
+                "local-work",
+                "If your work makes no external calls, use this flag instead of --work-when",
+            )
+            .action(ArgAction::SetTrue)
+            .conflicts_with("work_when"),
+            flag(
+                "target",
+                "With `--change outside`, the system that your job writes to [default: api]",
+            )
+            .value_name("TARGET")
+            .value_parser(value_parser!(Target)),
+            flag(
+                "details",
+                "Also explain how well each strategy suits you, and test those that do",
+            )
+            .action(ArgAction::SetTrue)
+            .conflicts_with_all(["json", "quiet"])
+            .help_heading("Report")
+            .display_order(99),
         ]
     }
 

@@ -10,8 +10,8 @@ use super::{
 /// Who buys in `locklab charge`.
 #[derive(Debug, Clone, Args)]
 pub struct ChargeArgs {
-    /// Number of clients. Of every ten clients, one abandons its order, one pays after its
-    /// reservation expires, and one is declined
+    /// Number of clients. One client in ten abandons its order. Another one in ten pays after its
+    /// reservation expires. A further one in ten has its payment declined
     #[arg(long, default_value_t = 40, value_parser = clap::value_parser!(u32).range(10..=500))]
     pub concurrency: u32,
 

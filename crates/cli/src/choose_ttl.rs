@@ -25,17 +25,18 @@ const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
 /// The hold times, the lock and the risk from which a ttl is chosen.
 #[derive(Debug, Clone, Args)]
 pub struct ChooseTtlArgs {
-    /// File of lock hold times from your own system, or - for standard input. The file can list one
-    /// duration per line. It can also be CSV (Grafana, JMeter, a spreadsheet), k6 output (CSV or
-    /// JSON) or Locklab's /history. Without this flag, hold times are measured with simulated work
+    /// File of lock hold times from your own system, or - for standard input. This file can list
+    /// one duration per line. Locklab also reads CSV from Grafana, JMeter or a spreadsheet. You can
+    /// also pass k6 output (CSV or JSON) or a response from Locklab's /history endpoint. Without
+    /// this flag, Locklab measures hold times with simulated work
     #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
     pub holds: Option<PathBuf>,
 
-    /// Acceptable fraction of purchases that outlast the TTL
+    /// Fraction of purchases that you allow to take longer than their lock's TTL
     #[arg(long, default_value_t = 0.001, value_parser = risk)]
     pub risk: f64,
 
-    /// Strategy to test. Only locks with a fixed TTL are supported
+    /// Strategy to test. You must choose a strategy whose lock has a fixed TTL
     #[arg(long, default_value = "safe", value_parser = expiring())]
     pub lock: StrategyId,
 
@@ -44,20 +45,21 @@ pub struct ChooseTtlArgs {
           value_parser = clap::value_parser!(u32).range(20..=1_000_000))]
     pub samples: u32,
 
-    /// p50 of the simulated work, at most 2s (a bare number is in ms)
+    /// Median (p50) duration of each purchase's simulated work, at most 2s (a bare number is in ms)
     #[arg(long, default_value = "10ms", value_name = "WORK", value_parser = work)]
     pub work_p50: Duration,
 
-    /// p99 of the simulated work, at most 2s (a bare number is in ms). No simulated work takes
-    /// longer than ten times the p99
+    /// p99 duration of each purchase's simulated work, at most 2s (a bare number is in ms). Locklab
+    /// limits simulated work to ten times this duration
     #[arg(long, default_value = "60ms", value_name = "WORK", value_parser = work)]
     pub work_p99: Duration,
 
-    /// Number of concurrent clients while hold times are measured. Each client buys its own product
+    /// Number of concurrent clients while hold times are measured. Each client buys a different
+    /// product
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=64))]
     pub concurrency: u32,
 
-    /// Number of purchases to test each TTL with
+    /// Number of test purchases for each candidate TTL
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(20..=10_000))]
     pub purchases: u32,
 
@@ -93,17 +95,19 @@ impl HoldsFormat {
             flag.help_heading(None::<&str>).display_order(0)
         };
         let column = flag("column").value_name("NAME").help(
-            "The column, JSON field or k6 metric that contains the hold times. Give its name or \
-             its position (the first is 1). Default: detected from the headings",
+            "The column, JSON field or k6 metric that contains your lock hold times. Give a \
+             column name, or a column number starting at 1. By default, Locklab picks a column \
+             by its heading",
         );
         let units = ["ns", "us", "ms", "s", "min"].map(|unit| match unit {
             "us" => PossibleValue::new(unit).aliases(["µs", "μs"]),
             _ => PossibleValue::new(unit),
         });
-        let unit = flag("unit")
-            .value_name("UNIT")
-            .value_parser(PossibleValuesParser::new(units))
-            .help("The unit of bare numbers in --holds. Default: the heading's unit, or else ms");
+        let unit =
+            flag("unit").value_name("UNIT").value_parser(PossibleValuesParser::new(units)).help(
+                "The unit of bare numbers in the --holds file. By default, Locklab uses the unit \
+                 in the column heading, or ms if there is none",
+            );
         subcommand.args([column, unit])
     }
 

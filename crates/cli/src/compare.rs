@@ -37,7 +37,7 @@ pub struct CompareArgs {
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// How long each run measures one strategy with one retry policy (a bare number is in ms)
+    /// How long to measure each pair of strategy and retry policy, per run (a bare number is in ms)
     #[arg(long, default_value = "500ms", value_parser = measured)]
     pub duration: Duration,
 
@@ -49,7 +49,7 @@ pub struct CompareArgs {
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Initial backoff of the retry policies (a bare number is in ms)
+    /// Initial backoff before a client retries a lock (a bare number is in ms)
     #[arg(long, default_value = "5ms", value_parser = positive_duration)]
     pub base: Duration,
 

@@ -38,32 +38,32 @@ pub struct Config {
           value_parser = address)]
     pub listen: SocketAddr,
 
-    /// Number of server processes that share the port (Linux only). Each process also gets its own
-    /// port
+    /// Number of server processes that share the --listen port (Linux only). Each server process
+    /// also listens on a port of its own
     #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub servers: u16,
 
-    /// Worker threads per process. One thread is usually fastest, because it pipelines backend
-    /// commands. Add threads only if one core is not enough
+    /// Worker threads per process. A single thread is usually fastest, because it can pipeline its
+    /// commands to a backend such as Redis. Add threads only if one core is not enough
     #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub workers: u16,
 
     /// Redis for stock and locks: redis://[user:password@]host:port[/db]. Use rediss:// for TLS.
-    /// For Sentinel, Cluster and Unix sockets, see docs/servers.md. Without a URL, an embedded
-    /// Redis is started
+    /// For Sentinel, Cluster and Unix sockets, see docs/servers.md. Without this flag, Locklab
+    /// starts an embedded Redis
     #[arg(long, env = "REDIS_URL", hide_env_values = true)]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub redis_url: Option<Secret>,
 
-    /// Prefix for all keys and channels in Redis and on the Redlock nodes, such as "shop:".
-    /// Deployments with different prefixes can share a server
+    /// Prefix for all keys and channels in Redis and on the Redlock nodes, such as "shop:". Locklab
+    /// deployments with different prefixes can share a Redis server
     #[arg(long, env = "LOCKLAB_REDIS_PREFIX", default_value = "", hide_default_value = true)]
     pub redis_prefix: Prefix,
 
-    /// Prefix for lock names in etcd, ZooKeeper and MySQL, such as "shop". Deployments with
+    /// Prefix for lock names in etcd, ZooKeeper and MySQL, such as "shop". Locklab deployments with
     /// different prefixes do not block each other
     #[arg(long, env = "LOCKLAB_LOCK_PREFIX", hide_short_help = true)]
     pub lock_prefix: Option<Name>,
@@ -77,9 +77,9 @@ pub struct Config {
           value_parser = positive_duration)]
     pub redlock_timeout: Duration,
 
-    /// How long a Redlock node may not grant locks after it loses its data (a bare number is in
-    /// ms). This is also the maximum TTL of a Redlock lock. With 0, the node grants locks
-    /// immediately, so two clients may hold the same lock
+    /// How long a Redlock node must wait to grant locks again after losing its data (a bare number
+    /// is in ms). A Redlock lock's TTL cannot exceed this delay, unless the delay is 0. A delay of
+    /// 0 lets a restarted Redlock node grant a lock that another client still holds
     #[arg(long, env = "LOCKLAB_REDLOCK_RESTART_DELAY", default_value = "60s",
           hide_short_help = true, value_parser = duration::parse_flag)]
     pub redlock_restart_delay: Duration,
@@ -106,34 +106,34 @@ pub struct Config {
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub etcd_endpoints: Vec<Secret>,
 
-    /// File that contains user:password for etcd. The file is read again at each login. Use it to
-    /// keep credentials out of the URLs
+    /// File that contains user:password for etcd. Locklab rereads this file whenever it logs in to
+    /// etcd. Use this file to keep credentials out of --etcd-endpoints
     #[arg(long, env = "LOCKLAB_ETCD_USER_FILE", hide_short_help = true)]
     #[doc(hidden)]
     pub etcd_user_file: Option<String>,
 
-    /// Connect and response timeout for etcd (a bare number is in ms). Set it longer than an etcd
-    /// leader election plus a replicated disk write
+    /// Connect and response timeout for etcd (a bare number is in ms). Allow enough time for etcd
+    /// to elect a leader and then replicate a write to disk
     #[arg(long, env = "LOCKLAB_ETCD_TIMEOUT", default_value = "5s", hide_short_help = true,
           value_parser = positive_duration)]
     pub etcd_timeout: Duration,
 
-    /// ZooKeeper ensemble: [user:password@]host:port,host:port[/root]. All locks are created under
-    /// /root
+    /// ZooKeeper ensemble: [user:password@]host:port,host:port[/root]. If you append a path such as
+    /// /root, Locklab creates all its locks under that path
     #[arg(long, env = "ZOOKEEPER_HOSTS", hide_env_values = true)]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub zookeeper_hosts: Option<Secret>,
 
-    /// Connect and response timeout for ZooKeeper (a bare number is in ms). Set it longer than a
-    /// replicated disk write
+    /// Connect and response timeout for ZooKeeper (a bare number is in ms). Allow enough time for
+    /// ZooKeeper to replicate a write to disk
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub zookeeper_timeout: Duration,
 
-    /// ZooKeeper session timeout: how long a crashed instance keeps its locks (a bare number is in
-    /// ms). ZooKeeper may negotiate a different timeout. A lock's TTL is capped at two thirds of
-    /// the session timeout
+    /// How long a crashed Locklab instance keeps its ZooKeeper locks (a bare number is in ms).
+    /// Locklab requests this session timeout, but ZooKeeper may grant a different one. A ZooKeeper
+    /// lock's TTL cannot exceed two thirds of the timeout that ZooKeeper grants
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_SESSION_TIMEOUT", default_value = "6s",
           hide_short_help = true, value_parser = positive_duration)]
     pub zookeeper_session_timeout: Duration,
@@ -150,8 +150,8 @@ pub struct Config {
     #[command(flatten)]
     pub databases: DatabaseArgs,
 
-    /// Embedded servers to start, separated by commas. A backend that has a URL uses that URL
-    /// instead. An empty list starts none
+    /// Embedded servers to start, separated by commas. If you give a backend's URL, Locklab starts
+    /// no embedded server for that backend. An empty list starts none
     #[arg(long, env = "LOCKLAB_EMBED", value_delimiter = ',')]
     embed: Vec<Embed>,
 
@@ -160,7 +160,8 @@ pub struct Config {
           value_parser = positive_duration)]
     pub command_timeout: Duration,
 
-    /// Initial stock of the product "default". Ignored if that product already exists
+    /// Initial stock of the product "default". Locklab ignores this flag if the product "default"
+    /// already exists
     #[arg(long, env = "LOCKLAB_STOCK", default_value_t = 100, help_heading = SERVING,
           value_parser = units_from_0)]
     pub stock: u64,
@@ -170,27 +171,28 @@ pub struct Config {
           value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub max_in_flight: u32,
 
-    /// Number of purchase records to keep per product. Up to 100 products have a history. Use 0 to
-    /// disable the history
+    /// Number of purchase records to keep per product. Locklab keeps purchase records for up to 100
+    /// products. Use 0 to keep no purchase records
     #[arg(long, env = "LOCKLAB_HISTORY", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub history: u32,
 
-    /// How long an unused product stays in Redis (a bare number is in ms). To override this for one
-    /// product, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire. In every
-    /// store, idempotency keys expire after this duration or one hour, whichever is shorter
+    /// How long an unused product stays in Redis (a bare number is in ms). To give one product a
+    /// different lifetime, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire.
+    /// Idempotency keys in Redis, PostgreSQL and MySQL expire after this duration, or after one
+    /// hour at most
     #[arg(long, env = "LOCKLAB_KEEP", default_value = FOR_EVER, help_heading = SERVING,
           value_parser = keep)]
     pub keep: Duration,
 
-    /// Maximum queue length per product. A request gets a 429 if the queue is full. It also gets a
-    /// 429 if it would queue for longer than its `wait` parameter allows
+    /// Maximum queue length per product. Locklab returns 429 if a product's queue is full. Locklab
+    /// also returns 429 if a request would queue for longer than its `wait` parameter allows
     #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub queue_max: u32,
 
     /// How long to keep serving after a shutdown signal (a bare number is in ms). During this
-    /// delay, /readyz returns 503 so that load balancers stop sending requests
+    /// delay, Locklab answers /readyz with 503 so that load balancers stop sending requests
     #[arg(long, env = "LOCKLAB_DRAIN_DELAY", default_value = "0s", help_heading = SERVING,
           value_parser = duration::parse_flag)]
     pub drain_delay: Duration,
@@ -200,20 +202,21 @@ pub struct Config {
           value_parser = duration::parse_flag)]
     pub drain_timeout: Duration,
 
-    /// Host names to accept besides localhost, separated by commas. Behind a proxy, list the
-    /// proxy's public name. Other host names are rejected if this flag is set, or if --listen is a
-    /// loopback address
+    /// Host names to accept besides localhost, separated by commas. If Locklab runs behind a proxy,
+    /// list the proxy's public host name. Locklab rejects unlisted host names when you set this
+    /// flag or listen on a loopback address
     #[arg(long, env = "LOCKLAB_ALLOWED_HOSTS", value_delimiter = ',', help_heading = SERVING,
           value_parser = host)]
     pub allowed_hosts: Vec<String>,
 
-    /// Bearer token that admin requests must send. Admin requests are /reset, purchases with
-    /// fault=, and POST to /locks or /races. If the token is empty, anyone can send them
+    /// Bearer token that admin requests must send. The admin token protects /reset, purchases with
+    /// a `fault` parameter, and POST requests to /locks or /races. Without an admin token, anyone
+    /// can send admin requests
     #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = SERVING)]
     pub admin_token: Option<Secret>,
 
-    /// Log level (error, warn, info, debug, trace) or a tracing filter. By default, the server logs
-    /// at info, and scenarios log nothing
+    /// Log level (error, warn, info, debug, trace) or a tracing filter. The default level is info
+    /// for `locklab serve`. Scenario commands log nothing by default
     #[arg(long, env = "LOCKLAB_LOG", help_heading = LOGS)]
     pub log: Option<String>,
 
@@ -230,8 +233,8 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_OTLP_ENDPOINT", hide_env_values = true, help_heading = LOGS)]
     pub otlp_endpoint: Option<Secret>,
 
-    /// Fraction of purchases to trace, from 0 to 1. A request's traceparent header overrides this
-    /// sampling
+    /// Fraction of purchases to trace, from 0 to 1. If a request has a traceparent header, that
+    /// header decides whether Locklab traces the request
     #[arg(long, env = "LOCKLAB_OTLP_SAMPLE", default_value_t = 1.0, help_heading = LOGS,
           value_parser = ratio)]
     pub otlp_sample: f64,

@@ -33,11 +33,11 @@ pub struct LeaderArgs {
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=20))]
     pub rounds: u8,
 
-    /// TTL of the leader's lease, from 100ms to 30s (a bare number is in ms)
+    /// TTL of each elected leader's lease, from 100ms to 30s (a bare number is in ms)
     #[arg(long, default_value = "2s", value_parser = term)]
     pub ttl: Duration,
 
-    /// Duration of each of the leader's tasks, at most 20s (a bare number is in ms)
+    /// How long the elected leader works on each task, at most 20s (a bare number is in ms)
     #[arg(long, default_value = "200ms", value_parser = piece)]
     pub work: Duration,
 

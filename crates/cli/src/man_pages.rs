@@ -22,8 +22,8 @@ pub struct CompletionsArgs {
 /// The place to which `locklab man` writes.
 #[derive(Debug, Clone, Args)]
 pub struct ManArgs {
-    /// Write a man page for each command to this directory. The directory is created if needed.
-    /// Without this flag, the main man page is printed
+    /// Write a man page for each command to this directory. Locklab creates this directory if
+    /// needed. Without this flag, Locklab prints the main man page
     #[arg(long, value_name = "DIR")]
     dir: Option<PathBuf>,
 }
@@ -94,7 +94,7 @@ pub fn with_inherited_flags(command: Command) -> Command {
         let told = |arg: Arg| match arg.get_id().as_str() {
             _ if name == "serve" => arg,
             "listen" if name == "healthcheck" => {
-                arg.help("IP address and port of the server to check")
+                arg.help("IP address and port of the Locklab server to check")
             }
             _ => untold(arg),
         };

@@ -12,8 +12,8 @@ use locklab_shop::strategy::StrategyId;
 /// Which faults `locklab nemesis` causes, and who buys meanwhile.
 #[derive(Debug, Clone, Args)]
 pub struct NemesisArgs {
-    /// How long to inject faults (a bare number is in ms). The last fault is always healed before
-    /// the run ends
+    /// How long to inject faults (a bare number is in ms). Locklab always heals the last fault
+    /// before it ends the run
     #[arg(long = "for", value_name = "DURATION", default_value = "120s",
           value_parser = positive_duration)]
     pub duration: Duration,
@@ -37,8 +37,8 @@ pub struct NemesisArgs {
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
-    /// Faults to inject, separated by commas. Every selected fault runs at least once, even if the
-    /// run then exceeds --for [default: all]
+    /// Faults to inject, separated by commas. Locklab injects each selected fault at least once,
+    /// even if that takes longer than --for [default: all]
     #[arg(long = "fault", value_name = "FAULT", value_delimiter = ',')]
     faults: Vec<FaultName>,
 

@@ -21,13 +21,14 @@ pub struct PartitionArgs {
           default_values_t = PartName::value_variants(), hide_default_value = true)]
     pub parts: Vec<PartName>,
 
-    /// How servers fail, separated by commas. Applies when --part is minority, majority,
-    /// etcd-member or zookeeper-server [default: all]
+    /// Ways to make servers fail, separated by commas. This flag applies only when --part is
+    /// minority, majority, etcd-member or zookeeper-server [default: all]
     #[arg(long = "how", value_name = "HOW", value_enum, value_delimiter = ',',
           default_values_t = How::value_variants(), hide_default_value = true)]
     pub hows: Vec<How>,
 
-    /// How to partition Redlock nodes. Network namespaces need root and the `ip` command
+    /// How to partition Redlock nodes. To use network namespaces, you need root privileges and the
+    /// `ip` command
     #[arg(long, default_value = "auto")]
     pub via: Via,
 
@@ -43,8 +44,8 @@ pub struct PartitionArgs {
     #[arg(long, default_value = "3s", value_parser = short_ttl)]
     pub ttl: Duration,
 
-    /// How long a Redlock node may not grant locks after it loses its data (a bare number is in
-    /// ms). The delay must be between --ttl and 30s. Use 0 for no delay
+    /// How long a Redlock node must wait to grant locks again after losing its data (a bare number
+    /// is in ms). This delay must be at least --ttl and at most 30s. Use 0 for no delay
     #[arg(long, default_value = "3s", value_parser = short_delay)]
     pub restart_delay: Duration,
 

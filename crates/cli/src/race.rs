@@ -75,17 +75,17 @@ pub struct OversellArgs {
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Retry policy when the lock is held
+    /// How a client retries when another client holds the lock
     #[arg(long, default_value = "none", value_parser = policy())]
     pub retry: RetryPolicy,
 
-    /// The result that counts as a pass [default: exact, or listed with --all]
+    /// Which race result counts as a pass [default: exact, or listed with --all]
     #[arg(long, value_enum, default_value_t = Expect::Exact, hide_default_value = true,
           default_value_if("all", "true", "listed"))]
     pub expect: Expect,
 
-    /// Write every purchase result to this file, as JSON. With several strategies or runs, each run
-    /// gets its own file. The file name then starts with the strategy and the run number
+    /// Write every purchase result to this file, as JSON. With several strategies or runs, Locklab
+    /// writes one file per run. Each per-run file name starts with its strategy and run number
     #[arg(long, value_name = "FILE")]
     pub output: Option<PathBuf>,
 
@@ -110,11 +110,11 @@ impl OversellArgs {
 /// Which processes and locks take part in `locklab deadlock`.
 #[derive(Debug, Clone, Args)]
 pub struct DeadlockArgs {
-    /// Acquire all locks in the same order, which prevents the deadlock
+    /// Prevent deadlock by making every process acquire its locks in the same order
     #[arg(long)]
     pub mitigate: bool,
 
-    /// Number of processes in the deadlock cycle. Each waits for the next one's lock
+    /// Number of processes that deadlock. Each process waits for a lock that the next process holds
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u32).range(2..=10))]
     pub processes: u32,
 
@@ -140,7 +140,7 @@ fn of_several() -> impl TypedValueParser<Value = StrategyId> {
 /// How the holder fails in `locklab crash`, and under which locks.
 #[derive(Debug, Clone, Args)]
 pub struct CrashArgs {
-    /// Let the holder work past its TTL, instead of killing it
+    /// Let a lock holder keep working after its lock expires, instead of killing the holder
     #[arg(long)]
     pub ttl_edge: bool,
 
@@ -148,7 +148,7 @@ pub struct CrashArgs {
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// With --ttl-edge, how long the holder works (a bare number is in ms)
+    /// How long a lock holder works when you set --ttl-edge (a bare number is in ms)
     #[arg(long, default_value = "3s", value_parser = work)]
     pub work: Duration,
 

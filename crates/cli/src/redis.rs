@@ -9,7 +9,8 @@ use locklab_locks::clients;
 /// How commands reach Redis, and how many replicas are waited for.
 #[derive(Debug, Clone, Args)]
 pub struct RedisArgs {
-    /// How Locklab connects to Redis. The pooled mode exists only to demonstrate unfair queueing
+    /// How Locklab connects to Redis. Use `pooled` only to demonstrate how a connection pool queues
+    /// requests unfairly
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 
@@ -19,13 +20,13 @@ pub struct RedisArgs {
     pub redis_pool_size: u32,
 
     /// Number of Redis replicas that must acknowledge each lock and sale (WAIT). Waiting for
-    /// replicas makes data loss in a failover less likely, but does not prevent it
+    /// replicas lowers the risk of data loss in a failover, but does not remove that risk
     #[arg(long, env = "LOCKLAB_REDIS_REPLICAS_ACKED", default_value_t = 0, value_name = "N",
           hide_short_help = true, value_parser = clap::value_parser!(u32).range(0..=100))]
     pub redis_replicas_acked: u32,
 
-    /// Timeout for replica acknowledgements (a bare number is in ms). On a timeout, the lock is
-    /// released and the sale is not confirmed
+    /// How long Locklab waits for Redis replicas to acknowledge a write (a bare number is in ms).
+    /// If Redis replicas miss this timeout, Locklab releases the lock and does not confirm the sale
     #[arg(long, env = "LOCKLAB_REDIS_ACK_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redis_ack_timeout: Duration,

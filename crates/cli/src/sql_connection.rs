@@ -17,7 +17,8 @@ pub struct DatabaseArgs {
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub postgres_url: Option<Secret>,
 
-    /// PostgreSQL connection pool size. Sessions that hold locks use a second pool of the same size
+    /// PostgreSQL connection pool size. Locklab uses a second pool of this size for connections
+    /// that hold locks
     #[arg(long, env = "LOCKLAB_POSTGRES_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub postgres_pool_size: u32,
@@ -28,13 +29,14 @@ pub struct DatabaseArgs {
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub mysql_url: Option<Secret>,
 
-    /// MySQL connection pool size. Sessions that hold locks use a second pool of the same size
+    /// MySQL connection pool size. Locklab uses a second pool of this size for connections that
+    /// hold locks
     #[arg(long, env = "LOCKLAB_MYSQL_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub mysql_pool_size: u32,
 
     /// Connect and response timeout for PostgreSQL and MySQL, excluding lock waits (a bare number
-    /// is in ms). Set it longer than a commit takes
+    /// is in ms). Allow enough time for your database to commit a transaction
     #[arg(long, env = "LOCKLAB_SQL_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub sql_timeout: Duration,
