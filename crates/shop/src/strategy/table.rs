@@ -55,11 +55,13 @@ const SELLER: Strategy =
 
 /// Defaults for row locks.
 const ROW: Strategy = Strategy {
-    summary: "row lock: SELECT … FOR UPDATE, work and UPDATE in one transaction",
+    summary: "one transaction locks the row with SELECT … FOR UPDATE, does the work, and updates \
+        the stock",
     code: "BEGIN;\nSELECT units FROM stock WHERE product = 'p' FOR UPDATE;\n\
            /* if sold out, ROLLBACK; otherwise, do your work */\n\
            UPDATE stock SET units = units - 1 WHERE product = 'p';\nCOMMIT;",
-    fails: "waiters exhaust the connection pool; code that omits `FOR UPDATE` oversells",
+    fails: "waiting requests can exhaust the connection pool. Code that omits `FOR UPDATE` \
+        oversells",
     steps: &[LockRow, Read, Work, BeforeWrite, Write, AfterWrite],
     ..SELLER
 };
@@ -67,7 +69,7 @@ const ROW: Strategy = Strategy {
 /// Defaults for optimistic locking with a version column.
 const VERSION: Strategy = Strategy {
     summary: "optimistic locking: UPDATE checks a version column, and retries on conflict",
-    fails: "under contention, retries waste work",
+    fails: "when many requests conflict, their retries waste work",
     ..SELLER
 };
 
@@ -87,7 +89,7 @@ impl Strategy {
 /// its row. The length of the array makes sure that no row is missing.
 pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
-        summary: "no lock: GET, work, SET",
+        summary: "no lock: reads the stock with GET, works, then writes it with SET",
         expected: Expected::Oversells,
         fails: "concurrent requests overwrite each other",
         steps: PLAIN_STEPS,
@@ -96,13 +98,15 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
         summary: "in-process mutex per product",
         expected: Expected::ExactOnOneServer,
-        fails: "a second process has its own mutex",
+        fails: "each process has its own mutex, so two processes can sell the same unit",
         ..LOCK.named(StrategyId::Mutex)
     },
     Strategy {
-        summary: "flawed Redis lock: SETNX, then EXPIRE; DEL without an owner check",
+        summary: "flawed Redis lock that sends SETNX and EXPIRE separately, and releases without \
+            checking the owner",
         expected: Expected::OversellsOrSticks,
-        fails: "the holder crashes at `between-setnx-and-expire`, or its work outlasts the TTL",
+        fails: "the holder crashes before it sets the TTL (`between-setnx-and-expire`), or its \
+            work outlasts the TTL",
         steps: &[
             Acquire,
             BetweenSetnxAndExpire,
@@ -123,38 +127,43 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Safe)
     },
     Strategy {
-        summary: "`safe`, renewed every TTL/3 up to a limit; losing the lock cancels the work",
+        summary: "the `safe` lock, renewed three times per TTL for a limited time. Losing the \
+            lock cancels the work",
         expected: Expected::ExactWhileRenewed,
         fails: "a process pause (SIGSTOP) or a delayed write outlasts the TTL",
         renews_leases: true,
         ..LOCK.named(StrategyId::Watchdog)
     },
     Strategy {
-        summary: "Redis lock with a fencing token that the store checks; not renewed",
+        summary: "Redis lock with a fencing token that the store checks. The lock is not renewed",
         fails: "a Redis failover can roll back the token counter",
         ..FENCED.named(StrategyId::Fenced)
     },
     Strategy {
         backend: Backend::Redlock,
-        summary: "lock on a majority of independent Redis nodes, valid for TTL − elapsed − drift",
+        summary: "lock on a majority of independent Redis nodes. It is valid for the TTL, minus \
+            the time to acquire it and a margin for clock drift",
         expected: Expected::ExactWithinTtl,
-        fails: "a pause outlasts the lock, a node loses data, or its clock jumps; `unavailable` \
-            without a majority",
+        fails: "a pause outlasts the lock, a node loses data, or a node's clock jumps. Without a \
+            majority of nodes, requests fail as `unavailable`",
         extends_leases: true,
         ..LOCK.named(StrategyId::Redlock)
     },
     Strategy {
         backend: Backend::Etcd,
-        summary: "the oldest leased key holds the lock; its create_revision is the fencing token",
-        fails: "`fenced` if a pause outlasts the lease; `unavailable` without a quorum",
+        summary: "each client creates an expiring key, and the oldest holds the lock. Its \
+            revision (create_revision) is the fencing token",
+        fails: "if a pause outlasts the lease, the write is rejected (`fenced`). Without a \
+            quorum, requests fail as `unavailable`",
         renews_leases: true,
         ..FENCED.named(StrategyId::Etcd)
     },
     Strategy {
         backend: Backend::ZooKeeper,
-        summary: "the lowest ephemeral sequential node holds the lock; its czxid is the fencing \
-            token",
-        fails: "`fenced` if a pause outlasts the session; `unavailable` without a quorum",
+        summary: "each client creates an ephemeral sequential node, and the oldest holds the \
+            lock. Its transaction ID (czxid) is the fencing token",
+        fails: "if a pause outlasts the session, the write is rejected (`fenced`). Without a \
+            quorum, requests fail as `unavailable`",
         renews_leases: true,
         ..FENCED.named(StrategyId::Zookeeper)
     },
@@ -174,7 +183,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     },
     Strategy {
         store: Store::Postgres,
-        summary: "`safe`, backed by SELECT … FOR UPDATE, CHECK (stock ≥ 0) and idempotent orders",
+        summary: "the `safe` lock plus three database guards: SELECT … FOR UPDATE, \
+            CHECK (stock ≥ 0) and idempotent orders",
         expected: Expected::ExactInLayers,
         fails: FORGETS,
         steps: &[
@@ -192,7 +202,7 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     },
     Strategy {
         summary: "optimistic locking: WATCH and MULTI/EXEC, with retries on conflict",
-        fails: "under contention, retries waste work",
+        fails: "when many requests conflict, their retries waste work",
         ..SELLER.named(StrategyId::Optimistic)
     },
     Strategy {
@@ -206,8 +216,9 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
         code: "each client: LPUSH orders ID\n\
                the consumer, under a fenced lock: BRPOP orders 0",
-        summary: "one elected consumer per product; a stale consumer's writes are rejected",
-        fails: "a consumer crash stalls orders until its lease expires",
+        summary: "orders wait in a queue for one elected consumer per product. The store rejects \
+            writes from a replaced consumer",
+        fails: "if the consumer crashes, orders stall until its lease expires",
         steps: &[Enqueue, Read, Work, BeforeWrite, Write, AfterWrite],
         sells_carts: false,
         renews_leases: true,
@@ -218,7 +229,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     VERSION.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresOptimistic),
     VERSION.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlOptimistic),
     Strategy {
-        summary: "one conditional UPDATE … WHERE stock ≥ quantity, with CHECK (stock ≥ 0)",
+        summary: "one UPDATE … WHERE stock ≥ quantity makes the sale. CHECK (stock ≥ 0) is a \
+            second guard",
         code: ONE_STATEMENT,
         fails: FORGETS,
         steps: TAKE_STEPS,
@@ -226,8 +238,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     },
     Strategy {
         code: ONE_STATEMENT,
-        summary: "conditional UPDATE … WHERE stock ≥ quantity and INSERT in one transaction, with \
-            CHECK (stock ≥ 0)",
+        summary: "one transaction runs UPDATE … WHERE stock ≥ quantity and inserts the order. \
+            CHECK (stock ≥ 0) is a second guard",
         fails: FORGETS,
         steps: TAKE_STEPS,
         ..SELLER.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlAtomic)
