@@ -96,7 +96,8 @@ impl Races {
         let race = self.kept.lock().iter().find(|race| race.id == id).cloned();
         race.ok_or_else(|| {
             Problem::unknown_race(format!(
-                "race not found; only the last {KEPT_MAX} are kept, until the server restarts"
+                "race not found. The server keeps only the last {KEPT_MAX} races, and loses them \
+                 when it restarts"
             ))
         })
     }

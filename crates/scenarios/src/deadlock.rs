@@ -141,10 +141,10 @@ async fn circle(
     let tally = together(all.iter().map(|recorded| recorded.tally));
     let sold = tally.sold;
     let told = entries.iter().filter(|entry| entry.success).count();
-    let seen = format!("confirmed purchases: {told}; units sold: {sold}");
+    let seen = format!("confirmed purchases: {told}, units sold: {sold}");
     // Strategies without exclusion may oversell, which other scenarios show.
     if !matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer) {
-        let claim = "each confirmed purchase sold both products, and the others sold nothing";
+        let claim = "each confirmed purchase sold both products, and unconfirmed ones sold nothing";
         part.check(claim, seen, is_ok && sold == 2 * told as i64);
     }
     let audits: Vec<Value> = all.iter().map(Recorded::audit).collect();

@@ -177,6 +177,6 @@ fn judge(
     if lock.row().has_lock() && fate != LateWrite::Harmless {
         let beliefs = recorded.verdict.overlaps.beliefs;
         let claim = "the lock expires during the pause, so two buyers both think they hold it";
-        part.check(claim, format!("times this happened: {beliefs}"), beliefs > 0);
+        part.check(claim, format!("overlaps between holders: {beliefs}"), beliefs > 0);
     }
 }

@@ -59,9 +59,9 @@ impl Lesson {
             Self::Pause => &About {
                 title: "A process pauses",
                 summary: "A holder resumes after its lock has expired, and writes anyway.",
-                story: "The lock holder is paused between its read and its write, as by a long \
-                        garbage collection. Meanwhile, another buyer asks for the last unit. Then \
-                        the holder resumes, finishes its work, and writes.",
+                story: "The lock holder freezes after it reads the stock and before it writes, as \
+                    it would in a long garbage collection. Meanwhile, another buyer asks for the \
+                    last unit. Then the holder resumes, finishes its work, and writes.",
                 command: &["pause"],
                 locks: &["watchdog", "fenced"],
                 usual: &[("ttl", "500ms")],
@@ -78,8 +78,8 @@ impl Lesson {
             Self::TwoServers => &About {
                 title: "A mutex across two processes",
                 summary: "An in-process lock stops working when you scale out.",
-                story: "The buyers are spread over two processes, as behind a load balancer. A \
-                        mutex only excludes buyers within its own process.",
+                story: "The buyers are spread over two processes, as they would be behind a load \
+                    balancer. A mutex only excludes buyers within its own process.",
                 command: &["oversell", "--expect=listed", "--processes=2"],
                 locks: &["mutex", "safe"],
                 usual: MANY_BUYERS,
@@ -88,7 +88,8 @@ impl Lesson {
                 title: "Deadlock",
                 summary: "Two buyers each hold the lock that the other needs.",
                 story: "Two buyers both want items A and B. One starts with A, and the other with \
-                        B. With a lock per item, each then waits for the other.",
+                        B. Each buyer locks its first item, then waits for the item that the \
+                        other has locked.",
                 command: &["deadlock"],
                 locks: &["safe", "atomic"],
                 usual: &[("ttl", "1s")],

@@ -256,8 +256,8 @@ impl Input for Item {
         let (product, quantity) = (Product::valid(), Quantity::valid());
         let example = r#"items={"product_id":"a"}&items={"product_id":"b","quantity":2}"#;
         format!(
-            "one JSON object per item, such as {example}. A product_id has {product}. A quantity \
-             is {quantity}"
+            "one JSON object per item, such as {example}. Each product_id must have {product}, \
+             and each quantity must be {quantity}"
         )
         .into()
     }

@@ -190,10 +190,10 @@ impl Problem {
     /// a strategy would also affect the product in other stores.
     pub fn absent(product: &Product, strategy: Option<StrategyId>) -> Self {
         let lock = strategy.map(|strategy| strategy.row().name);
-        let under = lock.map(|lock| format!(" under `{lock}`")).unwrap_or_default();
+        let scope = lock.map(|lock| format!(" for lock={lock}")).unwrap_or_default();
         let lock = lock.map(|lock| format!("&lock={lock}")).unwrap_or_default();
         let reset = format!("reset?product={product}&stock=1{lock}");
-        let detail = format!("product {product} not found{under}; to create it, POST /{reset}");
+        let detail = format!("product {product} not found{scope}; to create it, POST /{reset}");
         Self { remedy: Some(reset), ..Self::unknown_product(detail) }
     }
 

@@ -93,7 +93,11 @@ pub fn summary(problems: &[Alarm]) -> Markup {
         p.status.(class) #live-status {
             strong { (count) } " "
             @if let Some(first) = first {
-                span { (label(first.severity).1) ": " (prose(&first.what)) } " "
+                @let is_intended = first.severity == Severity::Expected;
+                span {
+                    @if is_intended { "As intended, " } @else { (label(first.severity).1) ": " }
+                    (prose(&first.what))
+                } " "
                 a href="/problems" { "Details" }
             } @else {
                 span { "All backends are up, and nothing was oversold." }

@@ -71,7 +71,8 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
         }
         p.note {
             "Some lessons, such as the pause and the crash, run buyers in child processes. Those \
-             purchases are not counted here, but " a href="/products" { "Products" } " audits them."
+             purchases are not counted here. You can find their audit results on the "
+            a href="/products" { "Products" } " page."
         }
     };
     Page { is_pending: true, ..Page::new("/live", "Live", main) }
@@ -330,8 +331,9 @@ fn strategies(past: &Past) -> Markup {
                     }
                 }
                 p.note {
-                    "Wait is the time to acquire the lock, and hold is the time until its release. \
-                     Means are exact. Each p99 is rounded up to a histogram bucket."
+                    "Wait time is how long a request takes to get the lock. Hold time is how long \
+                     it keeps the lock. Means are exact. Each p99 is an estimate, rounded up to \
+                     the limit of its histogram bucket."
                 }
             }
         }

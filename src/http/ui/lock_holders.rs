@@ -20,8 +20,8 @@ const SLOW: [&str; 2] =
 pub fn all(locks: &LockSnapshot, wants_token: bool) -> Page {
     let main = html! {
         p.lead {
-            "Current lock holders, for recently requested products. The list comes from the \
-             backends, so it includes locks held by other programs."
+            "This page shows who holds the lock on each recently requested product. The list \
+             comes from the backends, so it includes locks held by other programs."
         }
         div data-stream="/events?page=locks" { (table(locks)) }
         // Outside of the stream, so that it can be selected. It has a product of its own, because a

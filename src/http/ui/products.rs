@@ -97,7 +97,8 @@ async fn list(app: &App) -> Page {
     }
     let main = html! {
         p.lead {
-            "Recently requested products and their audit results. Open one for its lock timeline."
+            "Recently requested products and their audit results. Open a product to see its lock \
+             timeline."
         }
         @if rows.is_empty() {
             div.empty {

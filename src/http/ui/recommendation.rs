@@ -195,8 +195,9 @@ fn workers(advice: &Advice) -> Markup {
             h2 { (title) }
             p {
                 a href="/docs/check.md" { "Check your own lock" } " with " code { "locklab check" }
-                ", or copy one of these. Each passes the tests for six common locking mistakes. \
-                 Replace the two HTTP calls, which read and write the stock, with your own work."
+                ", or copy one of the examples below. Each example passes the tests for six \
+                 common locking mistakes. Its two HTTP calls read and write the stock. Replace \
+                 them with your own work."
             }
             @for (language, source) in EXAMPLES {
                 details.others {

@@ -33,27 +33,27 @@ const SHORTLIST: [Pick; 5] = [
         id: StrategyId::PostgresRow,
         title: "Row lock",
         use_if: "The work is short, and stays within one database.",
-        risk: "Waiters on a hot row exhaust the connection pool.",
+        risk: "Requests that wait for one busy row can exhaust the connection pool.",
         also: &[StrategyId::MysqlRow],
     },
     Pick {
         id: StrategyId::Safe,
         title: "Redis lock",
-        use_if: "A rare duplicate run is harmless, and the work ends within the TTL.",
+        use_if: "Occasionally running the work twice is harmless, and it ends within the TTL.",
         risk: "Slow work or a pause lets a second holder in.",
         also: &[],
     },
     Pick {
         id: StrategyId::Watchdog,
         title: "Lock with renewal",
-        use_if: "A rare duplicate run is harmless, and the work can outlast the TTL.",
+        use_if: "Occasionally running the work twice is harmless, and it can outlast the TTL.",
         risk: "A process pause still lets a second holder in.",
         also: &[],
     },
     Pick {
         id: StrategyId::Fenced,
         title: "Fencing tokens",
-        use_if: "A duplicate is harmful, and your store can reject stale writes.",
+        use_if: "Running the work twice is harmful, and your store can reject stale writes.",
         risk: "A Redis failover can reset the token counter.",
         also: &[StrategyId::Etcd, StrategyId::Zookeeper],
     },
@@ -73,9 +73,9 @@ fn group(row: &Strategy) -> &'static str {
 pub fn page(backends: &Backends, wants_token: bool) -> Page {
     let main = html! {
         p.lead {
-            "A strategy is a way to prevent overselling. Each request names one, as in "
+            "A strategy is a way to prevent overselling. Each request names its strategy, as in "
             code { "/purchase?lock=fenced" }
-            ". Most people need one of these five: use the first that fits, or "
+            ". Most people need one of the five below. Use the first that fits, or "
             a href="/which" { "answer a few questions" } "."
         }
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }

@@ -110,7 +110,7 @@ async fn badge_counts_only_unexpected_problems() {
     viewer.until("<code>lock=none</code> oversold").await;
     let race = "/races?lock=safe&buyers=2&stock=1&ttl=200ms&work=2s&retry=fixed";
     server.post(race).await.with_status(303);
-    viewer.until("<code>lock=safe</code> oversold 1 unit during a race").await;
+    viewer.until("<code>lock=safe</code> oversold 1 unit in a race").await;
     assert_eq!(badge().await, "");
     redis.hang();
     viewer.until("<span class=\"badge critical\" id=\"badge-live\">1<").await;

@@ -123,7 +123,7 @@ async fn links_stay_below_the_path_of_a_proxy() {
 async fn browsers_get_html_error_pages() {
     let server = Server::start(&[]);
     for (path, status, words) in [
-        ("/races/0", 404, "are kept, until the server restarts"),
+        ("/races/0", 404, "races, and loses them when it restarts"),
         ("/races/%ff", 404, "not valid UTF-8"),
         ("/docs/%ff", 404, "not valid UTF-8"),
         ("/purchase?lock=no", 400, "(valid: none, mutex"),

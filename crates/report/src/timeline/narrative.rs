@@ -24,15 +24,15 @@ impl Timeline {
                 let others = self.at_work(number, span.from_ns);
                 let others = match others {
                     0 => String::new(),
-                    1 => ", while another is still running".to_owned(),
-                    many => format!(", while {many} others are still running"),
+                    1 => ", while another purchase is still running".to_owned(),
+                    many => format!(", while {many} other purchases are still running"),
                 };
                 (span.from_ns, format!("{} {what}{others}", lane.name))
             }));
             let seen = lane.marks.iter().filter(|mark| mark.letter.is_ascii_digit());
-            moments.extend(
-                seen.map(|mark| (mark.at_ns, format!("{} reads stock {}", lane.name, mark.letter))),
-            );
+            moments.extend(seen.map(|mark| {
+                (mark.at_ns, format!("{} reads the stock: {} left", lane.name, mark.letter))
+            }));
             moments.extend(lane.marks.iter().filter_map(|mark| {
                 if mark.letter.is_ascii_digit() {
                     return None;
@@ -83,7 +83,7 @@ mod tests {
         let timeline = Timeline { from_ns: 10, letters, lanes, ..Timeline::default() };
         let expected = [
             (0, "a acquires the lock"),
-            (10, "b acquires the lock, while another is still running"),
+            (10, "b acquires the lock, while another purchase is still running"),
             (19, "a: sold"),
             (29, "b: sold"),
         ];

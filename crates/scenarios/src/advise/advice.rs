@@ -211,8 +211,8 @@ fn atomic_update(case: &Case) -> Advice {
     let texts = (
         "No lock needed: use one atomic update",
         "The store checks and decrements the stock in one step, so there is no race, and no lock \
-         that can expire. This code sells again if a request is retried. To prevent that, also \
-         record a unique order ID in the same transaction or script.",
+         that can expire. If a request is retried, this code makes a second sale. To prevent \
+         that, also record a unique order ID in the same transaction or script.",
     );
     let (code, (_, risk)) = ([snippets::ATOMIC_SQL, snippets::ATOMIC_LUA], atomic(case.store()));
     sell_first(case, texts, code, risk, "choosing.md")

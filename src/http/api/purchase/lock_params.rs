@@ -20,13 +20,18 @@ pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Durat
     let is_voted_on = strategy.row().backend == Backend::Redlock;
     match app.backends.ttl_max(strategy.row()) {
         Some(most) if ttl > most => {
-            let valid = format!("at most {} ms under {}", most.as_millis(), strategy.row().name);
-            let detail = format!("ttl: expected {valid}, because of --redlock-restart-delay");
+            let (most, name) = (most.as_millis(), strategy.row().name);
+            let valid = format!("at most {most} ms under {name}");
+            let detail = format!(
+                "lock={name} needs a ttl of at most {most} ms, because of --redlock-restart-delay"
+            );
             Err(Problem::invalid(TTL.name, detail, valid))
         }
         _ if is_voted_on && validity(ttl).is_zero() => {
-            let valid = format!("at least 3 ms under {}", strategy.row().name);
-            let detail = format!("ttl: expected {valid}, to allow for clock drift");
+            let name = strategy.row().name;
+            let valid = format!("at least 3 ms under {name}");
+            let detail =
+                format!("lock={name} needs a ttl of at least 3 ms, to allow for clock drift");
             Err(Problem::invalid(TTL.name, detail, valid))
         }
         _ => Ok(ttl),
@@ -43,7 +48,9 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
     let extending: Vec<&str> = extending.map(|row| row.name).collect();
     let (name, extending) = (strategy.row().name, extending.join(", "));
     let valid = format!("0 under {name}; up to {EXTENSIONS_MAX} under {extending}");
-    let detail = format!("extensions: expected {valid}; got {extensions}");
+    let detail = format!(
+        "lock={name} cannot extend a lease; remove extensions={extensions}, or use lock={extending}"
+    );
     Err(Problem::invalid(EXTENSIONS.name, detail, valid))
 }
 

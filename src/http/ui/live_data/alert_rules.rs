@@ -53,7 +53,7 @@ pub fn alarms(past: &Past) -> Vec<Alarm> {
     let races = past.totals_if(LONG, |is_race| is_race).into_iter();
     let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alarm {
         alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
-        what: format!("`lock={}` oversold {} during a race", id.row().name, units(&counts)),
+        what: format!("`lock={}` oversold {} in a race", id.row().name, units(&counts)),
         remedy: "Races cause failures on purpose, so this does not count as a problem.",
         severity: Severity::Expected,
     });

@@ -18,17 +18,17 @@ pub struct Protocol {
 
 const SET: Command = ("SET lock:item <token> NX PX <ttl>", "acquire the lock, if it is free");
 const READ: Command = ("GET inventory:item", "read the stock, then do the work");
-const WRITE: Command = ("EVALSHA <write>", "write the stock that was read, minus 1");
-const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it has this token");
-const FENCE: Command = ("EVALSHA <fence>", "register the token with the store");
-const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless the store has a higher token");
+const WRITE: Command = ("EVALSHA <write>", "subtract 1 from the value read, and write it");
+const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it is still ours");
+const FENCE: Command = ("EVALSHA <fence>", "tell the store to reject older tokens");
+const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless the store has seen a newer token");
 const SELECT: Command = ("SELECT stock …", "read the stock, then do the work");
 const LOCK_ROW: Command = ("SELECT … FOR UPDATE", "lock and read the row, then do the work");
 const UPDATE: Command = ("UPDATE … SET stock = …", "write the new stock");
 const COMMIT: Command = ("COMMIT", "release the row lock");
 const VERSIONED: &[Command] = &[
     ("SELECT … stock, version …", "read both, then do the work"),
-    ("UPDATE … WHERE version = ?", "write; retry if no row matched"),
+    ("UPDATE … WHERE version = ?", "write, and retry if no row matched"),
 ];
 const CONDITIONAL: &[Command] =
     &[("UPDATE … SET stock = stock - ? WHERE stock >= ?", "sold out if no row matched")];
@@ -51,7 +51,13 @@ pub fn of(strategy: StrategyId) -> Protocol {
         Safe => ("Redis lock", &[SET, READ, WRITE, RELEASE]),
         Watchdog => (
             "Redis lock with renewal",
-            &[SET, READ, ("EVALSHA <renew>", "PEXPIRE every third of the TTL"), WRITE, RELEASE],
+            &[
+                SET,
+                READ,
+                ("EVALSHA <renew>", "renew with PEXPIRE, three times per TTL"),
+                WRITE,
+                RELEASE,
+            ],
         ),
         Fenced => (
             "Redis lock with fencing tokens",
@@ -69,13 +75,13 @@ pub fn of(strategy: StrategyId) -> Protocol {
                 ("EVALSHA <vote>", "on each node: SET the lock, if it is free"),
                 READ,
                 WRITE,
-                ("EVALSHA <release>", "on each node: DEL the lock, if it has this token"),
+                ("EVALSHA <release>", "on each node: DEL the lock, if it is still ours"),
             ],
         ),
         Etcd => (
             "etcd lock",
             &[
-                ("LeaseGrant, Txn (put)", "acquire; the key's revision is the token"),
+                ("LeaseGrant, Txn (put)", "acquire the lock (the key's revision is the token)"),
                 FENCE,
                 READ,
                 FENCED_WRITE,
@@ -85,7 +91,7 @@ pub fn of(strategy: StrategyId) -> Protocol {
         Zookeeper => (
             "ZooKeeper lock",
             &[
-                ("create2, getChildren", "acquire; the node's czxid is the token"),
+                ("create2, getChildren", "acquire the lock (the node's czxid is the token)"),
                 FENCE,
                 READ,
                 FENCED_WRITE,

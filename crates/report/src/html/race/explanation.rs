@@ -17,8 +17,8 @@ pub fn of(raced: &Raced<'_>, outcome: LockOutcome) -> &'static str {
         _ if !EXPLAINED.contains(&raced.scenario) => None,
         LockOutcome::SoldTwice | LockOutcome::LostUpdates => failure(raced),
         LockOutcome::RefusedLateWrite if raced.strategy.row().has_fencing_token() => Some(
-            "The next holder got a higher fencing token, so the store rejected the write of the \
-             stale holder, whose lock had expired.",
+            "The next holder got a higher fencing token after the first holder's lock expired. \
+             The store therefore rejected the first holder's late write.",
         ),
         LockOutcome::SoldExactly => Some(success(raced)),
         LockOutcome::RefusedLateWrite | LockOutcome::SoldWrongly => None,
@@ -68,7 +68,8 @@ fn success(raced: &Raced<'_>) -> &'static str {
                 gap between read and write, and no lock to wait for.";
     }
     if row.steps.contains(&Step::Enqueue) {
-        return "One consumer at a time serves the queue, and the store rejects a stale one.";
+        return "One consumer at a time serves the queue, and the store rejects writes from a \
+            replaced consumer.";
     }
     if has(raced, KILLED) {
         return if has(raced, EXPIRY) {
@@ -84,7 +85,7 @@ fn success(raced: &Raced<'_>) -> &'static str {
     if raced.scenario == "deadlock" && has(raced, EXPIRY) {
         return "Each buyer held one lock and waited for another, until a TTL expired. A buyer \
                 whose lock expires starts over after a random backoff of up to one TTL. \
-                Acquiring locks in sorted order prevents this.";
+                To prevent the deadlock, always acquire locks in the same order.";
     }
     if raced.gave_up() > 0 {
         return "Buyers found the lock held and gave up, so some stock was left unsold.";
@@ -100,7 +101,8 @@ fn success(raced: &Raced<'_>) -> &'static str {
         return "Buyers overlapped, but no write overwrote a sale in this run.";
     }
     if !row.has_lock() {
-        return "No two buyers happened to overlap in this run. Nothing prevents it.";
+        return "No two buyers happened to overlap in this run. Without a lock, they can overlap \
+            in the next.";
     }
     "Only one buyer held the lock at a time, so each read the stock that the previous one had \
      written."
