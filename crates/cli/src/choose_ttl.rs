@@ -32,7 +32,7 @@ pub struct ChooseTtlArgs {
     #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
     pub holds: Option<PathBuf>,
 
-    /// Fraction of purchases that you allow to take longer than their lock's TTL
+    /// Acceptable fraction of purchases that outlast their lock's TTL (0.001 is 1 in 1,000)
     #[arg(long, default_value_t = 0.001, value_parser = risk)]
     pub risk: f64,
 

@@ -28,8 +28,8 @@ pub struct LeaderArgs {
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(2..=20))]
     pub candidates: u8,
 
-    /// Number of rounds per strategy. Each round kills a leader, pauses a leader, and makes a
-    /// leader resign
+    /// Number of rounds per strategy. Each round tests three faults on the current leader: a kill,
+    /// a pause and a resignation
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=20))]
     pub rounds: u8,
 
