@@ -179,8 +179,8 @@ pub struct Config {
 
     /// How long an unused product stays in Redis (a bare number is in ms). To give one product a
     /// different lifetime, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire.
-    /// Idempotency keys in Redis, PostgreSQL and MySQL expire after this duration, or after one
-    /// hour at most
+    /// Idempotency keys in Redis, PostgreSQL and MySQL expire after this duration or one hour,
+    /// whichever is shorter
     #[arg(long, env = "LOCKLAB_KEEP", default_value = FOR_EVER, help_heading = SERVING,
           value_parser = keep)]
     pub keep: Duration,
