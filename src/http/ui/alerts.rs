@@ -129,8 +129,8 @@ pub fn list(problems: &[Alarm]) -> Markup {
                 }
             }
             p.note {
-                "These checks ignore purchases in " a href="/races" { "races" }
-                ", which cause failures on purpose. "
+                "These checks ignore purchases from the " a href="/races" { "demo races" }
+                ", which fail on purpose. "
                 "Prometheus evaluates " a href="/docs/alerts.md" { "many more alerts" } "."
             }
         }
