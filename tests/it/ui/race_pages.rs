@@ -85,7 +85,7 @@ async fn race_page_shows_an_oversell() {
     .await;
     let slider = page.find(By::Css(".player input")).await.unwrap();
     slider.send_keys(Key::Home).await.unwrap();
-    assert!(told().await.starts_with("0.0 ms: "), "{}", told().await);
+    assert!(told().await.starts_with("0 ms: "), "{}", told().await);
     let hidden = "return [...document.querySelectorAll('.large g[data-after-ns]')]\
                   .every(it => it.style.visibility === 'hidden')";
     assert_eq!(browser.eval(hidden).await, true, "nothing points at what has yet to happen");
