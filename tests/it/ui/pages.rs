@@ -64,6 +64,12 @@ async fn pages_are_accessible() {
     let report = server.get(&format!("{race}/report.json")).await.json;
     let product = &report["parts"][0]["evidence"][0]["product_id"];
     let product = format!("/products/{}", product.as_str().unwrap());
+    // The controls of Live change when the race's purchases appear there.
+    until("Live shows the race", async || {
+        let live = server.get("/live").await.text;
+        live.contains("As intended") && live.contains("data-strategy=\"safe\"")
+    })
+    .await;
     for path in [
         "/",
         "/?lesson=deadlock",
