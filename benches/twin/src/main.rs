@@ -5,7 +5,7 @@
 //! generation, SET NX PX, read the stock, write it, and release the lock; for `atomic`, one script.
 //! `postgres.rs` has the PostgreSQL strategies. It is single-threaded, its fastest runtime.
 //!
-//! Usage: twin REDIS_URL [POSTGRES_URL]. Prints its own URL.
+//! Usage: `twin REDIS_URL [POSTGRES_URL]`. Prints its own URL.
 
 mod postgres;
 
