@@ -1,5 +1,6 @@
 //! Serves the manual. It is embedded in the binary, so that links in alerts work offline.
 
+mod benchmarks;
 mod markdown;
 mod search;
 
@@ -12,6 +13,7 @@ use axum::{
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::HeadingLevel;
 
+pub use self::benchmarks::{Measured, measured};
 use self::markdown::{Document, Section};
 use crate::http::{
     request::{params::pairs, path_param::Named},
@@ -240,32 +242,4 @@ fn table_of_contents(sections: &[Section]) -> Markup {
             }
         }
     }
-}
-
-/// The benchmark results of a strategy.
-pub struct Measured {
-    /// Throughput on one hot key, in purchases per second.
-    pub of_one: &'static str,
-    /// Uncontended throughput, in purchases per second.
-    pub of_many: &'static str,
-    /// The latency of a single purchase, in ms.
-    pub alone_ms: &'static str,
-    /// When and where that was measured.
-    pub place: &'static str,
-}
-
-/// Looks a strategy up in the tables of `docs/benchmarks.md`.
-pub fn measured(strategy: &str) -> Option<Measured> {
-    let page = pages().find(|page| page.name == "benchmarks.md")?;
-    let table = |name: &str| Some(page.text.split_once(&format!("<!-- measured: {name} -->"))?.1);
-    let cells = |table: &'static str| {
-        let row = table.lines().find(|line| line.starts_with(&format!("| `{strategy}` |")))?;
-        let cells = row.split('|').map(str::trim).filter(|cell| !cell.is_empty());
-        Some(cells.collect::<Vec<_>>())
-    };
-    let (many, one) = (table("one server")?, cells(table("one product")?)?);
-    let (place, _) = many.trim_start().split_once(',')?;
-    let many = cells(many)?;
-    let median = |cells: &[&'static str]| Some(cells.get(1)?.split_once(' ')?.0);
-    Some(Measured { of_one: median(&one)?, of_many: median(&many)?, alone_ms: many.last()?, place })
 }

@@ -106,15 +106,8 @@ const COSTS: [&str; 3] = ["Hot key", "Uncontended", "p50 latency"];
 
 /// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
 fn costs(row: &Strategy) -> Option<[String; 3]> {
-    // Runs vary too much for more than two significant digits.
-    let rounded = |figure: &str| {
-        let figure: f64 = figure.replace(',', "").parse().ok()?;
-        format!("{figure:.1e}").parse::<f64>().ok()
-    };
-    let throughput = |figure| Some(format!("{}/s", ui::grouped(rounded(figure)?)));
-    let measured = docs::measured(row.name)?;
-    let latency = format!("{} ms", rounded(measured.alone_ms)?);
-    Some([throughput(measured.of_one)?, throughput(measured.of_many)?, latency])
+    let docs::Measured { of_one, of_many, alone_ms, .. } = docs::measured(row.name)?;
+    Some([format!("{of_one}/s"), format!("{of_many}/s"), format!("{alone_ms} ms")])
 }
 
 fn cost_list(row: &Strategy) -> Markup {

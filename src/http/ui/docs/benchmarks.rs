@@ -1,0 +1,71 @@
+//! Reads a strategy's figures from the tables that `make bench` writes into `docs/benchmarks.md`.
+
+const PAGE: &str = include_str!("../../../../docs/benchmarks.md");
+
+/// The benchmark results of a strategy, with two significant digits.
+pub struct Measured {
+    /// Throughput on one hot key, in purchases per second.
+    pub of_one: &'static str,
+    /// Uncontended throughput, in purchases per second.
+    pub of_many: &'static str,
+    /// The median latency of a single client, in ms.
+    pub alone_ms: &'static str,
+    /// When and where that was measured.
+    pub place: &'static str,
+}
+
+/// Looks a strategy up. `None` if it was not measured.
+pub fn measured(strategy: &str) -> Option<Measured> {
+    lookup(PAGE, strategy)
+}
+
+fn lookup(page: &'static str, strategy: &str) -> Option<Measured> {
+    let block = |name: &str| {
+        let (_, rest) = page.split_once(&format!("<!-- measured: {name} -->"))?;
+        Some(rest.split_once("<!-- end -->")?.0.trim())
+    };
+    let figure = |table: &str, head: &str| {
+        let mut lines = block(table)?.lines();
+        let column = lines.next()?.split('|').position(|cell| cell.trim() == head)?;
+        let row = lines.find(|line| line.starts_with(&format!("| `{strategy}`")))?;
+        // A range may follow the median.
+        row.split('|').nth(column)?.split_whitespace().next()
+    };
+    Some(Measured {
+        of_one: figure("hot key", "purchases/s")?,
+        of_many: figure("uncontended", "purchases/s")?,
+        alone_ms: figure("uncontended", "p50, ms")?,
+        place: block("run")?.split_once(", built with")?.0,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use locklab_shop::strategy::table::STRATEGIES;
+
+    use super::*;
+
+    #[test]
+    fn figures_are_found_by_table_and_column() {
+        let page = "<!-- measured: run -->\n\n2026-01-02: on 2 cores, built with…\n<!-- end -->\n\
+            <!-- measured: uncontended -->\n\n| strategy | rank | purchases/s | p50, ms |\n\
+            | `none`† | 1 | 21,000 (20,000–22,000) | 0.20 |\n\
+            | `safe` | 2 | 13,000 (12,000–15,000) | 0.39 |\n<!-- end -->\n\
+            <!-- measured: hot key -->\n\n| strategy | purchases/s | p50, ms |\n\
+            | `none`† | 9,900 (9,000–10,000) | 0.70 |\n<!-- end -->\n| `safe` | 1 | 2 |\n";
+        let Measured { of_one, of_many, alone_ms, place } = lookup(page, "none").unwrap();
+        assert_eq!([of_one, of_many, alone_ms], ["9,900", "21,000", "0.20"]);
+        assert_eq!(place, "2026-01-02: on 2 cores");
+        assert!(lookup(page, "safe").is_none(), "its last row is outside the table");
+    }
+
+    #[test]
+    fn every_strategy_has_figures() {
+        for row in STRATEGIES {
+            let found = measured(row.name).map(|it| [it.of_one, it.of_many, it.alone_ms]);
+            let is_number = |figure: &&str| figure.replace(',', "").parse::<f64>().is_ok();
+            let is_found = found.is_some_and(|figures| figures.iter().all(is_number));
+            assert!(is_found, "`{}` has {found:?}; run `make bench`", row.name);
+        }
+    }
+}
