@@ -177,12 +177,19 @@ nemesis: install-servers build ## run the chaos test. FOR sets the duration, and
 	@# Without a rate limit, clients starve the checker of CPU, and few faults are injected.
 	target/release/locklab nemesis --for $(or $(FOR),120s) --rate $(or $(RATE),150) $(if $(SEED),--seed $(SEED))
 
-# Benchmarks use the same profile as releases.
+# The build that is published.
 DIST := cargo build --quiet --profile dist --locked
 
+# Benchmarks measure the build of `cargo install`. PROFILE=dist selects the published one.
+PROFILE := release
+soak bench bench-locks bench-databases: export PROFILE := $(PROFILE)
+BENCH_BUILD := cargo build --quiet --profile $(PROFILE) --locked
+# All benchmarks build the same packages, so that they share one build of the dependencies.
+BENCH_TOOLS := $(BENCH_BUILD) --package locklab --package twin --package scaling
+
 soak: install-backends ## check that memory, file descriptors, connections and waits stay flat under steady load. FOR sets the duration
-	$(DIST) --package locklab --package scaling
-	target/dist/scaling soak
+	$(BENCH_TOOLS)
+	target/$(PROFILE)/scaling soak
 
 fuzz: install-build ## fuzz the input parsers. FOR sets the seconds for each
 	@command -v cargo-fuzz >/dev/null || cargo install --quiet --locked --root .venv cargo-fuzz@0.13.1
@@ -192,24 +199,25 @@ docs: install-backends install-browser install-check ## rerun the commands shown
 	$(DIST)
 	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it -- --include-ignored docs::
 
-bench: install-backends install-bench ## benchmark every strategy, run the soak test, and update docs/benchmarks.md
-	@scripts/k6
-	$(DIST) --package locklab --package twin --package scaling
+bench: install-backends install-bench ## measure everything in docs/benchmarks.md; OLDER=path also compares another locklab binary
+	$(BENCH_TOOLS)
 	@# A separate workspace, which reuses the build artifacts of this one.
-	$(DIST) --manifest-path benches/peers/Cargo.toml --target-dir target
-	benches/purchases docs/benchmarks.md
-	target/dist/scaling docs/benchmarks.md
-	target/dist/scaling soak docs/benchmarks.md
+	$(if $(filter peers,$(PARTS)),$(BENCH_BUILD) --manifest-path benches/peers/Cargo.toml --target-dir target)
+	target/$(PROFILE)/scaling baseline docs/benchmarks.md
+	target/$(PROFILE)/scaling strategies docs/benchmarks.md
+	@# This also redraws the charts, and updates the README's figures.
+	PARTS='$(or $(PARTS),connections waits)' benches/purchases docs/benchmarks.md
+	target/$(PROFILE)/scaling soak docs/benchmarks.md
 
 bench-locks: install-backends install-bench ## compare the cost of the distributed locks
-	$(DIST)
+	$(BENCH_TOOLS)
 	benches/locks
 
 bench-databases: install-backends install-bench ## compare a Redis lock, database locks, and no lock
-	$(DIST)
+	$(BENCH_TOOLS)
 	benches/databases
 
 bench-scaling: install-backends ## find each strategy's bottleneck, and compare predicted and measured scaling. MINUTES sets the duration
 	@scripts/k6
-	$(DIST) --package locklab --package scaling
-	target/dist/scaling
+	$(BENCH_TOOLS)
+	target/$(PROFILE)/scaling

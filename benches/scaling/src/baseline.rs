@@ -68,7 +68,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         results(&postgres, &heads, |it| &it.throughput, |baseline, own| own / baseline);
     let about = format!("Ratios are the median (min–max) of {rounds} alternating rounds.\n");
     let blocks = [("baseline", about), ("redis baseline", cpu), ("postgres baseline", throughput)];
-    tables::publish(&blocks, &blocks, page)?;
+    tables::publish(&blocks, page)?;
     if !versions.is_empty() {
         let heads = ["OLDER, purchases/s", "this build, purchases/s", "speedup"];
         println!("{}", results(&versions, &heads, |it| &it.throughput, |older, own| own / older));

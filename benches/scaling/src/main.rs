@@ -1,8 +1,8 @@
 //! The scaling benchmark. It measures the cost of a purchase on one server, predicts the throughput
 //! of several servers from that, and then measures it.
 //!
-//! Usage: `scaling [PAGE]`. Prints tables, and writes them into that page. It runs for MINUTES
-//! (default 6) and measures STRATEGIES (default: all that are safe on several servers).
+//! Usage: `scaling`. Prints tables. It runs for MINUTES (default 6) and measures STRATEGIES
+//! (default: all that are safe on several servers).
 //!
 //! `scaling strategies`, `scaling baseline` and `scaling soak` are the parts of `make bench`: see
 //! the modules of those names.
@@ -42,12 +42,13 @@ async fn main() -> Result<ExitCode, Cause> {
         ["soak", ref page @ ..] => return Ok(soak::run(page.first().copied()).await),
         ["strategies", ref page @ ..] => strategies::run(page.first().copied()).await?,
         ["baseline", ref page @ ..] => baseline::run(page.first().copied()).await?,
-        _ => validate_model(arguments.first().copied()).await?,
+        [] => validate_model().await?,
+        _ => return Err("usage: scaling [strategies|baseline|soak [PAGE]]".into()),
     }
     Ok(ExitCode::SUCCESS)
 }
 
-async fn validate_model(page: Option<&str>) -> Result<(), Cause> {
+async fn validate_model() -> Result<(), Cause> {
     let (machine, minutes) = (servers::cores()?, settings::number("MINUTES", 6.0)?);
     let wanted = settings::strategies(Strategy::is_safe_on_many)?;
     let (began, all) = (Instant::now(), Duration::try_from_secs_f64(minutes * 60.0)?);
@@ -67,8 +68,7 @@ async fn validate_model(page: Option<&str>) -> Result<(), Cause> {
         done.extend(group);
     }
     done.sort_by_key(|it| it.row.id as usize);
-    let (printed, written) = (tables::blocks(&done, k6, machine), tables::on_page(&done, machine));
-    tables::publish(&printed, &written, page)
+    tables::publish(&tables::blocks(&done, k6, machine), None)
 }
 
 /// The backends that a strategy needs, besides Redis. No others run during its measurement, so all

@@ -26,10 +26,10 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::{
     buyers::Crowd,
+    figures::{figure, table},
     measured::reset,
     servers::Locklab,
-    settings,
-    tables::{self, number},
+    settings, tables,
 };
 
 const HAS_GROWN: u8 = 1;
@@ -127,16 +127,17 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
         [f64::NAN; 3]
     });
 
-    let buyers = strategies.len() * RetryPolicy::VARIANTS.len() * 2;
+    let clients = strategies.len() * RetryPolicy::VARIANTS.len() * 2;
     let about = format!(
-        "{} {buyers} buyers came every {} s, for {} s.",
-        tables::place(machine),
+        "{clients} clients, with {} strategies and every retry policy, each sent a request every \
+         {} s for {} s.",
+        strategies.len(),
         PACE.as_secs(),
         all.as_secs()
     );
     let text = tell(&about, &courses, &Costs { idle_memory, idle, scrape, crowd });
-    let told = [("soak", text)];
-    tables::publish(&told, &told, page)?;
+    println!("{}", tables::place(machine));
+    tables::publish(&[("soak", text)], page)?;
     let [_, waiting, left] = crowd;
     if courses.values().any(|it| it.has_grown) || waiting > WAITING_MB || left > LEFT_MB {
         return Ok(HAS_GROWN);
@@ -192,7 +193,7 @@ async fn load(
     };
     let samples = tokio::select! {
         left = try_join_all(crowds) => {
-            return Err(left.err().unwrap_or_else(|| "all buyers have left".into()));
+            return Err(left.err().unwrap_or_else(|| "all clients have stopped".into()));
         }
         samples = watch => samples?,
     };
@@ -202,9 +203,9 @@ async fn load(
 /// Samples the server's resource use, and the latency since the previous sample.
 fn look(locklab: &Locklab, took: &[f64]) -> Result<Vec<(String, f64)>, Cause> {
     let connections = told(locklab.connections())?.into_iter();
-    let connections = connections.map(|(to, count)| (format!("connections to {to}"), count as f64));
+    let connections = connections.map(|(to, count)| (format!("{to} connections"), count as f64));
     let others = [
-        ("99 % of purchases took at most, ms", quantile(took, 0.99) * 1e3),
+        ("p99 latency, ms", quantile(took, 0.99) * 1e3),
         ("memory, MB", memory(locklab)?),
         ("open files", told(proc::files(locklab.pid()))? as f64),
     ];
@@ -253,7 +254,7 @@ async fn wait(cores: &str, servers: &[(&str, String)]) -> Result<[f64; 3], Cause
     // This closes the connections, too.
     drop(answers);
     time::sleep(GONE).await;
-    Ok([connected - idle, waiting - connected, memory(&locklab)? - idle])
+    Ok([connected - idle, waiting - connected, (memory(&locklab)? - idle).max(0.0)])
 }
 
 /// The memory of a server, in MB.
@@ -272,27 +273,30 @@ fn told<T>(value: Option<T>) -> Result<T, Cause> {
 
 /// The results as Markdown.
 fn tell(about: &str, courses: &BTreeMap<String, Course>, costs: &Costs) -> String {
-    let mut text = format!("{about}\n\n| | first fifth | last fifth | |\n|---|---|---|---|\n");
-    for (name, Course { first, last, has_grown }) in courses {
-        let verdict = if *has_grown { "**has grown**" } else { "flat" };
-        text += &format!("| {name} | {} | {} | {verdict} |\n", number(*first, 1), number(*last, 1));
-    }
-    text += "\n| | | at most |\n|---|---|---|\n";
+    let trends = courses.iter().map(|(name, Course { first, last, has_grown })| {
+        let trend = if *has_grown { "**grew**" } else { "flat" };
+        vec![name.clone(), figure(*first), figure(*last), trend.to_owned()]
+    });
+    let trends = table(&["measurement", "first fifth", "last fifth", "trend"], trends);
     let Costs { idle_memory, idle, scrape, crowd: [connected, waiting, left] } = *costs;
-    let connections = format!("memory for {WAITING} open connections");
-    let purchases = format!("memory that {WAITING} waiting purchases add to that");
-    let rest = format!("what is left of both {} s after they have gone", GONE.as_secs());
-    for (name, value, unit, most) in [
-        ("memory of an idle server", idle_memory, "MB", f64::NAN),
-        ("processor time of an idle server", idle * 100.0, "% of a core", f64::NAN),
-        ("processor time for one `/metrics`", scrape * 1e3, "ms", f64::NAN),
-        (connections.as_str(), connected, "MB", f64::NAN),
-        (purchases.as_str(), waiting, "MB", WAITING_MB),
-        (rest.as_str(), left, "MB", LEFT_MB),
-    ] {
-        text += &format!("| {name} | {} {unit} | {} |\n", number(value, 1), number(most, 0));
-    }
-    text
+    let [idle_memory, idle, scrape, count, connected, waiting, left] =
+        [idle_memory, idle * 100.0, scrape * 1e3, WAITING.into(), connected, waiting, left]
+            .map(figure);
+    format!(
+        "{about}
+
+{trends}
+\
+         An idle instance uses {idle_memory} MB and {idle}% of a core. A scrape takes {scrape} ms \
+         of CPU time.
+\
+         {count} connections add {connected} MB, and as many waiting purchases another {waiting} MB \
+         (limit: {WAITING_MB}).
+\
+         Of that, {left} MB (limit: {LEFT_MB}) remain {} s after they disconnect.
+",
+        GONE.as_secs()
+    )
 }
 
 #[cfg(test)]
@@ -336,10 +340,11 @@ mod tests {
         let costs = Costs { idle_memory: 30.0, idle: 0.004, scrape: 0.002, crowd };
         let page = page::fill(PAGE, &[("soak", tell("Measured.", &courses, &costs))]).unwrap();
         for row in [
-            "| memory, MB | 40.0 | 60.0 | **has grown** |",
-            "| processor time of an idle server | 0.4 % of a core | – |",
-            "| memory for 10000 open connections | 200.0 MB | – |",
-            "| memory that 10000 waiting purchases add to that | 80.0 MB | 100 |",
+            "| memory, MB | 40 | 60 | **grew** |",
+            "uses 30 MB and 0.40% of a core",
+            "10,000 connections add 200 MB",
+            "another 80 MB (limit: 100)",
+            "– MB (limit: 10) remain",
         ] {
             assert!(page.contains(row), "{page}");
         }

@@ -79,7 +79,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         tables::place(machine)
     );
     let blocks = [("run", about), ("uncontended", uncontended(&all)), ("hot key", hot_key(&all))];
-    tables::publish(&blocks, &blocks, page)
+    tables::publish(&blocks, page)
 }
 
 fn uncontended(all: &[Results]) -> String {
@@ -116,4 +116,64 @@ fn ranking(
         [vec![name, rank(own, &samples), spread(own)], cells(it)].concat()
     });
     table(&[&["strategy", "rank", "purchases/s"], heads].concat(), rows)
+}
+
+#[cfg(test)]
+mod tests {
+    use locklab_shop::strategy::{StrategyId, table::STRATEGIES};
+
+    use super::*;
+    use crate::page::fill;
+
+    const PAGE: &str = include_str!("../../../docs/benchmarks.md");
+
+    #[test]
+    fn tables_are_sorted_and_show_ties() {
+        let results = |id: StrategyId, rate: f64| {
+            let workloads = [1.0, 0.2, 0.25, 0.005].map(|share| {
+                let throughput = [0.9, 1.0, 1.1].map(|noise| rate * share * noise);
+                Workload::recorded(&throughput, &[0.4e-3 / share, 2e-3 / share])
+            });
+            Results { row: id.row(), round_trips: 9, workloads: workloads.into() }
+        };
+        let all = [
+            results(StrategyId::Safe, 12_000.0),
+            results(StrategyId::None, 20_000.0),
+            results(StrategyId::Watchdog, 13_200.0),
+        ];
+        assert_eq!(
+            uncontended(&all),
+            "| strategy | rank | purchases/s | p50, ms | p99, ms | round trips | protocol minimum |\n\
+             |---|---|---|---|---|---|---|\n\
+             | `none`† | 1 | 20,000 (18,000–22,000) | 2.0 | 10 | 9 | 2 |\n\
+             | `watchdog` | 2–3 | 13,000 (12,000–15,000) | 2.0 | 10 | 9 | 4 |\n\
+             | `safe` | 2–3 | 12,000 (11,000–13,000) | 2.0 | 10 | 9 | 4 |\n"
+        );
+        let hot = hot_key(&all);
+        assert!(
+            hot.ends_with("| `safe` | 2–3 | 3,000 (2,700–3,300) | 1.6 | 8.0 | 60 |\n"),
+            "{hot}"
+        );
+    }
+
+    #[test]
+    fn the_page_has_a_place_for_the_results() {
+        let names = ["run", "uncontended", "hot key"];
+        let blocks = names.map(|name| (name, format!("The results of {name}.\n")));
+        let page = fill(PAGE, &blocks).unwrap();
+        assert!(blocks.iter().all(|(_, text)| page.contains(text)), "{page}");
+        assert_eq!(fill(&page, &blocks).unwrap(), page, "a later run replaces them");
+        assert!(fill("# Another page", &blocks).is_err());
+    }
+
+    #[test]
+    fn the_page_has_the_round_trips_that_the_tests_assert() {
+        for row in STRATEGIES {
+            let start = format!("| `{}`", row.name);
+            let line = PAGE.lines().find(|line| line.starts_with(&start)).unwrap_or_default();
+            let (actual, needed) = (round_trips::actual(row).unwrap(), round_trips::needed(row));
+            let end = format!("| {actual} | {needed} |");
+            assert!(line.ends_with(&end), "{start} must end with {end}; run `make bench`");
+        }
+    }
 }

@@ -13,6 +13,7 @@ use locklab_shop::{
 };
 
 use crate::{
+    figures,
     measured::{CASES, Case, Measured},
     model::{Limit, Purchase, Site},
     page::{self, Block},
@@ -29,37 +30,25 @@ const NETWORK: f64 = 0.5e-3;
 /// The number of servers, and of k6 machines, that forecasts assume.
 const TEN: u8 = 10;
 
-/// The tables for the documentation: measurements only, without predictions.
-pub fn on_page(all: &[Measured], machine: u32) -> [Block<'static>; 2] {
-    [
-        ("one server", format!("{}\n{}", run(all, machine), one_server(all, machine))),
-        ("one product", checks(all, machine, true, false)),
-    ]
-}
-
 /// Everything that is printed of a run.
 pub fn blocks(all: &[Measured], k6: f64, machine: u32) -> [Block<'static>; 6] {
     [
         ("run", run(all, machine)),
         ("one server", one_server(all, machine)),
-        ("more servers", checks(all, machine, false, true)),
-        ("one product", checks(all, machine, true, true)),
+        ("more servers", checks(all, machine, false)),
+        ("one product", checks(all, machine, true)),
         ("verdict", verdict(all, machine)),
         ("paper", paper(all, k6, machine)),
     ]
 }
 
-/// Prints the first texts, and writes the others into a page if one is named.
-pub fn publish(
-    printed: &[Block<'_>],
-    written: &[Block<'_>],
-    page: Option<&str>,
-) -> Result<(), Cause> {
-    for (_, text) in printed {
+/// Prints the texts, and writes them into a page if one is named.
+pub fn publish(blocks: &[Block<'_>], page: Option<&str>) -> Result<(), Cause> {
+    for (_, text) in blocks {
         println!("{text}");
     }
     if let Some(path) = page {
-        fs::write(path, page::fill(&fs::read_to_string(path)?, written)?)?;
+        fs::write(path, page::fill(&fs::read_to_string(path)?, blocks)?)?;
     }
     Ok(())
 }
@@ -107,19 +96,16 @@ fn one_server(all: &[Measured], machine: u32) -> String {
 }
 
 /// The throughput of all cases but the first, on one hot product or uncontended.
-fn checks(all: &[Measured], machine: u32, is_one: bool, has_model: bool) -> String {
+fn checks(all: &[Measured], machine: u32, is_one: bool) -> String {
     let cases =
         || iter::zip(&CASES, 0_usize..).skip(1).filter(move |(case, _)| case.is_one == is_one);
     // What was measured, and then what the model says of it.
-    let shown = if has_model { 2 } else { 1 };
-    let heads: Vec<String> = cases()
-        .flat_map(|(case, _)| [title(case), "by the model".to_owned()].into_iter().take(shown))
-        .collect();
+    let heads: Vec<String> =
+        cases().flat_map(|(case, _)| [title(case), "by the model".to_owned()]).collect();
     let heads: Vec<&str> = heads.iter().map(String::as_str).collect();
     table(&heads, all, |it| {
         let cells = cases().flat_map(|(case, index)| {
-            let cells = [spread(&it.rates[index]), rough(it.predicted(case, machine).rate)];
-            cells.into_iter().take(shown)
+            [spread(&it.rates[index]), rough(it.predicted(case, machine).rate)]
         });
         cells.collect()
     })
@@ -230,12 +216,8 @@ fn title(case: &Case) -> String {
 
 /// A table with a row for each strategy.
 fn table(heads: &[&str], all: &[Measured], row: impl Fn(&Measured) -> Vec<String>) -> String {
-    let mut lines =
-        format!("| strategy | {} |\n|---|{}\n", heads.join(" | "), "---|".repeat(heads.len()));
-    for it in all {
-        lines += &format!("| `{}` | {} |\n", it.row.name, row(it).join(" | "));
-    }
-    lines
+    let rows = all.iter().map(|it| [vec![format!("`{}`", it.row.name)], row(it)].concat());
+    figures::table(&[&["strategy"], heads].concat(), rows)
 }
 
 /// The median, with minimum and maximum.
@@ -263,7 +245,7 @@ fn rough(number: f64) -> String {
     if number.is_finite() { summary::rough(number) } else { "–".to_owned() }
 }
 
-pub fn number(number: f64, digits: usize) -> String {
+fn number(number: f64, digits: usize) -> String {
     if number.is_finite() { format!("{number:.digits$}") } else { "–".to_owned() }
 }
 
@@ -272,20 +254,14 @@ mod tests {
     use locklab_shop::strategy::table::STRATEGIES;
 
     use super::*;
-    use crate::page::fill;
-
-    const PAGE: &str = include_str!("../../../docs/benchmarks.md");
 
     #[test]
-    fn the_page_has_a_place_for_everything() {
+    fn tables_show_the_median_and_its_range() {
         let mut one = Measured::new(&STRATEGIES[0]);
         one.rates.iter_mut().for_each(|rates| rates.extend([1_000.0, 4_000.0, 3_000.0]));
-        assert_eq!(blocks(std::slice::from_ref(&one), f64::NAN, 2).len(), 6);
-        let blocks = on_page(&[one], 2);
-        let page = fill(PAGE, &blocks).unwrap();
-        assert!(page.contains("| 3000 (1000 to 4000) |"), "{page}");
-        assert_eq!(fill(&page, &blocks).unwrap(), page, "a later run takes the place");
-        assert!(fill("# Another page", &blocks).is_err());
+        for (name, table) in &blocks(&[one], f64::NAN, 2)[1..4] {
+            assert!(table.contains("| 3000 (1000 to 4000) |"), "{name}: {table}");
+        }
     }
 
     #[test]

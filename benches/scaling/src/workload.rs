@@ -151,3 +151,19 @@ pub async fn interleave(
     }
     Ok(())
 }
+
+#[cfg(test)]
+impl Workload {
+    /// A workload that has measured these throughputs and latencies.
+    pub fn recorded(throughput: &[f64], latencies: &[f64]) -> Self {
+        Self {
+            name: String::new(),
+            address: ([127, 0, 0, 1], 0).into(),
+            server: Pid::this(),
+            paths: Vec::new(),
+            throughput: throughput.to_vec(),
+            cpu: Vec::new(),
+            latencies: latencies.to_vec(),
+        }
+    }
+}
