@@ -115,7 +115,7 @@ async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
     assert_eq!(policies.report["winner"], "fifo");
     let link = policies.report["products_url"].as_str().unwrap();
     let page = server.get(link.strip_prefix(&server.url).unwrap()).await;
-    assert!(page.text.contains("-fifo<"), "{link}: {}", page.text);
+    assert!(page.text.contains("-fifo&amp;lock="), "{link}: {}", page.text);
 }
 
 /// Each VU is idle for 3 s between its purchases, and so always runs into the closing connection.
