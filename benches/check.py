@@ -53,9 +53,7 @@ def card(locklab: str) -> bool:
     is_met = True
     for name, worker in workers.items():
         began = time.monotonic()
-        # This one never stops reconnecting to a Redis that is down, so it uses up --patience.
-        flags = ["--patience=10s"] if name.startswith("node") else []
-        command = [locklab, "check", "--json", *flags, "--", *map(str, worker)]
+        command = [locklab, "check", "--json", "--", *map(str, worker)]
         run = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
         seconds = time.monotonic() - began
         is_complete = run.returncode == 0 and "not_measured" not in run.stdout
