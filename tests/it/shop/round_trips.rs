@@ -36,7 +36,7 @@ const ROUND_TRIPS: [(&str, usize); StrategyId::COUNT] = [
     // PING, WATCH and read, MULTI to EXEC.
     ("optimistic", 3),
     ("atomic", 1),
-    // Those of the client and of the consumer, which is elected anew for a solitary purchase.
+    // Those of the client and of the consumer, which is elected again for a solitary purchase.
     ("queue", 13),
     // BEGIN and SELECT … FOR UPDATE, write, COMMIT.
     ("postgres-row", 3),

@@ -204,7 +204,7 @@ async fn every_lesson_fits_one_screen() {
     }
 }
 
-/// Whoever has no mouse reaches everything by the keyboard.
+/// Every control is reachable by keyboard.
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_race_is_started_by_keyboard() {
@@ -246,7 +246,7 @@ async fn double_click_submits_once() {
     assert_eq!(browser.eval(press).await, json!([false, true]));
 }
 
-/// Nobody who has chosen no strategy is shown a race between others.
+/// A form with no strategy selected does not start a default race.
 #[tokio::test]
 async fn a_race_without_a_strategy_is_not_started() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
@@ -332,7 +332,7 @@ async fn invalid_race_form_shows_errors() {
     let refused = post("buyers=201&work=33ms&admin_token=secret").await.with_status(400);
     assert!(refused.text.contains("from 2 to 200"), "{}", refused.text);
     assert!(refused.text.contains("value=\"33ms\"") && !refused.text.contains("secret"));
-    // With the script, nobody can choose that many.
+    // The script prevents selecting that many.
     let five = "lock=none&lock=mutex&lock=naive&lock=safe&lock=atomic&admin_token=secret";
     let refused = post(five).await.with_status(400);
     assert!(refused.text.contains("is given 5 times, which is more than 4"), "{}", refused.text);
