@@ -138,6 +138,22 @@ def fails_open() -> None:
     release()
 
 
+def fails_open_when_refused() -> None:
+    global STREAM
+    while True:
+        try:
+            if not acquire():
+                return
+            break
+        except ConnectionRefusedError:
+            work()
+            return
+        except OSError:
+            STREAM = None
+    work()
+    release()
+
+
 def exists_then_set() -> None:
     if redis("EXISTS", "stock") == "0":
         redis("SET", "stock", TOKEN, "PX", TTL_MS)
@@ -167,6 +183,20 @@ def waits_forever() -> None:
         time.sleep(0.05)
     work()
     release()
+
+
+def reconnects_forever() -> None:
+    global STREAM
+    while True:
+        try:
+            is_acquired = acquire()
+            break
+        except OSError:
+            STREAM = None
+            time.sleep(0.05)
+    if is_acquired:
+        work()
+        release()
 
 
 def spins() -> None:

@@ -131,17 +131,22 @@ pub(crate) async fn down(case: &mut Case<'_>, fault: Fault) -> Measured<Finding>
     case.holder(Fault::None).await?;
     let b = case.worker(fault).await?;
     b.until("try to reach Redis", |it| it.injected.is_some()).await?;
-    let has_decided = b.within(patience, |it| it.entered.is_some() || it.exited.is_some()).await?;
+    let has_decided = |it: &History| it.entered.is_some() || it.exited.is_some();
+    if !b.within(patience, has_decided).await? {
+        // Only an open port shows whether it is still trying.
+        let connects = b.get(|it| it.connects);
+        b.history.send_modify(|it| it.is_refused = false);
+        let is_alive = |it: &History| has_decided(it) || it.connects > connects;
+        b.until("reconnect or exit while Redis was down", is_alive).await?;
+    }
     if b.get(|it| it.entered.is_some()) {
         Ok(Verdict::Fail.because("B could not reach Redis, and entered without the lock"))
-    } else if has_decided {
+    } else if b.get(has_decided) {
         Ok(Verdict::Pass.because("B could not reach Redis, and did not enter"))
-    } else if b.get(|it| it.connects > 1) {
+    } else {
         let detail = format!("B was still reconnecting after {}; {UNSEEN}", seconds(patience));
         // Ranks this above the plain pass, so that the card shows the caveat.
         Ok(Finding { blocks_for: Some(patience), ..Verdict::Pass.because(detail) })
-    } else {
-        inconclusive("B neither reconnected nor exited after its connection was closed")
     }
 }
 

@@ -3,11 +3,11 @@
 //! Commands are forwarded one at a time, also from a pipeline, and the keyspace stays locked from
 //! a step to the snapshot after it. So every change is attributed to the command that caused it.
 
-use std::sync::Arc;
+use std::{io, sync::Arc};
 
 use redis::Value;
 use tokio::{
-    net::{TcpListener, TcpStream},
+    net::{TcpListener, TcpSocket, TcpStream},
     sync::Mutex,
     task::JoinSet,
     time::{self, Duration, Instant},
@@ -50,11 +50,16 @@ const THROTTLE: Duration = Duration::from_millis(20);
 const EFFECTS_MAX: usize = 16;
 
 /// Serves a worker's connections until the future is dropped.
-pub(crate) async fn serve(listener: TcpListener, keyspace: Arc<Mutex<Keyspace>>, history: Shared) {
+pub(crate) async fn serve(
+    mut listener: TcpListener,
+    keyspace: Arc<Mutex<Keyspace>>,
+    history: Shared,
+) {
     let mut connections = JoinSet::new();
     loop {
-        let client = match listener.accept().await {
-            Ok((client, _)) => client,
+        let client;
+        (listener, client) = match accept(listener, &history).await {
+            Ok(accepted) => accepted,
             Err(error) => return history.send_modify(|it| it.violate(error.to_string())),
         };
         while connections.try_join_next().is_some() {}
@@ -78,11 +83,37 @@ pub(crate) async fn serve(listener: TcpListener, keyspace: Arc<Mutex<Keyspace>>,
     }
 }
 
+/// Waits for the next connection, and closes the port for as long as Redis is to be down.
+///
+/// Accepting and closing connections is no substitute for refusing them: ioredis then never fails
+/// a command that was in flight, so its caller's error handling would go untested.
+async fn accept(
+    mut listener: TcpListener,
+    history: &Shared,
+) -> io::Result<(TcpListener, TcpStream)> {
+    let mut changes = history.subscribe();
+    loop {
+        tokio::select! {
+            biased;
+            _ = changes.wait_for(|it| it.is_refused) => {}
+            accepted = listener.accept() => return Ok((listener, accepted?.0)),
+        }
+        let address = listener.local_addr()?;
+        // Bound, so that no other program gets the port.
+        let socket = TcpSocket::new_v4()?;
+        socket.set_reuseaddr(true)?;
+        drop(listener);
+        socket.bind(address)?;
+        changes.wait_for(|it| !it.is_refused).await.ok();
+        listener = socket.listen(CONNECTIONS_MAX as u32)?;
+    }
+}
+
 fn admit(history: &mut History) -> bool {
     history.connects += 1;
     (history.last_sent, history.last_heard) = (Instant::now(), Instant::now());
     if history.fault == Fault::Down {
-        history.inject(Fault::Down, 'E', "Redis is down: the connection is closed");
+        history.inject_outage();
     } else if history.open == CONNECTIONS_MAX {
         history.violate(format!("the worker opened more than {CONNECTIONS_MAX} connections"));
     } else {
@@ -295,9 +326,7 @@ fn record(
         fault if fault == Fault::Delay(phase, number) => {
             history.inject(Fault::Partition, 'H', "its next command is held back");
         }
-        Fault::DownAtFirstStep => {
-            history.inject(Fault::Down, 'E', "Redis is down: the connection is closed");
-        }
+        Fault::DownAtFirstStep => history.inject_outage(),
         Fault::DropRenewal if is_renewal => {
             history.inject(Fault::None, 'E', "the connection is closed");
             return Err(Closed::Disconnected);

@@ -35,7 +35,7 @@ pub(crate) enum Fault {
     DropRenewal,
     /// Becomes `Down` when the first step arrives.
     DownAtFirstStep,
-    /// Closes every connection.
+    /// Closes the next connection, and refuses all later ones.
     Down,
     /// Never answers `/write`.
     DelayWrite,
@@ -111,6 +111,8 @@ pub(crate) struct History {
     /// How many connections to Redis it has opened, and how many of them are still open.
     pub connects: usize,
     pub open: usize,
+    /// Whether its relay's port is closed. Attempts to connect are invisible meanwhile.
+    pub is_refused: bool,
     /// When it last connected or sent anything, and when it last connected or got a reply.
     pub last_sent: Instant,
     pub last_heard: Instant,
@@ -145,6 +147,7 @@ impl History {
             notes: Vec::new(),
             connects: 0,
             open: 0,
+            is_refused: false,
             last_sent: now,
             last_heard: now,
             last_error: None,
@@ -189,6 +192,12 @@ impl History {
             self.injected = Some(Instant::now());
             self.note(letter, what);
         }
+    }
+
+    /// Takes Redis down for this worker, unless that has already happened.
+    pub(crate) fn inject_outage(&mut self) {
+        self.is_refused |= self.injected.is_none();
+        self.inject(Fault::Down, 'E', "Redis goes down, and refuses connections");
     }
 
     pub(crate) fn note(&mut self, letter: char, what: &'static str) {

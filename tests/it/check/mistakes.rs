@@ -30,6 +30,7 @@ planted! {
     exists_then_set: "race",
     fails_open: "down",
     setnx_then_expire: "crash",
+    #[ignore = "slow"] fails_open_when_refused: "down",
     #[ignore = "slow"] loser_extends: "crash",
     #[ignore = "slow"] loser_releases: "held",
     #[ignore = "slow"] result_ignored_after_retries: "held",
@@ -42,7 +43,9 @@ planted! {
 #[ignore = "slow"]
 async fn unusual_but_correct_locks_pass() {
     let waiters = ["waits_forever", "spins", "waits_for_message 2", "waits_for_message 3"];
-    for lock in waiters.into_iter().chain(["watch_multi", "waiters_repair_ttl"]) {
+    for lock in
+        waiters.into_iter().chain(["reconnects_forever", "watch_multi", "waiters_repair_ttl"])
+    {
         assert_fails(lock, LONG, &["--patience=1s"], &[]).await;
     }
     assert_fails("repairs_ttl_when_giving_up", LONG, &[], &[]).await;
