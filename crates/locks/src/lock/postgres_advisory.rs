@@ -81,19 +81,18 @@ const KEY: &str = "((CAST(classid AS BIGINT) << 32) | CAST(objid AS BIGINT))";
 const TAGS: i32 = 0x4c4c_5447;
 const GUARDS: i32 = 0x4c4c_5247;
 
-/// The second key of a tag's lock. It includes the schema, since each schema can hold a shop.
-fn tag_key(tag: Tag) -> String {
-    format!("hashtext(concat(current_schema(), ' {tag}'))")
+/// The second key of a tag's lock, with a `?` for [`tag_text`]. It includes the schema, since each
+/// schema can hold a shop. It is NULL if there is no tag, and lock functions then do nothing.
+const TAG_KEY: &str = "hashtext(COALESCE(CAST(current_schema() AS TEXT), '') || ?)";
+
+/// The value for [`TAG_KEY`].
+fn tag_text(tag: Tag) -> String {
+    format!(" {tag}")
 }
 
-/// A call of a function for shared locks on a tag. `true` if there is no tag.
-fn on_tag(function: &str, tag: Option<Tag>) -> String {
-    tag.map_or_else(|| "true".to_owned(), |tag| format!("{function}({TAGS}, {})", tag_key(tag)))
-}
-
-/// Both keys of the guard of a lock.
-fn guard_keys(key: i64) -> String {
-    format!("{GUARDS}, {}", key & i64::from(i32::MAX))
+/// The second key of the guard of a lock.
+fn guard_key(key: i64) -> i64 {
+    key & i64::from(i32::MAX)
 }
 
 /// Waits for the lock, and then takes that of the tag.
@@ -108,9 +107,13 @@ async fn wait_for(
     // Not SET, which `pg_stat_statements` would record as a new statement for each value.
     let limit = format!("SELECT set_config('lock_timeout', '{most}', false)");
     session.run(Op::Enqueue, &limit).await?;
-    let tag = on_tag("pg_try_advisory_lock_shared", tag);
-    let lock = format!("SELECT pg_advisory_lock(?), {tag} WHERE NOT pg_is_in_recovery()");
-    let granted = session.change(wait, Op::Enqueue, &lock, &[key.into()]).await? == 1;
+    let lock = format!(
+        "SELECT pg_advisory_lock(?), pg_try_advisory_lock_shared({TAGS}, {TAG_KEY}) \
+         WHERE NOT pg_is_in_recovery()"
+    );
+    let tag = tag.map(tag_text);
+    let values = [key.into(), Value::Text(tag.as_deref())];
+    let granted = session.change(wait, Op::Enqueue, &lock, &values).await? == 1;
     Ok(granted.then_some(1))
 }
 
@@ -191,10 +194,14 @@ impl SessionLockSql for Advisory {
         if let Some(wait) = wait {
             return wait_for(session, *key, tag, wait).await;
         }
-        let tag = on_tag("pg_try_advisory_lock_shared", tag);
-        let granted = format!("CASE WHEN {tag} THEN pg_backend_pid() END");
-        let sql = Self::TRY.replace("pg_backend_pid()", &granted);
-        let rows: Vec<(Option<i64>,)> = session.rows(Op::Acquire, &sql, &[(*key).into()]).await?;
+        let granted = format!(
+            "CASE WHEN pg_try_advisory_lock_shared({TAGS}, {TAG_KEY}) IS NOT FALSE \
+             THEN pg_backend_pid() END"
+        );
+        let (sql, tag) = (Self::TRY.replace("pg_backend_pid()", &granted), tag.map(tag_text));
+        let values = [(*key).into(), Value::Text(tag.as_deref())];
+        let rows: Vec<(Option<i64>,)> =
+            session.rows_prepared(Duration::ZERO, Op::Acquire, &sql, &values).await?;
         Ok(rows.first().and_then(|row| row.0))
     }
 
@@ -206,17 +213,19 @@ impl SessionLockSql for Advisory {
     ) -> Result<(bool, bool), BackendError> {
         // Postgres evaluates the columns from left to right.
         let sql = format!(
-            "{}, NOT pg_try_advisory_xact_lock_shared({}), {}",
-            Self::RELEASE,
-            guard_keys(*key),
-            on_tag("pg_advisory_unlock_shared", tag)
+            "{}, NOT pg_try_advisory_xact_lock_shared({GUARDS}, CAST(? AS INT)), \
+             pg_advisory_unlock_shared({TAGS}, {TAG_KEY})",
+            Self::RELEASE
         );
-        let rows: Vec<(i64, bool)> = session.rows(Op::Release, &sql, &[(*key).into()]).await?;
+        let tag = tag.map(tag_text);
+        let values = [(*key).into(), guard_key(*key).into(), Value::Text(tag.as_deref())];
+        let rows: Vec<(i64, bool)> =
+            session.rows_prepared(Duration::ZERO, Op::Release, &sql, &values).await?;
         Ok(rows.first().map_or((false, true), |&(held, is_guarded)| (held == 1, is_guarded)))
     }
 
     async fn guard(session: &mut Session, key: &i64) -> Result<bool, BackendError> {
-        let sql = format!("SELECT pg_try_advisory_lock({})", guard_keys(*key));
+        let sql = format!("SELECT pg_try_advisory_lock({GUARDS}, {})", guard_key(*key));
         Ok(session.rows::<(bool,)>(Op::Clear, &sql, &[]).await? == [(true,)])
     }
 
@@ -231,10 +240,11 @@ impl SessionLockSql for Advisory {
             "SELECT CAST(pid AS BIGINT) FROM pg_locks WHERE locktype = 'advisory' AND granted \
              AND database = (SELECT oid FROM pg_database WHERE datname = current_database()) \
              GROUP BY pid HAVING bool_or(objsubid = 1 AND {KEY} = ?) \
-             AND (bool_or({is_tag} AND CAST(objid AS INT) = {}) OR NOT bool_or({is_tag}))",
-            tag_key(tag)
+             AND (bool_or({is_tag} AND CAST(objid AS INT) = {TAG_KEY}) OR NOT bool_or({is_tag}))"
         );
-        let rows: Vec<(i64,)> = session.rows(Op::Clear, &sql, &[(*key).into()]).await?;
+        let tag = tag_text(tag);
+        let values = [(*key).into(), tag.as_str().into()];
+        let rows: Vec<(i64,)> = session.rows(Op::Clear, &sql, &values).await?;
         Ok(rows.into_iter().map(|(pid,)| pid).collect())
     }
 }

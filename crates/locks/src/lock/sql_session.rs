@@ -283,7 +283,7 @@ async fn number(
     sql: &str,
     values: &[Value<'_>],
 ) -> Result<Option<i64>, BackendError> {
-    let rows: Vec<(Option<i64>,)> = session.rows(op, sql, values).await?;
+    let rows: Vec<(Option<i64>,)> = session.rows_prepared(Duration::ZERO, op, sql, values).await?;
     Ok(rows.into_iter().next().and_then(|(number,)| number))
 }
 

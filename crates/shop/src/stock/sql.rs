@@ -263,15 +263,18 @@ impl Stock for SqlStock {
     async fn generation(&self, product: &Product) -> Result<Option<Generation>, BackendError> {
         let mut session = self.client.session_soon().await?;
         let sql = "SELECT generation FROM locklab_products WHERE product = ?";
-        let rows: Vec<(String,)> =
-            session.rows(Op::Generation, sql, &[product.as_str().into()]).await?;
+        let rows: Vec<(String,)> = session
+            .rows_prepared(Duration::ZERO, Op::Generation, sql, &[product.as_str().into()])
+            .await?;
         Ok(rows.into_iter().next().map(|(generation,)| Generation(generation)))
     }
 
     async fn read(&self, product: &Product) -> Result<Option<StockSnapshot>, BackendError> {
         let mut session = self.client.session_soon().await?;
         let sql = "SELECT stock, sold FROM locklab_products WHERE product = ?";
-        let rows: Vec<(i64, i64)> = session.rows(Op::Read, sql, &[product.as_str().into()]).await?;
+        let rows: Vec<(i64, i64)> = session
+            .rows_prepared(Duration::ZERO, Op::Read, sql, &[product.as_str().into()])
+            .await?;
         Ok(rows.into_iter().next().map(|(stock, sold)| StockSnapshot { stock, sold }))
     }
 

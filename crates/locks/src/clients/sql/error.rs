@@ -60,6 +60,13 @@ const NO_ROOM: &[&str] = &["53100", "53200", "1021", "1114", "1041"];
 /// The server has no room for another connection. Postgres: 53300. MySQL: 1040, 1203 and 1226.
 pub(super) const FULL: &[&str] = &["53300", "1040", "1203", "1226"];
 
+/// The session lacks a prepared statement of this connection (26000), or has another one's (42P05).
+/// A pooler has begun to share sessions.
+pub(super) const OTHER_SESSION: &[&str] = &["26000", "42P05"];
+
+/// A table was altered, so a statement that this connection has prepared can no longer run.
+pub(super) const STALE_PLAN: &[&str] = &["0A000"];
+
 /// The code of the server's answer. `None` if the server has not answered.
 fn code(error: &sqlx::Error) -> Option<String> {
     let answer = error.as_database_error()?;
@@ -112,6 +119,9 @@ pub(super) fn classify(error: sqlx::Error, client_state: &ClientState) -> Backen
     if [MISSING, NO_ROOM, FULL, READ_ONLY, UNRECORDED, FORBIDDEN, NOT_READY].into_iter().any(is) {
         // Triggers an immediate probe, which publishes the cause.
         client_state.suspect.notify_one();
+        return client_state.unavailable(cause);
+    }
+    if is(OTHER_SESSION) {
         return client_state.unavailable(cause);
     }
     if has_lost_server(&error, &code) {

@@ -2,7 +2,8 @@
 //!
 //! A prepared statement belongs to one session. A transaction pooler (PgBouncer, pgcat, Supavisor,
 //! RDS Proxy) may route its next use to a session that lacks it, or that has a different statement
-//! of that name and runs it. Plain SQL text works in any session.
+//! of that name and runs it. Plain SQL text works in any session, and can share a message with
+//! other statements.
 
 use sqlx::{AssertSqlSafe, Executor, FromRow, PgConnection, postgres::PgRow};
 

@@ -9,6 +9,7 @@
 use std::{
     collections::VecDeque,
     io::ErrorKind,
+    mem,
     pin::pin,
     sync::{Arc, Weak},
 };
@@ -24,7 +25,6 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use super::{
-    Requirements,
     connection_url::Target,
     error::{FULL, has_code},
     probe::Connection,
@@ -56,7 +56,6 @@ pub(super) struct Pool {
 
 struct Shared {
     target: Target,
-    needs: Requirements,
     size: usize,
     /// If false, each connection is closed after its first use.
     reuses: bool,
@@ -78,6 +77,8 @@ struct State {
     connecting: usize,
     /// Consecutive failed handshakes.
     failures: u32,
+    /// Whether a pooler may run each transaction of a connection in another session.
+    shares_sessions: bool,
     /// Cancelled and replaced to discard all current connections and handshakes.
     epoch: CancellationToken,
 }
@@ -86,6 +87,9 @@ struct State {
 /// and frees its locks.
 pub(super) struct Link {
     pub(super) connection: Connection,
+    /// Whether the connection has a session of its own, which keeps its settings and its prepared
+    /// statements.
+    pub(super) is_dedicated: bool,
     /// When the server last replied on it.
     pub(super) replied: Instant,
     /// Whether another connection has failed since then.
@@ -235,7 +239,9 @@ impl Shared {
 
     /// Opens a connection for the pool, even if the caller that needed it gives up meanwhile.
     async fn connect(self: Arc<Self>, slot: Slot, epoch: CancellationToken) {
-        let handshake = time::timeout(self.timeout.max(HANDSHAKE_TIMEOUT), self.handshake());
+        let is_dedicated = !self.state.lock().shares_sessions;
+        let handshake = self.handshake(is_dedicated);
+        let handshake = time::timeout(self.timeout.max(HANDSHAKE_TIMEOUT), handshake);
         let epoch_of_link = epoch.clone();
         let mut handshake = pin!(epoch.run_until_cancelled(handshake));
         let in_time = time::timeout(self.timeout, &mut handshake).await;
@@ -252,7 +258,16 @@ impl Shared {
             Some(Ok(Ok(connection))) => {
                 self.state.lock().failures = 0;
                 let (opened, replied, epoch) = (Instant::now(), Instant::now(), epoch_of_link);
-                self.offer(Link { connection, replied, is_suspect: false, opened, epoch, slot });
+                let is_suspect = false;
+                self.offer(Link {
+                    connection,
+                    is_dedicated,
+                    replied,
+                    is_suspect,
+                    opened,
+                    epoch,
+                    slot,
+                });
             }
             Some(Ok(Err(error))) => {
                 let backoff = self.record_failure();
@@ -276,11 +291,10 @@ impl Shared {
         self.grow();
     }
 
-    async fn handshake(&self) -> Result<Connection, sqlx::Error> {
+    async fn handshake(&self, is_dedicated: bool) -> Result<Connection, sqlx::Error> {
         let mut connection = Connection::open(&self.target, self.timeout).await?;
-        // Each transaction on tables sends its own settings.
         if let Connection::Postgres(connection) = &mut connection
-            && !matches!(self.needs, Requirements::Tables(_))
+            && is_dedicated
         {
             session_settings::tell_postgres(connection, self.timeout).await?;
         }
@@ -315,10 +329,10 @@ impl Shared {
 
 impl Pool {
     /// Creates a pool that connects on demand.
-    pub(super) fn new(target: &Target, size: u32, timeout: Duration, needs: Requirements) -> Self {
+    pub(super) fn new(target: &Target, size: u32, timeout: Duration) -> Self {
         let shared = |size, reuses| {
             let (target, runtime, state) = (target.clone(), Handle::current(), Mutex::default());
-            Arc::new(Shared { target, needs, size, reuses, timeout, runtime, state })
+            Arc::new(Shared { target, size, reuses, timeout, runtime, state })
         };
         Self { main: shared(size as usize, true), extra: shared(1, false) }
     }
@@ -326,8 +340,19 @@ impl Pool {
     /// Discards all connections and handshakes. Connections in use are closed when they return.
     pub(super) fn renew(&self) {
         for pool in [&self.main, &self.extra] {
-            let epoch = std::mem::take(&mut pool.state.lock().epoch);
+            let epoch = mem::take(&mut pool.state.lock().epoch);
             epoch.cancel();
+        }
+    }
+
+    /// Records whether a pooler shares sessions between connections. A change discards the current
+    /// connections, which were set up for the opposite.
+    pub(super) fn set_shares_sessions(&self, shares_sessions: bool) {
+        let changes = [&self.main, &self.extra].map(|pool| {
+            mem::replace(&mut pool.state.lock().shares_sessions, shares_sessions) != shares_sessions
+        });
+        if changes.contains(&true) {
+            self.renew();
         }
     }
 

@@ -1,5 +1,5 @@
 //! Detects a connection pooler that shares sessions between clients, which would break
-//! session-level locks.
+//! session-level locks, session settings and prepared statements.
 
 use sqlx::{
     Acquire, AssertSqlSafe, Executor, PgConnection,

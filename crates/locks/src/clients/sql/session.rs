@@ -4,10 +4,7 @@ use std::{mem, sync::Arc};
 
 use futures_util::future::BoxFuture;
 use sqlx::{
-    Arguments, AssertSqlSafe, Executor, FromRow,
-    mysql::{MySqlArguments, MySqlRow},
-    postgres::PgRow,
-    query_with,
+    AssertSqlSafe, Executor, FromRow, MySql, Postgres, mysql::MySqlRow, postgres::PgRow, query_with,
 };
 use tokio::{
     sync::Mutex,
@@ -16,10 +13,12 @@ use tokio::{
 use tokio_util::task::AbortOnDropHandle;
 
 use super::{
-    Dialect, Isolation, Requirements, SqlClient, error,
+    Dialect, Isolation, Requirements, SqlClient,
+    error::{self, OTHER_SESSION, STALE_PLAN, has_code},
     heartbeat::{self, SharedLink},
     literals::{self, Value},
     pool::Link,
+    prepared::{arguments, numbered},
     probe::Connection,
     session_settings,
 };
@@ -39,6 +38,16 @@ enum Rows {
     MySql(Vec<MySqlRow>),
 }
 
+/// How the text of a request may be sent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Text {
+    Statement,
+    /// One statement that recurs with other values, and is worth preparing.
+    Recurring,
+    /// Several statements, which cannot be prepared.
+    Batch,
+}
+
 /// A connection checked out for exclusive use. On drop it returns to the pool, unless its state is
 /// in doubt: a statement was unanswered or cancelled, or a transaction or a lock is open. Such a
 /// connection is closed, and the server frees whatever it held.
@@ -50,6 +59,8 @@ pub struct Session {
     /// Runs once a MySQL session has begun a transaction or taken a lock.
     heartbeat: Option<AbortOnDropHandle<()>>,
     client: Arc<SqlClient>,
+    /// Whether the server keeps settings and prepared statements for this connection.
+    is_dedicated: bool,
     /// Whether a statement was sent that has not been answered.
     in_doubt: bool,
     /// Whether the server keeps something for this session that must not stay behind in the pool.
@@ -63,9 +74,16 @@ pub struct Session {
 impl Session {
     pub(super) fn new(link: Link, client: Arc<SqlClient>) -> Self {
         client.sessions.lock().change(1);
-        let (lock_wait, deferred) = (Duration::ZERO, String::new());
-        let link = Arc::new(Mutex::new(SharedLink(Some(Box::new(link)))));
-        Self { link, heartbeat: None, client, in_doubt: false, holds: false, lock_wait, deferred }
+        Self {
+            is_dedicated: link.is_dedicated,
+            link: Arc::new(Mutex::new(SharedLink(Some(Box::new(link))))),
+            heartbeat: None,
+            client,
+            in_doubt: false,
+            holds: false,
+            lock_wait: Duration::ZERO,
+            deferred: String::new(),
+        }
     }
 
     /// The kind of database that the session is connected to.
@@ -138,7 +156,24 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<Vec<T>, BackendError> {
-        let rows = self.fetch(wait, op, sql, values, false).await?;
+        let rows = self.fetch(wait, op, sql, values, Text::Statement).await?;
+        self.decode(rows)
+    }
+
+    /// Like [`Self::rows_within`], for a statement that every purchase sends. PostgreSQL parses and
+    /// plans it once per connection, unless a pooler shares sessions.
+    ///
+    /// # Errors
+    /// See [`BackendError`]: not sent, reply lost, or refused.
+    #[doc(hidden)]
+    pub async fn rows_prepared<T: Row>(
+        &mut self,
+        wait: Duration,
+        op: Op,
+        sql: &str,
+        values: &[Value<'_>],
+    ) -> Result<Vec<T>, BackendError> {
+        let rows = self.fetch(wait, op, sql, values, Text::Recurring).await?;
         self.decode(rows)
     }
 
@@ -154,7 +189,7 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<Vec<T>, BackendError> {
-        let rows = self.fetch(wait, op, sql, values, true).await?;
+        let rows = self.fetch(wait, op, sql, values, Text::Batch).await?;
         self.decode(rows)
     }
 
@@ -174,20 +209,27 @@ impl Session {
         op: Op,
         sql: &'a str,
         values: &'a [Value<'a>],
-        is_batch: bool,
+        text: Text,
     ) -> BoxFuture<'a, Result<Rows, BackendError>> {
         let before = self.before();
+        let is_batch = text == Text::Batch || !before.is_empty();
+        let is_prepared = text == Text::Recurring && self.is_dedicated && !is_batch;
         Box::pin(self.observe(op, wait, async move |link| match link {
+            Connection::Postgres(connection) if is_prepared => {
+                let (sql, values) = (numbered(sql), arguments::<Postgres>(values)?);
+                let query = query_with(AssertSqlSafe(sql), values);
+                query.fetch_all(&mut *connection).await.map(Rows::Postgres)
+            }
             Connection::Postgres(connection) => {
                 let sql = before + &literals::filled(sql, values)?;
                 connection.fetch_all(AssertSqlSafe(sql)).await.map(Rows::Postgres)
             }
-            Connection::MySql(connection) if is_batch || !before.is_empty() => {
+            Connection::MySql(connection) if is_batch => {
                 let sql = before + &literals::filled_for_mysql(sql, values)?;
                 connection.fetch_all(AssertSqlSafe(sql)).await.map(Rows::MySql)
             }
             Connection::MySql(connection) => {
-                let query = query_with(AssertSqlSafe(sql), arguments(values)?);
+                let query = query_with(AssertSqlSafe(sql), arguments::<MySql>(values)?);
                 query.fetch_all(&mut *connection).await.map(Rows::MySql)
             }
         }))
@@ -227,7 +269,7 @@ impl Session {
                 Ok(connection.execute(AssertSqlSafe(sql)).await?.rows_affected())
             }
             Connection::MySql(connection) => {
-                let values = arguments(values)?;
+                let values = arguments::<MySql>(values)?;
                 let query = query_with(AssertSqlSafe(sql), values).execute(&mut *connection);
                 Ok(query.await?.rows_affected())
             }
@@ -282,7 +324,10 @@ impl Session {
     #[doc(hidden)]
     pub fn defer_begin(&mut self, isolation: Isolation, wait: Duration) {
         (self.holds, self.lock_wait) = (true, wait);
-        let mut begin = self.client.settings.begin(self.dialect(), isolation, wait);
+        let mut begin = match self.is_dedicated {
+            true => session_settings::begin(self.dialect(), isolation, wait),
+            false => self.client.settings.begin(self.dialect(), isolation, wait),
+        };
         if self.dialect() == Dialect::MySql {
             let seconds = heartbeat::wait_timeout(Duration::ZERO);
             begin += &format!("; SET SESSION wait_timeout = {seconds}");
@@ -327,12 +372,10 @@ impl Session {
     /// The settings that go before a statement. One that is a transaction of its own needs all of
     /// them where a pooler may have given the session to others before.
     fn before(&mut self) -> String {
-        match self.client.needs {
-            Requirements::Tables(_) if !self.holds && self.dialect() == Dialect::Postgres => {
-                self.client.settings.before(self.client.timeout)
-            }
-            _ => mem::take(&mut self.deferred),
+        if self.is_dedicated || self.holds {
+            return mem::take(&mut self.deferred);
         }
+        self.client.settings.before(self.client.timeout)
     }
 
     async fn observe<T>(
@@ -347,7 +390,15 @@ impl Session {
             return Err(BackendError::Unavailable { backend: client_state.name(), cause });
         }
         self.in_doubt = true;
-        let classify = |error| Err(error::classify(error, client_state));
+        let classify = |error| {
+            let is_shared = has_code(&error, OTHER_SESSION);
+            if is_shared && matches!(client.needs, Requirements::Tables(_)) {
+                client.pool.set_shares_sessions(true);
+            } else if is_shared || has_code(&error, STALE_PLAN) {
+                client.pool.renew();
+            }
+            Err(error::classify(error, client_state))
+        };
         let link = &self.link;
         let reply = async move {
             let mut link = link.lock().await;
@@ -383,17 +434,4 @@ impl Drop for Session {
             link.give_back();
         }
     }
-}
-
-/// The values of a statement, in the form in which sqlx sends them to MySQL.
-fn arguments<'a>(values: &[Value<'a>]) -> Result<MySqlArguments, sqlx::Error> {
-    let mut arguments = MySqlArguments::default();
-    for value in values {
-        let added = match *value {
-            Value::Number(number) => arguments.add(number),
-            Value::Text(text) => arguments.add(text),
-        };
-        added.map_err(sqlx::Error::Encode)?;
-    }
-    Ok(arguments)
 }

@@ -1,9 +1,9 @@
 //! Session settings, so that no guarantee depends on the defaults of a server, a database or a
 //! user.
 //!
-//! A MySQL session is configured once. With PostgreSQL, a pooler may run each transaction in a
-//! different session, with another client's settings. So each transaction sends its own settings
-//! along with its first statement.
+//! A session is configured once, unless a PostgreSQL pooler may run each transaction in a different
+//! session, with another client's settings. Then each transaction sends its own settings along with
+//! its first statement.
 
 use std::fmt::Write;
 
@@ -79,16 +79,16 @@ pub(super) async fn tell_mysql(
     connection.execute(AssertSqlSafe(format!("{MYSQL}; {patience}"))).await.map(|_| ())
 }
 
-/// Sets up a session of Postgres that no pooler gives to others.
+/// Sets up a dedicated session of Postgres, which no pooler gives to others.
 pub(super) async fn tell_postgres(
     connection: &mut PgConnection,
     timeout: Duration,
 ) -> Result<(), sqlx::Error> {
     let told = format!(
         "SET lock_timeout = {}; SET statement_timeout = 0; \
-         SET idle_in_transaction_session_timeout = 0; \
-         SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE",
-        milliseconds(timeout)
+         SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE; {}",
+        milliseconds(timeout),
+        POSTGRES.replace("SET LOCAL", "SET")
     );
     connection.execute(AssertSqlSafe(told)).await?;
     let newer = [&POSTGRES_NEWER[..], &[POSTGRES_IDLE], &POSTGRES_HOLDERS].concat();
@@ -190,27 +190,37 @@ impl Settings {
         )
     }
 
-    /// The statements that begin a transaction which waits for each lock for up to `wait`.
+    /// Like [`begin`], for a session that may not have been configured.
     pub(super) fn begin(&self, dialect: Dialect, isolation: Isolation, wait: Duration) -> String {
-        let patience = patience(dialect, wait);
+        let begin = begin(dialect, isolation, wait);
         match dialect {
             Dialect::Postgres => {
-                let isolation = match isolation {
-                    Isolation::ReadCommitted => "READ COMMITTED, READ WRITE",
-                    Isolation::Snapshot => "REPEATABLE READ, READ ONLY",
-                };
-                let (newer, holders) = (self.newer.read(), self.holders.read());
-                format!("BEGIN ISOLATION LEVEL {isolation}; {patience}; {POSTGRES}{newer}{holders}")
+                format!("{begin}; {POSTGRES}{}{}", self.newer.read(), self.holders.read())
             }
-            Dialect::MySql => {
-                let (isolation, start) = match isolation {
-                    Isolation::ReadCommitted => ("READ COMMITTED", "START TRANSACTION"),
-                    Isolation::Snapshot => {
-                        ("REPEATABLE READ", "START TRANSACTION WITH CONSISTENT SNAPSHOT")
-                    }
-                };
-                format!("{patience}; SET TRANSACTION ISOLATION LEVEL {isolation}; {start}")
-            }
+            Dialect::MySql => begin,
+        }
+    }
+}
+
+/// The statements that begin a transaction which waits for each lock for up to `wait`.
+pub(super) fn begin(dialect: Dialect, isolation: Isolation, wait: Duration) -> String {
+    let patience = patience(dialect, wait);
+    match dialect {
+        Dialect::Postgres => {
+            let isolation = match isolation {
+                Isolation::ReadCommitted => "READ COMMITTED, READ WRITE",
+                Isolation::Snapshot => "REPEATABLE READ, READ ONLY",
+            };
+            format!("BEGIN ISOLATION LEVEL {isolation}; {patience}")
+        }
+        Dialect::MySql => {
+            let (isolation, start) = match isolation {
+                Isolation::ReadCommitted => ("READ COMMITTED", "START TRANSACTION"),
+                Isolation::Snapshot => {
+                    ("REPEATABLE READ", "START TRANSACTION WITH CONSISTENT SNAPSHOT")
+                }
+            };
+            format!("{patience}; SET TRANSACTION ISOLATION LEVEL {isolation}; {start}")
         }
     }
 }

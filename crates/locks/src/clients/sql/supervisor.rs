@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tokio::time::{self, Duration};
 
 use super::{
-    Requirements,
+    Dialect, Requirements,
     connection_url::Target,
     error::{Phase, login_failure, server_status},
     pool::Pool,
@@ -81,7 +81,13 @@ impl Supervisor {
             match self.needs {
                 Requirements::Tables(tables) => {
                     single_writer::look(&mut connection, false).await?;
-                    tables.look(&mut connection, &self.settings, self.timeout).await
+                    tables.look(&mut connection, &self.settings, self.timeout).await?;
+                    if is_new && connection.dialect() == Dialect::Postgres {
+                        // If the check itself fails, assume the worst: that is only slower.
+                        let own = pooler_check::look(&mut connection, &self.target, self.timeout);
+                        self.pool.set_shares_sessions(own.await.is_err());
+                    }
+                    Ok(())
                 }
                 Requirements::Locks => {
                     if is_new {

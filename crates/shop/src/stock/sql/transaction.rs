@@ -289,7 +289,9 @@ pub async fn look(
     session: &mut Session,
     product: &Product,
 ) -> Result<Option<ProductRow>, BackendError> {
-    let rows: Vec<Columns> = session.rows(Op::Read, COLUMNS, &[product.as_str().into()]).await?;
+    let values = [product.as_str().into()];
+    let rows: Vec<Columns> =
+        session.rows_prepared(Duration::ZERO, Op::Read, COLUMNS, &values).await?;
     Ok(rows.into_iter().next().map(row))
 }
 
@@ -309,8 +311,10 @@ const UPDATE: &str = "UPDATE locklab_products SET \
 const IF_UNCHANGED: &str = " AND stock = ? AND (bar IS NULL OR bar <= ?)";
 
 /// Limits the wait of a statement that commits by itself. If it waited for long, it could commit
-/// well after its client has gone and another one has acquired the lock.
-const SHORT_WAIT: &str = "SET LOCAL lock_timeout = 50; ";
+/// well after its client has gone and another one has acquired the lock. The first condition covers
+/// a wait for the table, which precedes it, and the second a wait for the row, which follows.
+const SHORT_WAIT: &str = " AND clock_timestamp() < now() + INTERVAL '50 ms' \
+                          AND set_config('lock_timeout', '50', true) IS NOT NULL";
 
 /// Sells and commits without locking the row first, if the row still has the stock `read`. `None`:
 /// nothing was sold, and only a transaction that locks the row can tell why.
@@ -324,7 +328,7 @@ pub(super) async fn sell_if_unchanged(
     read: i64,
 ) -> Result<Option<Sold>, BackendError> {
     if session.dialect() == Dialect::Postgres {
-        return match sell_if(&mut session, Duration::ZERO, sale, Some(read), SHORT_WAIT).await {
+        return match sell_if(&mut session, wait, sale, Some(read), SHORT_WAIT).await {
             Err(BackendError::Contended { .. }) => Ok(None),
             sold => sold,
         };
@@ -353,13 +357,13 @@ pub async fn sell(
     sell_if(session, wait, sale, None, "").await
 }
 
-/// Sends `settings` and a sale in one message. With `expected`, [`IF_UNCHANGED`] applies.
+/// Sends a sale, with further `conditions` for its row. With `expected`, [`IF_UNCHANGED`] applies.
 async fn sell_if(
     session: &mut Session,
     wait: Duration,
     sale: &Selling<'_>,
     expected: Option<i64>,
-    settings: &str,
+    conditions: &str,
 ) -> Result<Option<Sold>, BackendError> {
     let Selling { order_id, product, quantity, change, fencing_token, .. } = *sale;
     let (left, least) = match change {
@@ -387,26 +391,28 @@ async fn sell_if(
         update += IF_UNCHANGED;
         values.extend([expected, fencing_token].map(Value::Number));
     }
+    update += conditions;
     values.extend([Value::from(order_id.as_str()), quantity.into(), fencing_token.into()]);
     let insert = "INSERT INTO locklab_orders \
                       (order_id, product, quantity, fencing_token, sold, stock_after) \
                   SELECT ?, product, ?, ?, sold, stock";
     let select = "SELECT generation, initial, stock, sold";
-    let sql = match session.dialect() {
-        Dialect::Postgres => format!(
-            "{settings}WITH changed AS ({update} \
-                 RETURNING product, generation, initial, stock, sold), \
-             added AS ({insert} FROM changed) {select} FROM changed"
-        ),
+    let changed: Vec<(String, i64, i64, i64)> = match session.dialect() {
+        Dialect::Postgres => {
+            let sql = format!(
+                "WITH changed AS ({update} RETURNING product, generation, initial, stock, sold), \
+                 added AS ({insert} FROM changed) {select} FROM changed"
+            );
+            session.rows_prepared(wait, Op::Write, &sql, &values).await?
+        }
         Dialect::MySql => {
             values.extend([name, name]);
             // Each statement finds the row only if the previous one has changed a row.
             let changed = "FROM locklab_products WHERE product = ? AND ROW_COUNT() = 1";
-            format!("{settings}{update}; {insert} {changed}; {select} {changed}")
+            let sql = format!("{update}; {insert} {changed}; {select} {changed}");
+            session.rows_of_batch(wait, Op::Write, &sql, &values).await?
         }
     };
-    let changed: Vec<(String, i64, i64, i64)> =
-        session.rows_of_batch(wait, Op::Write, &sql, &values).await?;
     Ok(changed.into_iter().next().map(|(generation, initial, stock, sold)| {
         let before = stock + i64::from(quantity);
         let (read, found) = match change {
