@@ -27,6 +27,8 @@ use crate::{
 const BATCH_MAX: usize = 256;
 /// How long records are gathered before they are sent.
 const GATHER: Duration = Duration::from_millis(5);
+/// The longest that records are gathered for a database: see [`RecorderTask::gather_time`].
+const GATHER_MAX: Duration = Duration::from_millis(250);
 /// Pause before a store that failed is tried again.
 const PAUSE: Duration = Duration::from_millis(250);
 /// How many records are sent at once, at least, after a store has failed. Together, even long ones
@@ -98,12 +100,7 @@ impl RecorderTask {
                     if is_open && notes.len() < LATE_MAX => is_open = count > 0,
                 () = time::sleep_until(failed.again), if !notes.is_empty() => {}
             }
-            let is_awaited = messages.iter().any(|message| matches!(message, Message::Flush(_)));
-            if !is_awaited && (1..BATCH_MAX).contains(&messages.len()) {
-                time::sleep(GATHER).await;
-                let more = std::iter::from_fn(|| self.receiver.try_recv().ok());
-                messages.extend(more.take(BATCH_MAX));
-            }
+            self.gather(&mut messages).await;
             let known = notes.len();
             for message in messages.drain(..) {
                 match message {
@@ -122,6 +119,35 @@ impl RecorderTask {
             // While the store fails, callers leave at once, and must not pile up here.
             waiting.retain(|done| !done.is_closed());
         }
+    }
+
+    /// Adds the messages that arrive shortly after these, until the batch is full or awaited.
+    async fn gather(&mut self, messages: &mut Vec<Message>) {
+        let began = Instant::now();
+        let is_awaited = |message: &Message| matches!(message, Message::Flush(_));
+        let full = if self.store == Store::Redis { BATCH_MAX } else { 4 * BATCH_MAX };
+        while (1..full).contains(&messages.len())
+            && !messages.iter().any(is_awaited)
+            && began.elapsed() < self.gather_time(messages)
+        {
+            time::sleep(GATHER).await;
+            let more = std::iter::from_fn(|| self.receiver.try_recv().ok());
+            messages.extend(more.take(BATCH_MAX));
+        }
+    }
+
+    /// How long to gather a batch that begins with these messages. In a database, each product of a
+    /// batch costs about as much as a sale, so batches with many products are written less often.
+    fn gather_time(&self, messages: &[Message]) -> Duration {
+        if self.store == Store::Redis {
+            return GATHER;
+        }
+        let products = messages.iter().filter_map(|message| match message {
+            Message::Note(note) => Some(&note.product),
+            Message::Flush(_) => None,
+        });
+        let others = products.collect::<HashSet<_>>().len().saturating_sub(1);
+        (GATHER + 2 * GATHER * others as u32).min(GATHER_MAX)
     }
 
     /// Sends records, and keeps those that have to be sent again. What the store has taken is not

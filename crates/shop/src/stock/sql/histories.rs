@@ -13,7 +13,7 @@ use crate::{
 use locklab_locks::{
     clients::{
         metrics::Op,
-        sql::{Dialect, Isolation, Session},
+        sql::{Dialect, Isolation, Session, Value},
     },
     error::BackendError,
 };
@@ -34,11 +34,56 @@ impl SqlStock {
         let mut session = self.client.session_soon().await?;
         session.begin(Op::Record, Isolation::ReadCommitted, self.client.timeout()).await?;
         for of_one in notes.chunk_by(|one, next| one.product == next.product) {
-            self.add_batch(&mut session, of_one).await?;
+            if !self.append(&mut session, of_one).await? {
+                self.add_batch(&mut session, of_one).await?;
+            }
         }
         session.run(Op::Record, "COMMIT").await?;
         session.holds(false);
         Ok(())
+    }
+
+    /// The common case of [`Self::add_batch`] as one PostgreSQL statement: the product has a
+    /// history, and all records name its generation. Returns false otherwise, and adds nothing.
+    async fn append(
+        &self,
+        session: &mut Session,
+        notes: &[PendingRecord],
+    ) -> Result<bool, BackendError> {
+        let generation = &notes[0].generation;
+        if session.dialect() != Dialect::Postgres
+            || notes.iter().any(|note| note.generation != *generation)
+        {
+            return Ok(false);
+        }
+        // A reset deletes the history's row, so the update either precedes it or finds nothing.
+        let now = now_ms(Dialect::Postgres);
+        let sql = format!(
+            "WITH history AS (UPDATE locklab_histories h \
+                 SET recorded = recorded + ?, added_ms = {now} \
+                 WHERE product = ? AND generation = COALESCE(?, generation) AND generation = \
+                     (SELECT generation FROM locklab_products p WHERE p.product = h.product) \
+                 RETURNING product, generation, recorded), \
+             added AS (INSERT INTO locklab_records (product, generation, place, batch) \
+                 SELECT product, generation, recorded, ? FROM history), \
+             trimmed AS (DELETE FROM locklab_records \
+                 WHERE product = (SELECT product FROM history) \
+                     AND generation = (SELECT generation FROM history) \
+                     AND place <= (SELECT recorded - ? FROM history)) \
+             SELECT recorded FROM history"
+        );
+        let records: Vec<&Record> = notes.iter().map(|note| &note.record).collect();
+        let batch = serde_json::to_string(&records).unwrap_or_default();
+        let values = [
+            (records.len() as i64).into(),
+            notes[0].product.as_str().into(),
+            Value::Text(generation.as_ref().map(|it| it.0.as_str())),
+            batch.as_str().into(),
+            self.records_max.into(),
+        ];
+        let added: Vec<(i64,)> =
+            session.rows_prepared(Duration::ZERO, Op::Record, &sql, &values).await?;
+        Ok(!added.is_empty())
     }
 
     /// Adds records of one product, but only those that belong to its current generation. The notes
