@@ -73,7 +73,8 @@ pub struct BackendStatus {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub reason: Option<String>,
-    /// The fraction of its memory limit or storage quota in use; absent if no limit is known.
+    /// The fraction of the backend's memory limit or storage quota that is in use. It is absent if
+    /// no limit is known.
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "hundredths")]
     #[schema(nullable = false)]
     pub fullness: Option<f64>,
@@ -88,13 +89,15 @@ impl BackendStatus {
     fn of(backend: Backend, health: &Health, is_private: bool) -> Self {
         let (status, circuit) = (health.status(), health.circuit());
         let remedy = match backend {
-            _ if is_private => "Restart locklab, because its embedded server has exited or hangs",
-            Backend::Redis => "Start it, or change --redis-url",
-            Backend::Redlock => "Start it, or change --redlock-urls",
-            Backend::Etcd => "Start its members, or change --etcd-endpoints",
-            Backend::ZooKeeper => "Start its servers, or change --zookeeper-hosts",
-            Backend::Postgres => "Start it, or change --postgres-url",
-            Backend::MySql => "Start it, or change --mysql-url",
+            _ if is_private => {
+                "This embedded server has exited or is stuck. Restart locklab to start it again"
+            }
+            Backend::Redis => "Start that server, or change --redis-url",
+            Backend::Redlock => "Start that server, or change --redlock-urls",
+            Backend::Etcd => "Start the etcd members, or change --etcd-endpoints",
+            Backend::ZooKeeper => "Start the ZooKeeper servers, or change --zookeeper-hosts",
+            Backend::Postgres => "Start that server, or change --postgres-url",
+            Backend::MySql => "Start that server, or change --mysql-url",
         };
         let name = health.name();
         let reason = match &status {
@@ -151,7 +154,7 @@ impl Backends {
                     false => "Start the nodes that are down, or change --redlock-urls",
                 };
                 let (quorum, seen) = (nodes.quorum(), nodes.describe());
-                let reason = format!("Redlock needs {quorum} votes ({seen}). {remedy}");
+                let reason = format!("Redlock needs {quorum} votes, but only {seen}. {remedy}");
                 let reason = (!nodes.is_up()).then_some(reason);
                 let (name, circuit) = (backend.into(), circuit::State::Closed);
                 BackendStatus { backend, name, up: nodes.is_up(), circuit, reason, fullness: None }
@@ -245,7 +248,8 @@ impl Backends {
             && let Some(why) = self.redis.reason_against_transactions()
         {
             return Some(format!(
-                "redis: transactions need a dedicated connection, which failed: {why}"
+                "this strategy needs a dedicated Redis connection for its transactions, but could \
+                 not open one: {why}"
             ));
         }
         if strategy.id == StrategyId::Optimistic

@@ -151,7 +151,7 @@ async fn redlock_nodes_with_the_old_marker_vote_at_once() {
         nodes[0].server(&[&["--redlock-urls", &urls.join(",")][..], &delay].concat())
     };
     let reason = start("1h").reason_against("redlock").await;
-    assert!(reason.contains("it may have lost its locks"), "the control: {reason}");
+    assert!(reason.contains("may have lost its locks"), "the control: {reason}");
     for node in &nodes {
         node.send::<()>(&["SET", VOTER_KEY, "1"]).await;
     }

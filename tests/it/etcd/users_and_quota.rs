@@ -159,5 +159,5 @@ async fn endpoints_of_different_clusters_are_rejected() {
     let (redis, one, other) = (Redis::start().await, Etcd::lent().await, Etcd::lent().await);
     let members = [one.endpoints(), other.endpoints()].join(",");
     let server = redis.server(&["--etcd-endpoints", &members]);
-    until_said(&server, &["Use members of one cluster"]).await;
+    until_said(&server, &["List only members of one cluster"]).await;
 }

@@ -68,7 +68,7 @@ async fn delayed_nodes_are_reported_apart_from_down_nodes() {
     }
     until("it is said of each why it does not vote", async || {
         let reason = server.reason_against("redlock").await;
-        let told = ["redlock-1: not responding", "redlock-2: it may", "redlock-3: it may"];
+        let told = ["redlock-1 is not responding", "redlock-2 may have", "redlock-3 may have"];
         told.iter().all(|why| reason.contains(why))
     })
     .await;

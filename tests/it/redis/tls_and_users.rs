@@ -137,7 +137,10 @@ async fn redis_and_redlock_work_over_tls() {
     }
     let unsure = redis.server(&["--redlock-urls", &urls]);
     unsure
-        .says_against("redlock", "redlock-1: the server certificate is signed by an unknown CA")
+        .says_against(
+            "redlock",
+            "redlock-1 is unusable: the server certificate is signed by an unknown CA",
+        )
         .await;
 }
 

@@ -286,7 +286,7 @@ async fn unsupported_redis_version_is_reported() {
 async fn redis_compatible_servers_are_recognized() {
     for (about, told) in [
         ("server_mode:sentinel", "this is a Sentinel"),
-        ("role:active-replica", "its primary could grant the same lock"),
+        ("role:active-replica", "a lock that its primary has already granted"),
     ] {
         let server = MemoryRedis::start();
         server.with(|it| it.tell(&format!("{about}\r\n")));
@@ -315,7 +315,7 @@ async fn read_only_redlock_node_does_not_vote() {
     until("it is said why there is no majority", async || {
         let reason = server.reason_against("redlock").await;
         reason.contains("2 of 5 nodes can vote")
-            && reason.contains("redlock-1: this is a read-only replica")
+            && reason.contains("redlock-1 is unusable: this is a read-only replica")
     })
     .await;
     server.post("/purchase?product=p&lock=redlock").await.put_off();

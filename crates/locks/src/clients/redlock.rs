@@ -303,19 +303,21 @@ impl RedlockClient {
         let mut told = format!("{} of {} nodes can vote", self.voters(), self.clients.len());
         for (client, seen) in self.clients.iter().zip(&*self.seen.borrow()) {
             let why = match (client.health().status(), seen) {
-                (ServerStatus::Unfit(why) | ServerStatus::Refusing(why), _) => why.to_string(),
-                (ServerStatus::Away(_), _) => "not responding".to_owned(),
+                (ServerStatus::Unfit(why) | ServerStatus::Refusing(why), _) => {
+                    format!("is unusable: {why}")
+                }
+                (ServerStatus::Away(_), _) => "is not responding".to_owned(),
                 // Another restart would start the delay over.
                 (ServerStatus::Fit, Seen::Waits) => format!(
-                    "it may have lost its locks, so it waits {:?} before voting again",
+                    "may have lost its locks, so it waits {:?} before voting again",
                     self.restart_delay
                 ),
                 (ServerStatus::Fit, Seen::Hides) => {
-                    "it hides its run_id, so it cannot vote".to_owned()
+                    "cannot vote, because it hides its run_id".to_owned()
                 }
                 (ServerStatus::Fit, Seen::Votes | Seen::Fails) => continue,
             };
-            told.push_str(&format!("; {}: {why}", client.name()));
+            told.push_str(&format!(". {} {why}", client.name()));
         }
         told
     }

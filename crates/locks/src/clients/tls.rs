@@ -169,7 +169,8 @@ pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
             }
             // rustls has no variant of its own for this error.
             Bad::Other(other) if other.to_string().contains("CaUsedAsEndEntity") => {
-                "the server presents a CA certificate. Use that CA to sign a server certificate"
+                "the server presents a CA certificate as its own. Sign a separate server \
+                 certificate with that CA"
             }
             // What `openssl x509 -req` signs without extensions, before OpenSSL 3.2.
             Bad::Other(other) if other.to_string().contains("UnsupportedCertVersion") => {
@@ -180,17 +181,18 @@ pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
         },
         rustls::Error::AlertReceived(alert) => match alert {
             Alert::CertificateRequired => {
-                "the server requires a client certificate. Specify one with its key (tls-cert, \
-                 tls-key)"
-            }
-            Alert::HandshakeFailure | Alert::ProtocolVersion | Alert::InsufficientSecurity => {
-                "the TLS handshake found no common version or cipher, or the server requires a \
-                 client certificate. Enable TLS 1.2 or 1.3 on the server, or specify a certificate \
+                "the server requires a client certificate. Specify a certificate and its key \
                  (tls-cert, tls-key)"
             }
+            Alert::HandshakeFailure | Alert::ProtocolVersion | Alert::InsufficientSecurity => {
+                "the TLS handshake failed. Either the server supports no matching TLS version or \
+                 cipher, or it requires a client certificate. Enable TLS 1.2 or 1.3 on the server, \
+                 or specify a client certificate (tls-cert, tls-key)"
+            }
             _ => {
-                "the server requires a client certificate, or rejected this one. Specify an \
-                 unexpired certificate signed by a CA that it trusts (tls-cert, tls-key)"
+                "the server requires a client certificate. The certificate was either missing or \
+                 rejected. Specify an unexpired certificate from a CA that the server trusts \
+                 (tls-cert, tls-key)"
             }
         },
         rustls::Error::InvalidMessage(_) => {

@@ -105,7 +105,7 @@ pub(super) fn server_status(error: &Error, keys: &str) -> Option<ServerStatus> {
     let own = said(error);
     if says(error, "permission denied") {
         let why = format!(
-            "the user cannot access keys under {keys} ({own}). Grant access to one of its roles \
+            "the user cannot access keys under {keys} ({own}). Give one of the user's roles access \
              with `etcdctl role grant-permission ROLE --prefix=true readwrite {keys}`"
         );
         return Some(ServerStatus::Refusing(why.into()));

@@ -170,7 +170,7 @@ impl Supervisor {
         Err(match tls::trouble(&self.doors).await {
             Some(why) => ServerStatus::Unfit(why.into()),
             None => ServerStatus::Away(
-                format!("no reachable member has a leader; one reported: {said}").into(),
+                format!("no reachable member has a leader. One member reported: {said}").into(),
             ),
         })
     }
@@ -206,7 +206,8 @@ impl Supervisor {
             }
             Ok(status) => status.unwrap_or(ServerStatus::Fit),
             Err(_) => ServerStatus::Away(
-                "writes timed out on all members; etcd needs a majority to be up".into(),
+                "writes timed out on all members; etcd needs a majority of its members to be up"
+                    .into(),
             ),
         }
     }

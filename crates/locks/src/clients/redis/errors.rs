@@ -16,10 +16,10 @@ pub(super) enum ServerErrorClass {
 use ServerErrorClass::{Elsewhere, NotNow, TurnedAway};
 
 /// The error for a cluster node that is used as a standalone server.
-pub(super) const CLUSTER: &str =
-    "this is a Redis Cluster node. Use redis+cluster://, and append ?tls if it requires TLS";
-const AT_ANOTHER: &str = "the key is on another cluster node, or is migrating to one. Connect to a \
-    cluster with redis+cluster://";
+pub(super) const CLUSTER: &str = "this is a Redis Cluster node. Use redis+cluster:// in the URL, \
+                                  and append ?tls if the cluster requires TLS";
+const AT_ANOTHER: &str = "the key is on another cluster node, or is moving to another node. \
+                          Connect to a cluster with redis+cluster://";
 
 /// What to do if a key is not at its old node any more, and not yet at the new one.
 const MOVING: &str = "the hash slot is migrating. Retry shortly";
@@ -29,7 +29,8 @@ const READONLY_SINCE: &str =
 /// Some managed servers spread their keys over shards behind one address.
 const SHARDED: &str = "the database is sharded, but a sale updates several keys atomically. Use a \
     single-shard database";
-const DISABLED: &str = "enable the command (rename-command), or use another server";
+const DISABLED: &str =
+    "enable the command in the Redis configuration (see rename-command), or use another server";
 
 /// Reply prefixes, their class, and the fix. After `ERR`, other text may come first, and quoting
 /// differs between versions.
@@ -47,7 +48,7 @@ const REPLIES: [(&str, ServerErrorClass, &str); 27] = [
     ("ERR script attempted to access a non local key in a cluster node", NotNow, MOVING),
     ("CROSSSLOT", Elsewhere, SHARDED),
     ("LOADING", NotNow, "wait for Redis to finish loading"),
-    ("BUSY", NotNow, "wait for the script, or stop it with SCRIPT KILL"),
+    ("BUSY", NotNow, "wait for the running script to finish, or stop it with SCRIPT KILL"),
     ("MISCONF", NotNow, "check the Redis log, and free disk space"),
     ("OOM", NotNow, "free memory, or raise maxmemory"),
     ("NOREPLICAS", NotNow, "start the replicas, or lower min-replicas-to-write"),

@@ -17,8 +17,8 @@ const REPLY_MAX: u64 = 64 * 1_024;
 const QUOTE_MAX: usize = 80;
 /// A server that expects TLS begins its answer with these two bytes.
 const TLS_ALERT: [u8; 2] = [0x15, 0x03];
-pub(super) const WANTS_TLS: &str =
-    "the server requires TLS. Use rediss://, or append ?tls to a URL with several hosts";
+pub(super) const WANTS_TLS: &str = "the server requires TLS. Use rediss:// in the URL. If the URL \
+                                    lists several hosts, append ?tls instead";
 
 /// Why there is no connection.
 #[derive(Debug, Clone, thiserror::Error)]

@@ -25,13 +25,14 @@ const EVICTS: &str = "memory is almost full, and eviction could delete a held lo
 
 /// What a KeyDB is that takes writes of its own while it replicates those of another server.
 const ACTIVE: &str = "active-replica";
-const BOTH_GRANT: &str = "this replica accepts writes (active-replica), so it and its primary \
-    could grant the same lock. Set active-replica no, and connect to the primary";
+const BOTH_GRANT: &str = "this replica accepts writes (active-replica), so it could grant a lock \
+                          that its primary has already granted. Set active-replica no, and connect \
+                          to the primary";
 
 /// What all databases say of themselves that other regions write to as well (Active-Active).
 const REGIONAL: [&str; 2] = ["crdt_config_version", "crdt_replid"];
-const REGIONS_GRANT: &str = "this is an Active-Active database, so each region could grant the \
-    same lock. Use a single-region database";
+const REGIONS_GRANT: &str = "this is an Active-Active database, so two regions could grant the \
+                             same lock at once. Use a single-region database";
 
 /// A no-op write, rejected whenever a real write would be. KEYS: a key that is never set and,
 /// outside a cluster, a second one in another slot.
@@ -109,7 +110,7 @@ fn short_of_replicas(known: Option<&Replication>, wanted: u32) -> Option<String>
     (online < wanted).then(|| {
         format!(
             "too few replicas: {online} online, but {wanted} must acknowledge each write. Start \
-             more, or require fewer"
+             more replicas, or require fewer acknowledgements"
         )
     })
 }

@@ -22,9 +22,9 @@ const FIRST_LOOK: Duration = Duration::from_secs(1);
 /// What a standalone server reports.
 const ALONE: &str = "Mode: standalone";
 /// Why such servers cannot be used, and what to do.
-const WHY: &str = "one of the listed servers is not part of an ensemble (`Mode: standalone`), so \
-    it could grant the same lock as the others. List only that server, or the servers of one \
-    ensemble";
+const WHY: &str = "one of the listed servers is not part of an ensemble (`Mode: standalone`). It \
+                   could grant a lock that the other servers have already granted. List either \
+                   that server alone or the servers of one ensemble";
 
 impl EnsembleConnector {
     /// What servers are that answer, and that let us create locks.
