@@ -69,42 +69,58 @@ pub enum Failure {
     #[error("product {0} is not on sale")]
     Absent(Product),
     /// Another request has changed the stock since it was read.
-    #[error("write conflict: the stock changed between read and write")]
+    #[error(
+        "write conflict: the stock changed after this purchase read it. To try again, send a new \
+         purchase"
+    )]
     Conflict,
     /// A renewed lease was lost before the write.
-    #[error("the lease was lost, so the work was cancelled and nothing was written")]
+    #[error(
+        "the purchase lost its lock, so it was cancelled and nothing was written. To try again, \
+         send a new purchase"
+    )]
     Lost,
     /// The store rejected the write as stale.
     #[error(
-        "stale write rejected: the lock has a newer holder, or another strategy sold the product \
-         after the stock was read"
+        "stale write rejected. Either another request has taken over the lock, or another strategy \
+         sold the product after this purchase read the stock. To try again, send a new purchase"
     )]
     Fenced,
     /// The store had seen a higher fencing token before the purchase read anything.
     #[error(
-        "stale fencing token: the store has seen a higher one. If every purchase is rejected, \
-         reset the product. That happens when the lock service restarts its counter, or an older \
-         Locklab version sold the product under another lock"
+        "stale fencing token: the store has already seen a higher token. If every purchase gets \
+         this error, reset the product. One possible cause is that the lock service restarted its \
+         token counter. Another is that an older Locklab version sold the product with a different \
+         lock"
     )]
     #[doc(alias = "Fenced")]
     Barred,
     /// The product was reset between read and write.
-    #[error("the product was reset during the purchase")]
+    #[error("the product was reset during the purchase. To try again, send a new purchase")]
     Reset,
     /// The consumer of the queue could not serve the order, because the store rejected it.
-    #[error("the store rejected the queued order. See the log of the instance that processed it")]
+    #[error(
+        "the store rejected the queued order. For the reason, see the log of the instance that \
+         processed the order"
+    )]
     Refused,
     /// The queue, which has this length, did not admit the order.
     #[error(
-        "the queue is too long ({0} ahead): it has reached --queue-max, or {0} × `delay` exceeds \
-         `wait`. Retry later, or with a longer `wait`"
+        "the queue is too long ({0} ahead). Either it has reached --queue-max, or the estimated \
+         waiting time exceeds `wait`. The estimate is {0} × `delay`. Retry later, or send a longer \
+         `wait`"
     )]
     QueueFull(u64),
     /// The idempotency key was used before, for a different order.
-    #[error("this Idempotency-Key was already used for a different order: {0}")]
+    #[error(
+        "this Idempotency-Key was already used for a different order ({0}). Send a new key with \
+         each new order"
+    )]
     KeyReused(String),
     /// Another request with the same idempotency key is still in flight.
-    #[error("a request with this Idempotency-Key is still in progress")]
+    #[error(
+        "a request with this Idempotency-Key is still in progress. Retry shortly to get its result"
+    )]
     KeyInUse,
 }
 
