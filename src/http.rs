@@ -87,8 +87,8 @@ fn routes() -> OpenApiRouter<Arc<App>> {
 #[openapi(
     info(
         title = "Locklab",
-        description = "A test bed for distributed locks: sells limited stock and detects \
-                       overselling.",
+        description = "Locklab is a test bed for distributed locks. It sells limited stock and \
+                       detects overselling.",
     ),
     // The router adds those that the attributes of routes name.
     components(schemas(
@@ -297,7 +297,7 @@ fn closest_route(path: &str) -> Option<String> {
 
 async fn no_such_method(request: Request) -> Problem {
     Problem::method_not_allowed(format!(
-        "{} is not allowed; see the Allow header",
+        "this route does not accept {}. Use a method from the Allow header",
         request.method()
     ))
 }

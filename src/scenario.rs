@@ -20,8 +20,8 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
     if u64::from(config.history) < BUYERS_MAX {
         let (kept, needed) = (config.history, BUYERS_MAX);
         lab.races().refuse(format!(
-            "races are audited from the history, and this server keeps only {kept} records per \
-             product; restart it with --history {needed} or more"
+            "this server keeps only {kept} history records per product, which is too few to audit \
+             a race. Restart it with --history {needed} or more"
         ));
         return;
     }

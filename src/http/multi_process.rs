@@ -43,13 +43,13 @@ pub const FOR_PAGE: &str = "/metrics?for=page";
 #[serde(rename_all = "snake_case")]
 #[schema(as = Does)]
 pub enum ProcessState {
-    /// Accepting requests.
+    /// The process is accepting requests.
     Serves,
-    /// Starting, and not yet listening.
+    /// The process is starting, and is not listening yet.
     Starts,
-    /// Paused by a signal. Its clients hang until it resumes.
+    /// A signal has paused the process. Its clients hang until it resumes.
     StandsStill,
-    /// Exited, and about to be restarted.
+    /// The process has exited, and will be restarted.
     HasEnded,
 }
 

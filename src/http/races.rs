@@ -68,7 +68,8 @@ impl Races {
         let host = self.host.lock().clone().map_err(Problem::refused)?;
         let mut kept = self.kept.lock();
         if let Some(race) = kept.front().filter(|race| race.ended().is_none()) {
-            let detail = format!("/races/{} is still running; retry when it ends", race.id);
+            let detail =
+                format!("the race at /races/{} is still running. Retry when it ends", race.id);
             return Err(Problem::race_under_way(detail));
         }
         let race = Arc::new(Race::new(wanted));

@@ -31,7 +31,7 @@ pub enum BackendError {
     #[doc(alias = "RolledBack")]
     Undone { backend: &'static str, cause: Cause },
     /// An injected fault simulated a process crash, so no cleanup runs.
-    #[error("crashed at {} (injected fault)", .step.name())]
+    #[error("an injected fault simulated a crash at the {} step", .step.name())]
     Crashed { step: Step },
 }
 

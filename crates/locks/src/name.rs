@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 pub const NAME_MAX: usize = 64;
 
 /// The accepted names in words, for error messages.
-pub const NAME_VALID: &str = "1 to 64 characters from A-Z a-z 0-9 _ . : -";
+pub const NAME_VALID: &str = "1 to 64 ASCII letters, digits, underscores, dots, colons or hyphens";
 /// The accepted names as a regular expression, for an API description.
 #[doc(hidden)]
 pub const NAME_PATTERN: &str = "^[A-Za-z0-9_.:-]{1,64}$";

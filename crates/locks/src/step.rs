@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 /// A step of a purchase. An injected fault triggers each time its step is reached, including on
-/// retries. If the step calls a backend, the fault triggers just before the request is sent. Only
-/// `drop-reply` triggers later: it discards the backend's reply.
+/// retries. If the step calls a backend, the fault triggers just before the request is sent. The
+/// exception is `drop-reply`, which discards the backend's reply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "utoipa", derive(utoipa::ToSchema))]
 #[serde(rename_all = "kebab-case")]

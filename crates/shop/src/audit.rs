@@ -34,8 +34,9 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 #[doc(alias = "AuditResult")]
 pub struct Verdict {
-    /// Whether the audit passed: every unit is accounted for, no unit was sold twice, no sale used
-    /// a stale read, fencing tokens never decreased, and every client got a correct response.
+    /// Whether the audit passed. To pass, every unit must be accounted for and sold at most once.
+    /// No sale may use a stale read, and fencing tokens must never decrease. Every client must have
+    /// received a correct response.
     pub ok: bool,
     /// Units sold beyond the initial stock.
     pub oversold: i64,
@@ -43,7 +44,8 @@ pub struct Verdict {
     pub lost_updates: i64,
     /// Counts of mutual exclusion violations, by kind.
     pub overlaps: Overlaps,
-    /// Sales with a lower fencing token than an earlier sale; null if no sale had a token.
+    /// The number of sales with a lower fencing token than an earlier sale; null if no sale had a
+    /// token.
     pub fencing: Option<u64>,
     /// Orders whose outcome is unknown to the client.
     pub unknown: u64,
@@ -82,9 +84,11 @@ pub struct Overlaps {
     /// Stale holders: pairs of clients that both assumed they held the lock. This is normal when a
     /// lease expires.
     pub beliefs: u64,
-    /// Stale reads: sales where another purchase wrote between the read and the write.
+    /// Stale reads: sales that read the stock, and then wrote it after another purchase had changed
+    /// it.
     pub effects: u64,
-    /// Pairs of leases on different machines that may have overlapped, within clock uncertainty.
+    /// Pairs of leases on different machines that may have overlapped. The machines' clocks are too
+    /// imprecise to tell.
     pub unclear: u64,
 }
 

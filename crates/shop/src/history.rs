@@ -53,7 +53,7 @@ pub struct Record {
 /// An event in a purchase.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct Event {
-    /// When the event was observed. For a backend request, when its reply arrived.
+    /// When the event was observed. For a backend request, this is when the reply arrived.
     pub at_ns: u64,
     /// What happened.
     #[serde(flatten)]
@@ -118,8 +118,8 @@ pub enum EventKind {
         /// The latest possible expiry, including renewals; absent if the lease never expires.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         until_ns: Option<u64>,
-        /// `released`, `expired`, `stolen`, `unknown` or `handed_over`; `forced` if the lease was
-        /// revoked without notifying its holder.
+        /// How the lease ended: `released`, `expired`, `stolen`, `unknown`, `handed_over` or
+        /// `forced`. `forced` means that the lease was revoked without notifying its holder.
         how: String,
     },
     /// The units were sold.
@@ -131,7 +131,7 @@ pub enum EventKind {
     },
     /// The outcome is unknown: a reply was lost, or the purchase was aborted.
     Unknown {
-        /// The step at which that happened.
+        /// The step at which the reply was lost or the purchase was aborted.
         step: Step,
     },
 }

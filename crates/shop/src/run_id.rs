@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 pub const RUN_ID_MAX: usize = 64;
 
 /// What a run id may look like, in words for error messages.
-pub const RUN_ID_VALID: &str = "1 to 64 characters from A-Z a-z 0-9 _ . -";
+pub const RUN_ID_VALID: &str = "1 to 64 ASCII letters, digits, underscores, dots or hyphens";
 /// What a run id may look like, as a regular expression for the API description.
 pub const RUN_ID_PATTERN: &str = "^[A-Za-z0-9_.-]{1,64}$";
 

@@ -59,7 +59,8 @@ const RECONNECTED: Duration = Duration::from_millis(100);
 #[derive(Debug, thiserror::Error)]
 pub enum LookupError {
     /// The product was sold from several stores, and the request named none of them.
-    #[error("the product was sold from {}. Specify a strategy to select the store",
+    #[error("the product has sales in several stores: {}. Select one store by passing a strategy \
+             that uses it, such as lock=safe for Redis",
             .0.iter().map(|store| store.name()).collect::<Vec<_>>().join(" and "))]
     Ambiguous(Vec<Store>),
     /// A store could not be read.

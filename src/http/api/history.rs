@@ -48,7 +48,7 @@ const EDN: &str = "application/edn";
 parameters!(HistoryParameters: STORE_OF, FORMAT);
 parameters!(HistoryQueryParameters: NAMED, STORE_OF, FORMAT);
 
-/// One event of a purchase, on its own line.
+/// One event of a purchase. Each line of the response holds one event.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ToSchema)]
 pub struct EventReply<'a> {
     /// The clock that the timestamps come from.
@@ -65,7 +65,7 @@ pub struct EventReply<'a> {
     /// The load test's `X-Run-Id`, if the client sent one.
     #[serde(skip_serializing_if = "Option::is_none")]
     run_id: Option<&'a str>,
-    /// The offset of this clock from the store's clock; absent if unknown.
+    /// The offset between this event's clock and the store's clock; absent if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     store_clock: Option<StoreClock>,
 }
@@ -143,7 +143,10 @@ async fn read_history(
 fn unsent(app: &App, client: Option<&Client>, text: String) -> Result<Body, Problem> {
     let pieces = text.len().div_ceil(PIECE);
     let Some(quota) = app.unsent.take(client.map(|client| client.address), pieces) else {
-        return Err(Problem::overload("too many unread history responses; retry later"));
+        return Err(Problem::overload(
+            "too many history downloads are still in progress. Finish reading earlier responses, \
+             or retry later",
+        ));
     };
     let text = Bytes::from(text);
     let piece = move |place: usize| {

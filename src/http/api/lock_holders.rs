@@ -33,8 +33,8 @@ use locklab_shop::{
 pub struct LocksReply {
     /// The held locks, sorted by product.
     locks: Vec<LockReply>,
-    /// The number of products checked. Without `product`, these are the products most recently
-    /// requested or reset on this instance, up to 100.
+    /// The number of products checked. Without the `product` parameter, the server checks up to 100
+    /// products that were recently requested or reset on this instance.
     products: usize,
     /// The locks whose state could not be determined.
     unseen: Vec<Unseen>,
@@ -47,7 +47,7 @@ pub struct LockReply {
     product_id: String,
     /// The lock's name in its backend.
     name: String,
-    /// The strategies that share this lock, and so exclude each other.
+    /// The strategies that use this same lock. Their purchases exclude each other.
     #[schema(value_type = Vec<String>)]
     strategies: Vec<StrategyId>,
     /// The kind of holder.
@@ -56,7 +56,7 @@ pub struct LockReply {
     lock: Option<&'static str>,
     /// The order that holds or abandoned the lock; null if unknown to this instance.
     order_id: Option<String>,
-    /// A prefix of the holder's token, or its database session ID.
+    /// The first characters of the lock holder's token, or the holder's database session ID.
     token: String,
     /// How long the lock has been held, in milliseconds; null if unknown.
     held_ms: Option<u64>,
@@ -169,8 +169,8 @@ pub struct EndReply {
 
 /// Revokes the lease that an order holds or has abandoned.
 ///
-/// As with a TTL expiry, a holder that is still working is not notified. The history records the
-/// revocation.
+/// The lock holder is not notified and may keep working, just as when a TTL expires. The history
+/// records the revocation.
 #[utoipa::path(
     post,
     path = "/locks",
@@ -186,11 +186,13 @@ pub struct EndReply {
     responses(
         (status = 200, description = "The lease was revoked; its holder was not notified",
          body = EndReply),
-        (status = 303, description = "The lease was revoked; redirects to the locks page"),
+        (status = 303, description = "The lease was revoked. The response redirects to the locks \
+                                      page"),
         (status = 400, description = "Invalid parameter; nothing was changed"),
         (status = 404, description = "The order holds no lease on this product"),
         (status = 415, description = "The body is neither JSON nor a form"),
-        (status = 500, description = "The backend rejected the command, or an internal error"),
+        (status = 500, description = "The backend rejected the command, or an internal error \
+                                      occurred"),
         (status = 503, description = "The backend is not responding"),
     ),
     security((), ("admin" = []))
@@ -229,11 +231,15 @@ async fn end_by_force(
     let mut fields = Fields::of_admin(token, &parts, body, EndParameters::ALL, given).await?;
     let product = fields.take(&PRODUCT)?.unwrap_or_default();
     let Some(OrderId(order_id)) = fields.take(&HOLDER)? else {
-        let detail = "parameter \"order_id\" is missing; GET /locks lists the current holders";
+        let detail = "parameter \"order_id\" is missing. Send the ID of the order that holds the \
+                      lock, as listed by GET /locks";
         return Err(Problem::invalid(HOLDER.name, detail, OrderId::valid()));
     };
     if app.shop.end_by_force(&product, &order_id).await? != Some(ReleaseOutcome::Released) {
-        let detail = format!("order {order_id} holds no lease on {product}");
+        let detail = format!(
+            "order {order_id} holds no lease on product {product}. GET /locks lists the current \
+             lock holders"
+        );
         return Err(Problem::unknown_lease(detail));
     }
     Ok(EndReply { status: "ended", product_id: product.to_string(), order_id })

@@ -37,8 +37,8 @@ use locklab_shop::{
 };
 
 /// The product's state, for the error when its lock could not be released.
-const LOCK_LEFT: &str = "the product was still reset, and other strategies can sell it, but the \
-                         previous holder may keep this lock until it expires";
+const LOCK_LEFT: &str = "The product was reset anyway, and other strategies can sell it. However, \
+                         this strategy's lock may stay held until it expires";
 
 parameters!(ResetParameters: PRODUCT, STOCK, STORE_OF, KEEP);
 
@@ -60,7 +60,7 @@ impl IntoResponses for ResetReply {
     }
 }
 
-/// Resets a product: sets its stock, and removes its sales, its history and its leases.
+/// Resets a product. This sets its stock and deletes its sales, history and leases.
 #[utoipa::path(
     post,
     path = "/reset",
@@ -102,7 +102,7 @@ pub async fn reset(
     Ok(Json(ResetReply { status: "ok", product_id: product.to_string(), stock }))
 }
 
-/// Resets a product with GET, so that a pasted URL works.
+/// Resets a product. This route accepts GET so that you can paste its URL into a browser.
 #[utoipa::path(
     get,
     path = "/reset",
@@ -189,7 +189,7 @@ async fn read_stock(
 pub struct AuditReply {
     /// The product.
     product_id: String,
-    /// The store that holds the product's ledger and history.
+    /// The store that holds the product's sales records and history.
     store: Store,
     #[serde(flatten)]
     audit: Audit,
@@ -202,7 +202,7 @@ impl IntoResponses for AuditReply {
     }
 }
 
-/// Audits a product's sales against its ledger and history.
+/// Checks a product's recorded sales and history for oversells and lock violations.
 #[utoipa::path(
     get,
     path = "/audit/{product}",

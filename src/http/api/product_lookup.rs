@@ -36,7 +36,8 @@ use locklab_shop::{
 };
 
 /// The hint for when one of several stores is down.
-pub const ONE_STORE: &str = "to use only one store, set lock= to one of its strategies";
+pub const ONE_STORE: &str = "To use only one store, pass a strategy that keeps its stock there, \
+                             such as lock=safe for Redis";
 
 /// The concurrency limit for reading histories. Other requests wait, because 100,000 records take
 /// half a second of CPU time, which purchases need.
@@ -70,7 +71,8 @@ pub type InPath = Result<Path<String>, PathRejection>;
 /// The product or a parameter is not valid.
 pub fn look(path: InPath, uri: &Uri, known: Parameters) -> Result<(Product, Fields<'_>), Problem> {
     let product = path.ok().and_then(|Path(name)| Product::parse(&name)).ok_or_else(|| {
-        let detail = "invalid product name in the path";
+        let detail =
+            format!("the product name in the path is invalid. Expected {}", Product::valid());
         Problem::invalid(PRODUCT.name, detail, Product::valid())
     })?;
     Ok((product, Fields::query(uri.query(), known)?))
@@ -85,7 +87,9 @@ pub fn look_by_query(uri: &Uri, known: Parameters) -> Result<(Product, Fields<'_
     let mut fields = Fields::query(uri.query(), known)?;
     let product = fields.take(&NAMED)?.ok_or_else(|| {
         let path = uri.path();
-        Problem::unknown_route(format!("no product given; use {path}/NAME or {path}?product=NAME"))
+        Problem::unknown_route(format!(
+            "the request names no product. Use {path}/NAME or {path}?product=NAME"
+        ))
     })?;
     Ok((product, fields))
 }
@@ -128,7 +132,7 @@ pub async fn examine<T: Send + 'static>(
 ) -> Result<T, Problem> {
     let place = time::timeout(READERS_WAIT, Arc::clone(&app.readers).acquire_owned());
     let Ok(Ok(place)) = place.await else {
-        return Err(Problem::overload("too many concurrent history reads; retry later"));
+        return Err(Problem::overload("the server is busy with other history reads; retry later"));
     };
     let store = find_store(app, product, store_of).await?;
     let evidence = app.shop.evidence(product, store).await?;

@@ -92,17 +92,20 @@ impl IntoParams for PurchaseHeaders {
         let key = header(
             IDEMPOTENCY_KEY,
             format!(
-                "Makes retries safe: a later request with the same key returns the original \
-                 result, and sells nothing. Results are kept until the product is reset, for an \
-                 hour at most. Responses with status 429 or 5xx are not kept. Keys are scoped to a \
-                 product and a store, so retry with the same `lock`. A cart uses the scope of the \
-                 product whose name sorts first. Valid: {KEY_VALID}."
+                "Makes retries safe. A later request with the same key returns the original result \
+                 and sells nothing. A result is kept for up to an hour, or until the product is \
+                 reset. Responses with status 429 or 5xx are not kept. A key applies to one \
+                 product in one store, so retry with the same `lock` value. For a cart, the key \
+                 applies to the product whose name sorts first. A key consists of {KEY_VALID}."
             ),
             ObjectBuilder::new().max_length(Some(KEY_MAX + 2)),
         );
         let run_id = header(
             RUN_ID,
-            format!("Tags the load test in logs, traces and the history. Valid: {RUN_ID_VALID}."),
+            format!(
+                "An ID that identifies your load test in logs, traces and the history. It consists \
+                 of {RUN_ID_VALID}."
+            ),
             ObjectBuilder::new().pattern(Some(RUN_ID_PATTERN)),
         );
         vec![key, run_id]
@@ -138,7 +141,7 @@ pub async fn purchase(
     })
 }
 
-/// Buys units of a product with GET, so that a pasted URL works.
+/// Buys units of a product. This route accepts GET so that you can paste its URL into a browser.
 #[utoipa::path(
     get,
     path = "/purchase",
@@ -297,8 +300,12 @@ fn faults(
     let row = strategy.row();
     if let Some(fault) = faults.iter().find(|fault| !row.steps.contains(&fault.step)) {
         let steps: Vec<&str> = row.steps.iter().map(|step| step.name()).collect();
-        let valid = format!("a fault at one of {}", steps.join(", "));
-        let detail = format!("fault {fault}: {} has no such step; expected {valid}", row.name);
+        let (name, step, steps) = (row.name, fault.step.name(), steps.join(", "));
+        let valid = format!("a fault at one of these steps: {steps}");
+        let detail = format!(
+            "lock={name} has no step named {step:?}. Inject the fault at one of these steps: \
+             {steps}"
+        );
         return Err(Problem::invalid(FAULT.name, detail, valid));
     }
     Ok(Faults::new(faults, Arc::clone(&app.faults)))
@@ -314,11 +321,11 @@ fn header<T: FromStr>(
     let mut given = headers.get_all(name).iter();
     let Some(value) = given.next() else { return Ok(None) };
     if given.next().is_some() {
-        let detail = format!("header {name} is given more than once");
-        return Err(Problem::invalid(name, detail, "at most once"));
+        let detail = format!("the {name} header is given more than once. Send it only once");
+        return Err(Problem::invalid(name, detail, "one value"));
     }
     let parsed = value.to_str().ok().and_then(|text| text.trim().parse().ok());
-    parsed
-        .map(Some)
-        .ok_or_else(|| Problem::invalid(name, format!("header {name}: expected {valid}"), valid))
+    parsed.map(Some).ok_or_else(|| {
+        Problem::invalid(name, format!("the {name} header is invalid. Expected {valid}"), valid)
+    })
 }

@@ -48,9 +48,9 @@ pub struct StrategiesReply {
 pub struct StrategyReply {
     /// The name of the strategy, which is the value of `lock=`.
     name: &'static str,
-    /// The protocol, in one line.
+    /// A one-line summary of how the strategy works.
     summary: &'static str,
-    /// The kind of store that the strategy sells from.
+    /// The kind of store in which the strategy keeps the stock.
     store: Store,
     /// The strategy's guarantee, which the test suite verifies.
     expected: String,
@@ -73,7 +73,8 @@ pub struct StrategyReply {
     tag = "about",
     responses((
         status = 200,
-        description = "All strategies, available or not; clients that accept HTML get a page",
+        description = "All strategies, including unavailable ones. Clients that accept HTML get a \
+                       web page",
         content((StrategiesReply = "application/json"), (String = "text/html")),
     ))
 )]
@@ -164,7 +165,9 @@ pub async fn metrics(
     let is_supervisor = app.fleet.supervisor().is_some();
     let others = app.fleet.metrics(if is_look { FOR_PAGE } else { "/metrics" }).await;
     if is_supervisor && others.is_empty() {
-        return Err(Problem::silent("no server process responded; see /servers for their state"));
+        return Err(Problem::silent(
+            "no server process responded. GET /servers shows the state of each process",
+        ));
     }
     let render = move || {
         if is_supervisor {
@@ -176,7 +179,8 @@ pub async fn metrics(
         asked.exporter.render()
     };
     let text = app.scrapes.text(render).await;
-    let text = text.map_err(|error| Problem::internal(format!("rendering failed: {error}")))?;
+    let text =
+        text.map_err(|error| Problem::internal(format!("could not render the metrics: {error}")))?;
     Ok(([(header::CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8")], text).into_response())
 }
 
@@ -199,8 +203,8 @@ pub async fn openapi() -> Response {
 pub struct ServersReply {
     /// The server processes, ordered by number.
     servers: Vec<ServerReply>,
-    /// The supervisor's address, which responds even while a server process is paused; null if
-    /// there is only one process.
+    /// The address of the supervisor process, which responds even while a server process is paused.
+    /// It is null if there is only one process.
     supervisor: Option<String>,
 }
 
@@ -223,7 +227,11 @@ impl ServersReply {
     /// The servers, with their addresses as the client of this request reaches them.
     fn of(app: &App, request: &Request) -> Result<Self, Problem> {
         let host = security::host(request)?;
-        let host = host.ok_or_else(|| Problem::malformed_request("missing Host header"))?;
+        let host = host.ok_or_else(|| {
+            Problem::malformed_request(
+                "the Host header is missing. Send one, such as Host: localhost",
+            )
+        })?;
         let Some(supervisor) = app.fleet.supervisor() else {
             let process_id = std::process::id().try_into().ok();
             let (address, does) = (host.to_string(), ProcessState::Serves);

@@ -45,7 +45,9 @@ async fn beside(request: Request, next: Next) -> Response {
     let packed = packed.await.map_err(|error| error.to_string());
     match packed.and_then(|packed| packed.map_err(|error| error.to_string())) {
         Ok(packed) => Response::from_parts(head, Body::from(packed.to_bytes())),
-        Err(error) => Problem::internal(format!("compressing failed: {error}")).into_response(),
+        Err(error) => {
+            Problem::internal(format!("could not compress the response: {error}")).into_response()
+        }
     }
 }
 

@@ -74,17 +74,19 @@ impl Guard {
             && !FOR_ANY_NAME.contains(&request.uri().path())
         {
             return Err(Problem::refused(format!(
-                "host {} is not allowed; add it to --allowed-hosts",
+                "host {} is not allowed. Add it to the server's --allowed-hosts flag",
                 host.host()
             )));
         }
         let is_effective = !request.method().is_safe() || EFFECTIVE.contains(&request.uri().path());
         if is_effective && is_for_another_site(request.headers(), host.as_ref()) {
-            let detail = "cross-site request rejected; type or paste the URL instead";
+            let detail = "cross-site requests are not allowed on this route. Type or paste the URL \
+                          into the address bar instead";
             return Err(Problem::refused(detail));
         }
         if is_effective && is_ahead(request.headers()) {
-            let detail = "browser prefetch rejected, because it has side effects";
+            let detail = "a browser may not prefetch this URL, because the request has side \
+                          effects. Open the URL directly";
             return Err(Problem::refused(detail));
         }
         Ok(())
@@ -125,12 +127,19 @@ pub(in crate::http) fn host(request: &Request) -> Result<Option<Authority>, Prob
     let (first, second) = (named.next(), named.next());
     let is_needed = request.version() == Version::HTTP_11 && request.uri().authority().is_none();
     match first {
-        None if is_needed => Err(Problem::malformed_request("missing Host header")),
+        None if is_needed => Err(Problem::malformed_request(
+            "the Host header is missing. Send one, such as Host: localhost",
+        )),
         None => Ok(request.uri().authority().cloned()),
-        Some(_) if second.is_some() => Err(Problem::malformed_request("multiple Host headers")),
-        Some(host) => Authority::try_from(host.as_bytes())
-            .map(Some)
-            .map_err(|_| Problem::malformed_request("invalid Host header")),
+        Some(_) if second.is_some() => {
+            Err(Problem::malformed_request("the request has several Host headers. Send only one"))
+        }
+        Some(host) => Authority::try_from(host.as_bytes()).map(Some).map_err(|_| {
+            Problem::malformed_request(
+                "the Host header is invalid. Send a host name and an optional port, such as \
+                 localhost:8080",
+            )
+        }),
     }
 }
 
@@ -175,7 +184,9 @@ pub fn require_admin(expected: Option<&str>, headers: &HeaderMap) -> Result<(), 
     if scheme.eq_ignore_ascii_case(b"Bearer ") && bool::from(given.ct_eq(expected.as_bytes())) {
         return Ok(());
     }
-    Err(Problem::unauthorized("send the admin token as Authorization: Bearer TOKEN"))
+    Err(Problem::unauthorized(
+        "the admin token is missing or wrong. Send it in the header Authorization: Bearer TOKEN",
+    ))
 }
 
 #[cfg(test)]

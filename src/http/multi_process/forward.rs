@@ -55,7 +55,7 @@ pub async fn pass(supervisor: SocketAddr, stop: &CancellationToken, request: Req
     let reply = time::timeout(FORWARD_TIMEOUT, send(supervisor, request)).await;
     let reply = reply.unwrap_or_else(|_| Err("timed out".into()));
     let reply = reply.unwrap_or_else(|error| {
-        let detail = format!("the supervisor is not responding: {error}");
+        let detail = format!("the supervisor process is not responding: {error}");
         let mut reply = Problem::draining(detail).into_response();
         // The supervisor adds these headers to its own replies.
         security::protect(&mut reply);
@@ -89,7 +89,8 @@ pub async fn ask_each(fleet: &Fleet, request: Request) -> Response {
         }
     };
     let mut asked: FuturesUnordered<_> = fleet.members().into_iter().map(ask).collect();
-    let detail = "the process that may hold the lease is not responding; see /servers";
+    let detail = "a server process is not responding, and it may hold this lease. GET /servers \
+                  shows the state of each process";
     let (mut failed, mut unknown) = (None, None);
     while let Some(reply) = asked.next().await {
         match reply {

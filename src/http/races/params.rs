@@ -41,15 +41,26 @@ impl RaceRequest {
         if let Some(strange) = RaceParameters::ALL.iter().find(is_strange) {
             let takes = RaceParameters::ALL.iter().map(|it| it.name).filter(|it| lesson.takes(it));
             let valid = takes.collect::<Vec<_>>().join(", ");
-            let detail =
-                format!("lesson {name} does not take {:?}; it takes {valid}", strange.name);
+            let detail = format!(
+                "lesson={name} does not accept the parameter {:?}. Use only these parameters: \
+                 {valid}",
+                strange.name
+            );
             return Err(Problem::invalid(strange.name, detail, valid));
         }
         let mut locks = Vec::new();
         for lock in fields.take_all(&RACING)? {
             if !lesson.suits(lock) {
-                let detail = format!("{} sells one product at a time", lock.row().name);
-                return Err(Problem::invalid("lock", detail, "a strategy that sells carts"));
+                let detail = format!(
+                    "this lesson buys two products at once, which lock={} does not support. Use \
+                     another strategy, such as lock=safe",
+                    lock.row().name
+                );
+                return Err(Problem::invalid(
+                    "lock",
+                    detail,
+                    "a strategy that can sell several products in one purchase",
+                ));
             }
             locks.push(lock.row().name);
         }

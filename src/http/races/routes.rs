@@ -39,7 +39,7 @@ const DRAWN_EVERY: Duration = Duration::from_millis(250);
 /// A race that was started.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RaceReply {
-    /// The id of the race in URLs.
+    /// The ID of the race, as used in URLs.
     id: String,
     /// When the race was started, in RFC 3339 format.
     began: String,
@@ -47,9 +47,9 @@ pub struct RaceReply {
     ended: bool,
     /// The command line that runs the same race.
     command: String,
-    /// Why the race has no report; null if it has one, or is still running.
+    /// Why the race has no report. It is null if the race has a report or is still running.
     error: Option<String>,
-    /// The path of the report as JSON; null if there is none.
+    /// The URL path of the JSON report; null if there is no report.
     report: Option<String>,
 }
 
@@ -77,14 +77,14 @@ impl RaceReply {
     }
 }
 
-/// Shows the first page or, with race parameters, the race form.
+/// Shows the home page. If the query string has race parameters, shows the race form instead.
 #[utoipa::path(
     get,
     path = "/",
     tag = "pages",
     responses((
         status = 200,
-        description = "The first page, or the race form",
+        description = "The home page, or the race form",
         body = String,
         content_type = "text/html",
     ))
@@ -133,7 +133,8 @@ pub async fn races(State(app): State<Arc<App>>, headers: HeaderMap) -> Response 
         ),
     ),
     responses(
-        (status = 303, description = "The race has started; Location is its relative URL"),
+        (status = 303, description = "The race has started. The Location header has its relative \
+                                      URL"),
         (status = 400, description = "A parameter is invalid; no race was started"),
         (status = 409, description = "Another race is running"),
         (status = 415, description = "The body is neither JSON nor a form"),
@@ -195,9 +196,9 @@ async fn draw(app: Arc<App>, race: Arc<Race>) {
     get,
     path = "/races/{id}/events",
     tag = "races",
-    params(("id" = String, Path, description = "The id of the race")),
+    params(("id" = String, Path, description = "The ID of the race")),
     responses(
-        (status = 200, description = "Server-sent events with HTML for the page of the race",
+        (status = 200, description = "Server-sent events that carry HTML updates for the race page",
          body = Object, content_type = "text/event-stream"),
         (status = 404, description = "Race not found"),
     )
@@ -231,12 +232,12 @@ pub async fn race_events(
     Ok(Sse::new(events.flatten().map(Ok).take_until(over)).keep_alive(alive()))
 }
 
-/// Shows a race: its result, or its progress.
+/// Shows a race's result, or its progress if it is still running.
 #[utoipa::path(
     get,
     path = "/races/{id}",
     tag = "races",
-    params(("id" = String, Path, description = "The id of the race")),
+    params(("id" = String, Path, description = "The ID of the race")),
     responses(
         (status = 200, description = "The race; clients that accept HTML get a page",
          content((RaceReply = "application/json"), (String = "text/html"))),
@@ -255,15 +256,15 @@ pub async fn race_by_id(
     Ok(Json(RaceReply::of(&race)).into_response())
 }
 
-/// Returns the report of a race as the page that `--html` writes.
+/// Returns a race's HTML report. The `--html` flag writes the same report.
 #[utoipa::path(
     get,
     path = "/races/{id}/report.html",
     tag = "races",
-    params(("id" = String, Path, description = "The id of the race")),
+    params(("id" = String, Path, description = "The ID of the race")),
     responses(
         (status = 200, description = "The report", body = String, content_type = "text/html"),
-        (status = 404, description = "Race not found, or it has no report"),
+        (status = 404, description = "The race was not found, or has no report"),
     )
 )]
 pub async fn race_page(State(app): State<Arc<App>>, Named(id): Named) -> Result<Response, Problem> {
@@ -274,15 +275,15 @@ pub async fn race_page(State(app): State<Arc<App>>, Named(id): Named) -> Result<
         .into_response())
 }
 
-/// Returns the report of a race as the JSON that `--json` prints.
+/// Returns a race's JSON report. The `--json` flag prints the same report.
 #[utoipa::path(
     get,
     path = "/races/{id}/report.json",
     tag = "races",
-    params(("id" = String, Path, description = "The id of the race")),
+    params(("id" = String, Path, description = "The ID of the race")),
     responses(
         (status = 200, description = "The report", body = Object),
-        (status = 404, description = "Race not found, or it has no report"),
+        (status = 404, description = "The race was not found, or has no report"),
     )
 )]
 pub async fn race_json(State(app): State<Arc<App>>, Named(id): Named) -> Result<Response, Problem> {
@@ -292,7 +293,11 @@ pub async fn race_json(State(app): State<Arc<App>>, Named(id): Named) -> Result<
 
 fn report(app: &App, id: &str, part: fn(&Written) -> Bytes) -> Result<Bytes, Problem> {
     let ended = app.races.find(id)?.ended();
-    let ended = ended.ok_or_else(|| Problem::unknown_race("the race has not ended yet"))?;
+    let ended = ended.ok_or_else(|| {
+        Problem::unknown_race(
+            "the race is still running, so it has no report yet. Retry when it ends",
+        )
+    })?;
     let written = ended.report.as_ref();
     written
         .map(part)

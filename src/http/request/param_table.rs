@@ -85,27 +85,34 @@ pub const PRODUCT: Parameter<Product> =
 pub const ONLY: Parameter<Product> = Parameter::new(
     "product",
     None,
-    "Shows only this product's locks. By default, the products most recently requested or reset on \
-     this instance.",
+    "Shows only this product's locks. By default, the response covers the products that were most \
+     recently requested or reset on this instance.",
 );
 pub const NAMED: Parameter<Product> = Parameter::new(
     "product",
     None,
-    "The name of the product. Unlike a path, a query string can also specify the products `.` and \
-     `..`.",
+    "The name of the product. Use this parameter for a product named `.` or `..`, because a URL \
+     path cannot contain those names.",
 );
-pub const HOLDER: Parameter<OrderId> =
-    Parameter::new("order_id", None, "The ID of the order that holds the lease; see `/locks`.");
+pub const HOLDER: Parameter<OrderId> = Parameter::new(
+    "order_id",
+    None,
+    "The ID of the order that holds the lease. `GET /locks` lists these IDs.",
+);
 pub const QUANTITY: Parameter<Quantity> =
     Parameter::new("quantity", Some("1"), "The number of units to buy.");
-pub const LOCK: Parameter<StrategyId> =
-    Parameter::new("lock", Some("safe"), "The strategy. `/strategies` describes all of them.")
-        .alias("lock_strategy");
+pub const LOCK: Parameter<StrategyId> = Parameter::new(
+    "lock",
+    Some("safe"),
+    "The locking strategy to use. `/strategies` describes all of them.",
+)
+.alias("lock_strategy");
 pub const STORE_OF: Parameter<StrategyId> = Parameter::new(
     "lock",
     None,
-    "Selects the store that this strategy sells from. By default, a reset applies to every store, \
-     and reads use the store that sold the product.",
+    "The name of a strategy. The request then uses only the store that holds that strategy's \
+     stock. By default, a reset applies to every store, and a read uses the store that sold the \
+     product.",
 )
 .alias("lock_strategy");
 pub const DELAY: Parameter<Delay> = Parameter::new(
@@ -117,27 +124,29 @@ pub const DELAY: Parameter<Delay> = Parameter::new(
 pub const TTL: Parameter<Ttl> = Parameter::new(
     "ttl",
     Some("5s"),
-    "The lock's TTL. For a lock held by a database session, how long the database may be \
-     unresponsive before the holder treats the lock as lost. A number without a unit is in ms.",
+    "The lock's TTL. If a database session holds the lock, the TTL is a timeout instead. When the \
+     database is unresponsive for that long, the holder treats the lock as lost. A number without \
+     a unit is in ms.",
 );
 pub const EXTENSIONS: Parameter<Extensions> = Parameter::new(
     "extensions",
     Some("0"),
-    "Maximum extensions of a `redlock` lease. During the work, it is extended every third of its \
-     TTL.",
+    "How many times a `redlock` lease may be extended. While the purchase runs, the lease is \
+     extended each time a third of its TTL has passed.",
 );
 pub const RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     Some("none"),
-    "Retry policy when the lock is held, or after a version conflict.",
+    "How to retry when another request holds the lock, or after a version conflict.",
 );
 pub const MAX_RETRIES: Parameter<Retries> =
     Parameter::new("max_retries", Some("15"), "The maximum number of retries.");
 pub const WAIT: Parameter<Wait> = Parameter::new(
     "wait",
     Some("10s"),
-    "Timeout for acquiring the lock, with one final attempt at the deadline. For row locks and \
-     `queue`, the maximum time to block. A number without a unit is in ms.",
+    "The timeout for acquiring the lock. The request makes one final attempt at the deadline. With \
+     a row lock or `lock=queue`, the request blocks for at most this long. A number without a unit \
+     is in ms.",
 );
 pub const BASE: Parameter<Wait> = Parameter::new(
     "base",
@@ -152,32 +161,34 @@ pub const CAP: Parameter<Wait> = Parameter::new(
 pub const FAULT: Parameter<Fault> = Parameter::new(
     "fault",
     None,
-    "A fault to inject at a step of the purchase, such as `pause:2s@before-write`. May be \
-     repeated.",
+    "A fault to inject at a step of the purchase, such as `pause:2s@before-write`. Repeat the \
+     parameter to inject several faults.",
 )
 .up_to(FAULTS_MAX);
 pub const ITEMS: Parameter<Item> = Parameter::new(
     "items",
     None,
-    "The items of a cart, instead of `product` and `quantity`. They are sold atomically. In a \
-     query string, each item is a JSON object.",
+    "The items of a cart, which are sold all or nothing. Use this parameter instead of `product` \
+     and `quantity`. In a query string, repeat it with one JSON object per item.",
 )
 .up_to(ITEMS_MAX);
 pub const ORDER: Parameter<LockOrder> = Parameter::new(
     "order",
     Some("sorted"),
-    "The lock order for a cart: sorted by product name, or as given in the request.",
+    "The order in which a cart's products are locked. `sorted` sorts them by name, and `given` \
+     keeps the order of the request.",
 );
 pub const STRICT: Parameter<bool> = Parameter::new(
     "strict",
     Some("false"),
-    "If true, the HTTP status depends on the outcome: 409 for sold_out and conflict, 423 for busy, \
-     412 for fenced and lost.",
+    "If true, the HTTP status depends on the outcome. `sold_out` and `conflict` return 409. `busy` \
+     returns 423. `fenced` and `lost` return 412.",
 );
 pub const FORMAT: Parameter<Format> = Parameter::new(
     "format",
     Some("jsonl"),
-    "`jsonl`: one JSON object per event. `edn`: one operation per line, for Jepsen's checkers.",
+    "The output format. `jsonl` returns one JSON object per event. `edn` returns one operation per \
+     line, which Jepsen's checkers can read.",
 );
 pub const VIEW: Parameter<View> =
     Parameter::new("page", Some("live"), "The page to stream updates for.");
@@ -185,8 +196,9 @@ pub const STOCK: Parameter<Units> = Parameter::new("stock", Some("1"), "The new 
 pub const KEEP: Parameter<Kept> = Parameter::new(
     "keep",
     None,
-    "Idle expiry of the product in Redis, or `forever`. The default is the server's `--keep`. \
-     Products in SQL databases never expire. A number without a unit is in ms.",
+    "How long Redis keeps the product while it is idle. `forever` turns expiry off. The default is \
+     the server's `--keep` flag. Products in SQL databases never expire. A number without a unit \
+     is in ms.",
 );
 pub const LESSON: Parameter<Lesson> =
     Parameter::new("lesson", Some("no-lock"), "The preset race to run.");
@@ -206,12 +218,13 @@ pub const RACE_TTL: Parameter<Brief> =
 pub const RACE_RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     None,
-    "Retry policy when the lock is held, or after a version conflict.",
+    "How to retry when another request holds the lock, or after a version conflict.",
 );
 pub const SEED: Parameter<Seed> = Parameter::new(
     "seed",
     None,
-    "Random seed for the order of clients and for jitter. By default, the server chooses one.",
+    "The random seed that decides the order of clients and the retry jitter. By default, the \
+     server chooses a seed.",
 );
 
 impl AnyParameter {
@@ -236,9 +249,9 @@ impl AnyParameter {
 }
 
 pub const BODY: &str = "Parameters can be in the query string, the body, or both. The query string \
-                        takes precedence. A `null` member counts as absent, except `quantity` in a \
-                        purchase without `items`. Numbers and booleans are also accepted as \
-                        strings.";
+                        takes precedence. A `null` value is treated as a missing parameter. \
+                        However, a purchase without `items` is rejected if its `quantity` is \
+                        `null`. Numbers and booleans are also accepted as strings.";
 
 pub type Parameters = &'static [&'static AnyParameter];
 
@@ -281,7 +294,7 @@ pub fn describe_query(parameters: Parameters) -> Vec<path::Parameter> {
         let about = if name == parameter.name {
             parameter.about.to_owned()
         } else {
-            format!("Alias of `{}`. Use only one of the two.", parameter.name)
+            format!("Alias of `{}`. Send only one of the two names.", parameter.name)
         };
         ParameterBuilder::new()
             .name(name)

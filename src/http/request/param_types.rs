@@ -94,7 +94,10 @@ impl Input for Delay {
 
     fn valid() -> Valid {
         let max = DELAY_MAX.as_secs();
-        format!("a duration of at most {max}s, such as 5ms (a bare number is in µs)").into()
+        format!(
+            "a duration of at most {max}s, such as 5ms. A number without a unit means microseconds"
+        )
+        .into()
     }
 
     fn schema() -> ObjectBuilder {
@@ -123,7 +126,11 @@ impl<const MAX: u64, const IS_WHOLE: bool> Input for Time<MAX, IS_WHOLE> {
 
     fn valid() -> Valid {
         if IS_WHOLE {
-            format!("a duration from 1ms to {MAX}s in whole milliseconds, such as 500ms").into()
+            format!(
+                "a duration from 1ms to {MAX}s, such as 500ms. It must be a whole number of \
+                 milliseconds"
+            )
+            .into()
         } else {
             format!("a duration of at most {MAX}s, such as 500ms").into()
         }
@@ -151,7 +158,7 @@ impl Input for Kept {
     }
 
     fn valid() -> Valid {
-        format!("{FOREVER} or a duration from 1m to 365d, such as 12h").into()
+        format!("a duration from 1m to 365d, such as 12h, or the word {FOREVER}").into()
     }
 
     fn schema() -> ObjectBuilder {
@@ -254,10 +261,10 @@ impl Input for Item {
 
     fn valid() -> Valid {
         let (product, quantity) = (Product::valid(), Quantity::valid());
-        let example = r#"items={"product_id":"a"}&items={"product_id":"b","quantity":2}"#;
+        let example = r#"{"product_id":"shoes","quantity":2}"#;
         format!(
-            "one JSON object per item, such as {example}. Each product_id must have {product}, \
-             and each quantity must be {quantity}"
+            "one JSON object per item, such as {example}. In a query string, repeat items= for \
+             each item. A product_id consists of {product}. A quantity is {quantity}"
         )
         .into()
     }

@@ -74,7 +74,8 @@ impl<'a> Fields<'a> {
     /// changed.
     pub async fn read(parts: &'a Parts, body: Body, known: Parameters) -> Result<Self, Problem> {
         if parts.method == Method::HEAD {
-            let detail = "HEAD is not allowed, because GET on this route has side effects";
+            let detail =
+                "HEAD is not allowed, because this route has side effects. Use GET or POST";
             return Err(Problem::method_not_allowed(detail));
         }
         let (mut members, mut nulls) = (Named::new(), Vec::new());
@@ -183,9 +184,9 @@ impl<'a> Fields<'a> {
         let (query, body) = (each(&mut self.query, name), each(&mut self.body, name));
         let (given, overridden) = if query.is_empty() { (body, query) } else { (query, body) };
         if given.len() > most {
-            let times = format!("{} times, which is more than {most}", given.len());
-            let detail = format!("parameter {name:?} is given {times}");
-            return Err(Problem::invalid(name, detail, format!("at most {most} times")));
+            let count = given.len();
+            let detail = format!("parameter {name:?} has {count} values. Send at most {most}");
+            return Err(Problem::invalid(name, detail, format!("at most {most} values")));
         }
         overridden.iter().try_for_each(|field| field.read::<T>(name).map(drop))?;
         given.iter().map(|field| field.read(name)).collect()
@@ -212,13 +213,17 @@ fn insert<'a>(
     }
     let name = parameter.name;
     if parameter.most > 1 && matches!(&field, Field::Json(value) if !value.is_array()) {
-        return Err(invalid(name, &field, "an array".into()));
+        return Err(invalid(name, &field, "a JSON array".into()));
     }
     // A query has such a parameter several times, and a body has one array.
     let may_repeat = parameter.most > 1 && matches!(field, Field::Text(_));
     if !may_repeat && fields.iter().any(|(it, _)| *it == name) {
-        let detail = format!("parameter {name:?} is given more than once");
-        return Err(Problem::invalid(name, detail, "at most once, under one of its names"));
+        let detail = format!("parameter {name:?} is given more than once. Send it only once");
+        return Err(Problem::invalid(
+            name,
+            detail,
+            "one value, sent with either the name of the parameter or its alias",
+        ));
     }
     fields.push((name, field));
     Ok(())
@@ -244,11 +249,13 @@ fn invalid(name: &str, field: &Field, valid: Valid) -> Problem {
         Field::Json(value) => shorten(&value.to_string()),
     };
     let detail = match &valid {
-        Valid::Words(words) => format!("parameter {name:?}: expected {words}; got {given}"),
+        Valid::Words(words) => {
+            format!("invalid value {given} for parameter {name:?}. Expected {words}")
+        }
         // The list follows in the `valid` member.
         Valid::OneOf(_) => {
             let suggestion = valid.suggestion(given.trim_matches('"'));
-            format!("parameter {name:?}: invalid value {given}{suggestion}")
+            format!("invalid value {given} for parameter {name:?}{suggestion}")
         }
     };
     Problem::invalid(name, detail, valid)
@@ -274,14 +281,18 @@ async fn read_body(parts: &Parts, body: Body) -> Result<Vec<(String, Value)>, Pr
         return Ok(Vec::new());
     }
     if parts.method != Method::POST {
-        let detail = format!("{} takes its parameters from the query string only", parts.method);
+        let detail = format!(
+            "a {} request cannot have a body. Put the parameters in the query string, or use POST",
+            parts.method
+        );
         return Err(Problem::malformed_body(detail));
     }
     if !has_type(&parts.headers, "application/json") {
         let given = parts.headers.get(header::CONTENT_TYPE);
-        let given = given.map_or("none", |value| value.to_str().unwrap_or("?"));
+        let given = given.map_or("missing", |value| value.to_str().unwrap_or("?"));
         return Err(Problem::media_type(format!(
-            "expected Content-Type: application/json, got {}; or put the parameters into the query",
+            "the request's Content-Type is {}. Send the body as application/json, or put the \
+             parameters in the query string",
             shorten(given)
         )));
     }
@@ -352,11 +363,15 @@ pub async fn read_bytes(body: Body) -> Result<Vec<u8>, Problem> {
     let (announced, mut read) = (body.size_hint().lower(), 0);
     let collected = time::timeout(BODY_TIMEOUT, collect(body, &mut read)).await;
     if announced.max(read) > BODY_MAX as u64 {
-        return Err(Problem::body_too_large(format!("the body exceeds {BODY_MAX} bytes")));
+        return Err(Problem::body_too_large(format!(
+            "the request body is too large. Send at most {BODY_MAX} bytes"
+        )));
     }
     collected.unwrap_or_else(|_| {
         let seconds = BODY_TIMEOUT.as_secs();
-        Err(Problem::slow_body(format!("the body took longer than {seconds} s")))
+        Err(Problem::slow_body(format!(
+            "the request body arrived too slowly. Send the whole body within {seconds} s"
+        )))
     })
 }
 

@@ -16,7 +16,9 @@ impl<S: Send + Sync> FromRequestParts<S> for Named {
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
         let Ok(Path(name)) = Path::<String>::from_request_parts(parts, state).await else {
-            return Err(Problem::unknown_route("the path is not valid UTF-8"));
+            return Err(Problem::unknown_route(
+                "the URL path is not valid UTF-8. Check its percent-encoding",
+            ));
         };
         Ok(Self(name))
     }

@@ -76,7 +76,7 @@ pub struct Problem {
     status: u16,
     /// What is wrong with this request.
     pub detail: String,
-    /// The invalid parameter.
+    /// The name of the invalid parameter.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     parameter: Option<String>,
@@ -158,7 +158,7 @@ impl Problem {
     fn detail_for_page(&self) -> String {
         match &self.valid {
             Some(Valid::OneOf(valid)) if !valid.is_empty() => {
-                format!("{} (valid: {})", self.detail, valid.join(", "))
+                format!("{} (valid choices: {})", self.detail, valid.join(", "))
             }
             _ => self.detail.clone(),
         }
@@ -166,7 +166,7 @@ impl Problem {
 
     /// The 404 for a path that matches none of `routes`.
     pub fn no_route(path: &str, suggestion: Option<&str>, routes: &[String]) -> Self {
-        let detail = format!("no route {path}{}", did_you_mean(suggestion));
+        let detail = format!("there is no route {path}{}", did_you_mean(suggestion));
         Self { valid: Some(Valid::OneOf(routes.to_vec())), ..Self::unknown_route(detail) }
     }
 
@@ -177,7 +177,7 @@ impl Problem {
     }
 
     pub fn advise(mut self, advice: &str) -> Self {
-        self.detail = format!("{}; {advice}", self.detail);
+        self.detail = format!("{}. {advice}", self.detail);
         self
     }
 
@@ -193,7 +193,8 @@ impl Problem {
         let scope = lock.map(|lock| format!(" for lock={lock}")).unwrap_or_default();
         let lock = lock.map(|lock| format!("&lock={lock}")).unwrap_or_default();
         let reset = format!("reset?product={product}&stock=1{lock}");
-        let detail = format!("product {product} not found{scope}; to create it, POST /{reset}");
+        let detail =
+            format!("product {product} not found{scope}. To create it, send POST /{reset}");
         Self { remedy: Some(reset), ..Self::unknown_product(detail) }
     }
 
@@ -265,7 +266,7 @@ pub fn describe_responses<T: ToSchema>(decided: &[(u16, &str)], problems: &[u16]
         let content = ContentBuilder::new().schema(Some(Ref::from_schema_name(schema))).build();
         let response = responses.entry(status.to_string()).or_default();
         if !response.description.is_empty() {
-            response.description.push_str("; or: ");
+            response.description.push_str(". This status can also mean: ");
         }
         response.description.push_str(about);
         response.content.insert(media_type.to_owned(), content.into());
@@ -310,18 +311,24 @@ pub fn describe_problems(operation: &mut openapi::path::Operation) {
 
 fn about(status: u16) -> &'static str {
     match status {
-        400 => "Invalid parameter, body or Host header; nothing was changed",
-        403 => "Host not allowed, or a cross-site request; nothing was changed",
+        400 => "A parameter, the body or the Host header is invalid. Nothing was changed",
+        403 => {
+            "The host name is not allowed, or the request came from another site. Nothing was \
+             changed"
+        }
         401 => "Admin token required",
         404 => "Product not found",
         409 => "A purchase with this Idempotency-Key is still in progress",
-        429 => "The queue is full, or its length × delay exceeds wait; see Retry-After",
+        429 => "The queue is full, or the estimated waiting time exceeds `wait`. See Retry-After",
         422 => "The Idempotency-Key was used for another purchase",
         408 => "Request body timed out",
         413 => "The body is too large",
         415 => "The body is not JSON",
-        500 => "A backend rejected a command, an injected crash, or an internal error",
-        _ => "A backend is down, or the server is overloaded or shutting down; see Retry-After",
+        500 => {
+            "A backend rejected a command, an injected fault crashed the request, or an internal \
+             error occurred"
+        }
+        _ => "A backend is down, or the server is overloaded or shutting down. See Retry-After",
     }
 }
 

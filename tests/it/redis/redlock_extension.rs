@@ -189,7 +189,7 @@ async fn only_redlock_extends() {
         let buy = format!("/purchase?product=p&lock={lock}&extensions");
         let reply = server.post(&format!("{buy}=1")).await.with_status(400);
         assert_eq!(reply.json["parameter"], "extensions");
-        let valid = format!("0 under {lock}; up to 10 under redlock");
+        let valid = format!("0 with lock={lock}, or up to 10 with lock=redlock");
         assert_eq!(reply.json["valid"], json!(valid));
         assert_eq!(server.post(&format!("{buy}=0")).await.outcome(), "sold", "{lock}");
     }

@@ -176,7 +176,7 @@ async fn lock_service_outage_affects_no_other_strategy() {
     server.post("/purchase?product=p&lock=safe").await.ended("sold");
     let reply = server.post("/reset?product=p&stock=2&lock=etcd").await.with_status(503);
     let detail = reply.json["detail"].as_str().unwrap();
-    assert!(detail.contains("etcd") && detail.contains("was still reset"), "{detail}");
+    assert!(detail.contains("etcd") && detail.contains("was reset anyway"), "{detail}");
     for outcome in ["sold", "sold", "sold_out"] {
         server.post("/purchase?product=p&lock=safe").await.ended(outcome);
     }

@@ -132,7 +132,7 @@ async fn browsers_get_html_error_pages() {
         ("/races/0", 404, "races, and loses them when it restarts"),
         ("/races/%ff", 404, "not valid UTF-8"),
         ("/docs/%ff", 404, "not valid UTF-8"),
-        ("/purchase?lock=no", 400, "(valid: none, mutex"),
+        ("/purchase?lock=no", 400, "(valid choices: none, mutex"),
         ("/nowhere", 404, "no route /nowhere"),
     ] {
         let request = server.request(Method::GET, path).header(ACCEPT, "text/html");

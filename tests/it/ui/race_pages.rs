@@ -335,7 +335,7 @@ async fn invalid_race_form_shows_errors() {
     // The script prevents selecting that many.
     let five = "lock=none&lock=mutex&lock=naive&lock=safe&lock=atomic&admin_token=secret";
     let refused = post(five).await.with_status(400);
-    assert!(refused.text.contains("is given 5 times, which is more than 4"), "{}", refused.text);
+    assert!(refused.text.contains("has 5 values. Send at most 4"), "{}", refused.text);
     assert_eq!(server.get("/races").await.json["races"], json!([]));
 
     let started = post("lesson=pause&lock=safe&ttl=10s&admin_token=secret").await.with_status(303);

@@ -52,8 +52,8 @@ pub enum HolderKind {
     Consumer,
     /// A lease that this instance is acquiring or releasing.
     Claim,
-    /// A finished order on this instance that left its lock behind: it crashed, or its release got
-    /// no reply.
+    /// A finished order on this instance that left its lock behind. Either the order crashed, or
+    /// its release request got no reply.
     LeftBehind,
     /// An unknown client: another instance, or another program.
     Foreign,
@@ -66,7 +66,8 @@ pub struct Unseen {
     /// The strategies that use these locks.
     #[schema(value_type = Vec<String>)]
     pub strategies: Vec<StrategyId>,
-    /// The reason, and the affected products if only some are affected.
+    /// Why the lock holders could not be read. If only some products are affected, the text names
+    /// them.
     pub reason: String,
 }
 

@@ -23,7 +23,11 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
         return Ok((vec![Item { product, quantity }], false));
     }
     if let Some(beside) = [&PRODUCT.any, &QUANTITY.any].into_iter().find(|it| fields.has(it)) {
-        let detail = format!("parameter {:?} cannot be combined with \"items\"", beside.name);
+        let detail = format!(
+            "parameter {:?} cannot be combined with \"items\". Put the product and the quantity \
+             inside each item",
+            beside.name
+        );
         return Err(Problem::invalid(beside.name, detail, "either items, or product and quantity"));
     }
     let mut items: Vec<Item> = Vec::new();
@@ -36,18 +40,22 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
     }
     let refuse = |detail: &str, valid: &str| Err(Problem::invalid(ITEMS.name, detail, valid));
     if items.is_empty() {
-        return refuse("parameter \"items\" is empty", "at least one item");
+        return refuse("parameter \"items\" is empty. Send at least one item", "at least one item");
     }
     let too_many = |item: &&Item| item.quantity > QUANTITY_MAX;
     if let Some(Item { product, quantity }) = items.iter().find(too_many) {
-        let valid = format!("at most {QUANTITY_MAX} units of a product");
-        let detail = format!("items: {quantity} units of {product}; expected {valid}");
+        let valid = format!("at most {QUANTITY_MAX} units of each product");
+        let detail = format!("the cart has {quantity} units of product {product}. Order {valid}");
         return refuse(&detail, &valid);
     }
     let row = strategy.row();
     if items.len() > 1 && !row.sells_carts {
-        let valid = "one product per purchase";
-        return refuse(&format!("items: {} sells {valid}", row.name), valid);
+        let detail = format!(
+            "lock={} cannot sell several products in one purchase. Send one item, or use another \
+             strategy, such as lock=safe",
+            row.name
+        );
+        return refuse(&detail, "one product per purchase");
     }
     if fields.take(&ORDER)?.unwrap_or(LockOrder::Sorted) == LockOrder::Sorted {
         items.sort_unstable_by(|one, other| one.product.cmp(&other.product));
@@ -63,11 +71,12 @@ pub fn join(items: &[Item], strategy: StrategyId, backends: &Backends) -> Result
     if backends.can_join(strategy.row(), items) {
         return Ok(());
     }
-    let valid = "products with the same prefix before a colon, such as shoes:red and shoes:blue, \
-                 or a strategy that sells from a database";
+    let valid =
+        "product names with the same prefix before a colon, such as shoes:red and shoes:blue";
     let detail = format!(
-        "items: Redis Cluster cannot sell products in different hash slots atomically; expected \
-         {valid}"
+        "these products are in different Redis Cluster hash slots, so they cannot be sold \
+         atomically. Use {valid}. Alternatively, use a strategy that keeps the stock in a SQL \
+         database, such as lock=postgres-row"
     );
     Err(Problem::invalid(ITEMS.name, detail, valid))
 }

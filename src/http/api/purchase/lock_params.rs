@@ -21,17 +21,20 @@ pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Durat
     match app.backends.ttl_max(strategy.row()) {
         Some(most) if ttl > most => {
             let (most, name) = (most.as_millis(), strategy.row().name);
-            let valid = format!("at most {most} ms under {name}");
+            let valid = format!("at most {most} ms with lock={name}");
             let detail = format!(
-                "lock={name} needs a ttl of at most {most} ms, because of --redlock-restart-delay"
+                "with lock={name}, the ttl cannot exceed the server's --redlock-restart-delay. \
+                 Send a ttl of at most {most} ms"
             );
             Err(Problem::invalid(TTL.name, detail, valid))
         }
         _ if is_voted_on && validity(ttl).is_zero() => {
             let name = strategy.row().name;
-            let valid = format!("at least 3 ms under {name}");
-            let detail =
-                format!("lock={name} needs a ttl of at least 3 ms, to allow for clock drift");
+            let valid = format!("at least 3 ms with lock={name}");
+            let detail = format!(
+                "the ttl is too short for lock={name}, which subtracts a margin for clock drift. \
+                 Send a ttl of at least 3 ms"
+            );
             Err(Problem::invalid(TTL.name, detail, valid))
         }
         _ => Ok(ttl),
@@ -47,9 +50,10 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
     let extending = StrategyId::all().map(StrategyId::row).filter(|row| row.extends_leases);
     let extending: Vec<&str> = extending.map(|row| row.name).collect();
     let (name, extending) = (strategy.row().name, extending.join(", "));
-    let valid = format!("0 under {name}; up to {EXTENSIONS_MAX} under {extending}");
+    let valid = format!("0 with lock={name}, or up to {EXTENSIONS_MAX} with lock={extending}");
     let detail = format!(
-        "lock={name} cannot extend a lease; remove extensions={extensions}, or use lock={extending}"
+        "lock={name} does not support the extensions parameter. Remove extensions={extensions}, or \
+         use lock={extending}"
     );
     Err(Problem::invalid(EXTENSIONS.name, detail, valid))
 }

@@ -25,12 +25,14 @@ pub struct PurchaseReply {
     success: bool,
     /// The ID of the process that served the request.
     process_id: u32,
-    /// Whether the lock was acquired. Always true for strategies that use no lock, such as `none`
-    /// and `atomic`.
+    /// Whether the lock was acquired. It is always true for strategies that use no lock, such as
+    /// `none` and `atomic`.
     lock_acquired: bool,
-    /// The stock as read; −1 if it was not read, and for a cart (see `items`).
+    /// The stock that the purchase read, or −1 if it read none. For a cart, this is −1, and `items`
+    /// has the stock of each product.
     stock_before: i64,
-    /// The stock after the purchase; −1 if it was never read, and for a cart.
+    /// The stock after the purchase, or −1 if the stock was never read. For a cart, this is always
+    /// −1.
     stock_after: i64,
     /// Total time in milliseconds, including the lock release.
     duration_ms: f64,
@@ -42,23 +44,26 @@ pub struct PurchaseReply {
     lock: &'static str,
     /// The order ID; null if nothing was sold.
     order_id: Option<String>,
-    /// Retries of the lock acquisition, or of the sale if the strategy uses no lock.
+    /// How many times the request retried acquiring the lock. If the strategy uses no lock, this
+    /// counts retries of the sale.
     retries: u32,
     /// Time spent waiting for the lock, in milliseconds, whether or not it was acquired.
     wait_ms: f64,
-    /// Time from acquiring the lock until its release completed, in milliseconds; 0 if no lock was
-    /// held.
+    /// How long the lock was held, in milliseconds, including the time to release it. It is 0 if no
+    /// lock was held.
     hold_ms: f64,
-    /// The fencing token of the lease; null for strategies that issue none, and for a cart.
+    /// The fencing token of the lease. It is null for a cart, and for strategies without fencing
+    /// tokens.
     fencing_token: Option<u64>,
-    /// Whether a lock expired before the purchase finished; null in an idempotent replay.
+    /// Whether a lock expired before the purchase finished. It is null if the response was replayed
+    /// for a repeated `Idempotency-Key`.
     ttl_violated: Option<bool>,
-    /// The nodes' votes in the last attempt, for a quorum lock such as `redlock`.
+    /// How the nodes voted in the last attempt to acquire a quorum lock, such as `redlock`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     votes: Option<Votes>,
-    /// Why the purchase continued without its lock. Only strategies with a second safeguard do
-    /// this.
+    /// Why the purchase continued without its lock. Only a strategy that also protects the stock in
+    /// the database, such as `layered`, can continue.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     degraded: Option<String>,
@@ -66,11 +71,12 @@ pub struct PurchaseReply {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     extensions: Option<u32>,
-    /// The units assumed for durations given without one, such as `{"delay":"100us"}`.
+    /// How the server interpreted each duration that was sent without a unit, such as
+    /// `{"delay":"100us"}`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub understood: Option<BTreeMap<&'static str, String>>,
-    /// The items of a cart, in lock order.
+    /// The items of a cart, in the order in which they are locked.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     items: Option<Vec<ItemReply>>,
@@ -87,7 +93,7 @@ pub struct ItemReply {
     stock_before: i64,
     /// The stock after the purchase; −1 if the stock was never read.
     stock_after: i64,
-    /// The fencing token of the lease; null for strategies that issue none.
+    /// The fencing token of the lease; null for strategies without fencing tokens.
     fencing_token: Option<u64>,
 }
 
@@ -95,9 +101,9 @@ impl IntoResponses for PurchaseReply {
     fn responses() -> Responses {
         let decided = [
             (200, "The attempt completed; see `outcome`"),
-            (409, "With strict: sold_out or conflict"),
-            (412, "With strict: fenced or lost"),
-            (423, "With strict: busy"),
+            (409, "The outcome is `sold_out` or `conflict`, and `strict` is true"),
+            (412, "The outcome is `fenced` or `lost`, and `strict` is true"),
+            (423, "The outcome is `busy`, and `strict` is true"),
         ];
         let problems = [400, 401, 404, 408, 409, 413, 415, 422, 429, 500, 503];
         describe_responses::<Self>(&decided, &problems)
