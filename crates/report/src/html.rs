@@ -11,6 +11,7 @@ use self::race::View;
 use super::{
     Check, CheckResult, Figure, Host, LockOutcome, Part, Picture, Report, Table, Timeline,
     headline::{Headline, quoted},
+    sentence::sentence,
     summary::{Summary, short},
     svg,
     svg::narrow,
@@ -180,7 +181,9 @@ pub fn checks(checks: &[Check]) -> Markup {
                 @for Check { claim, seen, met } in checks {
                     li class=(class(*met)) {
                         span.mark { (met.words()) }
-                        span { (prose(claim)) br; span.seen { (prose(seen)) } }
+                        span {
+                            (prose(&sentence(claim))) br; span.seen { (prose(&sentence(seen))) }
+                        }
                     }
                 }
             }
@@ -300,8 +303,8 @@ fn raw(report: &Report) -> Markup {
             @match json {
                 Ok(json) => {
                     p {
-                        "This page embeds the full report with every sample, as "
-                        code { "--json" } " prints it, in the element "
+                        "This page embeds the full report with every sample, exactly as "
+                        code { "--json" } " prints it. The data is in the element "
                         code { "<script type=\"application/json\" id=\"report\">" }
                         ". To read it in the browser's console, run "
                         code { "JSON.parse(document.getElementById('report').textContent)" } "."

@@ -10,6 +10,7 @@ mod purchase_record;
 mod race_run;
 mod safety_result;
 mod section;
+mod sentence;
 pub mod summary;
 pub mod svg;
 mod table;

@@ -97,13 +97,16 @@ impl Run {
 #[must_use]
 pub fn numbers(tally: &Tally, ok: bool) -> String {
     let Tally { initial, sold, .. } = tally;
+    let units = if *sold == 1 { "unit was" } else { "units were" };
     let found = if ok { "audit passed" } else { "audit failed" };
     // After an oversell there are lost updates as well, which would say nothing new.
-    let lost = match (tally.oversold(), tally.lost_updates()) {
-        (0, 1..) => format!("lost updates: {}, ", tally.lost_updates()),
-        _ => String::new(),
+    let harm = match (tally.oversold(), tally.lost_updates()) {
+        (oversold @ 1.., _) => format!("The product was oversold by {oversold}"),
+        (_, 1) => "Nothing was oversold, but 1 update was lost".to_owned(),
+        (_, lost @ 2..) => format!("Nothing was oversold, but {lost} updates were lost"),
+        _ => "Nothing was oversold".to_owned(),
     };
-    format!("{sold} sold, stock {initial}, {} oversold, {lost}{found}", tally.oversold())
+    format!("{sold} {units} sold from a stock of {initial}. {harm}. The {found}")
 }
 
 /// Writes all runs as `runs`. A single run also has its fields at the top level, for programs that

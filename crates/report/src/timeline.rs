@@ -1,7 +1,7 @@
 //! Timelines of who held a lock or role, and their text rendering.
 
 pub mod from_history;
-mod narrative;
+pub(crate) mod narrative;
 
 use std::{
     collections::BTreeSet,
@@ -30,6 +30,8 @@ pub(crate) const PAUSED: char = 'S';
 pub(crate) const RESUMED: char = 'C';
 /// The letter for the start of a wait, which lasts until the lane's next span. Text omits it.
 pub(crate) const WAITING: char = '.';
+/// Separates the buyer from the item in the name of a lane that shows one item of a cart.
+pub(crate) const ITEM: &str = ", item ";
 
 /// How many characters of a name are shown at the full width.
 const NAME_MAX: usize = 30;

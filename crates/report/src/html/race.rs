@@ -10,8 +10,9 @@ use maud::{Markup, html};
 use super::{TELEPHONE, colour, player, prose, section};
 use crate::{
     CheckResult, LockOutcome, Part, Picture, Report, Run, Timeline, counted, narrow,
+    sentence::{capitalized, sentence},
     summary::Summary,
-    timeline::{Lane, SOLD, TOO_MUCH, duration},
+    timeline::{ITEM, Lane, SOLD, TOO_MUCH, duration},
 };
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
@@ -135,7 +136,7 @@ impl<'a> Raced<'a> {
                 div.run {
                     h2 {
                         (self.heading())
-                        @if view == View::Report { small { (prose(self.conditions)) } }
+                        @if view == View::Report { small { (prose(&sentence(self.conditions))) } }
                     }
                     p.result { strong class=(class) { (verdict) } (self.count()) }
                     div { (self.figures(lasts_ns)) }
@@ -193,7 +194,7 @@ impl<'a> Raced<'a> {
             Some(outcome) => explanation::of(self, outcome).to_owned(),
             None => {
                 let failed = self.part.checks.iter().find(|check| check.met != CheckResult::Yes);
-                failed.map_or_else(|| "Nothing was sold.".to_owned(), |it| capitalized(&it.seen))
+                failed.map_or_else(|| "Nothing was sold.".to_owned(), |it| sentence(&it.seen))
             }
         }
     }
@@ -229,7 +230,7 @@ fn merged(products: Vec<Timeline>) -> Timeline {
         all.until_ns = all.until_ns.max(product.until_ns);
         all.legend.extend(product.legend);
         all.letters.extend(product.letters);
-        let named = |lane: Lane| Lane { name: format!("{}, item {item}", lane.name), ..lane };
+        let named = |lane: Lane| Lane { name: format!("{}{ITEM}{item}", lane.name), ..lane };
         all.lanes.extend(product.lanes.into_iter().map(named));
     }
     all.lanes.sort_by(|one, other| one.name.cmp(&other.name));
@@ -238,9 +239,4 @@ fn merged(products: Vec<Timeline>) -> Timeline {
     all.letters.sort_unstable();
     all.letters.dedup_by_key(|(letter, _)| *letter);
     all
-}
-
-fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

@@ -80,8 +80,9 @@ fn explain(timeline: &Timeline, unexplained: &BTreeSet<Symbol>, place: Point) ->
     let entries = shades.chain(letters).filter(|(symbol, _)| unexplained.contains(symbol));
     let entries = entries.map(|(symbol, text)| (Some(symbol), text.to_owned()));
     let all = timeline.lanes.len();
-    let note = (all > LANES_MAX)
-        .then(|| (None, format!("the first {LANES_MAX} of {all} lanes; the JSON has all")));
+    let note = (all > LANES_MAX).then(|| {
+        (None, format!("only the first {LANES_MAX} of {all} rows are shown. The JSON has all rows"))
+    });
     legend(entries.chain(note), place, SYMBOL, |symbol, (x, y)| match symbol {
         Some(Symbol::Shade(shade)) => lane::span(shade, (x, x + 16), y),
         Some(Symbol::Letter(letter)) => mark::symbol(letter, (x + 8, y)),

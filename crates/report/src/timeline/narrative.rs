@@ -1,6 +1,7 @@
 //! Describes a timeline as a chronological event log.
 
-use super::{Lane, Shade, Timeline};
+use super::{ITEM, Lane, Shade, Timeline};
+use crate::sentence::sentence;
 
 impl Timeline {
     /// The events of all lanes in chronological order: nanoseconds since the start of the timeline,
@@ -11,12 +12,14 @@ impl Timeline {
         for (number, lane) in self.lanes.iter().enumerate() {
             let begins = lane.spans.iter().filter(|span| span.shade == Shade::Believed);
             if !lane.spans.iter().any(|span| span.shade == Shade::Believed) {
-                // This lane is a server or a fault, not a buyer. The legend describes it.
+                // This lane has no lease: it is a server, a fault or an atomic sale.
                 moments.extend(lane.spans.iter().filter_map(|span| {
                     let (_, meaning) = self.legend.iter().find(|(it, _)| *it == span.shade)?;
-                    Some((span.from_ns, format!("{}: {meaning}", lane.name)))
+                    Some((span.from_ns, event(&lane.name, meaning)))
                 }));
             }
+            let (name, item) = split(&lane.name);
+            let (who, on, of) = (noun_phrase(name), about("on", item), about("of", item));
             moments.extend(begins.map(|span| {
                 let mut granted = lane.spans.iter().filter(|other| other.shade == Shade::Granted);
                 let has_lock = granted.any(|other| other.from_ns == span.from_ns);
@@ -24,14 +27,15 @@ impl Timeline {
                 let others = self.at_work(number, span.from_ns);
                 let others = match others {
                     0 => String::new(),
-                    1 => ", while another purchase is still running".to_owned(),
-                    many => format!(", while {many} other purchases are still running"),
+                    1 => ", while another purchase is running".to_owned(),
+                    many => format!(", while {many} other purchases are running"),
                 };
-                (span.from_ns, format!("{} {what}{others}", lane.name))
+                (span.from_ns, sentence(&format!("{who} {what}{on}{others}")))
             }));
             let seen = lane.marks.iter().filter(|mark| mark.letter.is_ascii_digit());
             moments.extend(seen.map(|mark| {
-                (mark.at_ns, format!("{} reads the stock: {} left", lane.name, mark.letter))
+                let units = if mark.letter == '1' { "unit" } else { "units" };
+                (mark.at_ns, sentence(&format!("{who} sees {} {units}{of} in stock", mark.letter)))
             }));
             moments.extend(lane.marks.iter().filter_map(|mark| {
                 if mark.letter.is_ascii_digit() {
@@ -39,7 +43,7 @@ impl Timeline {
                 }
                 let (_, meaning) =
                     self.letters.iter().find(|(letter, _)| *letter == mark.letter)?;
-                Some((mark.at_ns, format!("{}: {meaning}", lane.name)))
+                Some((mark.at_ns, event(&lane.name, meaning)))
             }));
         }
         moments.sort();
@@ -49,16 +53,58 @@ impl Timeline {
         moments
     }
 
-    /// How many other lanes hold the lock at an instant, only believe to hold it, or work without
-    /// one.
+    /// How many other lanes of the same item hold the lock at an instant, only believe to hold it,
+    /// or work without one.
     fn at_work(&self, lane: usize, at_ns: u64) -> usize {
+        let (_, item) = split(&self.lanes[lane].name);
         let is_at_work = |other: &Lane| {
             let mut spans = other.spans.iter().filter(|span| span.shade == Shade::Believed);
             spans.any(|span| span.from_ns <= at_ns && at_ns < span.until_ns)
         };
         let others = self.lanes.iter().enumerate().filter(|(number, _)| *number != lane);
-        others.filter(|(_, other)| is_at_work(other)).count()
+        others.filter(|(_, other)| split(&other.name).1 == item && is_at_work(other)).count()
     }
+}
+
+/// Splits the name of a lane into its buyer and, for a cart, its item.
+fn split(lane: &str) -> (&str, Option<&str>) {
+    lane.split_once(ITEM).map_or((lane, None), |(name, item)| (name, Some(item)))
+}
+
+/// Names an item after a preposition, as in " on item A". Empty if there is no item.
+fn about(preposition: &str, item: Option<&str>) -> String {
+    item.map(|item| format!(" {preposition} item {item}")).unwrap_or_default()
+}
+
+/// A name as a sentence uses it: "buyer 1", "the next buyer" or "order 3f2a9c01…".
+pub fn noun_phrase(name: &str) -> String {
+    if name.ends_with('…') {
+        format!("order {name}")
+    } else if name.ends_with("buyer") || ["primary", "replica"].contains(&name) {
+        format!("the {name}")
+    } else {
+        name.to_owned()
+    }
+}
+
+/// Describes an event as a sentence, given its label in the legend. An unknown label is quoted.
+fn event(lane: &str, label: &str) -> String {
+    let (name, item) = split(lane);
+    let (who, on, of) = (noun_phrase(name), about("on", item), about("of", item));
+    sentence(&match label {
+        "waiting" => format!("{who} starts to wait for the lock{on}"),
+        "TTL expires" => format!("{who}'s lock{on} expires"),
+        "sold" => format!("{who} completes its purchase{of}"),
+        "oversold" => format!("{who} completes its purchase{of}, which is an oversell"),
+        "write rejected" => format!("the store rejects the stale write from {who}"),
+        "in the database" => format!("{who} starts its purchase{of} in the database"),
+        "killed" | "paused" | "partitioned" | "selling" => format!("{who} is {label}"),
+        "resumes" | "resumed" => format!("{who} resumes"),
+        "resigned" => format!("{who} resigns"),
+        "primary" => format!("{who} now accepts writes"),
+        "fault active" => "a fault is injected".to_owned(),
+        _ => return format!("{lane}: {label}"),
+    })
 }
 
 #[cfg(test)]
@@ -78,16 +124,25 @@ mod tests {
         };
         let first = vec![span(10, 30, Shade::Believed), span(10, 20, Shade::Granted)];
         let second = vec![span(20, 40, Shade::Believed), span(20, 40, Shade::Granted)];
-        let (letters, lanes) =
-            (vec![(SOLD, "sold")], vec![lane("a", first, 29), lane("b", second, 39)]);
+        let (letters, lanes) = (
+            vec![(SOLD, "sold")],
+            vec![lane("buyer 1", first, 29), lane("next buyer", second, 39)],
+        );
         let timeline = Timeline { from_ns: 10, letters, lanes, ..Timeline::default() };
         let expected = [
-            (0, "a acquires the lock"),
-            (10, "b acquires the lock, while another purchase is still running"),
-            (19, "a: sold"),
-            (29, "b: sold"),
+            (0, "Buyer 1 acquires the lock."),
+            (10, "The next buyer acquires the lock, while another purchase is running."),
+            (19, "Buyer 1 completes its purchase."),
+            (29, "The next buyer completes its purchase."),
         ];
         let expected = expected.map(|(after_ns, what)| (after_ns, what.to_owned()));
         assert_eq!(timeline.moments(), expected);
+    }
+
+    #[test]
+    fn events_name_their_buyer_and_item() {
+        assert_eq!(event("buyer 0, item A", "TTL expires"), "Buyer 0's lock on item A expires.");
+        assert_eq!(event("3f2a9c01…", "sold"), "Order 3f2a9c01… completes its purchase.");
+        assert_eq!(event("redis 1", "restarts"), "redis 1: restarts");
     }
 }

@@ -18,7 +18,7 @@ pub struct Protocol {
 
 const SET: Command = ("SET lock:item <token> NX PX <ttl>", "acquire the lock, if it is free");
 const READ: Command = ("GET inventory:item", "read the stock, then do the work");
-const WRITE: Command = ("EVALSHA <write>", "subtract 1 from the value read, and write it");
+const WRITE: Command = ("EVALSHA <write>", "write back the stock it read, minus 1");
 const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it is still ours");
 const FENCE: Command = ("EVALSHA <fence>", "tell the store to reject older tokens");
 const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless the store has seen a newer token");
@@ -27,11 +27,13 @@ const LOCK_ROW: Command = ("SELECT … FOR UPDATE", "lock and read the row, then
 const UPDATE: Command = ("UPDATE … SET stock = …", "write the new stock");
 const COMMIT: Command = ("COMMIT", "release the row lock");
 const VERSIONED: &[Command] = &[
-    ("SELECT … stock, version …", "read both, then do the work"),
-    ("UPDATE … WHERE version = ?", "write, and retry if no row matched"),
+    ("SELECT … stock, version …", "read the stock and its version, then do the work"),
+    ("UPDATE … WHERE version = ?", "write the stock, or retry if the version has changed"),
 ];
-const CONDITIONAL: &[Command] =
-    &[("UPDATE … SET stock = stock - ? WHERE stock >= ?", "sold out if no row matched")];
+const CONDITIONAL: &[Command] = &[(
+    "UPDATE … SET stock = stock - ? WHERE stock >= ?",
+    "if no row matches, the product is sold out",
+)];
 
 pub fn of(strategy: StrategyId) -> Protocol {
     use StrategyId::*;
@@ -124,7 +126,7 @@ pub fn of(strategy: StrategyId) -> Protocol {
                 READ,
                 ("MULTI", "begin a transaction"),
                 ("DECRBY inventory:item 1", "queue the write"),
-                ("EXEC", "commit; retry if the stock has changed"),
+                ("EXEC", "commit, or retry if the stock has changed"),
             ],
         ),
         Atomic => (
@@ -152,7 +154,7 @@ pub fn of(strategy: StrategyId) -> Protocol {
 pub fn draw(strategy: StrategyId) -> Markup {
     html! {
         div.commands {
-            h3 { "Lock and stock commands per purchase" }
+            h3 { "Main commands of one purchase" }
             dl {
                 @for (command, purpose) in of(strategy).commands {
                     dt { code { (command) } } dd { (purpose) }

@@ -3,11 +3,13 @@
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::{Raced, capitalized};
+use super::Raced;
 use crate::{
     Part, Picture, Run, RunEntry,
     html::{card, checks, measured, moments, prose, side_by_side},
+    sentence::{capitalized, sentence},
     summary::{Summary, short},
+    timeline::narrative::noun_phrase,
 };
 use locklab_shop::strategy::StrategyId;
 
@@ -20,7 +22,7 @@ pub fn draw(raced: &Raced<'_>, is_served: bool) -> Markup {
     html! {
         section {
             h2 { (raced.heading()) }
-            p.seen { (prose(raced.conditions)) }
+            p.seen { (prose(&sentence(raced.conditions))) }
             (units(part, run))
             (evidence(part, run, is_served))
             @for timeline in &raced.timelines { (moments(timeline)) }
@@ -31,7 +33,7 @@ pub fn draw(raced: &Raced<'_>, is_served: bool) -> Markup {
             @for table in &part.tables { (side_by_side(table)) }
             (measured(part.figures.iter().filter(|figure| figure.unit != "ms")))
             @if !part.checks.is_empty() {
-                h3 { "Expected result" }
+                h3 { "Expected and observed results" }
                 (checks(&part.checks))
             }
         }
@@ -62,7 +64,7 @@ fn units(part: &Part, run: Option<&Run>) -> Markup {
     };
     html! {
         @if !recorded.is_empty() {
-            h3 { "Ledger" }
+            h3 { "Sales totals" }
             dl.figures.units {
                 @for (name, member, is_harm) in rows {
                     @let number = sum(member);
@@ -103,8 +105,8 @@ fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
         @if !recorded.is_empty() {
             h3 { "Audit findings" }
             ul.evidence {
-                @for line in told { li { (line) } }
-                @for line in gaps { li { "Not verified: " (line) } }
+                @for line in told { li { (sentence(line)) } }
+                @for line in gaps { li { "The evidence is incomplete. " (sentence(&line)) } }
                 @if findings.is_empty() && has_gaps {
                     li { "The recorded sales show no inconsistency." }
                 } @else if findings.is_empty() {
@@ -114,7 +116,7 @@ fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
             @if !more.is_empty() {
                 details.more {
                     summary { "More findings" }
-                    ul.evidence { @for line in more { li { (line) } } }
+                    ul.evidence { @for line in more { li { (sentence(line)) } } }
                 }
             }
             @for (number, product) in products.iter().enumerate().filter(|_| is_served) {
@@ -129,8 +131,8 @@ fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
     }
 }
 
-/// Replaces the orders in a finding, such as `order 3f2a9c01… (server a, safe)`, by the names of
-/// their buyers.
+/// Replaces the orders in a finding, such as `order 3f2a9c01… (server a, lock=safe)`, by the
+/// names of their buyers.
 fn by_name(finding: &str, names: &[(String, String)]) -> String {
     let mut pieces = finding.split("order ");
     let mut told = pieces.next().unwrap_or_default().to_owned();
@@ -138,7 +140,7 @@ fn by_name(finding: &str, names: &[(String, String)]) -> String {
         let named = piece.split_once('…').and_then(|(short, rest)| {
             let (_, name) = names.iter().find(|(id, _)| id.starts_with(short))?;
             let (_, rest) = rest.split_once(')')?;
-            Some(format!("{name}{rest}"))
+            Some(format!("{}{rest}", noun_phrase(name)))
         });
         told += &named.unwrap_or_else(|| format!("order {piece}"));
     }

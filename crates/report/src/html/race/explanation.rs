@@ -17,17 +17,21 @@ pub fn of(raced: &Raced<'_>, outcome: LockOutcome) -> &'static str {
         _ if !EXPLAINED.contains(&raced.scenario) => None,
         LockOutcome::SoldTwice | LockOutcome::LostUpdates => failure(raced),
         LockOutcome::RefusedLateWrite if raced.strategy.row().has_fencing_token() => Some(
-            "The next holder got a higher fencing token after the first holder's lock expired. \
-             The store therefore rejected the first holder's late write.",
+            "One buyer's lock expired, and the next buyer got a higher fencing token. The store \
+             then rejected the late write with the older token.",
         ),
         LockOutcome::SoldExactly => Some(success(raced)),
         LockOutcome::RefusedLateWrite | LockOutcome::SoldWrongly => None,
     };
     cause.unwrap_or(match outcome {
         LockOutcome::SoldTwice => "More units were sold than were in stock.",
-        LockOutcome::LostUpdates => "One write overwrote another, so the stock is too high.",
+        LockOutcome::LostUpdates => {
+            "One buyer overwrote another buyer's sale, so the stock count is too high."
+        }
         LockOutcome::SoldWrongly => "The audit cannot account for every sale.",
-        LockOutcome::RefusedLateWrite => "The store rejected a stale holder's write.",
+        LockOutcome::RefusedLateWrite => {
+            "A buyer wrote after it had lost the lock, and the store rejected that write."
+        }
         LockOutcome::SoldExactly => "No unit was sold more than once.",
     })
 }
@@ -36,24 +40,24 @@ fn failure(raced: &Raced<'_>) -> Option<&'static str> {
     let row = raced.strategy.row();
     Some(match raced.strategy {
         StrategyId::None => {
-            "Buyers read the same stock before any of them had written, so their writes \
+            "Several buyers read the same stock before any sale was saved. Their writes then \
              overwrote each other."
         }
         StrategyId::Mutex if raced.run.is_some_and(|run| run.processes > 1) => {
-            "Each process has its own mutex, so buyers in different processes read the same \
-             stock and overwrote each other's writes."
+            "Each process has its own mutex. Buyers in different processes read the same stock and \
+             overwrote each other's writes."
         }
         _ if has(raced, PAUSED) && row.renews_leases => {
-            "The pause stopped the renewals too, so the lock expired and another buyer took the \
-             unit. Nothing rejected the stale holder's write."
+            "The paused buyer could not renew its lock. The lock expired, and the second buyer \
+             took the unit. Nothing rejected the late write."
         }
         _ if has(raced, PAUSED) => {
-            "The lock expired during the pause, and another buyer took the unit. Nothing \
-             rejected the stale holder's write."
+            "The lock expired during the pause, and the second buyer took the unit. Nothing \
+             rejected the first buyer's late write."
         }
         _ if has(raced, EXPIRY) => {
-            "The lock expired while its holder was still working, so the next buyer acquired it \
-             and read the same stock. Both writes were accepted."
+            "The lock expired while its holder was still working. The next buyer got the lock and \
+             read the same stock. Both writes were accepted."
         }
         _ => return None,
     })
@@ -64,47 +68,47 @@ fn success(raced: &Raced<'_>) -> &'static str {
     let is_shared = row.has_lock() && raced.strategy != StrategyId::Mutex;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
     if row.steps.contains(&Step::Take) {
-        return "The store checks and decrements the stock in one atomic step, so there is no \
-                gap between read and write, and no lock to wait for.";
+        return "The store checks and decrements the stock in one atomic step. There is no gap \
+            between read and write, and no lock to wait for.";
     }
     if row.steps.contains(&Step::Enqueue) {
-        return "One consumer at a time serves the queue, and the store rejects writes from a \
-            replaced consumer.";
+        return "Only one consumer at a time takes orders from the queue. If that consumer is \
+            replaced, the store rejects its late writes.";
     }
     if has(raced, KILLED) {
         return if has(raced, EXPIRY) {
-            "The killed holder never released its lock, so the next buyer had to wait for the \
-             TTL to expire."
+            "The first buyer was killed and never released its lock. The next buyer had to wait \
+             for the TTL to expire."
         } else if is_shared || row.locks_rows() {
-            "The next buyer waited until the backend dropped the killed holder's lock, when its \
-             connection, session or lease ended."
+            "The backend released the lock when the killed buyer's connection, session or lease \
+             ended. The next buyer waited until then."
         } else {
-            "The killed process held no lock that other processes wait for."
+            "The killed process held no shared lock, so it blocked no other buyer."
         };
     }
     if raced.scenario == "deadlock" && has(raced, EXPIRY) {
-        return "Each buyer held one lock and waited for another, until a TTL expired. A buyer \
-                whose lock expires starts over after a random backoff of up to one TTL. \
-                To prevent the deadlock, always acquire locks in the same order.";
+        return "Each buyer held one lock and waited for another, until a TTL expired. When a buyer \
+            loses its lock, it retries after a random delay of up to one TTL. To prevent the \
+            deadlock, always acquire locks in the same order.";
     }
     if raced.gave_up() > 0 {
         return "Buyers found the lock held and gave up, so some stock was left unsold.";
     }
     if row.locks_rows() {
-        return "`SELECT … FOR UPDATE` locks the row until the commit, so each buyer read what \
-                the previous one had written.";
+        return "`SELECT … FOR UPDATE` locks the row until the commit. Each buyer therefore read \
+            the stock that the previous buyer had written.";
     }
     if row.family == Family::LockFree {
         return "A write succeeds only if the stock has not changed since it was read.";
     }
     if spans.any(|span| span.shade == Shade::Overlap) {
-        return "Buyers overlapped, but no write overwrote a sale in this run.";
+        return "Some purchases ran at the same time, but no sale was overwritten in this run.";
     }
     if !row.has_lock() {
-        return "No two buyers happened to overlap in this run. Without a lock, they can overlap \
-            in the next.";
+        return "By chance, no two purchases overlapped in this run. Without a lock, they can \
+            overlap in the next run.";
     }
-    "Only one buyer held the lock at a time, so each read the stock that the previous one had \
+    "Only one buyer held the lock at a time. Each buyer read the stock that the previous buyer had \
      written."
 }
 

@@ -1,0 +1,34 @@
+//! Turns the clauses of a report into sentences for its pages.
+
+use locklab_shop::strategy::StrategyId;
+
+/// Capitalizes the first letter.
+pub fn capitalized(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
+/// Capitalizes a text, and ends it with a full stop. A leading identifier keeps its case.
+pub fn sentence(text: &str) -> String {
+    let first = text.split([' ', ',', ':']).next().unwrap_or_default();
+    let is_word = first.chars().all(|it| it.is_ascii_lowercase() || it == '\'');
+    let is_strategy = first.parse::<StrategyId>().is_ok();
+    let mut sentence = if is_word && !is_strategy { capitalized(text) } else { text.to_owned() };
+    if !text.is_empty() && !text.ends_with(['.', '?', '!']) {
+        sentence.push('.');
+    }
+    sentence
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn identifiers_keep_their_case() {
+        assert_eq!(sentence("the lock expires"), "The lock expires.");
+        assert_eq!(sentence("etcd is down."), "etcd is down.");
+        assert_eq!(sentence("retry=fifo queues clients"), "retry=fifo queues clients.");
+        assert_eq!(sentence(""), "");
+    }
+}
