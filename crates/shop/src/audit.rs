@@ -66,7 +66,7 @@ impl Verdict {
         let AuditInput { tally, history, recorded, is_replaced } = evidence;
         let mut verdict = judge(tally, history, *recorded);
         if *is_replaced {
-            let gap = "the store was restarted or replaced since the last reset, so acknowledged \
+            let gap = "the store was restarted or replaced since the last reset, so confirmed \
                 sales may be missing";
             verdict.gaps.push(gap.to_owned());
         }
@@ -139,17 +139,18 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
 fn conserve(tally: &Tally, findings: &mut Findings) {
     let (Tally { initial, stock, sold }, expected) = (*tally, tally.expected());
     if tally.oversold() > 0 {
-        findings.add("oversold", [format!("{} sold, stock {initial}", findings::units(sold))]);
+        let line = format!("{} from a stock of {initial}", findings::units_sold(sold));
+        findings.add("oversold", [line]);
     }
     if tally.lost_updates() > 0 {
-        let sold = findings::units(sold);
-        let line = format!("{sold} sold, but the stock went from {initial} to {stock}");
+        let sold = findings::units_sold(sold);
+        let line = format!("{sold}, but the stock went from {initial} to {stock}");
         findings.add("lost updates", [line]);
     }
     if stock < expected {
         let line = format!(
-            "the stock is {stock}, below {initial} − {sold} sold = {expected}; something other \
-             than a purchase wrote to it"
+            "the stock is {stock}, but it should be {expected} after selling {sold} of {initial}. \
+             Something other than a purchase changed the stock"
         );
         findings.add("foreign write", [line]);
     }
@@ -169,24 +170,25 @@ fn gaps(
             "the history has dropped {dropped} of its records, which were not audited"
         ));
     } else if recorded == 0 && unexplained > 0 {
-        gaps.push("no history was recorded, so only the ledger was audited".to_owned());
+        gaps.push("no history was recorded, so only the totals were audited".to_owned());
     } else if unexplained > 0 {
         gaps.push(format!(
-            "{} sold without a matching order in the history. An instance may have crashed, or not \
-             yet written its records",
-            findings::units(unexplained)
+            "{} without a matching order in the history. A Locklab instance may have crashed, or \
+             may not have written its records yet",
+            findings::units_sold(unexplained)
         ));
     }
     let clocks = leases::clocks(traces);
     if clocks > 1 && !leases.is_whole {
         gaps.push(format!(
-            "leases were timed by {clocks} clocks whose offsets are not always known, so overlaps \
-             between machines were checked only partly, or not at all"
+            "leases were timed by {clocks} clocks whose offsets are not always known. The audit \
+             may therefore have missed overlaps between machines"
         ));
     }
     if leases.unclear > 0 {
         gaps.push(format!(
-            "possible lease overlaps between machines, within clock uncertainty: {}",
+            "some leases on different machines may have overlapped, but the clocks are not precise \
+             enough to tell (lease pairs: {})",
             leases.unclear
         ));
     }

@@ -28,7 +28,7 @@ impl Findings {
         let more = count - told.len() as u64;
         self.lines.extend(told.into_iter().map(|line| format!("{kind}: {line}")));
         if more > 0 {
-            self.lines.push(format!("{kind}: and {more} more"));
+            self.lines.push(format!("{kind}: the audit found {more} more of this kind"));
         }
     }
 
@@ -53,7 +53,7 @@ pub(super) fn short(order_id: &str) -> String {
 
 /// Identifies a request in evidence.
 pub(super) fn who(Origin { order_id, server, lock, .. }: Origin<'_>) -> String {
-    format!("order {} (server {server}, {lock})", short(order_id))
+    format!("order {} (server {server}, lock={lock})", short(order_id))
 }
 
 /// A time, as evidence shows it: milliseconds since the first event of its clock.
@@ -65,4 +65,9 @@ pub(super) fn ms(traces: &Traces<'_>, clock: &str, at_ns: u64) -> String {
 /// `1 unit`, `2 units`.
 pub(super) fn units(count: i64) -> String {
     if count == 1 { "1 unit".to_owned() } else { format!("{count} units") }
+}
+
+/// `1 unit was sold`, `2 units were sold`.
+pub(super) fn units_sold(count: i64) -> String {
+    format!("{} {} sold", units(count), if count == 1 { "was" } else { "were" })
 }

@@ -42,12 +42,14 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> Judged {
     let told = told.iter().map(|(first, second)| {
         let ((one, granted, ended), (other, meanwhile, _)) = (words(first), words(second));
         format!(
-            "{one} held the lease from {granted} to {ended}, but {other} was granted it at \
-             {meanwhile}"
+            "{one} held the lock from {granted} to {ended}. The lock service also granted the lock \
+             to {other} at {meanwhile}"
         )
     });
     let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
-        format!("{one} and {other}, on different machines, both held a valid lease for {ms}")
+        format!(
+            "{one} and {other} both held a valid lease for {ms}. They ran on different machines"
+        )
     }));
     let (grants, unclear, is_whole) = (grants + apart.certain, apart.unclear, apart.is_whole);
     findings.tell("double grant", told.take(TOLD_MAX).collect(), grants);
@@ -59,25 +61,28 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> Judged {
             |until| format!("until {}", at(lease, until)),
         );
         let found = at(lease, at_ns);
-        Some(format!("{} held the lease {until}, but found it {how} at {found}", who(lease.origin)))
+        let holder = who(lease.origin);
+        let state = if how == "stolen" { "held by another client" } else { "already gone" };
+        Some(format!("{holder} had a lease {until}. But at {found}, its lock was {state}"))
     });
     findings.add("lease lost", lost);
     let forced = leases.iter().filter_map(|lease| {
         let at = at(lease, lease.forced_ns?);
-        Some(format!("the lease of {} was revoked on request at {at}", who(lease.origin)))
+        Some(format!("a user revoked the lease of {} at {at}", who(lease.origin)))
     });
     findings.add("lease revoked", forced);
     let (beliefs, told, apart) = overlaps(traces, &leases, HeldLease::believed_until);
     let told = told.iter().map(|(first, second)| {
         let ((one, from, to), (other, since, until)) = (words(first), words(second));
         format!(
-            "{one} assumed it held the lock from {from} to {to}, and {other} from {since} to \
-             {until}"
+            "{one} acted as the lock holder from {from} to {to}. Meanwhile, {other} also acted as \
+             the lock holder from {since} to {until}"
         )
     });
     let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
         format!(
-            "{one} and {other}, on different machines, both assumed they held the lock for {ms}"
+            "{one} and {other} both acted as the lock holder for {ms}. They ran on different \
+             machines"
         )
     }));
     let beliefs = beliefs + apart.certain;
@@ -131,7 +136,8 @@ fn overlaps_of_each_lock<'a>(
     if mixed > 0 {
         let places = places.into_keys().collect::<Vec<_>>().join(" and ");
         let line = format!(
-            "locks in {places} do not exclude each other; overlapping lease pairs: {mixed}"
+            "this product was sold with different locks ({places}), which do not exclude each \
+             other. The number of overlapping lease pairs is {mixed}"
         );
         findings.add("different locks", [line]);
     }

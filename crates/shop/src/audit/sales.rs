@@ -48,8 +48,9 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     let (lost, unexplained) = account(tally, traces, &sales);
     if lost > 0 {
         let line = format!(
-            "the store acknowledged {} more than the {} in its ledger, so it has lost writes",
-            units(lost),
+            "the store confirmed the sale of {}, but its sales count is only {}. The store has \
+             lost writes",
+            units(tally.sold.saturating_add(lost)),
             tally.sold
         );
         findings.add("lost sales", [line]);
@@ -98,7 +99,7 @@ fn sold_twice(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
         if counts.len() > 1 {
             let (order, times) = (short(trace.order_id), counts.len());
             let counts = counts.join(", then as ");
-            found.push(format!("order {order} was written {times} times: as {counts}"));
+            found.push(format!("order {order} was recorded {times} times, first as {counts}"));
         }
     }
     // The sale that reaches furthest is kept, because a big sale can cover several small ones.
@@ -131,7 +132,7 @@ fn denied(trace: &Trace<'_>) -> Option<String> {
     let outcome: &str = trace.failure()?.into();
     let sale = trace.sales().next()?;
     Some(format!(
-        "{} was reported as {outcome}, which means no sale, but the store sold it {}",
+        "{} bought {}, but the response reported no sale (outcome: {outcome})",
         who(sale.origin),
         unit(&sale)
     ))
@@ -146,17 +147,14 @@ fn interleaved(traces: &Traces<'_>, sold: &OrderSale<'_, '_>) -> Option<String> 
     let own = trace.sales().filter(|own| own.sold > read && own.sold <= before);
     let own: i64 = own.map(|own| own.quantity).sum();
     let between = before.saturating_sub(read).saturating_sub(own);
-    let what = match between {
-        0 => return None,
-        1 => "1 unit was sold in between".to_owned(),
-        2.. => format!("{between} units were sold in between"),
-        _ => format!("the ledger went back by {} in between", units(between.saturating_neg())),
-    };
+    if between == 0 {
+        return None;
+    }
     Some(format!(
-        "{} read the stock at {}, when {} had been sold, and sold {} at {}: {what}",
+        "{} read the stock at {} and bought {} at {}. In between, the number of units sold went \
+         from {read} to {before}",
         who(sold.sale.origin),
         ms(traces, sale.origin.clock, read_ns),
-        units(read),
         unit(sale),
         ms(traces, sale.origin.clock, sale.at_ns)
     ))
@@ -176,7 +174,8 @@ fn regressions(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
             None => *newest = Some((token, sold)),
             Some(_) if is_forgotten => {}
             Some((newer, before)) => found.push(format!(
-                "{} wrote {} with token {token}, after {} had written {} with token {newer}",
+                "{} bought {} with fencing token {token}. Earlier, {} had bought {} with the \
+                 higher token {newer}",
                 who(sold.sale.origin),
                 unit(&sold.sale),
                 who(before.sale.origin),

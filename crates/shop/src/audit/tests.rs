@@ -96,10 +96,10 @@ fn lost_update_without_a_lock_is_detected() {
     assert_eq!(
         verdict.evidence,
         [
-            "oversold: 2 units sold, stock 1",
-            "lost updates: 2 units sold, but the stock went from 1 to 0",
-            "stale read: order 3f2a9c01… (server 7-a, safe) read the stock at 1.000 ms, when 0 \
-             units had been sold, and sold unit 2 at 4.000 ms: 1 unit was sold in between",
+            "oversold: 2 units were sold from a stock of 1",
+            "lost updates: 2 units were sold, but the stock went from 1 to 0",
+            "stale read: order 3f2a9c01… (server 7-a, lock=safe) read the stock at 1.000 ms and \
+             bought unit 2 at 4.000 ms. In between, the number of units sold went from 0 to 1",
         ]
     );
     assert!(verdict.gaps.is_empty());
@@ -129,8 +129,9 @@ fn expired_lease_is_a_stale_holder_not_a_double_grant() {
     let history = [record("a", "s", &sleeper), record("b", "t", &next)];
     let verdict = judged(&tally(5, 4, 2), &history);
     assert_eq!(verdict.overlaps, Overlaps { grants: 0, beliefs: 1, effects: 1, unclear: 0 });
-    let line = "stale holder: order a (server s, safe) assumed it held the lock from 1.000 ms to \
-        31.000 ms, and order b (server t, safe) from 11.000 ms to 14.000 ms";
+    let line = "stale holder: order a (server s, lock=safe) acted as the lock holder from 1.000 ms \
+        to 31.000 ms. Meanwhile, order b (server t, lock=safe) also acted as the lock holder from \
+        11.000 ms to 14.000 ms";
     assert!(verdict.evidence.iter().any(|it| it == line), "{:#?}", verdict.evidence);
 
     // If the store rejects the late write, nothing is wrong.
@@ -155,7 +156,7 @@ fn a_lease_that_its_holder_lost() {
     assert_eq!(verdict.overlaps, Overlaps { grants: 0, beliefs: 1, effects: 0, unclear: 0 });
     assert_eq!(
         verdict.evidence[0],
-        "lease revoked: the lease of order a (server s, safe) was revoked on request at 15.000 ms"
+        "lease revoked: a user revoked the lease of order a (server s, lock=safe) at 15.000 ms"
     );
     assert_eq!(verdict.evidence.len(), 2, "and both believed to be alone: {verdict:?}");
 
@@ -165,13 +166,13 @@ fn a_lease_that_its_holder_lost() {
     assert!(verdict.ok, "nobody sold anything");
     assert_eq!(
         verdict.evidence[0],
-        "double grant: order a (server s, safe) held the lease from 0.000 ms to 30.000 ms, but \
-         order b (server t, safe) was granted it at 20.000 ms"
+        "double grant: order a (server s, lock=safe) held the lock from 0.000 ms to 30.000 ms. The \
+         lock service also granted the lock to order b (server t, lock=safe) at 20.000 ms"
     );
     assert_eq!(
         verdict.evidence[2],
-        "lease lost: order a (server s, safe) held the lease until 100.000 ms, but found it stolen \
-         at 30.000 ms"
+        "lease lost: order a (server s, lock=safe) had a lease until 100.000 ms. But at 30.000 ms, \
+         its lock was held by another client"
     );
     assert_eq!(verdict.evidence.len(), 5);
 }
@@ -224,7 +225,7 @@ fn an_unknown_sale_is_neither_a_sale_nor_a_failure() {
         let verdict = judged(&tally(5, 2, 3), &history);
         assert!(verdict.ok);
         assert!(
-            verdict.gaps[0].starts_with("2 units sold without a matching order"),
+            verdict.gaps[0].starts_with("2 units were sold without a matching order"),
             "{verdict:#?}"
         );
     }
@@ -259,8 +260,8 @@ fn dropped_records_are_reported_as_a_gap() {
     }
     // The records that are left still show that the ledger went back.
     let verdict = judge(&tally(9, 1, 8), &history, 12);
-    let lost = "lost sales: the store acknowledged 1 unit more than the 8 in its ledger, so it has \
-        lost writes";
+    let lost = "lost sales: the store confirmed the sale of 9 units, but its sales count is only \
+        8. The store has lost writes";
     assert_eq!((verdict.ok, verdict.evidence.as_slice()), (false, [lost.to_owned()].as_slice()));
 }
 
@@ -281,7 +282,7 @@ fn known_outcome_overrides_unknown() {
 #[test]
 fn confirmed_sale_missing_from_the_ledger_is_lost() {
     let verdict = judged(&tally(5, 5, 0), &[record("a", "s", &[invoke(0), ok(9)])]);
-    assert!(verdict.evidence[0].starts_with("lost sales: the store acknowledged 1 unit more"));
+    assert!(verdict.evidence[0].starts_with("lost sales: the store confirmed the sale of 1 unit,"));
     assert!(!verdict.ok);
 }
 
@@ -308,15 +309,15 @@ fn sales_of_the_same_units() {
     assert_eq!(
         verdict.evidence,
         [
-            "lost sales: the store acknowledged 1 unit more than the 2 in its ledger, so it has \
-             lost writes",
-            "duplicate sale: order b (server s, safe) got unit 2, but order c (server s, safe) \
-             also got unit 2",
+            "lost sales: the store confirmed the sale of 3 units, but its sales count is only 2. \
+             The store has lost writes",
+            "duplicate sale: order b (server s, lock=safe) got unit 2, but order c (server s, \
+             lock=safe) also got unit 2",
         ]
     );
     let twice = [invoke(0), read(1, 5, 0), written(2, 4, 1), written(3, 3, 2), ok(4)];
     let verdict = judged(&tally(5, 3, 2), &[record("a", "s", &twice)]);
-    let line = "duplicate sale: order a was written 2 times: as unit 1, then as unit 2";
+    let line = "duplicate sale: order a was recorded 2 times, first as unit 1, then as unit 2";
     assert_eq!(verdict.evidence, [line]);
     assert!(!verdict.ok);
 }
@@ -333,8 +334,8 @@ fn fencing_token_regression_is_detected() {
     assert_eq!((verdict.ok, verdict.fencing), (false, Some(2)));
     assert_eq!(
         verdict.evidence[1],
-        "fencing regression: order c (server s, safe) wrote unit 3 with token 5, after order a \
-         (server s, safe) had written unit 1 with token 7"
+        "fencing regression: order c (server s, lock=safe) bought unit 3 with fencing token 5. \
+         Earlier, order a (server s, lock=safe) had bought unit 1 with the higher token 7"
     );
 }
 
@@ -355,7 +356,7 @@ fn token_of_a_lost_sale_is_not_a_regression() {
 fn sale_reported_as_a_failure_is_detected() {
     let events = [invoke(0), written(1, 4, 1), fail(2, Outcome::Error)];
     let verdict = judged(&tally(5, 4, 1), &[record("a", "s", &events)]);
-    let line = "denied sale: order a (server s, safe) was reported as error, which means no sale, \
-        but the store sold it unit 1";
+    let line = "denied sale: order a (server s, lock=safe) bought unit 1, but the response \
+        reported no sale (outcome: error)";
     assert_eq!((verdict.ok, verdict.evidence.as_slice()), (false, [line.to_owned()].as_slice()));
 }

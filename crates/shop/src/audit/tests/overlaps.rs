@@ -97,6 +97,7 @@ fn many_pairs_take_no_longer_than_few() {
     let verdict = judge(&Tally { initial: 0, stock: 0, sold: 0 }, &records, LEASES);
     let pairs = LEASES * (LEASES - 1) / 2;
     assert_eq!((verdict.overlaps.grants, verdict.overlaps.beliefs), (pairs, pairs));
-    let more = format!("double grant: and {} more", pairs - TOLD_MAX as u64);
+    let more =
+        format!("double grant: the audit found {} more of this kind", pairs - TOLD_MAX as u64);
     assert!(verdict.evidence.contains(&more), "{:?}", verdict.evidence);
 }
