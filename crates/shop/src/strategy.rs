@@ -144,18 +144,26 @@ impl Expected {
     #[must_use]
     pub fn description(self) -> &'static str {
         match self {
-            Self::Oversells => "oversells",
+            Self::Oversells => "This strategy oversells when requests run concurrently.",
             Self::OversellsOrSticks => {
-                "oversells if the work outlasts the TTL; stays locked after a crash between its \
-                 two commands"
+                "This strategy oversells if the work outlasts the TTL. A crash between SETNX and \
+                 EXPIRE leaves the product locked."
             }
-            Self::ExactOnOneServer => "correct in one process, oversells with two",
-            Self::ExactWithinTtl => "correct if the work ends within the TTL",
-            Self::ExactWhileRenewed => "correct, even if the work outlasts the TTL",
-            Self::ExactWhileConnected => "correct while the connection stays open",
-            Self::Exact => "correct",
-            Self::ExactAlways => "correct: stale writes are rejected (`fenced`)",
-            Self::ExactInLayers => "correct, even if the Redis lock fails",
+            Self::ExactOnOneServer => {
+                "This strategy is correct with one process, but oversells with two."
+            }
+            Self::ExactWithinTtl => "This strategy is correct if the work ends within the TTL.",
+            Self::ExactWhileRenewed => {
+                "This strategy is correct even if the work outlasts the TTL."
+            }
+            Self::ExactWhileConnected => {
+                "This strategy is correct while the lock's connection stays open."
+            }
+            Self::Exact => "This strategy is correct.",
+            Self::ExactAlways => {
+                "This strategy is correct, because the store rejects stale writes."
+            }
+            Self::ExactInLayers => "This strategy is correct even if the Redis lock fails.",
         }
     }
 }

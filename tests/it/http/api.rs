@@ -189,7 +189,9 @@ async fn status_endpoints_describe_the_server() {
     let strategies = server.get("/strategies").await.json;
     let safe = strategies["strategies"].as_array().unwrap().iter().find(|it| it["name"] == "safe");
     let expected = json!({
-        "name": "safe", "summary": "Redis lock: SET NX PX, with a token-checked release",
+        "name": "safe",
+        "summary": "The request acquires a Redis lock with SET NX PX. It deletes the lock only if \
+                    it is still the owner.",
         "store": "redis",
         "expected": "exact while work < ttl", "available": true, "reason": null,
         "sells_carts": true,

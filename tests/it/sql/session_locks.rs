@@ -70,7 +70,10 @@ async fn a_connection_killed_during_the_write_oversells() {
         assert_eq!(first.outcome(), "sold", "{} was not caught overselling", side.lock);
         assert_eq!(verdict(&server.audit("p").await), (2, 1, false), "{}", side.lock);
         let row = STRATEGIES.iter().find(|row| row.name == side.lock).unwrap();
-        assert_eq!(row.fails, "the lock's connection drops during the write");
+        assert_eq!(
+            row.fails,
+            "If the lock's connection drops during the write, a second request gets the lock."
+        );
     }))
     .await;
 }

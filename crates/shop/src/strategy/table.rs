@@ -23,7 +23,7 @@ const PLAIN_STEPS: &[Step] = &[Read, Work, BeforeWrite, Write, AfterWrite];
 const TAKE_STEPS: &[Step] = &[Take, AfterTake, Work];
 
 /// The only failure mode of the atomic strategies and `layered`.
-const FORGETS: &str = "a store failover can lose an acknowledged sale";
+const FORGETS: &str = "A failover of the store can lose a confirmed sale.";
 
 /// An atomic sale. If it updates no row, the product is sold out.
 const ONE_STATEMENT: &str =
@@ -55,21 +55,22 @@ const SELLER: Strategy =
 
 /// Defaults for row locks.
 const ROW: Strategy = Strategy {
-    summary: "one transaction locks the row with SELECT … FOR UPDATE, does the work, and updates \
-        the stock",
+    summary: "One transaction locks the row with SELECT … FOR UPDATE, does the work, and updates \
+        the stock.",
     code: "BEGIN;\nSELECT units FROM stock WHERE product = 'p' FOR UPDATE;\n\
            /* if sold out, ROLLBACK; otherwise, do your work */\n\
            UPDATE stock SET units = units - 1 WHERE product = 'p';\nCOMMIT;",
-    fails: "waiting requests can exhaust the connection pool. Code that omits `FOR UPDATE` \
-        oversells",
+    fails: "Waiting requests can exhaust the connection pool. Any code that reads the stock \
+        without `FOR UPDATE` can oversell.",
     steps: &[LockRow, Read, Work, BeforeWrite, Write, AfterWrite],
     ..SELLER
 };
 
 /// Defaults for optimistic locking with a version column.
 const VERSION: Strategy = Strategy {
-    summary: "optimistic locking: UPDATE checks a version column, and retries on conflict",
-    fails: "when many requests conflict, their retries waste work",
+    summary: "The UPDATE succeeds only if the row's version is unchanged. On a conflict, the \
+        request retries.",
+    fails: "When many requests conflict, their retries waste work.",
     ..SELLER
 };
 
@@ -89,24 +90,25 @@ impl Strategy {
 /// its row. The length of the array makes sure that no row is missing.
 pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
-        summary: "no lock: reads the stock with GET, works, then writes it with SET",
+        summary: "The request takes no lock. It reads the stock with GET, does its work, and \
+            writes the stock with SET.",
         expected: Expected::Oversells,
-        fails: "concurrent requests overwrite each other",
+        fails: "Concurrent requests overwrite each other's sales.",
         steps: PLAIN_STEPS,
         ..LOCK.named(StrategyId::None)
     },
     Strategy {
-        summary: "in-process mutex per product",
+        summary: "Each process has one in-memory mutex per product.",
         expected: Expected::ExactOnOneServer,
-        fails: "each process has its own mutex, so two processes can sell the same unit",
+        fails: "Processes do not share the mutex, so two processes can sell the same unit.",
         ..LOCK.named(StrategyId::Mutex)
     },
     Strategy {
-        summary: "flawed Redis lock that sends SETNX and EXPIRE separately, and releases without \
-            checking the owner",
+        summary: "This flawed Redis lock sends SETNX and EXPIRE as two commands. It releases the \
+            lock without checking the owner.",
         expected: Expected::OversellsOrSticks,
-        fails: "the holder crashes before it sets the TTL (`between-setnx-and-expire`), or its \
-            work outlasts the TTL",
+        fails: "If the lock holder crashes before it sets the TTL (`between-setnx-and-expire`), \
+            the lock never expires. Work that outlasts the TTL lets a second request in.",
         steps: &[
             Acquire,
             BetweenSetnxAndExpire,
@@ -121,70 +123,73 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Naive)
     },
     Strategy {
-        summary: "Redis lock: SET NX PX, with a token-checked release",
+        summary: "The request acquires a Redis lock with SET NX PX. It deletes the lock only if it \
+            is still the owner.",
         expected: Expected::ExactWithinTtl,
-        fails: "slow work or a pause outlasts the TTL",
+        fails: "If slow work or a pause outlasts the TTL, a second request gets the lock.",
         ..LOCK.named(StrategyId::Safe)
     },
     Strategy {
-        summary: "the `safe` lock, renewed three times per TTL for a limited time. Losing the \
-            lock cancels the work",
+        summary: "The request takes the `safe` lock, and renews it three times per TTL, up to a \
+            time limit. If the lock is lost, the work is cancelled.",
         expected: Expected::ExactWhileRenewed,
-        fails: "a process pause (SIGSTOP) or a delayed write outlasts the TTL",
+        fails: "If a process pause (SIGSTOP) or a delayed write outlasts the TTL, the late write \
+            can oversell.",
         renews_leases: true,
         ..LOCK.named(StrategyId::Watchdog)
     },
     Strategy {
-        summary: "Redis lock with a fencing token that the store checks. The lock is not renewed",
-        fails: "a Redis failover can roll back the token counter",
+        summary: "The Redis lock comes with a fencing token, which the store checks on each write. \
+            The lock is not renewed.",
+        fails: "A Redis failover can roll back the counter that issues the fencing tokens.",
         ..FENCED.named(StrategyId::Fenced)
     },
     Strategy {
         backend: Backend::Redlock,
-        summary: "lock on a majority of independent Redis nodes. It is valid for the TTL, minus \
-            the time to acquire it and a margin for clock drift",
+        summary: "The request locks a majority of independent Redis nodes. The acquisition time \
+            and a margin for clock drift are subtracted from the TTL.",
         expected: Expected::ExactWithinTtl,
-        fails: "a pause outlasts the lock, a node loses data, or a node's clock jumps. Without a \
-            majority of nodes, requests fail as `unavailable`",
+        fails: "A long pause, data loss on a node, or a clock jump can let a second request in. \
+            Without a majority of nodes, requests fail as `unavailable`.",
         extends_leases: true,
         ..LOCK.named(StrategyId::Redlock)
     },
     Strategy {
         backend: Backend::Etcd,
-        summary: "each client creates an expiring key, and the oldest holds the lock. Its \
-            revision (create_revision) is the fencing token",
-        fails: "if a pause outlasts the lease, the write is rejected (`fenced`). Without a \
-            quorum, requests fail as `unavailable`",
+        summary: "Each client creates an expiring key, and the oldest key holds the lock. That \
+            key's revision (create_revision) is the fencing token.",
+        fails: "If a pause outlasts the lease, the write is rejected as `fenced`. Without a \
+            quorum, requests fail as `unavailable`.",
         renews_leases: true,
         ..FENCED.named(StrategyId::Etcd)
     },
     Strategy {
         backend: Backend::ZooKeeper,
-        summary: "each client creates an ephemeral sequential node, and the oldest holds the \
-            lock. Its transaction ID (czxid) is the fencing token",
-        fails: "if a pause outlasts the session, the write is rejected (`fenced`). Without a \
-            quorum, requests fail as `unavailable`",
+        summary: "Each client creates an ephemeral sequential node, and the oldest node holds the \
+            lock. That node's transaction ID (czxid) is the fencing token.",
+        fails: "If a pause outlasts the session, the write is rejected as `fenced`. Without a \
+            quorum, requests fail as `unavailable`.",
         renews_leases: true,
         ..FENCED.named(StrategyId::Zookeeper)
     },
     Strategy {
-        summary: "session-level advisory lock on a dedicated connection",
+        summary: "The request takes a session-level advisory lock on a dedicated connection.",
         expected: Expected::ExactWhileConnected,
-        fails: "the lock's connection drops during the write",
+        fails: "If the lock's connection drops during the write, a second request gets the lock.",
         renews_leases: true,
         ..LOCK.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresAdvisory)
     },
     Strategy {
-        summary: "GET_LOCK on a dedicated connection",
+        summary: "The request calls GET_LOCK on a dedicated connection.",
         expected: Expected::ExactWhileConnected,
-        fails: "the lock's connection drops during the write",
+        fails: "If the lock's connection drops during the write, a second request gets the lock.",
         renews_leases: true,
         ..LOCK.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlLock)
     },
     Strategy {
         store: Store::Postgres,
-        summary: "the `safe` lock plus three database guards: SELECT … FOR UPDATE, \
-            CHECK (stock ≥ 0) and idempotent orders",
+        summary: "The request takes the `safe` lock. The database adds three guards: SELECT … FOR \
+            UPDATE, CHECK (stock ≥ 0) and idempotent orders.",
         expected: Expected::ExactInLayers,
         fails: FORGETS,
         steps: &[
@@ -201,12 +206,12 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Layered)
     },
     Strategy {
-        summary: "optimistic locking: WATCH and MULTI/EXEC, with retries on conflict",
-        fails: "when many requests conflict, their retries waste work",
+        summary: "The request uses WATCH and MULTI/EXEC, and retries if the stock has changed.",
+        fails: "When many requests conflict, their retries waste work.",
         ..SELLER.named(StrategyId::Optimistic)
     },
     Strategy {
-        summary: "one Lua script checks and decrements the stock",
+        summary: "One Lua script checks and decrements the stock.",
         code: "EVAL \"if tonumber(redis.call('GET', KEYS[1]) or 0) < 1 then return 0 end \
                redis.call('DECR', KEYS[1]) return 1\" 1 stock:p",
         fails: FORGETS,
@@ -216,9 +221,9 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
         code: "each client: LPUSH orders ID\n\
                the consumer, under a fenced lock: BRPOP orders 0",
-        summary: "orders wait in a queue for one elected consumer per product. The store rejects \
-            writes from a replaced consumer",
-        fails: "if the consumer crashes, orders stall until its lease expires",
+        summary: "Each product has a queue of orders and one elected consumer. If the consumer is \
+            replaced, the store rejects its late writes.",
+        fails: "If the consumer crashes, orders stall until its lease expires.",
         steps: &[Enqueue, Read, Work, BeforeWrite, Write, AfterWrite],
         sells_carts: false,
         renews_leases: true,
@@ -229,8 +234,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     VERSION.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresOptimistic),
     VERSION.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlOptimistic),
     Strategy {
-        summary: "one UPDATE … WHERE stock ≥ quantity makes the sale. CHECK (stock ≥ 0) is a \
-            second guard",
+        summary: "A single UPDATE … WHERE stock ≥ quantity makes the sale. A CHECK constraint also \
+            keeps the stock from going negative.",
         code: ONE_STATEMENT,
         fails: FORGETS,
         steps: TAKE_STEPS,
@@ -238,8 +243,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     },
     Strategy {
         code: ONE_STATEMENT,
-        summary: "one transaction runs UPDATE … WHERE stock ≥ quantity and inserts the order. \
-            CHECK (stock ≥ 0) is a second guard",
+        summary: "One transaction runs UPDATE … WHERE stock ≥ quantity and inserts the order. A \
+            CHECK constraint also keeps the stock from going negative.",
         fails: FORGETS,
         steps: TAKE_STEPS,
         ..SELLER.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlAtomic)
