@@ -153,7 +153,7 @@ fn test_result(
             format!("No oversell in {} sales with `{}`.", race.sold, lock.row().name)
         }
         (CheckResult::Yes, None) => format!(
-            "As expected, the `{}` lock let a paused holder make a duplicate write.",
+            "As expected, the `{}` lock let a paused process make a duplicate write.",
             control.row().name
         ),
         (CheckResult::No, _) => "FAIL: a strategy did not behave as expected.".to_owned(),
@@ -231,7 +231,8 @@ fn comparison(results: &[(StrategyId, Measurement)], fits: usize) -> Part {
     let measured = results.iter().filter(|(_, it)| it.race.is_some()).count();
     let mut part = Part::new(format!("Comparison ({measured} measured, {fits} fit)"));
     let columns = ["strategy", "sold", "oversold", "sold/s", "p99 ms", "after a pause"];
-    let title = "A race, and a holder paused past its TTL. Below 100 sales, p99 is the maximum";
+    let title = "Results of a race, and of pausing a lock holder past its TTL. With fewer than 100 \
+        sales, p99 is the maximum";
     part.table(title, &columns, results.iter().map(|(lock, it)| row(*lock, it)).collect());
     part
 }

@@ -15,9 +15,9 @@ use locklab_shop::strategy::{
 };
 
 /// Why an irreversible call needs an outbox, whichever lock protects it.
-pub const ONCE: &str = "A process can crash between the call and the sale, so no lock prevents a \
-                        duplicate call. Record the call in the same atomic step as the sale, and \
-                        send it afterwards with an idempotency key.";
+pub const ONCE: &str = "No lock prevents a duplicate call, because a process can crash between the \
+    call and the sale. Save the pending call atomically with the sale. Make the call afterwards, \
+    with an idempotency key.";
 
 /// A queue for one product that takes longer than this to drain gets a warning.
 const WAIT_MAX: Duration = Duration::from_secs(1);
@@ -52,68 +52,68 @@ pub struct Advice {
 type Risk = (&'static str, &'static str);
 
 const POSTGRES_FAILOVER: Risk = (
-    "A failover to an asynchronous replica can lose a confirmed sale, and the unit is sold again. \
-     Set `synchronous_standby_names`.",
+    "A failover to an asynchronous replica can lose a confirmed sale. That unit is then sold \
+     again. To prevent this, set `synchronous_standby_names`.",
     "failover.md#postgresql",
 );
 const MYSQL_FAILOVER: Risk = (
-    "A failover to an asynchronous replica can lose a confirmed sale, and the unit is sold again. \
-     Use semisynchronous or group replication.",
+    "A failover to an asynchronous replica can lose a confirmed sale. That unit is then sold \
+     again. To prevent this, use semisynchronous or group replication.",
     "failover.md#lost-sales",
 );
 const REDIS_DATA_LOSS: Risk = (
-    "Redis can lose its latest writes in a crash or failover, and those units are sold again. \
-     Where money is at stake, keep the stock in a database.",
+    "Redis can lose its latest writes in a crash or failover. The units of those lost sales are \
+     then sold again. If money is at stake, keep the stock in a database.",
     "failover.md#lost-sales",
 );
 const POOL_EXHAUSTION: Risk = (
-    "Each waiting request occupies a connection, so one hot row can exhaust the pool for all \
-     products. Set a lock timeout.",
+    "Each waiting request occupies a connection. One hot row can therefore exhaust the pool for \
+     all products. Set a lock timeout.",
     "choosing.md#database-locks",
 );
 const CONFLICTS: Risk = (
-    "On a hot key, most attempts conflict and repeat their work. If the logic fits in a Lua \
-     script, use that instead.",
+    "On a hot key, most attempts conflict and repeat their work. If your logic fits in a Lua \
+     script, use a script instead.",
     "choosing.md#database-locks",
 );
 const ABANDONED_RESERVATION: Risk = (
-    "A crash or an abandoned order leaves a unit reserved. Expire reservations, and ask the \
-     payment provider before you release one.",
+    "A crash or an abandoned order leaves a unit reserved. Expire reservations, but check the \
+     payment before you release a unit.",
     "charging.md",
 );
 const NO_IDEMPOTENCY: Risk = (
-    "If the API ignores idempotency keys, or has expired yours, a retry repeats the call. In that \
+    "A retry repeats the call if the API ignores idempotency keys or your key has expired. In that \
      case, look up the outcome before you retry.",
     "run-once.md#pitfalls",
 );
 const RUN_ID: Risk = (
-    "Two processes that compute different run IDs both run. Derive the ID from the scheduled \
-     time, not from the current time.",
+    "If two processes compute different run IDs, the job runs twice. Derive the ID from the \
+     scheduled time, not from the current time.",
     "run-once.md#pitfalls",
 );
 const LATE_STARTER: Risk = (
-    "A process that starts after the release gets a valid token, and repeats the job. Record each \
-     finished run in the same storage.",
+    "A process that starts after the lock is released gets a valid token and repeats the job. \
+     Record each finished run in the same storage.",
     "run-once.md#why-a-lock-is-not-enough",
 );
 const EXPIRY: Risk = (
-    "The job runs twice if it outlasts the TTL, if Redis fails over, or if another process starts \
-     after the release.",
+    "The job can run twice if it outlasts the TTL, or if Redis fails over. It also runs again if \
+     another process starts after the lock is released.",
     "run-once.md#why-a-lock-is-not-enough",
 );
 const PAUSE: Risk = (
-    "The job runs twice if its process pauses until the lock expires, or if another process starts \
-     after the release.",
+    "The job runs twice if its process pauses until the lock expires. It also runs again if \
+     another process starts after the lock is released.",
     "run-once.md#why-a-lock-is-not-enough",
 );
 const CONNECTION_LOSS: Risk = (
-    "If the connection drops, the lock is released while the job still runs. It does not work \
-     behind a pooler in transaction mode.",
+    "If the connection drops, the lock is released while the job still runs. Advisory locks do not \
+     work behind a connection pooler in transaction mode.",
     "choosing.md#database-locks",
 );
 const SECOND_PROCESS: Risk = (
-    "A second process ignores the mutex. One server with PHP-FPM, gunicorn workers or a rolling \
-     deploy already runs several.",
+    "A second process ignores the mutex. Even one server runs several processes if it uses \
+     PHP-FPM, gunicorn workers or rolling deploys.",
     "choosing.md#alternatives-to-a-lock",
 );
 
@@ -127,9 +127,9 @@ impl Advice {
             Pattern::DurableStore => durable_store(case),
             Pattern::JobOutbox => advice(
                 "A lock is not enough: use an outbox and an idempotency key",
-                "An external API cannot reject a stale lock holder, and a process that starts late \
-                 repeats the job. Insert a unique row per run, and record each call in the same \
-                 transaction. Keep a lock only to save duplicate work.",
+                "An external API cannot tell that your lock has expired. A lock also cannot stop a \
+                 later process from repeating the job. Insert a unique row per run, and record \
+                 each API call in the same transaction. Use a lock only to avoid wasted work.",
                 None,
                 snippets::JOB_OUTBOX,
                 NO_IDEMPOTENCY,
@@ -137,8 +137,8 @@ impl Advice {
             ),
             Pattern::UniqueRun => advice(
                 "No lock needed: insert a unique row per run",
-                "The primary key rejects a second run, whether it is concurrent or late. After a \
-                 crash, the row is rolled back with the job's writes, so a retry succeeds.",
+                "The primary key rejects a second run, whether that run starts at the same time or \
+                 later. A crash rolls back both the row and the job's writes, so a retry succeeds.",
                 None,
                 snippets::UNIQUE_RUN,
                 RUN_ID,
@@ -200,8 +200,9 @@ fn sell_first(
 ) -> Advice {
     let (strategy, _) = atomic(case.store());
     let code = if case.store() == Store::Redis { lua } else { sql };
-    let limit = serial_limit(case)
-        .map(|limit| format!("Your work runs in parallel. If you hold a lock instead, {limit}"));
+    let limit = serial_limit(case).map(|limit| {
+        format!("Without a lock, your requests work in parallel. With a lock, {limit}")
+    });
     let note = (case.fears_failover() && case.calls_service())
         .then_some("Replicate synchronously, or a failover can lose a sale.");
     Advice { limit, note, ..advice(headline, reason, Some(strategy), code, risk, guide_page) }
@@ -210,9 +211,9 @@ fn sell_first(
 fn atomic_update(case: &Case) -> Advice {
     let texts = (
         "No lock needed: use one atomic update",
-        "The store checks and decrements the stock in one step, so there is no race, and no lock \
-         that can expire. If a request is retried, this code makes a second sale. To prevent \
-         that, also record a unique order ID in the same transaction or script.",
+        "The store checks and decrements the stock in one step. There is no race condition, and no \
+         lock that can expire. If a request is retried, the code below makes a second sale. To \
+         prevent that, also record a unique order ID in the same transaction or script.",
     );
     let (code, (_, risk)) = ([snippets::ATOMIC_SQL, snippets::ATOMIC_LUA], atomic(case.store()));
     sell_first(case, texts, code, risk, "choosing.md")
@@ -239,7 +240,7 @@ fn read_modify_write(case: &Case) -> Advice {
         advice(
             "Lock the row with `SELECT … FOR UPDATE`",
             "You need no lock service. The lock and the write are in one transaction, so the write \
-             cannot outlive the lock. Call no other service while you hold it.",
+             cannot outlive the lock. Do not call other services while you hold the row lock.",
             Some(strategy),
             snippets::ROW_LOCK,
             POOL_EXHAUSTION,
@@ -260,7 +261,8 @@ fn read_modify_write(case: &Case) -> Advice {
         ),
     };
     let note = (longest_wait(case) > WAIT_MAX).then_some(
-        "That is too slow for a hot product. Reserve the unit first, then run your logic.",
+        "One request at a time is too slow for a hot product. Reserve the unit first, then run \
+         your logic.",
     );
     Advice { limit: serial_limit(case), note, ..advice }
 }
@@ -270,8 +272,8 @@ fn durable_store(case: &Case) -> Advice {
     let (strategy, risk) = atomic(if is_mysql { Store::MySql } else { Store::Postgres });
     let advice = advice(
         "No Redis strategy fits: keep the stock in a database",
-        "Redis replicates asynchronously, so a failover can lose a confirmed sale, with or without \
-         a lock. No setting prevents that. A database can wait for a replica before it confirms a \
+        "Redis replicates asynchronously, so a failover can lose a confirmed sale. No lock and no \
+         Redis setting prevents that. A database can wait for a replica before it confirms a \
          commit.",
         Some(strategy),
         snippets::ATOMIC_SQL,
@@ -287,16 +289,20 @@ fn fencing(case: &Case) -> Advice {
     let (strategy, note) = if has_consensus {
         (consensus(case).0, None)
     } else if case.has(Backend::Redis) && !case.fears_failover() {
-        let note = "A Redis failover or restart can roll the tokens back. etcd and ZooKeeper do \
-                    not have that problem.";
+        let note = "A Redis failover or restart can roll back the counter that issues the tokens. \
+            etcd and ZooKeeper do not have that problem.";
         (StrategyId::Fenced, Some(note))
     } else {
-        (StrategyId::Etcd, Some("This needs etcd or ZooKeeper, and `--have` lists neither."))
+        (
+            StrategyId::Etcd,
+            Some("This lock needs etcd or ZooKeeper, but you listed neither in `--have`."),
+        )
     };
     let advice = advice(
         "Use a lock with fencing tokens",
-        "A paused holder keeps writing after its lock has expired. Send the lock's token with \
-         every write, and have the storage reject tokens lower than the highest it has seen.",
+        "A paused process can still write after its lock has expired. Send the lock's fencing \
+         token with every write. The storage must reject a write if it has already seen a higher \
+         token.",
         Some(strategy),
         snippets::FENCING,
         LATE_STARTER,
@@ -308,19 +314,19 @@ fn fencing(case: &Case) -> Advice {
 fn redis_lock(case: &Case) -> Advice {
     let headline = "A lock on a single Redis is enough";
     let mut advice = if case.worst < case.ttl {
-        let reason = "An occasional duplicate is harmless, so you need neither Redlock nor fencing \
-                      tokens. Choose a TTL that is longer than the slowest run.";
+        let reason = "An occasional duplicate run is harmless, so you need neither Redlock nor \
+            fencing tokens. Choose a TTL that is longer than the slowest run.";
         advice(headline, reason, Some(StrategyId::Safe), snippets::REDIS_LOCK, EXPIRY, "check.md")
     } else {
-        let reason = "An occasional duplicate is harmless, so you need neither Redlock nor fencing \
-                      tokens. A run can outlast the TTL, so renew the lock while the job runs.";
+        let reason = "An occasional duplicate run is harmless, so you need neither Redlock nor \
+            fencing tokens. A run can outlast the TTL, so renew the lock while the job runs.";
         let code = snippets::RENEWED_REDIS_LOCK;
         advice(headline, reason, Some(StrategyId::Watchdog), code, PAUSE, "check.md")
     };
     advice.code = advice.code.replace("{ttl}", &case.ttl.as_secs_f64().ceil().to_string());
     advice.note = Some(
-        "`locklab check --example php|python|node|sh` prints a tested worker, and `locklab check` \
-         tests your own.",
+        "`locklab check --example php|python|node|sh` prints tested lock code. Run `locklab check` \
+         to test your own code.",
     );
     advice
 }
@@ -332,8 +338,8 @@ fn advisory_lock(case: &Case) -> Advice {
     };
     advice(
         "An advisory lock is enough",
-        "An occasional duplicate is harmless, so use the database that you already run. The lock \
-         has no TTL to tune: it is released when its connection closes.",
+        "An occasional duplicate run is harmless, so use the database that you already run. The \
+         lock has no TTL to tune. It is released when its connection closes.",
         Some(strategy),
         code,
         CONNECTION_LOSS,
@@ -351,9 +357,10 @@ fn consensus(case: &Case) -> (StrategyId, Snippet) {
 fn consensus_lock(case: &Case) -> Advice {
     let (strategy, code) = consensus(case);
     advice(
-        "Use the lock of its client library",
-        "An occasional duplicate is harmless, so use the cluster that you already run. The client \
-         renews the lock, and the lock survives the failure of a minority of servers.",
+        "Use the lock in your client library",
+        "An occasional duplicate run is harmless, so use the cluster that you already run. The \
+         client library renews the lock for you. The lock survives as long as a majority of the \
+         servers is up.",
         Some(strategy),
         code,
         PAUSE,

@@ -220,7 +220,7 @@ static TARGET: Question = Question {
 
 static PROCESSES: Question = Question {
     name: "processes",
-    text: "Can more than one process run it?",
+    text: "Can more than one process run the job?",
     answers: &[
         answer(
             "many",

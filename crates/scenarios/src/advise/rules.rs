@@ -44,10 +44,12 @@ pub fn checks_tokens(case: &Case) -> bool {
 
 fn ruling(case: &Case, row: &Strategy) -> Ruling {
     if matches!(row.expected, Expected::Oversells | Expected::OversellsOrSticks) {
-        return Err("Unsafe: it can oversell.".to_owned());
+        return Err("It is unsafe, and can oversell.".to_owned());
     }
     if case.calls_service() && !is_atomic(row) {
-        return Err("It serializes or repeats the external call.".to_owned());
+        return Err(
+            "Requests would make the external call one at a time, or would repeat it.".to_owned()
+        );
     }
     if row.expected == Expected::ExactOnOneServer {
         return match case.processes {
@@ -55,7 +57,7 @@ fn ruling(case: &Case, row: &Strategy) -> Ruling {
             Spread::One if case.is_job() && case.is_duplicate_harmful() => {
                 Err("A retry after a crash repeats the job.".to_owned())
             }
-            Spread::One => Ok("It needs no server, as long as there is one process.".to_owned()),
+            Spread::One => Ok("It needs no server, and you run only one process.".to_owned()),
         };
     }
     if let Some(missing) = missing_backend(case, row) {
@@ -112,10 +114,16 @@ fn with_lease(case: &Case, row: &Strategy) -> Ruling {
     let (ttl, worst) = (case.ttl, case.worst);
     match row.expected {
         Expected::ExactInLayers if case.is_job() => {
-            return Err("Its row lock protects only stock. For a job, it is `safe`.".to_owned());
+            return Err("Its row lock protects only stock. For a job, it is no better than the \
+                `safe` lock."
+                .to_owned());
         }
         Expected::ExactInLayers => {
-            return Ok("If its Redis lock fails, the row lock and a CHECK still hold.".to_owned());
+            return Ok(
+                "If its Redis lock fails, the row lock and a CHECK constraint still prevent an \
+                 oversell."
+                    .to_owned(),
+            );
         }
         Expected::ExactAlways if checks_tokens(case) => {
             return Ok("The store rejects stale writes, if it checks the fencing token.".to_owned());
@@ -128,22 +136,22 @@ fn with_lease(case: &Case, row: &Strategy) -> Ruling {
         return Err(format!("Its TTL is {ttl:?}, and the work can take {worst:?}."));
     }
     let overlap = match row.expected {
-        Expected::ExactWhileConnected => "Two holders overlap if a connection drops",
-        _ if is_fixed => "Two holders overlap if one pauses past its TTL",
-        _ => "Two holders overlap if one pauses until its lease or session expires",
+        Expected::ExactWhileConnected => "Two processes can hold the lock if a connection drops",
+        _ if is_fixed => "Two processes can hold the lock after a pause longer than the TTL",
+        _ => "Two processes can hold the lock after a pause that outlasts the lease or session",
     };
     let longest = ttl * HOLD_TTLS_MAX;
     let cap = match is_fixed || worst < longest {
         true => String::new(),
         false => format!(
             " Locklab renews a lock for at most {HOLD_TTLS_MAX} TTLs ({longest:?}), and then \
-             cancels the work: raise --ttl."
+             cancels the work. Raise --ttl."
         ),
     };
     match case.double_sale {
         DoubleSale::Annoying => Ok(format!("{overlap}, which is harmless here.{cap}")),
         _ if checks_tokens(case) => {
-            Err(format!("{overlap}. It needs fencing tokens or a row lock."))
+            Err(format!("{overlap}. Your case needs fencing tokens or a row lock."))
         }
         DoubleSale::Costly if is_fixed => {
             Err("A renewed lock costs the same, and does not expire mid-work.".to_owned())

@@ -26,8 +26,8 @@ impl Figure {
     pub fn question(self) -> &'static str {
         match self {
             Self::Work => "How long does that work take?",
-            Self::Worst => "How long can one run take, at most?",
-            Self::Buyers => "How many concurrent requests per product?",
+            Self::Worst => "How long does the slowest run of the job take?",
+            Self::Buyers => "How many concurrent requests does one product get?",
         }
     }
 
@@ -115,7 +115,7 @@ pub fn serial_limit(case: &Case) -> Option<String> {
         1 => format!("{limit}."),
         _ => {
             let wait = rounded(longest_wait(case).as_secs_f64());
-            format!("{limit}, and the last of {buyers} concurrent requests waits {wait} s.")
+            format!("{limit}. The last of {buyers} concurrent requests waits {wait} s.")
         }
     })
 }

@@ -36,7 +36,7 @@ async fn advice_uses_the_given_figures() {
     let server = Server::start(&[]);
     for (query, expected) in [
         ("between=undo", "300 ms of work allows at most 3.3 sales a second"),
-        ("between=undo&work=2s&buyers=101", "0.50 sales a second per product, and the last of 101"),
+        ("between=undo&work=2s&buyers=101", "0.50 sales a second per product. The last of 101"),
         ("between=undo&work=2s&buyers=101", "waits 200 s."),
         ("between=undo&work=2s&buyers=101", "--work 2s --buyers 101"),
         ("between=logic&work=1ms&buyers=1", "at most 1000 sales a second per product."),
