@@ -102,15 +102,15 @@ async fn show(
     let (left, paid) = (sold.left, sold.paid);
     let tally = Tally { initial: units, stock: left, sold: paid };
     part.did(store.name(), LockOutcome::of(&tally, left + paid == units, false));
-    let seen = format!("{paid} paid, {left} left, stock {units}");
+    let seen = format!("of {units} units, {paid} were paid for and {left} are in stock");
     part.check("every unit is paid for or back in stock", seen, left + paid == units);
     let charged = sold.count(Ended::Paid);
-    let seen = format!("{charged} charged, {paid} with a unit");
+    let seen = format!("{charged} buyers were charged, and {paid} got a unit");
     part.check("every buyer who was charged and not refunded has a unit", seen, charged == paid);
     let missing = units - kept.left - kept.paid;
     part.check(
         "control: if reservations never expire, abandoned orders leak units",
-        format!("{missing} of {units} neither paid for nor in stock"),
+        format!("{missing} of {units} units are neither paid for nor in stock"),
         missing > 0,
     );
     let ends = [Ended::Paid, Ended::Refused, Ended::Vanished, Ended::Refunded, Ended::SoldOut];

@@ -12,13 +12,14 @@ use super::{
     Harness, Recorded, RunContext, ScenarioError,
     harness::{
         expected_result::{Promise, judge, until_judged},
+        final_state::ending,
         holder_process::{self, Holder},
         race::{self, Race, buyer_plan::Plan},
     },
 };
 use locklab_cli::{CrashArgs, each_once};
 use locklab_report::{
-    Part, Picture, Report, Run, RunEntry,
+    Part, Picture, Report, Run, RunEntry, counted,
     timeline::{EXPIRY, Mark, Shade},
 };
 use locklab_shop::{
@@ -71,11 +72,16 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
     context
         .show_each(asked, &each_once(&args.lock), async |harness, lock, progress| {
             let name = lock.row().name;
-            let what = if ttl_edge { "Overrunning the TTL of" } else { "Killing" };
-            progress.say(format!("{what} the `{name}` holder"));
+            let what = if ttl_edge { "Slowing down" } else { "Killing" };
+            progress.say(format!("{what} a buyer that uses `{name}`"));
             let title = match ttl_edge {
-                true => format!("{name}: slow lock holder (work {work:?}, TTL {ttl:?})"),
-                false => format!("{name}: the lock holder is killed (TTL {ttl:?})"),
+                true => {
+                    format!("{name}: the first buyer works for {work:?}. The lock TTL is {ttl:?}")
+                }
+                false => format!(
+                    "{name}: the first buyer is killed just before it writes the stock. The lock \
+                     TTL is {ttl:?}"
+                ),
             };
             let (mut part, mut runs) = (Part::new(title), Vec::new());
             if !harness.allows(lock, &mut part, "the next buyer is served") {
@@ -91,7 +97,11 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
                     blocked.extend(part.known(killed).flatten());
                 }
                 let lesson = "the next buyer waited {}";
-                part.waited("recovery time (kill to next acquisition)", lesson, blocked);
+                part.waited(
+                    "time from the kill until the next buyer has the lock",
+                    lesson,
+                    blocked,
+                );
             }
             (part, runs)
         })
@@ -141,7 +151,7 @@ async fn kill(
 }
 
 /// The name of the holder that was killed, in the picture.
-const DEAD: &str = "killed holder";
+const DEAD: &str = "first buyer";
 
 /// A holder that was killed, and the buyers who came before and after.
 struct Killed {
@@ -172,7 +182,8 @@ impl Killed {
         let Self { ttl, before, at_once, next, .. } = self;
         let blocked_ms = self.blocked_ms();
         let seen = format!(
-            "before the kill: {}; right after it: {}; with retries: {} after {blocked_ms:.0} ms",
+            "the second buyer arrived before the kill and {}. The third buyer arrived right after \
+             the kill and {}. The next buyer kept retrying, and {} after {blocked_ms:.0} ms",
             outcome(before),
             outcome(at_once),
             outcome(next)
@@ -184,29 +195,29 @@ impl Killed {
                 part.check(claim, seen, is_served && before.success && at_once.success);
             }
             Frees::Connection => {
-                let claim =
-                    "the lock is released when the holder's connection closes, before the TTL";
+                let claim = "the lock is released as soon as the killed buyer's connection closes, \
+                    without waiting for the TTL";
                 if is_served && kept_out && blocked_ms >= ttl.as_secs_f64() * 1e3 {
-                    let why = "so the TTL may have expired first. Raise --ttl";
-                    part.unknown(claim, format!("{seen}, {why}"));
+                    let why = "The TTL may have expired before the connection closed. Raise --ttl";
+                    part.unknown(claim, format!("{seen}. {why}"));
                 } else {
                     part.check(claim, seen, is_served && kept_out);
                 }
             }
             Frees::Session => {
-                let claim = "the next buyer is served once the killed holder's session expires";
+                let claim = "the next buyer is served once the killed buyer's session expires";
                 part.check(claim, seen, is_served && kept_out && !at_once.success);
             }
             Frees::Ttl => {
                 // The lease was granted after the holder had begun, so it lasts at least this long.
                 let over_ns = self.began_ns + ttl.as_nanos() as u64;
-                let claim = "the next buyer is served only after the killed holder's lock expires";
+                let claim = "the next buyer is served only after the killed buyer's lock expires";
                 let early = [before, at_once].into_iter().filter(|entry| entry.success);
                 let count = early.clone().count();
                 if count > 0 && early.clone().all(|entry| entry.ended_ns > over_ns) {
                     let why =
-                        "the lock may have expired before the other buyers arrived. Raise --ttl";
-                    part.unknown(claim, format!("{seen}; {why}"));
+                        "The lock may have expired before the other buyers arrived. Raise --ttl";
+                    part.unknown(claim, format!("{seen}. {why}"));
                 } else {
                     let is_late = self.has_ns >= over_ns;
                     part.check(claim, seen, is_served && count == 0 && is_late);
@@ -219,14 +230,15 @@ impl Killed {
     fn judge_sales(&self, part: &mut Part) {
         let Self { before, at_once, next, recorded, .. } = self;
         let told = [before, at_once, next].into_iter().filter(|entry| entry.success).count();
-        let seen = format!("confirmed purchases: {told}; {}", recorded.numbers());
+        let confirmed = counted(told as u64, "purchase was", "purchases were");
+        let seen = format!("{confirmed} confirmed. {}", recorded.numbers());
         let (is_ok, sold) = (recorded.verdict.ok, recorded.tally.sold - told as i64);
         if self.lock.row().steps.contains(&Step::Enqueue) {
             // The ticket of the dead holder is still in the queue, and may be served.
-            let claim = "the killed holder's order is processed at most once";
+            let claim = "the killed buyer's order is processed at most once";
             part.check(claim, seen, is_ok && (0..=1).contains(&sold));
         } else {
-            let claim = "the killed holder's unfinished purchase sells nothing";
+            let claim = "the killed buyer's unfinished purchase sells nothing";
             part.check(claim, seen, is_ok && sold == 0);
         }
     }
@@ -235,8 +247,8 @@ impl Killed {
     fn buyers(&self) -> BTreeMap<&str, &'static str> {
         BTreeMap::from([
             (&*self.dead_id, DEAD),
-            (&self.before.order_id, "earlier buyer"),
-            (&self.at_once.order_id, "impatient buyer"),
+            (&self.before.order_id, "second buyer"),
+            (&self.at_once.order_id, "third buyer"),
             (&self.next.order_id, "next buyer"),
         ])
     }
@@ -277,7 +289,7 @@ impl Killed {
 }
 
 fn outcome(entry: &RunEntry) -> &'static str {
-    entry.outcome.into()
+    ending(entry.outcome)
 }
 
 /// Runs a holder and the next buyer in separate processes. Returns their purchases and the history.
@@ -293,7 +305,7 @@ async fn meet(harness: &Harness, race: &Race) -> Result<(Vec<RunEntry>, Recorded
 
 /// The names of a holder and of the next buyer, by their orders.
 fn names(entries: &[RunEntry]) -> BTreeMap<&str, &'static str> {
-    entries.iter().map(|entry| entry.order_id.as_str()).zip(["holder", "next buyer"]).collect()
+    entries.iter().map(|entry| entry.order_id.as_str()).zip(["first buyer", "next buyer"]).collect()
 }
 
 /// A holder works for longer than its lease lasts, while a buyer in another process waits.
@@ -334,16 +346,16 @@ async fn outlast(
     }
     judge(part, promise, &race, &runs);
     let holders = || runs.iter().filter_map(|run| run.entries.first());
-    let ends = holders().map(outcome).collect::<Vec<_>>().join(", ");
+    let ends = holders().map(outcome).collect::<Vec<_>>().join(", then ");
     let late = runs.iter().filter(|run| run.entries.iter().any(|entry| entry.ttl_violated)).count();
     let all = runs.len();
-    let seen =
-        format!("the holder's purchase: {ends}; runs in which the lock expired: {late} of {all}");
+    let of_all = counted(all as u64, "run", "runs");
+    let seen = format!("the first buyer {ends}. A lock expired mid-work in {late} of {of_all}");
     if promise == Promise::Oversell && Frees::of(lock) == Frees::Ttl {
-        part.check("the holder keeps working after its lock expires", seen, late == all);
+        part.check("the first buyer keeps working after its lock expires", seen, late == all);
     } else if lock.row().expected == Expected::ExactAlways && work > ttl {
         let is_refused = holders().all(|entry| !entry.success || !entry.ttl_violated);
-        part.check("a stale holder sells nothing", seen, is_refused);
+        part.check("a buyer whose lock has expired cannot complete its purchase", seen, is_refused);
     }
     runs
 }

@@ -10,7 +10,7 @@ use super::{
     AGAIN, Harness, Recorded, RunContext, ScenarioError,
     harness::{
         self,
-        final_state::buyers_of,
+        final_state::{buyers_of, ending},
         holder_process,
         race::{
             self, RACES_MAX,
@@ -23,7 +23,7 @@ use locklab_locks::{
     fault::{Action, Fault},
     step::Step,
 };
-use locklab_report::{Part, Picture, Report, Run, RunEntry};
+use locklab_report::{Part, Picture, Report, Run, RunEntry, counted};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
@@ -81,7 +81,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             let name = lock.row().name;
             let DeadlockArgs { processes, ttl, .. } = *args;
             let title = format!("{processes} processes each lock two products {order}");
-            let mut part = Part::new(format!("{name}: {title} (TTL {ttl:?})"));
+            let mut part = Part::new(format!("{name}: {title}. The lock TTL is {ttl:?}"));
             let mut runs = Vec::new();
             if !harness.allows(lock, &mut part, "every process finishes or times out") {
                 return (part, runs);
@@ -141,10 +141,12 @@ async fn circle(
     let tally = together(all.iter().map(|recorded| recorded.tally));
     let sold = tally.sold;
     let told = entries.iter().filter(|entry| entry.success).count();
-    let seen = format!("confirmed purchases: {told}, units sold: {sold}");
+    let confirmed = counted(told as u64, "purchase was", "purchases were");
+    let units = counted(sold.max(0) as u64, "unit was", "units were");
+    let seen = format!("{confirmed} confirmed, and {units} sold");
     // Strategies without exclusion may oversell, which other scenarios show.
     if !matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer) {
-        let claim = "each confirmed purchase sold both products, and unconfirmed ones sold nothing";
+        let claim = "each purchase gets either both products or neither, as its response says";
         part.check(claim, seen, is_ok && sold == 2 * told as i64);
     }
     let audits: Vec<Value> = all.iter().map(Recorded::audit).collect();
@@ -196,13 +198,14 @@ fn missed(
     let is_outlived = entries.iter().any(|entry| entry.ttl_violated);
     match (args.mitigate, EndsWait::of(lock)) {
         (true, EndsWait::Lease) if !is_circle && (!all_sold || is_outlived) => {
-            Some("locks expired before the work finished. Raise --ttl".to_owned())
+            Some("Locks expired before the work finished. Raise --ttl".to_owned())
         }
         (false, EndsWait::Lease) if !is_circle => Some(format!(
-            "the processes never held one lock each at the same time. Raise --ttl, or {AGAIN}"
+            "No deadlock formed, because the processes never held their first locks at the same \
+             time. Raise --ttl, or {AGAIN}"
         )),
         (false, EndsWait::Database) if all_sold && undone(entries) == 0 => {
-            Some(format!("the transactions did not overlap; {AGAIN}"))
+            Some(format!("The transactions did not overlap; {AGAIN}"))
         }
         _ => None,
     }
@@ -253,26 +256,28 @@ fn judge(
     is_circle: bool,
 ) {
     let seen = entries.iter().map(|entry| {
-        let (outcome, name) = (<&str>::from(entry.outcome), entry.name());
-        format!("{name} {outcome} after {:.0} ms", entry.duration_ms)
+        format!("Buyer {} {} after {:.0} ms", entry.buyer, ending(entry.outcome), entry.duration_ms)
     });
-    let mut seen = seen.collect::<Vec<_>>().join("; ");
+    let mut seen = seen.collect::<Vec<_>>().join(". ");
     let ends = EndsWait::of(lock);
     let claim = match ends {
         _ if args.mitigate => "no deadlock: every process gets both products",
         EndsWait::Nothing => "every process gets both products without waiting for a lock",
-        EndsWait::Lease => "the processes deadlock until a lock expires or they time out",
+        EndsWait::Lease => {
+            "the processes stay deadlocked until a lock expires or a process times out"
+        }
         EndsWait::Database => "the database detects the deadlock, and rolls back one transaction",
     };
     let undecided = entries.iter().find(|entry| !entry.outcome.is_decided());
     let error = undecided.map(|entry| entry.error.clone().unwrap_or_default());
     if let Some(why) = error.or_else(|| missed(args, lock, entries, is_circle)) {
-        return part.unknown(claim, format!("{seen}; {why}"));
+        return part.unknown(claim, format!("{seen}. {why}"));
     }
     let all_sold = entries.iter().all(|entry| entry.success);
     let undone = undone(entries);
     if ends == EndsWait::Database {
-        seen += &format!("; rolled back: {undone}");
+        let purchases = counted(undone as u64, "purchase was", "purchases were");
+        seen += &format!(". {purchases} rolled back");
     }
     // No lease expires before this, since none was granted before the first process began. A
     // process that began later is blocked for less than a TTL.

@@ -61,8 +61,10 @@ async fn sell(
     let race = Race { scenario: "oversell", lock, units, buyers, processes, work, ttl, patience };
     let (name, who) = (lock.row().name, race::who(buyers, processes, ["buyer", "buyers"]));
     let stock = counted(units, "unit", "units");
-    let mut part =
-        Part::new(format!("{name}: {who}, {stock} in stock (work {work:?}, TTL {ttl:?})"));
+    let compete = if buyers == 1 { "competes" } else { "compete" };
+    let mut part = Part::new(format!(
+        "{name}: {who} {compete} for {stock}. The work takes {work:?}, and the lock TTL is {ttl:?}"
+    ));
     let promise = match args.expect {
         Expect::Exact => Promise::Exact,
         Expect::Oversell => Promise::Oversell,
@@ -141,7 +143,7 @@ fn side_by_side(runs: &[Run], strategies: usize) -> Part {
         let units = units.iter().map(i64::to_string);
         [run.strategy.to_owned()].into_iter().chain(units).collect()
     };
-    part.table("Ledger (units)", &columns, runs.iter().map(counted).collect());
+    part.table("Units sold and left", &columns, runs.iter().map(counted).collect());
     let groups = |sample: fn(&Run) -> Vec<f64>| {
         let mut groups: Vec<Group> = Vec::new();
         for run in runs {

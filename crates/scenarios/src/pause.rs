@@ -12,13 +12,14 @@ use tokio::time::Duration;
 use super::{
     AGAIN, Harness, Recorded, RunContext, ScenarioError,
     harness::{
+        final_state::ending,
         holder_process::{self, Holder},
         race::buyer_plan::Plan,
     },
 };
 use locklab_cli::{PauseArgs, each_once};
 use locklab_locks::step::Step;
-use locklab_report::{Part, Picture, Report, Run, RunEntry, timeline::Mark};
+use locklab_report::{Part, Picture, Report, Run, RunEntry, counted, timeline::Mark};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
@@ -36,8 +37,8 @@ const BASE: Duration = Duration::from_millis(20);
 const SLACK: Duration = Duration::from_secs(10);
 const RECORDS: u32 = 100;
 /// The names of the two buyers in the report.
-const PAUSED: &str = "paused holder";
-const OTHER: &str = "other buyer";
+const PAUSED: &str = "first buyer";
+const OTHER: &str = "second buyer";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum LateWrite {
@@ -66,8 +67,8 @@ impl LateWrite {
 
     fn claim(self) -> &'static str {
         match self {
-            Self::Lands => "the stale write is accepted, so the product is oversold",
-            Self::Refused => "the stale write is rejected (`fenced`), so there is no oversell",
+            Self::Lands => "the paused buyer's stale write is accepted, so the product is oversold",
+            Self::Refused => "the paused buyer's stale write is rejected, so there is no oversell",
             Self::Harmless => "only one of the two buyers gets the unit, so there is no oversell",
         }
     }
@@ -78,13 +79,16 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
     context
         .show_each(asked, &each_once(&args.lock), async |harness, lock, progress| {
             let name = lock.row().name;
-            let title = format!("{name}: the holder is paused before its write (TTL {ttl:?})");
+            let title = format!(
+                "{name}: the first buyer is paused just before it writes the stock. The lock TTL \
+                 is {ttl:?}"
+            );
             let (mut part, mut runs) = (Part::new(title), Vec::new());
             if !harness.allows(lock, &mut part, LateWrite::of(lock).claim()) {
                 return (part, runs);
             }
             for number in 1..=args.run.runs {
-                progress.say(format!("Pausing the `{name}` holder, run {number}"));
+                progress.say(format!("Pausing a buyer that uses `{name}`, run {number}"));
                 let run = stop(harness, ttl, lock, number, &mut part);
                 let Some(run) = harness.until_stopped(run).await else { break };
                 runs.extend(part.known(run));
@@ -140,7 +144,7 @@ async fn stopped(
             return Ok((product, stale, stopped_ns));
         }
     }
-    let why = format!("the holder may have written before it was paused; {AGAIN}");
+    let why = format!("the first buyer may have written before it was paused; {AGAIN}");
     Err(ScenarioError::NotMeasured(why))
 }
 
@@ -164,8 +168,8 @@ fn judge(
     recorded: &Recorded,
 ) {
     let fate = LateWrite::of(lock);
-    let (of_stale, of_other) = (<&str>::from(stale.outcome), <&str>::from(other.outcome));
-    let seen = format!("{PAUSED}: {of_stale}; {OTHER}: {of_other}; {}", recorded.numbers());
+    let (of_stale, of_other) = (ending(stale.outcome), ending(other.outcome));
+    let seen = format!("the {PAUSED} {of_stale}. The {OTHER} {of_other}. {}", recorded.numbers());
     let is_so = match fate {
         LateWrite::Lands => stale.success && other.success && recorded.tally.oversold() == 1,
         LateWrite::Refused => {
@@ -176,7 +180,9 @@ fn judge(
     part.check(fate.claim(), seen, is_so);
     if lock.row().has_lock() && fate != LateWrite::Harmless {
         let beliefs = recorded.verdict.overlaps.beliefs;
-        let claim = "the lock expires during the pause, so two buyers both think they hold it";
-        part.check(claim, format!("overlaps between holders: {beliefs}"), beliefs > 0);
+        let overlaps = counted(beliefs, "overlap", "overlaps");
+        let claim =
+            "the lock expires during the pause, so both buyers think that they hold the lock";
+        part.check(claim, format!("the audit found {overlaps} between lock holders"), beliefs > 0);
     }
 }

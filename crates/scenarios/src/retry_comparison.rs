@@ -135,9 +135,9 @@ fn show(part: &mut Part, args: &RetryArgs, runs: &[Run]) {
     let each = by_policy(args, runs);
     let columns =
         ["retry", "total ms", "sold", "retries", "p50 ms", "max ms", "stddev ms", "fairness"];
-    let title = "Retry policies. Total time and units sold are medians over runs. Retries are the \
-                 mean per client. p50 and max are lock wait times. Stddev and fairness (Jain's \
-                 index) describe the latency of all purchases";
+    let title = "Retry policies. Total time and units sold are medians over runs. The retries \
+        column is the mean per client. The p50 and max columns are lock wait times. Stddev and \
+        fairness (Jain's index) describe the latency of all purchases";
     part.table(title, &columns, each.iter().map(PolicyRuns::row).collect());
     for policy in &each {
         part.measure(format!("retry={}: total time", policy.name), "ms", policy.durations_ms());

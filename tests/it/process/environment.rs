@@ -205,8 +205,8 @@ fn an_error_names_the_variable() {
 #[ignore = "slow"]
 fn server_variables_do_not_apply_to_scenarios() {
     for (scenario, wanted) in [
-        (&["oversell"][..], "50 buyers, 1 unit in stock"),
-        (&["oversell", "--stock=3"], "50 buyers, 3 units in stock"),
+        (&["oversell"][..], "50 buyers compete for 1 unit."),
+        (&["oversell", "--stock=3"], "50 buyers compete for 3 units."),
         (&["retry"], "20 clients, 10 units in stock"),
     ] {
         // There is no such server, so the report only says what was to be done.

@@ -181,7 +181,7 @@ fn skeleton(printed: &str) -> String {
     }
     // One figure, or the least and the most.
     // And how often a race was lost is chance.
-    skeleton.replace("# to #", "#").replace(" (after # races)", "")
+    skeleton.replace("# to #", "#").replace(". Locklab ran the race # times for this result", "")
 }
 
 /// A word whose figures are all alike.

@@ -283,7 +283,7 @@ async fn dead_holder_blocks_until_its_lease_expires() {
     };
     // The same kill, in one run: what the ttl costs.
     for (lock, claimed) in [
-        ("safe", "only after the killed holder's lock expires"),
+        ("safe", "only after the killed buyer's lock expires"),
         ("atomic", "blocks no other buyer"),
     ] {
         let mut checks = list(part(lock), "checks").iter();
@@ -293,7 +293,7 @@ async fn dead_holder_blocks_until_its_lease_expires() {
     }
     let lanes = |lock: &str| list(&part(lock)["pictures"][0], "lanes");
     let names: Vec<&str> = lanes("safe").iter().map(|it| it["name"].as_str().unwrap()).collect();
-    assert_eq!(names, ["killed holder", "next buyer"]);
+    assert_eq!(names, ["first buyer", "next buyer"]);
     // The picture shows that the dead one held a lock of the database until it was killed.
     let lanes = lanes("postgres-advisory");
     let dead = lanes.iter().find(|lane| list(lane, "marks").iter().any(|it| it["letter"] == "K"));

@@ -24,9 +24,9 @@ pub const RECOMMENDED: &str = "recommended";
 /// The floating-point error tolerated in a percentage, in units of the last displayed digit.
 const NOISE: f64 = 1e-6;
 /// A risk that the samples cannot show.
-const CAVEAT: &str = "This excludes pauses longer than any sample (garbage collection, SIGSTOP, \
-                      network stalls). A TTL makes violations rare; only fencing makes them \
-                      harmless";
+const CAVEAT: &str = "This estimate ignores pauses longer than any sample, such as garbage \
+    collection, SIGSTOP or network stalls. A long TTL makes expiries rare, but only fencing makes \
+    them harmless";
 
 /// Imported work is capped at this length in TTL tests, which does not affect shorter TTLs.
 pub const WORK_CUT: Duration = Duration::from_secs(1);
@@ -76,7 +76,11 @@ pub fn undisturbed(part: &mut Part, purchases: &[TimedPurchase], planned: usize)
     let is_good = |it: &&TimedPurchase| it.outcome == Outcome::Sold && !it.violated;
     let good = purchases.iter().filter(is_good).count();
     let claim = "with a very long TTL, every purchase succeeds and no lock expires";
-    part.check(claim, format!("{good} of {planned}"), good == planned);
+    part.check(
+        claim,
+        format!("{good} of {planned} purchases succeeded with a valid lock"),
+        good == planned,
+    );
 }
 
 /// Adds the quantiles of the hold times to a part.
@@ -141,8 +145,8 @@ pub fn risks(known: &Samples) -> (Part, String, Option<Duration>) {
         "95% CI",
         "violations per million",
     ];
-    let title = "Probability that the lock expires mid-work (Clopper-Pearson intervals; with 0 of \
-                 n samples over the TTL, the one-sided bound is about 3/n)";
+    let title = "Probability that the lock expires mid-work, with Clopper-Pearson intervals. If \
+        none of n samples exceeds the TTL, the one-sided bound is about 3/n";
     part.table(title, &columns, listed.iter().map(Listed::row).collect());
     part.pictures.push(Picture::Lines(lines(known)));
     let claim = format!("at most {} of purchases exceed the recommended TTL", percent(known.risk));
@@ -151,8 +155,8 @@ pub fn risks(known: &Samples) -> (Part, String, Option<Duration>) {
     if let Some(Listed { multiple, ttl, longer: Share { k, n }, bounds: (_, high) }) = chosen {
         let most = at_most(*high);
         let seen = format!(
-            "{ttl:?} ({multiple} × p99): {k} of {n} samples exceeded it, so the risk is at most \
-             {most}"
+            "the recommended TTL is {ttl:?} ({multiple} × p99). {k} of {n} samples exceeded it, so \
+             the risk is at most {most}"
         );
         part.check(claim, format!("{seen}. {CAVEAT}"), true);
         let answer = format!(
@@ -219,7 +223,7 @@ pub fn tried(known: &Samples, candidates: &[Candidate], part: &mut Part) {
     let wrong = purchases.filter(|(ttl, purchase)| is_wrong(known, *ttl, purchase)).count();
     let claim = "a TTL violation is recorded if and only if the purchase exceeds its TTL";
     if all > 0 {
-        part.check(claim, format!("misreported: {wrong} of {all}"), wrong == 0);
+        part.check(claim, format!("{wrong} of {all} purchases were misreported"), wrong == 0);
     } else {
         part.unknown(claim, "no TTL was tested, because the hold times are too long");
     }
@@ -251,8 +255,8 @@ fn compare(known: &Samples, (which, ttl, tried): &Candidate, part: &mut Part) ->
     part.check(
         format!("a TTL of {ttl:?} ({which}) is violated as often as predicted"),
         format!(
-            "predicted {predicted} ({range} with backend latency); observed {seen} ({}); {} \
-             oversold",
+            "the predicted rate was {predicted}, or {range} with backend latency. {seen} purchases \
+             ({}) exceeded the TTL. Units oversold: {}",
             percent(recorded.ratio()),
             tried.oversold
         ),
@@ -273,7 +277,10 @@ fn control(known: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
         }
         Some((_, ttl, Some(tried))) => {
             let violated = tried.violated();
-            let seen = format!("{ttl:?}: {violated} of {}", tried.purchases.len());
+            let seen = format!(
+                "{violated} of {} purchases exceeded a TTL of {ttl:?}",
+                tried.purchases.len()
+            );
             return part.check(claim, seen, violated > 0);
         }
         _ => format!("not tested: the TTL is not below {WORK_CUT:?}, the cap on simulated work"),

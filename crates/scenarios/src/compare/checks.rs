@@ -35,11 +35,15 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
         count => format!("audit failed in {count} of {} runs", samples.len()),
     };
     let mut seen = format!(
-        "with retry={retries}: {sold} sold, {oversold} oversold, lost updates: {lost}, {found}"
+        "with retry={retries}, the clients bought {sold} units ({oversold} oversold, {lost} lost \
+         updates). The {found}"
     );
     let gaps: Vec<&String> = samples.iter().flat_map(|it| it.gaps.first()).collect();
     if let Some(first) = gaps.first() {
-        seen += &format!("; runs with incomplete evidence: {} (first: {first})", gaps.len());
+        seen += &format!(
+            ". The evidence is incomplete in {} of the runs. In the first of them, {first}",
+            gaps.len()
+        );
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
     // `None` if clients contend under any of the retry policies.
@@ -48,8 +52,8 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
         _ if sold == 0 => part.unknown(claim, "a run that sells nothing proves nothing"),
         _ if apart.is_some() && is_clean => part.unknown(claim, apart.unwrap_or_default()),
         Promise::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
-            let why = "locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.unknown(claim, format!("{seen}; {why}"));
+            let why = "Locks expired although the work is shorter than the TTL. Raise --ttl";
+            part.unknown(claim, format!("{seen}. {why}"));
         }
         Promise::Exact | Promise::ExactWithinTtl => part.check(claim, seen, is_clean),
         Promise::Oversell => {

@@ -65,8 +65,9 @@ fn overview(part: &mut Part, mut best: Vec<Of<'_>>) {
 
 pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[Sample]) -> Part {
     let mut part = Part::new(
-        "Comparison (medians over runs; – means not measured). retry=fifo queues the clients of \
-         each process before they request the lock, so even a broken lock admits one at a time",
+        "Comparison (medians over runs; – means not measured). With retry=fifo, the clients of \
+         each process take turns before they request the lock. Even a broken lock then admits one \
+         client at a time",
     );
     overview(&mut part, best(locks, samples));
     let cells: Vec<Of<'_>> = locks
@@ -256,9 +257,9 @@ type Column = (&'static str, Sum, fn(&Sample) -> f64);
 
 const TABLES: [(&str, &[Column]); 4] = [
     (
-        "Throughput, and latency excluding work (min to max over runs). p50 and p99 omit clients \
-         that gave up: see attempts per sale. With fewer than 100 sales in a run, p99 is the \
-         maximum",
+        "Throughput, and latency excluding work (min to max over runs). p50 and p99 omit the \
+         clients that gave up, which are counted in attempts per sale. With fewer than 100 sales \
+         in a run, p99 is the maximum",
         &[
             ("sold/s", Sum::Spread, |it| it.sold_per_s),
             ("p50 ms", Sum::Median, |it| sample::median(&it.waits_ms)),

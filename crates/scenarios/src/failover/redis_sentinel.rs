@@ -169,9 +169,10 @@ pub async fn fenced(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
     let [seen, control] =
         compare(context, part, cases, "Killing the Redis primary of a `fenced` lock").await?;
     let [one, other] = seen.receipts.each_ref().map(|it| it.line().fencing_token);
-    let claim = "one grant is lost, so two buyers get the same fencing token and oversell";
+    let claim = "the failover loses one lock acquisition, so two buyers get the same fencing token \
+        and oversell";
     seen.check(part, claim, seen.is_sold_twice() && one.is_some() && one == other);
-    let claim = "control: the grant was replicated, so the second buyer cannot acquire the lock";
+    let claim = "control: the lock was replicated, so the second buyer cannot acquire the lock";
     control.check(part, claim, control.is_kept_out());
     behind(context, part).await
 }
@@ -201,13 +202,13 @@ async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioEr
         && ended(&after, [Outcome::Fenced, Outcome::Fenced, Outcome::Sold])
         && recorded.is_exact(units);
     let claim = format!(
-        "{FORGOTTEN} grants are lost, so the store rejects valid holders until the counter catches \
-         up"
+        "the failover rolls the token counter back by {FORGOTTEN}. The store rejects valid lock \
+         holders until the counter catches up"
     );
     let told: Vec<String> = after.iter().map(tell).collect();
     part.check(
         claim,
-        format!("after the failover: {}; {}", told.join(", "), recorded.numbers()),
+        format!("the outcomes after the failover were {}. {}", told.join(", "), recorded.numbers()),
         is_met,
     );
     recorded.show(part, json!({ "lock": lock.row().name, "grants_forgotten": FORGOTTEN }));
@@ -218,8 +219,8 @@ async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioEr
 pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the Redis primary after a sale");
     let (seen, heard) = try_join!(sell(context, &[0, 1]), sell(context, &[]))?;
-    let claim = "the sale was not replicated, so the same unit is confirmed to two buyers, and the \
-                 audit only warns that sales may be missing";
+    let claim = "the sale was not replicated, so the same unit is confirmed to two buyers. The \
+        audit only warns that sales may be missing";
     let is_met = seen.is_sold_once([Outcome::Sold; 2]) && !seen.recorded.verdict.gaps.is_empty();
     seen.check(part, claim, is_met);
     if is_met {

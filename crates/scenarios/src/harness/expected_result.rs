@@ -47,8 +47,10 @@ impl Promise {
 
     pub fn claim(self) -> &'static str {
         match self {
-            Self::Exact | Self::ExactWithinTtl => "no oversell, and every sale is accounted for",
-            Self::Oversell => "the product is oversold, and the audit detects it",
+            Self::Exact | Self::ExactWithinTtl => {
+                "nothing is oversold, and every sale is accounted for"
+            }
+            Self::Oversell => "the product is oversold, and the audit detects the oversell",
         }
     }
 }
@@ -90,24 +92,32 @@ fn tell(runs: &[Run]) -> String {
             (least, most) => format!("{least} to {most}"),
         }
     };
-    let count = if runs.len() == 1 { String::new() } else { format!("{} runs: ", runs.len()) };
+    let count = match runs.len() {
+        1 => String::new(),
+        all => format!("in each of {all} runs, "),
+    };
     let (sold, initial) = (range(|run| run.sold), range(|run| run.initial_stock));
+    let units = if sold == "1" { "unit was" } else { "units were" };
+    let oversold = match runs.iter().any(|run| run.oversold) {
+        true => format!("The product was oversold by {}", range(|run| run.units_oversold)),
+        false => "Nothing was oversold".to_owned(),
+    };
     // An oversell implies lost updates, so they are not reported separately.
     let lost = match runs.iter().any(|run| !run.oversold && run.lost_updates > 0) {
-        true => format!("lost updates: {}, ", range(|run| run.lost_updates)),
+        true => format!(". The number of lost updates was {}", range(|run| run.lost_updates)),
         false => String::new(),
     };
-    let oversold = range(|run| run.units_oversold);
     let found = match runs.iter().filter(|run| run.audit["ok"] != true).count() {
-        0 => "audit passed".to_owned(),
-        bad if bad == runs.len() => "audit failed".to_owned(),
-        bad => format!("audit failed in {bad}"),
+        0 => "The audit passed".to_owned(),
+        bad if bad == runs.len() => "The audit failed".to_owned(),
+        bad => format!("The audit failed in {bad} of the runs"),
     };
     let races = match runs.iter().map(|run| run.races).max() {
-        Some(races) if races > 1 => format!(" (after {races} races)"),
+        Some(races) if races > 1 => format!(". Locklab ran the race {races} times for this result"),
         _ => String::new(),
     };
-    format!("{count}{sold} sold, stock {initial}, {oversold} oversold, {lost}{found}{races}")
+    let sales = format!("{count}{sold} {units} sold from a stock of {initial}");
+    format!("{sales}. {oversold}{lost}. {found}{races}")
 }
 
 pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
@@ -119,18 +129,18 @@ pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
     let apart = race.keeps_apart();
     match promise {
         _ if apart.is_some() && all_are_exact => {
-            part.unknown(claim, format!("{seen}; {}", apart.unwrap_or_default()));
+            part.unknown(claim, format!("{seen}. {}", apart.unwrap_or_default()));
         }
         Promise::Exact | Promise::ExactWithinTtl if all_are_exact => {
             if runs.iter().any(|run| run.sold == 0) {
-                part.unknown(claim, format!("{seen}; a run that sells nothing proves nothing"));
+                part.unknown(claim, format!("{seen}. A run without a sale does not test the lock"));
             } else {
                 part.check(claim, seen, true);
             }
         }
         Promise::ExactWithinTtl if runs.iter().all(|run| is_exact(run) || is_outlived(run)) => {
-            let why = "locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.unknown(claim, format!("{seen}; {why}"));
+            let why = "Locks expired although the work is shorter than the TTL. Raise --ttl";
+            part.unknown(claim, format!("{seen}. {why}"));
         }
         // The user may have asked for more than the lock promises.
         Promise::Exact if Promise::listed(race) == Promise::Oversell => {
@@ -142,7 +152,7 @@ pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
         Promise::Oversell if race.has_enough() => {
             part.unknown(
                 claim,
-                "the stock covers every buyer, so it cannot oversell. Lower --stock",
+                "there is a unit for every buyer, so an oversell is impossible. Lower --stock",
             );
         }
         Promise::Oversell => part.check(claim, seen, any_is_caught),
@@ -156,7 +166,10 @@ pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
 /// Adds an inconclusive check if any purchases ended in an error.
 pub fn note_undecided(part: &mut Part, count: usize, first: Option<&str>) {
     if count > 0 {
-        let seen = format!("{count} ended in an error. First error: {}", first.unwrap_or_default());
+        let seen = format!(
+            "{count} of the purchases ended in an error. The first error was: {}",
+            first.unwrap_or_default()
+        );
         part.unknown("every purchase completes", seen);
     }
 }
@@ -273,10 +286,13 @@ mod tests {
 
     #[test]
     fn several_runs_are_reported_as_ranges() {
-        assert_eq!(tell(&[run(1, true)]), "1 sold, stock 1, 0 oversold, audit passed");
-        let told = tell(&[run(1, true), run(3, false), run(0, true)]);
-        assert_eq!(told, "3 runs: 0 to 3 sold, stock 1, 0 to 2 oversold, audit failed in 1");
-        let late = Run { races: 3, ..run(2, false) };
-        assert_eq!(tell(&[late]), "2 sold, stock 1, 1 oversold, audit failed (after 3 races)");
+        let once = "1 unit was sold from a stock of 1. Nothing was oversold. The audit passed";
+        assert_eq!(tell(&[run(1, true)]), once);
+        let several = "in each of 3 runs, 0 to 3 units were sold from a stock of 1. The product \
+            was oversold by 0 to 2. The audit failed in 1 of the runs";
+        assert_eq!(tell(&[run(1, true), run(3, false), run(0, true)]), several);
+        let late = "2 units were sold from a stock of 1. The product was oversold by 1. The audit \
+            failed. Locklab ran the race 3 times for this result";
+        assert_eq!(tell(&[Run { races: 3, ..run(2, false) }]), late);
     }
 }

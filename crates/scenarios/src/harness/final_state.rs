@@ -127,6 +127,20 @@ impl Recorded {
     }
 }
 
+/// How a purchase ended, as the rest of a sentence that begins with its buyer.
+pub fn ending(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Sold => "completed its purchase",
+        Outcome::SoldOut => "found the product sold out",
+        Outcome::Busy => "was blocked",
+        Outcome::Fenced => "had its write rejected",
+        Outcome::Lost => "lost its lock",
+        Outcome::Conflict => "hit a write conflict",
+        Outcome::Unavailable => "could not reach a backend",
+        Outcome::Error => "got an error",
+    }
+}
+
 /// Maps each order to its buyer's name.
 pub fn buyers_of(entries: &[RunEntry]) -> impl Fn(&str) -> Option<String> + '_ {
     |id| {

@@ -182,7 +182,10 @@ pub fn write_runs(report: &mut Report, path: impl Fn(&Run, String) -> PathBuf) {
     let lost: Vec<String> = report.runs.0.iter().filter_map(|run| write(run).err()).collect();
     if let Some(first) = lost.first() {
         let mut part = Part::new("Output files (--output)");
-        let why = format!("{} could not be written. First error: {first}", lost.len());
+        let why = format!(
+            "{} of the files could not be written. The first error was: {first}",
+            lost.len()
+        );
         part.unknown("every run is written to its file", why);
         report.parts.push(part);
     }

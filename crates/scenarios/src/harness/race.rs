@@ -56,9 +56,10 @@ impl Race {
     /// `None` if they can.
     pub fn keeps_apart(&self) -> Option<&'static str> {
         if self.buyers < 2 {
-            return Some("a single client has no contention. Raise --concurrency");
+            return Some("A single client has no contention. Raise --concurrency");
         }
-        let why = "retry=fifo serializes all clients. Use another --retry, or more --processes";
+        let why = "With retry=fifo, the clients take turns, so the lock is not tested. Use another \
+            --retry, or more --processes";
         self.is_in_line().then_some(why)
     }
 

@@ -103,7 +103,10 @@ impl Meeting {
         let numbers = self.recorded.numbers();
         part.check(
             claim,
-            format!("first buyer: {first}; second buyer: {second}; {numbers}"),
+            format!(
+                "the first buyer's outcome was {first}. The second buyer's outcome was {second}. \
+                 {numbers}"
+            ),
             is_met,
         );
         self.recorded.show(part, &self.conditions);

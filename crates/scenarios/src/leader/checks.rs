@@ -47,7 +47,7 @@ pub fn judge(
     let claim = "the backend never grants leadership to two processes at once";
     check(part, claim, format!("overlaps: {grants}"), (grants == 0, grants > 0), *dropped);
     let (all, missed) = (stops.len(), count(Late::Missed));
-    let claim = "a paused leader still assumes it leads after a new one is elected";
+    let claim = "a paused leader still acts as the leader after a new leader is elected";
     let seen = format!("pauses: {all}, overlaps with a stale leader: {beliefs}");
     let believe = beliefs >= all as u64;
     check(part, claim, seen, (believe, believe), *dropped);
@@ -56,7 +56,7 @@ pub fn judge(
         part.unknown("leaders are paused mid-task", why);
     } else if strategy.row().has_fencing_token() {
         let fenced = count(Late::Fenced);
-        let seen = format!("{fenced} of {all} rejected as `fenced`");
+        let seen = format!("{fenced} of {all} stale writes were rejected as `fenced`");
         part.check("a stale leader's write is rejected", seen, fenced == all);
         let (epochs, are_in_order) = epochs(&traces);
         let claim = "each epoch has one leader, and epochs increase";
@@ -69,7 +69,7 @@ pub fn judge(
         check(part, claim, seen, (verdict.ok, !verdict.ok), *dropped);
     } else {
         let accepted = count(Late::Accepted);
-        let seen = format!("{accepted} of {all} accepted");
+        let seen = format!("{accepted} of {all} stale writes were accepted");
         part.check("a stale leader's write is accepted", seen, accepted == all);
         let twice = verdict.overlaps.effects;
         let seen = format!("duplicate tasks: {twice} of {}", tally.sold);

@@ -79,7 +79,10 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
             "sold" => !is_fenced(lock) && recorded.tally.oversold() == 1,
             _ => false,
         };
-        let seen = format!("paused buyer: {late}; other buyer: {other}; {numbers}");
+        let seen = format!(
+            "the paused buyer's outcome was {late}. The other buyer's outcome was {other}. \
+             {numbers}"
+        );
         part.check(claim(lock), seen, is_as_expected && sale.outcome == Outcome::Sold);
         if lock == StrategyId::Redlock {
             part.pictures.extend(recorded.timeline(|_| None).map(Picture::Timeline));
