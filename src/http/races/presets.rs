@@ -50,25 +50,25 @@ impl Lesson {
                 title: "The lock expires mid-work",
                 summary: "The work outlasts the TTL, and a second buyer gets the lock.",
                 story: "A lock expires after its TTL (time to live), so that a crashed process \
-                        cannot block others forever. But it also expires if the work takes longer \
-                        than that.",
+                    cannot block others forever. But the lock also expires if the work outlasts \
+                    the TTL.",
                 command: &["crash", "--ttl-edge"],
                 locks: &["safe", "fenced"],
                 usual: &[("ttl", "500ms"), ("work", "800ms")],
             },
             Self::Pause => &About {
                 title: "A process pauses",
-                summary: "A holder resumes after its lock has expired, and writes anyway.",
-                story: "The lock holder freezes after it reads the stock and before it writes, as \
-                    it would in a long garbage collection. Meanwhile, another buyer asks for the \
-                    last unit. Then the holder resumes, finishes its work, and writes.",
+                summary: "A paused process resumes after its lock has expired, and writes anyway.",
+                story: "The first buyer takes the lock and reads the stock. Then it freezes, as in \
+                    a long garbage collection. Meanwhile, a second buyer asks for the last unit. \
+                    Finally, the first buyer resumes and writes.",
                 command: &["pause"],
                 locks: &["watchdog", "fenced"],
                 usual: &[("ttl", "500ms")],
             },
             Self::Crash => &About {
                 title: "A process crashes",
-                summary: "The holder is killed. How long does the next buyer wait?",
+                summary: "The lock holder is killed. How long does the next buyer wait?",
                 story: "The lock holder is killed just before its write, so it never releases the \
                         lock. How long does the next buyer wait?",
                 command: &["crash"],
@@ -87,9 +87,8 @@ impl Lesson {
             Self::Deadlock => &About {
                 title: "Deadlock",
                 summary: "Two buyers each hold the lock that the other needs.",
-                story: "Two buyers both want items A and B. One starts with A, and the other with \
-                        B. Each buyer locks its first item, then waits for the item that the \
-                        other has locked.",
+                story: "Two buyers both want items A and B. One buyer locks A first, and the other \
+                    buyer locks B first. Each buyer then waits for the lock that it is missing.",
                 command: &["deadlock"],
                 locks: &["safe", "atomic"],
                 usual: &[("ttl", "1s")],

@@ -26,12 +26,12 @@ const FULL: f64 = 0.8;
 
 /// The alerts that this page evaluates, and their conditions.
 const CHECKS: [(&str, &str); 8] = [
-    ("Oversold", "a strategy that guarantees correctness oversells"),
-    ("LostUpdates", "a strategy that guarantees correctness overwrites a sale"),
-    ("TtlViolations", "a lease expires mid-work"),
-    ("HoldNearTtl", "hold times approach the TTL"),
+    ("Oversold", "a strategy that should be correct oversells"),
+    ("LostUpdates", "a strategy that should be correct overwrites a sale"),
+    ("TtlViolations", "a lock expires before the work finishes"),
+    ("HoldNearTtl", "locks are held for most of their TTL"),
     ("HighContention", "the lock is nearly always held"),
-    ("LockWaitHigh", "the p99 wait is too long"),
+    ("LockWaitHigh", "the p99 wait for a lock exceeds 1 s"),
     ("BackendDown", "a backend is unavailable"),
     ("BackendAlmostFull", "a backend is low on space"),
 ];
@@ -51,7 +51,7 @@ pub async fn problems(State(app): State<Arc<App>>) -> Page {
     };
     let list = app.live.open(View::Problems, draw).await;
     let main = html! {
-        p.lead { "Active alerts from the last five minutes, each with its fix." }
+        p.lead { "This page lists active alerts from the last five minutes, each with its fix." }
         div data-stream="/events?page=problems" { (list) }
     };
     Page { is_pending: true, ..Page::new("/problems", "Problems", main) }
@@ -124,7 +124,7 @@ pub fn list(problems: &[Alarm]) -> Markup {
                     @let (class, word) = firing.map_or(("right", "OK"), |it| label(it.severity));
                     a.panel href=(runbook(alert)) {
                         strong { (alert) } " " span.pill.(class) { (word) } " "
-                        small { "Fires if " (detects) }
+                        small { "This alert fires if " (detects) "." }
                     }
                 }
             }
@@ -177,7 +177,7 @@ fn servers(backends: &Backends) -> Vec<Alarm> {
     let full = full(backends).into_iter().map(|what| Alarm {
         alert: "BackendAlmostFull",
         what,
-        remedy: "Purchases fail once it is full. Add space, or delete old data.",
+        remedy: "Purchases fail once the backend is full. Add space, or delete old data.",
         severity: Severity::Warning,
     });
     missing.chain(full).collect()

@@ -33,7 +33,7 @@ document.addEventListener('click', async event => {
   const isCopied = await copy(commands.trimEnd() || code.textContent);
   if (!isCopied) getSelection().selectAllChildren(code);
   const status = document.getElementById('stream-end');
-  status.textContent = isCopied ? 'Copied' : 'Copying failed. The code is selected.';
+  status.textContent = isCopied ? 'Copied' : 'Copying failed. Copy the selected code by hand.';
   button.classList.toggle('copied', isCopied);
   setTimeout(() => {
     button.classList.remove('copied');

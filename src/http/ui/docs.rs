@@ -59,9 +59,10 @@ macro_rules! topics {
 
 topics! {
     "Choose a lock" {
-        "choosing.md": "Which lock to use, if any.",
+        "choosing.md": "Decide whether you need a lock, and which lock to use.",
         "strategies.md": "The protocol, guarantee and failure modes of each strategy.",
-        "charging.md": "Reserve, charge, and return the unit on failure.",
+        "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
+            fails.",
         "run-once.md": "Run a job once, with an outbox and an idempotency key.",
         "benchmarks.md": "Throughput, latency and recovery time.",
     }
@@ -74,8 +75,8 @@ topics! {
         "check.md": "Inject faults into your own Redis lock code, in any language.",
         "load-tests.md": "k6 scripts for Locklab and for your own endpoint."
             = include_str!("../../../load-tests/README.md"),
-        "experiments.md": "A command to reproduce each failure.",
-        "simulation.md": "Seeded fault injection that replays exactly.",
+        "experiments.md": "Reproduce each failure with one command.",
+        "simulation.md": "Inject random faults, and replay any run from its seed.",
     }
     "Operate" {
         "running.md": "Flags, multiple processes, containers, Kubernetes and limits.",
@@ -176,7 +177,7 @@ fn index() -> Markup {
         h1 { "Documentation" }
         p.lead {
             "New to distributed locks? Start with "
-            a href="/docs/how-locks-fail.md" { "How locks fail" } ". Need one now? Read "
+            a href="/docs/how-locks-fail.md" { "How locks fail" } ". Need a lock now? Read "
             a href="/docs/choosing.md" { "Choosing a lock" } "."
         }
         @for (topic, pages) in TOPICS {

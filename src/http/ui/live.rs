@@ -52,8 +52,8 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
     let whole = app.live.open(View::Live, draw).await;
     let main = html! {
         p.lead {
-            "Up to five minutes of metrics from " (process_table::whose(&app.fleet))
-            ", updated every second."
+            "This page shows up to five minutes of metrics from " (process_table::whose(&app.fleet))
+            ". It updates every second."
         }
         div.live data-stream="/events?page=live" {
             // The stylesheet hides this panel once there is traffic.
@@ -82,9 +82,9 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
 const PICTURES: [(&str, &str, &str); 5] = [
     ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
     ("live-oversold", "Units oversold", "Running total, including expected oversells"),
-    ("live-contention", "Contention", "Attempts that found the lock held"),
+    ("live-contention", "Contention", "Share of attempts that found the lock taken"),
     ("live-wait", "Lock wait", "Estimated p99"),
-    ("live-age", "TTL used at release", "Estimated p99. Leases expire at the dashed line"),
+    ("live-age", "TTL used at release", "Estimated p99. A lock expires at the dashed line"),
 ];
 
 /// The changing parts of the page, between their static headings.
@@ -101,7 +101,8 @@ fn whole(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
             }
             figure.panel.events {
                 figcaption {
-                    "Events " small { "Marked " (MARK) " in charts. A reset sets the stock" }
+                    "Events "
+                    small { (MARK) " marks an event in the charts. A reset restocks a product" }
                 }
                 div tabindex="0" role="group" aria-label="Events" { (happened(past)) }
             }
@@ -272,9 +273,9 @@ fn happened(past: &Past) -> Markup {
     html! {
         div #live-happened {
             @if past.happened.is_empty() && is_up {
-                p.seen { "No resets, injected faults or outages." }
+                p.seen { "There were no resets, injected faults or outages." }
             } @else if past.happened.is_empty() {
-                p.seen { "No resets or injected faults. A backend is still down." }
+                p.seen { "There were no resets or injected faults. A backend is still down." }
             } @else {
                 ol.happened {
                     @for Happened { at, what } in past.happened.iter().rev() {
@@ -322,7 +323,7 @@ fn strategies(past: &Past) -> Markup {
     html! {
         div #live-strategies {
             @if totals.is_empty() {
-                p.seen.idle { "No purchases in the last five minutes." }
+                p.seen.idle { "There were no purchases in the last five minutes." }
             } @else {
                 div.data {
                     table.stacked {
@@ -332,8 +333,8 @@ fn strategies(past: &Past) -> Markup {
                 }
                 p.note {
                     "Wait time is how long a request takes to get the lock. Hold time is how long \
-                     it keeps the lock. Means are exact. Each p99 is an estimate, rounded up to \
-                     the limit of its histogram bucket."
+                     the request keeps the lock. Means are exact. Each p99 is an estimate, rounded \
+                     up to the limit of its histogram bucket."
                 }
             }
         }
@@ -425,7 +426,7 @@ mod tests {
             past.add(start + Duration::from_secs(second), reading, BTreeMap::new());
             happened(&past).into_string()
         };
-        assert!(told(0, true).contains("No resets, injected faults or outages."));
+        assert!(told(0, true).contains("There were no resets, injected faults or outages."));
         assert!(told(1, false).contains("redis went down"));
         assert!(told(400, false).contains("A backend is still down."));
     }

@@ -61,9 +61,9 @@ pub fn one(
                 h2 { "Revoke the lease" }
                 p {
                     "Order " (order_id.get(..8).unwrap_or_default()) "… holds a " code { (lock) }
-                    " lease, and is not notified if you revoke it. If it is still running, the \
-                     next request gets the lock as well, which can oversell. The revocation is \
-                     recorded in the product's history."
+                    " lease. If you revoke the lease, the order is not notified and may keep \
+                     running. The next request then gets the lock too, which can cause an \
+                     oversell. The revocation is recorded in the product's history."
                 }
                 input type="hidden" name="product" value=(product);
                 input type="hidden" name="order_id" value=(order_id);
@@ -105,7 +105,7 @@ pub fn table(locks: &LockSnapshot) -> Markup {
                 }
             }
             @if *products > 0 {
-                p.note { (counted(*products as u64, "product", "products")) " checked." }
+                p.note { (counted(*products as u64, "product was", "products were")) " checked." }
             }
         }
     }
@@ -158,7 +158,7 @@ fn who(kind: HolderKind) -> &'static str {
         HolderKind::Order => "An order in this process",
         HolderKind::Consumer => "The queue consumer in this process",
         HolderKind::Claim => "This process, acquiring or releasing",
-        HolderKind::LeftBehind => "Orphaned: this process did not release it",
+        HolderKind::LeftBehind => "Orphaned: this process failed to release the lock",
         HolderKind::Foreign => "Another instance or program",
     }
 }

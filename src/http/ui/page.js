@@ -39,7 +39,7 @@ const swap = html => {
 
 /** How long a stream may be silent, in ms. A server that is there is heard every five seconds. */
 const SILENT_MS = 15000;
-const AWAY = 'The server is not responding. Showing the last known state while reconnecting.';
+const AWAY = 'The server is not responding. This page shows old data until it reconnects.';
 
 /** Receives the stream that an element names, until the event `end`. */
 roles['[data-stream]'] = element => {
@@ -136,7 +136,7 @@ roles['[data-most]'] = choices => {
     const chosen = choices.querySelectorAll(':checked').length;
     every('input:not(:checked)', choices, it => { it.disabled = chosen >= choices.dataset.most; });
     // `required` would want this very one. The browser shows the words instead of sending the form.
-    choices.querySelector('input')?.setCustomValidity(chosen ? '' : 'Choose at least one.');
+    choices.querySelector('input')?.setCustomValidity(chosen ? '' : 'Choose at least one strategy.');
   };
   choices.addEventListener('change', limit);
   limit();
@@ -203,8 +203,8 @@ const play = (root, logs) => {
     const ms = Number((part * lasts / 1e6).toPrecision(3));
     const time = ms < 1000 ? `${ms} ms` : `${ms / 1000} s`;
     told.textContent = part < 1
-      ? `${time}: ${lastBefore(part * lasts)?.what ?? 'waiting for the first event'}`
-      : `It took ${time}. The replay takes ${PLAYS_MS / 1000} s.`;
+      ? `${time}: ${lastBefore(part * lasts)?.what ?? 'Nothing has happened yet.'}`
+      : `The recording lasts ${time}. The replay takes ${PLAYS_MS / 1000} s.`;
     slider.setAttribute('aria-valuetext', told.textContent);
   };
 

@@ -97,13 +97,13 @@ async fn list(app: &App) -> Page {
     }
     let main = html! {
         p.lead {
-            "Recently requested products and their audit results. Open a product to see its lock \
-             timeline."
+            "This page lists recently requested products and their audit results. Open a product \
+             to see its lock timeline."
         }
         @if rows.is_empty() {
             div.empty {
                 strong { "No products yet" }
-                p { "A product appears here after its first purchase or reset." }
+                p { "A product appears here after you first buy it or reset its stock." }
                 a.button.main href="/" { "Run a race" }
             }
         } @else {
@@ -199,7 +199,7 @@ fn folded_row(prefix: &str, products: &[RecentProduct]) -> Markup {
         tr.folded {
             td colspan=(HEADS.len() + 1) {
                 details {
-                    summary { (products.len()) " more named " (prefix) "-*, not audited here" }
+                    summary { (products.len()) " more named " (prefix) "-* (open one to audit it)" }
                     @for RecentProduct { product, strategy, .. } in products {
                         a href={ "/products" (query_of(product, *strategy)) } { (product) } " "
                     }
@@ -289,9 +289,9 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
             (reports::timeline(&picture, ACROSS))
             p.note { (which) }
         } @else if evidence.recorded > 0 && evidence.history.is_empty() {
-            p.note { "No timeline: history is kept only for the most recently sold products." }
+            p.note { "There is no timeline. Only the most recently sold products keep a history." }
         } @else {
-            p.note { "No timeline: no recorded purchase held a lock." }
+            p.note { "There is no timeline, because no recorded purchase held a lock." }
         }
         h2 { "Evidence" }
         p {
@@ -300,16 +300,16 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
                 (true, true, false) => {
                     (every) " is accounted for, and the recorded leases do not overlap."
                 }
-                (true, false, _) => { (every) " is accounted for, but the audit found:" }
-                (false, ..) => "These findings show the failure, or its cause:",
+                (true, false, _) => { (every) " is accounted for, with these findings:" }
+                (false, ..) => "The audit failed with these findings:",
             }
         }
         @if !verdict.evidence.is_empty() {
-            ul.findings { @for line in &verdict.evidence { li { (line) } } }
+            ul.findings { @for line in &verdict.evidence { li { (line) "." } } }
         }
         @if !verdict.gaps.is_empty() {
             h2 { "Gaps in the evidence" }
-            ul.findings { @for line in &verdict.gaps { li { (line) } } }
+            ul.findings { @for line in &verdict.gaps { li { (line) "." } } }
         }
         p.links {
             a.button href={ "/audit" (query) } { "Audit as JSON" }
@@ -351,16 +351,18 @@ fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
     };
     let count = end - start;
     let words = match place {
-        _ if count == all => "Showing all lock holders.".to_owned(),
-        _ if count == of_clock => format!("Showing {count} of {all} lock holders."),
-        Some(_) => format!("Showing {count} of {all} lock holders, around the first oversell."),
-        None => format!("Showing the last {count} of {all} lock holders."),
+        _ if count == all => "The timeline shows all lock holders.".to_owned(),
+        _ if count == of_clock => format!("The timeline shows {count} of {all} lock holders."),
+        Some(_) => format!(
+            "The timeline shows the {count} of {all} lock holders closest to the first oversell."
+        ),
+        None => format!("The timeline shows the last {count} of {all} lock holders."),
     };
     let words = match all - of_clock {
         0 => words,
         others => {
             let others = counted(others as u64, "holder was", "holders were");
-            format!("{words} {others} timed by other clocks, which cannot be compared.")
+            format!("{words} {others} timed by other clocks, so their times cannot be compared.")
         }
     };
     (history.iter().filter(is_shown).cloned().collect(), words)
@@ -404,7 +406,8 @@ mod tests {
         let (shown, words) = holders(&Tally { initial: 1, stock: 1, sold: 0 }, &history);
         let orders: Vec<&str> = shown.iter().map(|it| it.order_id.as_str()).collect();
         assert_eq!(orders, ["3"]);
-        let expected = "Showing 1 of 3 lock holders. 2 holders were timed by other clocks";
+        let expected =
+            "The timeline shows 1 of 3 lock holders. 2 holders were timed by other clocks";
         assert!(words.starts_with(expected), "{words}");
     }
 

@@ -132,10 +132,11 @@ fn reproduction(race: &Race, has_report: bool) -> Markup {
             summary { "Command line" @if has_report { " and report" } }
             (ui::code_block("sh", &format!("locklab {}", race.command.join(" "))))
             p.seen {
-                "With the same seed, buyers arrive in the same order and with the same delays."
+                "If you reuse the seed, the buyers arrive in the same order and with the same \
+                 delays."
                 @if has_report {
                     " The last " (KEPT_MAX) " races are kept until the server stops. To keep this \
-                     one, download its report as " (report("html", "HTML")) " or "
+                        race, download its report as " (report("html", "HTML")) " or "
                     (report("json", "JSON")) "."
                 }
             }

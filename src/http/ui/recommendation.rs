@@ -141,7 +141,7 @@ fn card(app: &App, decision: &Decision) -> Markup {
                 (race(app, advice.strategy))
             }
             details.others {
-                summary { "The same on the command line" }
+                summary { "Get this advice on the command line" }
                 (code_block("sh", &decision.command()))
             }
         }
@@ -157,7 +157,8 @@ fn cost(measured: &Measured) -> Markup {
             div { dt { "Latency, p50" } dd { (measured.alone_ms) small { " ms" } } }
         }
         small.seen {
-            "Latency is for a single client. Application work is not included. Measured "
+            "Latency is for a single client. These figures exclude your application's own work. \
+             Measured "
             (measured.place) ". "
             a href="/docs/benchmarks.md" { "Benchmarks" }
         }
@@ -178,7 +179,7 @@ fn race(app: &App, strategy: Option<StrategyId>) -> Markup {
             },
             None => a.button href={ "/?lock=none&lock=" (row.name) } { "Race it against no lock" },
             Some(reason) => details.others {
-                summary { "Enable this strategy to race it" }
+                summary { "How to enable this strategy for a race" }
                 p { (flags(&reason)) }
             },
         }
@@ -195,9 +196,9 @@ fn workers(advice: &Advice) -> Markup {
             h2 { (title) }
             p {
                 a href="/docs/check.md" { "Check your own lock" } " with " code { "locklab check" }
-                ", or copy one of the examples below. Each example passes the tests for six \
-                 common locking mistakes. Its two HTTP calls read and write the stock. Replace \
-                 them with your own work."
+                ", or copy one of the examples below. Each example passes the tests for six common \
+                 locking mistakes. It makes two HTTP calls, to read and to write the stock. \
+                 Replace those calls with your own work."
             }
             @for (language, source) in EXAMPLES {
                 details.others {

@@ -25,7 +25,7 @@ const SHORTLIST: [Pick; 5] = [
     Pick {
         id: StrategyId::PostgresAtomic,
         title: "Atomic update",
-        use_if: "One statement can check and update the stock. No lock is needed.",
+        use_if: "One statement can check and update the stock. You then need no lock.",
         risk: "A failover can lose a confirmed sale, as with any strategy.",
         also: &[StrategyId::MysqlAtomic, StrategyId::Atomic],
     },
@@ -39,22 +39,22 @@ const SHORTLIST: [Pick; 5] = [
     Pick {
         id: StrategyId::Safe,
         title: "Redis lock",
-        use_if: "Occasionally running the work twice is harmless, and it ends within the TTL.",
-        risk: "Slow work or a pause lets a second holder in.",
+        use_if: "The work ends within the TTL, and an occasional duplicate run is harmless.",
+        risk: "After slow work or a pause, two processes can hold the lock.",
         also: &[],
     },
     Pick {
         id: StrategyId::Watchdog,
         title: "Lock with renewal",
-        use_if: "Occasionally running the work twice is harmless, and it can outlast the TTL.",
-        risk: "A process pause still lets a second holder in.",
+        use_if: "The work can outlast the TTL, and an occasional duplicate run is harmless.",
+        risk: "After a long pause, two processes can still hold the lock.",
         also: &[],
     },
     Pick {
         id: StrategyId::Fenced,
         title: "Fencing tokens",
         use_if: "Running the work twice is harmful, and your store can reject stale writes.",
-        risk: "A Redis failover can reset the token counter.",
+        risk: "A Redis failover can roll back the counter that issues the tokens.",
         also: &[StrategyId::Etcd, StrategyId::Zookeeper],
     },
 ];
@@ -75,14 +75,15 @@ pub fn page(backends: &Backends, wants_token: bool) -> Page {
         p.lead {
             "A strategy is a way to prevent overselling. Each request names its strategy, as in "
             code { "/purchase?lock=fenced" }
-            ". Most people need one of the five below. Use the first that fits, or "
+            ". Most people need one of the five strategies below. Use the first one that fits, or "
             a href="/which" { "answer a few questions" } "."
         }
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
         @if let Some(measured) = docs::measured(StrategyId::Safe.row().name) {
             p.note {
-                "Throughput is purchases per second, on one hot key or uncontended. Latency is for \
-                 a single client. Neither includes application work. "
+                "Throughput is in purchases per second. With a hot key, all clients buy the same \
+                 product. Uncontended means that each client buys its own product. Latency is for \
+                 a single client. These figures exclude your application's own work. "
                 a href="/docs/benchmarks.md" { "Benchmarks" } " from " (measured.place) "."
             }
         }

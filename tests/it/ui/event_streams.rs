@@ -50,7 +50,7 @@ impl Viewer {
 async fn charts_show_the_last_minutes() {
     let (redis, server) = Redis::with_server(&BRIEF).await;
     let mut viewer = Viewer::new(&server, "live").await;
-    viewer.until("No purchases in the last five minutes").await;
+    viewer.until("no purchases in the last five minutes").await;
     server.reset("p", 1).await;
     viewer.until("Product reset").await;
     server.race(20, "product=p&lock=none&delay=1s").await;

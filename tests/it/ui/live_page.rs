@@ -70,7 +70,7 @@ async fn live_page_shows_sales_and_outages() {
     let (redis, server) = Redis::with_server(&BRIEF).await;
     let browser = Browser::start().await;
     browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
-    says(&browser, "No purchases in the last five minutes", true).await;
+    says(&browser, "no purchases in the last five minutes", true).await;
     let offers_help = "return document.querySelector('.no-traffic').checkVisibility()";
     assert_eq!(browser.eval(offers_help).await, true);
     server.reset("p", 9).await;
@@ -102,7 +102,7 @@ async fn live_page_shows_sales_and_outages() {
 async fn paused_server_is_shown_as_stale() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
-    says(&browser, "No purchases in the last five minutes", true).await;
+    says(&browser, "no purchases in the last five minutes", true).await;
     // Screen readers say what is new in an element that was there before.
     let is_there = "return document.getElementById('stream-state').checkVisibility()";
     assert_eq!(browser.eval(is_there).await, true);
@@ -140,7 +140,7 @@ async fn race_status_is_announced_once() {
 async fn running_load_test_is_shown() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
-    says(&browser, "No purchases in the last five minutes", true).await;
+    says(&browser, "no purchases in the last five minutes", true).await;
     let load = ["LOCK=atomic", "RATE=100", "DURATION=10m", "PRODUCTS=1"];
     let _k6 = Running::start(&server.url, "high-load-test.js", &load);
     says(&browser, "atomic", true).await;

@@ -60,7 +60,7 @@ async fn race_page_shows_an_oversell() {
     let moments = browser.eval(moments).await;
     assert!(moments.as_str().unwrap().contains(", while "), "others come in: {moments}");
     // It plays by itself, and counts what is sold.
-    until("it has played", async || told().await.starts_with("It took ")).await;
+    until("it has played", async || told().await.starts_with("The recording lasts ")).await;
     let counted = "return [...document.querySelectorAll('.count')].map(it => it.textContent)";
     let counted = browser.eval(counted).await;
     assert!(counted[0].as_str().unwrap().ends_with(" sold of 3"), "{counted}");
@@ -94,7 +94,7 @@ async fn race_page_shows_an_oversell() {
         verdicts[0]
     );
     slider.send_keys(Key::End).await.unwrap();
-    assert!(told().await.starts_with("It took "), "{}", told().await);
+    assert!(told().await.starts_with("The recording lasts "), "{}", told().await);
 
     page.find(By::Css(".race-actions .main")).await.unwrap().click().await.unwrap();
     until("the next lesson has started", async || {
@@ -138,7 +138,8 @@ async fn first_page_shows_a_real_race_without_side_effects() {
     };
     let before = state().await;
     let page = first_page(&server).await;
-    for text in [">Oversold by ", ">No oversell<", "Recorded by this server on ", ">Choose a lock<"]
+    for text in
+        [">Oversold by ", ">No oversell<", "This server recorded the race on ", ">Choose a lock<"]
     {
         assert!(page.contains(text), "{text}: {page}");
     }
@@ -174,7 +175,7 @@ async fn every_lesson_fits_one_screen() {
     for (lesson, why) in [
         ("no-lock", "read the same stock before any"),
         ("long-work", "expired while its holder was still working"),
-        ("pause", "The pause stopped the renewals"),
+        ("pause", "could not renew its lock"),
         ("crash", "never released its lock"),
         ("two-servers", "Each process has its own mutex"),
         ("deadlock", "held one lock and waited for another"),

@@ -104,17 +104,17 @@ fn slow(id: StrategyId, counts: &Counts) -> Vec<Alarm> {
     let contention = counts.contended / counts.attempts;
     if counts.attempts > ATTEMPTS && contention > CONTENTION {
         let found = format!("{:.0}% contention", contention * 100.0);
-        let remedy = "Most attempts find the lock held. Wait instead of polling (`retry=notify`), \
-                      or use `atomic`, which needs no lock.";
+        let remedy = "Most attempts find the lock already taken. Use `retry=notify` to wait \
+            instead of polling, or use `atomic`, which needs no lock.";
         add("HighContention", found, remedy);
     }
     if let Some(wait) = above(&counts.wait, WAIT) {
         let remedy = "Shorten the critical section, or reduce concurrency.";
-        add("LockWaitHigh", format!("a p99 wait of about {wait:.1} s"), remedy);
+        add("LockWaitHigh", format!("a p99 lock wait of about {wait:.1} s"), remedy);
     }
     if let Some(age) = above(&counts.age, AGE) {
         let found = format!("a p99 hold time of about {:.0}% of the TTL", age * 100.0);
-        add("HoldNearTtl", found, "Raise the TTL before leases start to expire.");
+        add("HoldNearTtl", found, "Raise the TTL before locks start to expire.");
     }
     alarms
 }

@@ -112,7 +112,7 @@ impl Form<'_> {
                 }
             }
         };
-        self.field("retry", "Retry policy", &input, "used when the lock is held")
+        self.field("retry", "Retry policy", &input, "used while the lock is taken")
     }
 
     fn strategies(&self) -> Markup {
@@ -135,7 +135,8 @@ impl Form<'_> {
                 }
                 @if let Some(first) = unavailable.first() {
                     a.seen href={ "/strategies#" (first.name) } {
-                        (counted(unavailable.len() as u64, "more needs", "more need"))
+                        @let count = unavailable.len() as u64;
+                        (counted(count, "more strategy needs", "more strategies need"))
                         " other backends"
                     }
                 }

@@ -29,8 +29,8 @@ pub async fn page(app: &App) -> Page {
         div.hero {
             h1 { (TITLE) }
             p.lead {
-                "Locklab is a test bed for distributed locks: it sells limited stock under real \
-                 Redis, etcd, ZooKeeper and SQL locks, and shows when they oversell."
+                "Locklab is a test bed for distributed locks. It sells limited stock using real \
+                 Redis, etcd, ZooKeeper and SQL locks, and shows when a lock fails."
             }
             div.ways {
                 (start.button(Lesson::NoLock, "main", "See how locks fail"))
@@ -55,7 +55,7 @@ fn example(state: &State) -> Markup {
                 Some(Ok(Recorded { cards, redis })) => {
                     p.caption {
                         strong { (Lesson::NoLock.about().story) }
-                        " Recorded by this server"
+                        " This server recorded the race"
                         @if let Some(redis) = redis { " on " (redis) }
                         "."
                     }
