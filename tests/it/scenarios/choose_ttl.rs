@@ -203,10 +203,10 @@ async fn hold_times_are_read_from_a_history() {
 #[test]
 fn bad_input_is_rejected_with_its_line_number() {
     for (flags, input, told) in [
-        (&["--holds", "-"][..], "12ms\nsoon\n", "line 2: \"soon\": expected a duration"),
-        (&["--holds", "-"], "", "it has none"),
-        (&["--holds", "-"], "a,b\n1,2\n", "1 \"a\", 2 \"b\"; select one with --column"),
-        (&["--holds", "-", "--column", "c"], "a,b\n1,2\n", "no column is \"c\""),
+        (&["--holds", "-"][..], "12ms\nsoon\n", "line 2 (\"soon\"): expected a positive duration"),
+        (&["--holds", "-"], "", "contains no hold times"),
+        (&["--holds", "-"], "a,b\n1,2\n", "1 \"a\", 2 \"b\". Select a column with --column"),
+        (&["--holds", "-", "--column", "c"], "a,b\n1,2\n", "has no column \"c\""),
         (&["--holds", "-", "--unit", "days"], "1\n", "[possible values: ns, us, ms, s, min]"),
         (&["--column", "a"], "", "--holds <FILE>"),
         (&["--unit", "s", "--samples", "500"], "", "cannot be used with"),

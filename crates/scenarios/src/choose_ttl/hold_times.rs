@@ -28,7 +28,9 @@ pub fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioErro
     } else {
         File::open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes))
     };
-    read.map_err(|error| wrong(format!("{error}; specify a file, or - for standard input")))?;
+    read.map_err(|error| {
+        wrong(format!("{error}. Specify a readable file, or pass `-` to read standard input"))
+    })?;
     input::parse(&bytes, options).map_err(wrong)
 }
 

@@ -65,8 +65,9 @@ impl Skipped {
 pub fn parse(bytes: &[u8], options: Options<'_>) -> Result<HoldTimes, String> {
     let too_large = || {
         format!(
-            "expected at most {LINES_MAX} lines and {} MiB; keep the heading and a random sample \
-             of the rows, or filter k6 output with grep -E 'metric_name|http_req_duration'",
+            "the file is too large. Locklab reads at most {LINES_MAX} lines and {} MiB. Keep \
+             only the heading and a random sample of the rows. To shrink k6 output, filter it \
+             with `grep -E 'metric_name|http_req_duration'`",
             BYTES_MAX >> 20
         )
     };
@@ -78,7 +79,10 @@ pub fn parse(bytes: &[u8], options: Options<'_>) -> Result<HoldTimes, String> {
         return Err(too_large());
     }
     if let Some(index) = text.lines().position(|line| line.len() > LINE_BYTES_MAX) {
-        return Err(format!("line {}: longer than 1 MiB; write one row per line", index + 1));
+        return Err(format!(
+            "line {} is longer than 1 MiB. Put each row on its own line",
+            index + 1
+        ));
     }
     let read = if json::is_json(&text) { json::read } else { table::read };
     read(&text, options.column)?.into_hold_times(options.unit)
@@ -93,5 +97,5 @@ fn quote(text: &str) -> String {
 }
 
 fn cell_error(line: usize, cell: &str, problem: &str) -> String {
-    format!("line {line}: {}: {problem}", quote(cell))
+    format!("line {line} ({}): {problem}", quote(cell))
 }

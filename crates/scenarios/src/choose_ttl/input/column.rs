@@ -13,7 +13,7 @@ use super::{
 
 /// The metric that k6 records for every request.
 const K6_DEFAULT: &str = "http_req_duration";
-const EXPECTED: &str = "expected a duration above 0 and at most a day, such as 250us, 12.5ms or 2s";
+const EXPECTED: &str = "expected a positive duration of at most a day, such as 250us, 12.5ms or 2s";
 
 pub(super) struct Cell {
     pub line: usize,
@@ -60,7 +60,7 @@ impl Column {
             return Ok(());
         }
         if let Some((cell, _)) = self.cells.iter().zip(metrics).find(|(_, name)| name.is_empty()) {
-            let problem = "the name of this value's metric is missing; add it, or delete the line";
+            let problem = "this value has no metric name. Add the metric name, or delete the line";
             return Err(cell_error(cell.line, &cell.text, problem));
         }
         let candidates: Vec<_> =
@@ -97,7 +97,7 @@ impl Column {
                 Value::Millis(ms) => ms,
             };
             if !(0.0..=MILLIS_MAX).contains(&ms) {
-                let problem = format!("{EXPECTED}; check --column and --unit");
+                let problem = format!("{EXPECTED}. Check that --column and --unit match the file");
                 return Err(cell_error(cell.line, &cell.text, &problem));
             } else if ms == 0.0 {
                 // k6 reports 0 for a failed connection, and Locklab for a lock that was not held.
@@ -108,11 +108,12 @@ impl Column {
         }
         let (Some((last, others)), Some(cell)) = (millis.split_last(), self.cells.last()) else {
             let skipped = self.skipped.describe();
-            return Err(format!("expected hold times, but it has none; rows skipped: {skipped}"));
+            return Err(format!("the file contains no hold times. Rows skipped: {skipped}"));
         };
         if others.len() >= 3 && (others.iter().sum::<f64>() - last).abs() <= last * 1e-6 {
-            let problem = "this is the sum of the rows above; delete the line, or move it up if it \
-                           is a hold time";
+            let problem = "this value equals the sum of the rows above it. If the value is a \
+                           total, delete the line. If the value is a real hold time, move the \
+                           line higher up in the file";
             return Err(cell_error(cell.line, &cell.text, problem));
         }
         let unit = match bare {
@@ -132,14 +133,18 @@ impl Column {
             let unit = Unit::parse(flag).ok_or_else(|| format!("unknown unit {}", quote(flag)))?;
             return Ok((unit, "from --unit"));
         }
-        let fix = "specify it with --unit ns, us, ms, s or min";
+        let fix = "Set --unit to ns, us, ms, s or min";
         match (heading::unit(&self.heading), &self.unit_note) {
             (UnitHint::Clear(unit), _) => Ok((unit, "from the heading")),
-            (UnitHint::Unclear, _) => {
-                Err(format!("the unit of {} is unclear; {fix}", quote(&self.heading)))
-            }
+            (UnitHint::Unclear, _) => Err(format!(
+                "the time unit in the heading {} is unclear. {fix}",
+                quote(&self.heading)
+            )),
             (UnitHint::Absent, Some(note)) => {
-                Err(cell_error(note.line, &note.text, &format!("this may name the unit; {fix}")))
+                let problem = format!(
+                    "this line mentions a time unit that may not apply to the hold times. {fix}"
+                );
+                Err(cell_error(note.line, &note.text, &problem))
             }
             (UnitHint::Absent, None) => Ok((MILLIS, "default; --unit overrides it")),
         }
@@ -153,7 +158,10 @@ impl Column {
         let comma = cells().find(|(_, it)| it.with_comma.is_some() && it.with_point.is_none());
         if let (Some((point, _)), Some((comma, _))) = (point, comma) {
             let (line, text) = (point.line, quote(&point.text));
-            let problem = format!("line {line} has {text}; use one decimal mark in all rows");
+            let problem = format!(
+                "this number has a decimal comma, but {text} on line {line} has a decimal \
+                 point. Use the same decimal mark in all rows"
+            );
             return Err(cell_error(comma.line, &comma.text, &problem));
         }
         // In a column of `850` and `1.234`, the point probably separates thousands.
@@ -171,8 +179,9 @@ impl Column {
                 (DecimalMark::Unknown, true) if !has_integers => Ok(with_point),
                 (DecimalMark::Comma, false) if !has_integers => Ok(with_comma),
                 _ => Err(error(
-                    "this may be a decimal mark or a thousands separator; remove the separators, \
-                     or add a fourth decimal to this number",
+                    "the point or comma in this number could be a decimal mark or a thousands \
+                     separator. Remove all thousands separators from the file. If the number is \
+                     a decimal, write it with four decimal places",
                 )),
             }
         };

@@ -5,10 +5,16 @@
 pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = match bytes {
         [b'P', b'K', 3, 4, ..] | [0xD0, 0xCF, 0x11, 0xE0, ..] => {
-            return Err("this is a workbook or an archive; save the sheet as CSV".to_owned());
+            return Err(
+                "the file is a spreadsheet workbook or a ZIP archive. Save the sheet as CSV"
+                    .to_owned(),
+            );
         }
         [0x1F, 0x8B, ..] => {
-            return Err("this is a gzip file; pipe it through zcat to --holds -".to_owned());
+            return Err(
+                "the file is compressed with gzip. Run `zcat FILE | locklab choose-ttl --holds -`"
+                    .to_owned(),
+            );
         }
         [0xFF, 0xFE, ..] | [1..=0xFF, 0, ..] => utf16(bytes, u16::from_le_bytes),
         [0xFE, 0xFF, ..] | [0, 1..=0xFF, ..] => utf16(bytes, u16::from_be_bytes),
@@ -18,7 +24,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
         }),
     };
     let text = text.filter(|text| !text.contains('\0'));
-    let text = text.ok_or("this is not a text file in UTF-8 or UTF-16; save it as UTF-8")?;
+    let text = text.ok_or("the file is not UTF-8 or UTF-16 text. Save the file as UTF-8")?;
     // Concatenated files have a byte order mark each, and DOS tools append Ctrl-Z.
     let text = text.trim_end_matches('\x1a').replace('\u{feff}', "");
     let text = text.replace("\r\r\n", "\n").replace("\r\n", "\n");

@@ -171,9 +171,11 @@ pub(super) fn select(
     let all = || list(&filter(&|_| true));
     let problem = match (&found[..], wanted) {
         ([index], _) => return Ok(*index),
-        ([], Some(wanted)) => format!("no {noun} is {}; the file has {}", quote(wanted), all()),
-        ([], None) => format!("no {noun} looks like hold times; the file has {}", all()),
-        (several, _) => format!("several {noun}s could be the hold times: {}", list(several)),
+        ([], Some(wanted)) => {
+            format!("the file has no {noun} {}. The {noun}s are: {}", quote(wanted), all())
+        }
+        ([], None) => format!("no {noun} seems to contain hold times. The {noun}s are: {}", all()),
+        (several, _) => format!("several {noun}s could contain the hold times: {}", list(several)),
     };
-    Err(format!("{problem}; select one with --column NAME or --column NUMBER"))
+    Err(format!("{problem}. Select a {noun} with --column NAME or --column NUMBER"))
 }

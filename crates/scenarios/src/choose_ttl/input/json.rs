@@ -32,12 +32,12 @@ fn objects(text: &str) -> impl Iterator<Item = Result<(usize, Object), String>> 
     lines.map(|(number, line)| {
         serde_json::from_str(line).map(|object| (number, object)).map_err(|_| {
             let fix = match line.trim_start() {
-                line if line.starts_with("{:") => "download the history without format=edn",
-                line if line.starts_with('[') => "convert an array with jq -c '.[]'",
-                "{" => "convert the file with jq -c .",
-                _ => "repair or delete the line",
+                line if line.starts_with("{:") => "Download /history again without format=edn",
+                line if line.starts_with('[') => "Convert the JSON array with `jq -c '.[]'`",
+                "{" => "Convert the file with `jq -c .`",
+                _ => "Repair or delete the line",
             };
-            cell_error(number, line, &format!("expected one JSON object per line; {fix}"))
+            cell_error(number, line, &format!("expected one JSON object per line. {fix}"))
         })
     })
 }
@@ -50,7 +50,7 @@ pub(super) fn read(text: &str, wanted: Option<&str>) -> Result<Column, String> {
         k6(text, wanted, &mut column)?;
     } else if has(["order_id", "type", "at_ns"]) {
         if wanted.is_some() {
-            return Err("a history has no column to select; omit --column".to_owned());
+            return Err("--column does not apply to a file from /history. Omit --column".to_owned());
         }
         history(text, &mut column)?;
     } else {
@@ -78,7 +78,13 @@ fn k6(text: &str, wanted: Option<&str>, column: &mut Column) -> Result<(), Strin
                 let value = object.get("data").and_then(|data| data.get("value"));
                 column.cells.push(Cell { line, text: text_of(value) });
             }
-            other => return Err(cell_error(line, other, "expected k6's type Point or Metric")),
+            other => {
+                return Err(cell_error(
+                    line,
+                    other,
+                    "the `type` field of k6 output must be Point or Metric",
+                ));
+            }
         }
     }
     column.keep_metric(&metrics, wanted)
@@ -101,7 +107,8 @@ fn history(text: &str, column: &mut Column) -> Result<(), String> {
             }
         };
         let at_ns = member("at_ns");
-        let invalid = |_| cell_error(line, &at_ns, "expected at_ns in whole nanoseconds");
+        let invalid =
+            |_| cell_error(line, &at_ns, "the `at_ns` field must be a whole number of nanoseconds");
         let at_ns: u64 = at_ns.parse().map_err(invalid)?;
         let holder = ["order_id", "server", "clock"].map(member);
         if events.insert((holder, at_ns, is_release), line).is_some() {
@@ -138,7 +145,7 @@ fn members(text: &str, wanted: Option<&str>, column: &mut Column) -> Result<(), 
     };
     let candidates = numeric.iter().map(|(name, it)| Candidate { name, rank: rank(name, *it) });
     let candidates: Vec<_> = candidates.collect();
-    let name = candidates[heading::select(&candidates, wanted, "member")?].name;
+    let name = candidates[heading::select(&candidates, wanted, "JSON field")?].name;
     for object in objects(text) {
         let (line, object) = object?;
         column.cells.push(Cell { line, text: text_of(object.get(name)) });

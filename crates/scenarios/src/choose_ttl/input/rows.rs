@@ -76,7 +76,11 @@ pub(super) fn rows(text: &str, delimiter: u8) -> impl Iterator<Item = Result<Row
         // The reader accepts a stray quote, and joins the rows that follow it into one cell.
         let is_quoted = |cell: &str| raw.contains(&format!("\"{}\"", cell.replace('"', "\"\"")));
         if record.iter().find(|cell| cell.contains('\n')).is_some_and(|cell| !is_quoted(cell)) {
-            return Some(Err(cell_error(line, raw, "a quote is not closed; close or remove it")));
+            return Some(Err(cell_error(
+                line,
+                raw,
+                "a quotation mark is not closed. Close or remove the quotation mark",
+            )));
         }
         Some(Ok(Row { line, raw: raw.trim_end(), record }))
     };
@@ -128,8 +132,8 @@ pub(super) fn detect_delimiter(text: &str, has_column_flag: bool) -> Result<u8, 
         Some(row) if delimiter == NO_DELIMITER && data.all(is_spaced) => Err(cell_error(
             row.line,
             row.raw,
-            "a space may separate columns or thousands; use commas between columns, and no spaces \
-             within numbers",
+            "a space in this line could be a column separator or a thousands separator. Separate \
+             columns with commas, and remove spaces from numbers",
         )),
         _ => Ok(delimiter),
     }
@@ -171,8 +175,8 @@ fn is_list(lines: &[&Row<'_>], has_column_flag: bool) -> Result<bool, String> {
     let has_two_marks = |(_, rest): &(&str, &str)| rest.contains([',', '.']);
     let is_tabular = is_ascending || pairs.iter().all(is_status) || pairs.iter().all(has_two_marks);
     if pairs.len() == data.len() && is_tabular {
-        let problem = "this may be one number or several columns; add a heading such as hold_ms, \
-                       or select a column with --column NUMBER";
+        let problem = "this line could be one number or several columns. Add a heading such as \
+                       hold_ms, or select a column with --column NUMBER";
         return Err(cell_error(data[0].line, data[0].raw, problem));
     }
     Ok(true)

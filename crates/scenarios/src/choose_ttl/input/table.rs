@@ -33,8 +33,9 @@ pub(super) fn read(text: &str, wanted: Option<&str>) -> Result<Column, String> {
     let (metric, index) = match metric.zip(value) {
         Some((metric, value)) => (Some(metric), value),
         None if wanted.is_none() && layout.position("metric_value").is_some() => {
-            return Err("metric_value may mix several metrics without the column metric_name; \
-                        keep that column, or confirm with --column metric_value"
+            return Err("the file has no metric_name column, so its metric_value column may mix \
+                        several metrics. Export the file again with the metric_name column. If \
+                        all values are hold times, pass `--column metric_value` instead"
                 .to_owned());
         }
         None => (None, layout.select(wanted)?),
@@ -172,7 +173,8 @@ impl<'a> Layout<'a> {
         let counts_from = |first| numbers.clone().eq((first..).map(Some).take(self.body.len()));
         let is_guess = wanted.is_none() && candidates[index].rank == Rank::Unknown;
         if is_guess && candidates.len() > 1 && self.body.len() > 1 && (0..2).any(counts_from) {
-            let problem = "the only numbers look like row numbers; select a column with --column";
+            let problem = "the only numeric column seems to contain row numbers. Select the \
+                           column of hold times with --column";
             return Err(cell_error(self.body[0].line, self.body[0].raw, problem));
         }
         Ok(index)
@@ -217,8 +219,8 @@ impl<'a> Layout<'a> {
             && !name.rsplit(',').next().is_some_and(is_unit)
             && !name.contains('{')
         {
-            let problem = "several columns are in one cell; save the file with one delimiter, and \
-                           without quotes around whole rows";
+            let problem = "several columns are in one cell. Save the file with the same \
+                           delimiter between all columns. Do not put quotes around whole rows";
             return Err(cell_error(heading.line, heading.raw, problem));
         }
         Ok(Column {
@@ -287,8 +289,8 @@ impl<'a> Layout<'a> {
             && row.raw.bytes().any(|byte| DELIMITERS.contains(&byte));
         if is_long || has_other_delimiter {
             let problem = format!(
-                "expected {named} cells, found {}; use one delimiter in all rows, and quote cells \
-                 that contain it",
+                "expected {named} cells, found {}. Use the same delimiter in all rows. Put \
+                 quotes around any cell that contains the delimiter",
                 row.len()
             );
             return Err(cell_error(row.line, row.raw, &problem));

@@ -92,49 +92,64 @@ fn short_files_are_read() {
 #[test]
 fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
     for (text, cause) in [
-        ("12ms\n\nsoon\n", "line 3: \"soon\": expected a duration above 0"),
-        ("12x\n13\n", "line 1: \"12x\""),
-        ("1\n-1ms\n", "line 2: \"-1ms\""),
+        ("12ms\n\nsoon\n", "line 3 (\"soon\"): expected a positive duration"),
+        ("12x\n13\n", "line 1 (\"12x\")"),
+        ("1\n-1ms\n", "line 2 (\"-1ms\")"),
         ("1.2.3\n", "line 1"),
         ("12ms 15ms\n", "line 1"),
         ("90000s\n", "at most a day"),
         ("1e999\n", "at most a day"),
         ("1\n#DIV/0!\n", "line 2"),
-        ("id,hold\n1,12\n2,soon\n", "line 3: \"soon\""),
-        ("wait,hold\n7,00:00:01\n9,00:00:02\n", "line 2: \"00:00:01\""),
+        ("id,hold\n1,12\n2,soon\n", "line 3 (\"soon\")"),
+        ("wait,hold\n7,00:00:01\n9,00:00:02\n", "line 2 (\"00:00:01\")"),
         ("n,x\n1,00:00:01\n2,00:00:02\n", "row numbers"),
-        ("wait,hold\n7,\n9,\n", "it has none; rows skipped: 2 (no value: 2)"),
-        ("a,b\n1,2\n3,4\n", "line 1: several columns could be the hold times: 1 \"a\", 2 \"b\""),
+        ("wait,hold\n7,\n9,\n", "no hold times. Rows skipped: 2 (no value: 2)"),
+        (
+            "a,b\n1,2\n3,4\n",
+            "line 1: several columns could contain the hold times: 1 \"a\", 2 \"b\"",
+        ),
         ("elapsed,latency\n1,2\n", "several columns"),
         ("hold,hold\n1,2\n", "several columns"),
-        ("id,status\n1,200\n", "no column looks like hold times"),
-        ("1,12\n2,30\n3,25\n", "line 1: \"1,12\": this may be one number or several columns"),
+        ("id,status\n1,200\n", "no column seems to contain hold times"),
+        (
+            "1,12\n2,30\n3,25\n",
+            "line 1 (\"1,12\"): this line could be one number or several columns",
+        ),
         ("12,200\n0,200\n", "one number or several columns"),
         ("12,200,512\n9,200,512\n", "one number or several columns"),
-        ("id hold\n1 120\n2 130\n", "line 2: \"1 120\": a space may separate"),
-        ("850\n1,234\n", "line 2: \"1,234\": this may be a decimal mark or a thousands"),
-        ("850\n1.234\n", "line 2: \"1.234\": this may be a decimal mark"),
-        ("id;hold\n1;1.234\n", "line 2: \"1.234\": this may be a decimal mark"),
-        ("hold\n1.5\n2,5\n", "line 3: \"2,5\": line 2 has \"1.5\""),
-        ("id,hold\n1,12\n2,1,234\n3,9\n", "line 3: \"2,1,234\": expected 2 cells, found 3"),
-        ("id,hold\n1,12\n2;13\n3,9\n", "line 3: \"2;13\": expected 2 cells, found 1"),
-        ("id,hold;\n1,12;\n2,30;\n", "line 1: \"id,hold;\": several columns are in one cell"),
-        ("hold,note\n1,\"a\n2,b\n3,\"c\n", "line 2: \"1,\\\"a\\n2,b\\n3,\\\"c\\n\": a quote"),
-        ("10\n25\n30\n65\n", "line 4: \"65\": this is the sum of the rows above"),
-        ("hold_min\n1\n", "the unit of \"hold_min\" is unclear; specify it with --unit"),
+        ("id hold\n1 120\n2 130\n", "line 2 (\"1 120\"): a space in this line could be"),
+        ("850\n1,234\n", "line 2 (\"1,234\"): the point or comma in this number could be"),
+        ("850\n1.234\n", "line 2 (\"1.234\"): the point or comma in this number"),
+        ("id;hold\n1;1.234\n", "line 2 (\"1.234\"): the point or comma in this number"),
+        (
+            "hold\n1.5\n2,5\n",
+            "line 3 (\"2,5\"): this number has a decimal comma, but \"1.5\" on line 2",
+        ),
+        ("id,hold\n1,12\n2,1,234\n3,9\n", "line 3 (\"2,1,234\"): expected 2 cells, found 3"),
+        ("id,hold\n1,12\n2;13\n3,9\n", "line 3 (\"2;13\"): expected 2 cells, found 1"),
+        ("id,hold;\n1,12;\n2,30;\n", "line 1 (\"id,hold;\"): several columns are in one cell"),
+        (
+            "hold,note\n1,\"a\n2,b\n3,\"c\n",
+            "line 2 (\"1,\\\"a\\n2,b\\n3,\\\"c\\n\"): a quotation mark",
+        ),
+        ("10\n25\n30\n65\n", "line 4 (\"65\"): this value equals the sum of the rows above"),
+        ("hold_min\n1\n", "the time unit in the heading \"hold_min\" is unclear. Set --unit"),
         ("hold_ticks\n1\n", "is unclear"),
         ("hold (10 ms)\n1\n", "is unclear"),
-        ("Times in seconds\nid,hold\n1,2\n", "line 1: \"Times in seconds\": this may name the"),
-        ("{\"hold\":1}\n{\"hold\":", "line 2: \"{\\\"hold\\\":\": expected one JSON object"),
-        ("# log\n{\"hold\":1}\n", "line 1: \"# log\": expected one JSON object"),
+        (
+            "Times in seconds\nid,hold\n1,2\n",
+            "line 1 (\"Times in seconds\"): this line mentions a time unit",
+        ),
+        ("{\"hold\":1}\n{\"hold\":", "line 2 (\"{\\\"hold\\\":\"): expected one JSON object"),
+        ("# log\n{\"hold\":1}\n", "line 1 (\"# log\"): expected one JSON object"),
         ("timestamp,metric_value\n1,2\n", "may mix several metrics"),
-        ("metric_name,metric_value\n,2\n", "line 2: \"2\": the name of this value's metric"),
+        ("metric_name,metric_value\n,2\n", "line 2 (\"2\"): this value has no metric name"),
         ("[{\"hold\":1}]", "jq -c '.[]'"),
         ("{:type :invoke}", "without format=edn"),
-        ("PK\x03\x04", "save the sheet as CSV"),
-        ("12\n1\0\n", "not a text file"),
-        ("0\nNaN\n", "it has none"),
-        ("", "it has none"),
+        ("PK\x03\x04", "Save the sheet as CSV"),
+        ("12\n1\0\n", "not UTF-8 or UTF-16 text"),
+        ("0\nNaN\n", "contains no hold times"),
+        ("", "contains no hold times"),
     ] {
         let error = read(text).map(|read| read.millis).expect_err(text);
         assert!(error.contains(cause), "{text:?}: {error}");
@@ -160,7 +175,7 @@ fn flags_select_the_column_and_the_unit() {
     assert_eq!(read_with("1,12\n2,30\n", Some("2"), None).unwrap().millis, [12.0, 30.0]);
     for column in ["c", "0", "4"] {
         let error = read_with(text, Some(column), None).unwrap_err();
-        assert!(error.contains("the file has 1 \"a\", 2 \"B\", 3 \"hold_min\""), "{error}");
+        assert!(error.contains("The columns are: 1 \"a\", 2 \"B\", 3 \"hold_min\""), "{error}");
     }
 }
 
