@@ -53,7 +53,8 @@ pub fn run() -> ExitCode {
     let runtime = match runtime {
         Ok(runtime) => runtime,
         Err(error) => {
-            writeln!(io::stderr(), "locklab: {error}; check this user's limits").ok();
+            writeln!(io::stderr(), "locklab: {error}. Check the current user's resource limits")
+                .ok();
             return EXIT_FAILURE.into();
         }
     };
@@ -83,8 +84,10 @@ fn may_start_threads() -> io::Result<()> {
         })
     })
     .map_err(|error| {
-        let limits = "ulimit -u, systemd's TasksMax, or the container's pids limit";
-        io::Error::other(format!("{error}: cannot start more threads ({limits})"))
+        let limits = "`ulimit -u`, systemd's TasksMax, or the container's pids limit";
+        io::Error::other(format!(
+            "cannot start more threads: {error}. The thread limit comes from {limits}"
+        ))
     })
 }
 
@@ -150,7 +153,7 @@ async fn show(
         signals.first.cancelled().await;
         // On a terminal, the cursor may be at the end of the progress line.
         let begin = if io::stderr().is_terminal() { "\n" } else { "" };
-        let told = "stopping with partial results; a second signal exits immediately";
+        let told = "stopping with partial results. To exit immediately, send the signal again";
         writeln!(io::stderr(), "{begin}locklab: {told}").ok();
         time::sleep(REPORT_TIMEOUT).await;
     };

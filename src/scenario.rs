@@ -20,8 +20,8 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
     if u64::from(config.history) < BUYERS_MAX {
         let (kept, needed) = (config.history, BUYERS_MAX);
         lab.races().refuse(format!(
-            "this server keeps only {kept} history records per product, which is too few to audit \
-             a race. Restart it with --history {needed} or more"
+            "this server keeps only {kept} history records per product, which is too few to \
+             audit a race. Restart Locklab with --history {needed} or more"
         ));
         return;
     }
@@ -37,7 +37,9 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
             );
             let report = AssertUnwindSafe(shown).catch_unwind().await;
             let report = report.unwrap_or_else(|_| {
-                Err(ScenarioError::NotMeasured("the race failed; see the server log".to_owned()))
+                Err(ScenarioError::NotMeasured(
+                    "the race failed. See the server log for the cause".to_owned(),
+                ))
             });
             race.end(report.map_err(|error| error.to_string())).await;
         }

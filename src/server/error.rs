@@ -14,8 +14,8 @@ pub enum ServerError {
     Telemetry(#[from] TelemetryError),
     /// The address is in use, or does not belong to this machine.
     #[error(
-        "cannot listen on {address}: {source}; choose another address with --listen (port 0 picks \
-         a free port)"
+        "cannot listen on {address}: {source}. Choose another address with --listen. To let \
+         Locklab pick a free port, use port 0"
     )]
     Listen {
         /// The address on which the server should listen.
@@ -28,12 +28,13 @@ pub enum ServerError {
     Lab(#[from] LabError),
     /// Several servers should share the port, which works on Linux only.
     #[error(
-        "--servers requires Linux, which balances connections across processes on one port; \
-         instead, run several instances on separate ports with the same --redis-url"
+        "--servers requires Linux, because Linux can balance the connections on one port across \
+         several processes. On this system, run several Locklab instances on separate ports, and \
+         give them the same --redis-url"
     )]
     OnlyOnLinux,
     /// One of several server processes exited during startup.
-    #[error("server {number} did not start ({status}); see its error above")]
+    #[error("server process {number} did not start ({status}). See its error message above")]
     Member {
         /// Its number.
         number: u16,
@@ -42,12 +43,13 @@ pub enum ServerError {
     },
     /// Purchases or resets outlasted the shutdown timeout, and were cancelled.
     #[error(
-        "shutdown aborted unfinished requests. Check /audit for their purchases, and repeat any \
-         aborted reset. To allow more time, raise --drain-timeout"
+        "Locklab aborted unfinished requests during shutdown. To see whether an aborted purchase \
+         made a sale, check /audit. If a /reset request was aborted, send it again. To give \
+         requests more time to finish, raise --drain-timeout"
     )]
     Abandoned,
     /// Another system call failed.
-    #[error("{0}; check this user's permissions and limits (id, ulimit -a)")]
+    #[error("{0}. Check the current user's permissions (`id`) and resource limits (`ulimit -a`)")]
     System(#[from] io::Error),
 }
 

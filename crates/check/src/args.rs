@@ -24,17 +24,24 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 
 /// Test your own Redis lock, in any language, by fault injection
 ///
-/// COMMAND is a worker: a small program that connects to REDIS_URL (or REDIS_HOST, REDIS_PORT and
-/// REDIS_PASSWORD) and acquires your lock once. While it holds the lock, it calls GET
-/// $LOCKLAB/read, then GET $LOCKLAB/write. Then it releases the lock and exits. If it does not get
-/// the lock, it calls neither. To start: locklab check --example python > worker.py
+/// COMMAND is a small program of yours that acquires your lock once. Locklab's report calls your
+/// program the worker. To get an example program, run `locklab check --example python > worker.py`.
 ///
-/// Locklab runs the worker about 40 times against private Redis servers, and delays or drops its
-/// commands. Mistakes (release, held, race, down, crash, late-release) set the exit code. The other
-/// trials show limits, which most correct locks have: they fail only with --require.
+/// Your program must connect to the Redis server in the REDIS_URL environment variable.
+/// Alternatively, your program can read REDIS_HOST, REDIS_PORT and REDIS_PASSWORD. The LOCKLAB
+/// environment variable contains the URL of an HTTP server. While your program holds the lock, it
+/// must call GET $LOCKLAB/read and then GET $LOCKLAB/write. Your program must then release the lock
+/// and exit. If your program does not get the lock, it must exit without making these HTTP calls.
 ///
-/// Warning: a worker that ignores these variables, for example because of a cached configuration,
-/// reaches your real Redis. Locklab reports that after the first run, but cannot prevent it.
+/// Locklab runs your program about 40 times against temporary Redis servers. During these runs,
+/// Locklab delays or drops your program's Redis commands. Six trials look for bugs in your lock:
+/// `release`, `held`, `race`, `down`, `crash` and `late-release`. If one of these six trials finds
+/// a bug, the check fails. The other trials inject faults that defeat even most correct locks.
+/// Those trials can fail the check only if you list them in the --require flag.
+///
+/// Warning: if your program ignores the Redis environment variables, it will connect to your real
+/// Redis. For example, a cached configuration can override those variables. Locklab cannot stop
+/// your program from using your real Redis, but reports the problem after the first run.
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {
     /// Print an example program that uses a Redis lock correctly
@@ -42,22 +49,23 @@ pub struct CheckArgs {
     #[arg(value_parser = EXAMPLES.map(|(name, _)| name))]
     example: Option<String>,
 
-    /// Run only these trials. Locklab always runs the `release` and `held` trials, because all
-    /// other trials depend on them
+    /// Run only these trials, separated by commas. Locklab always runs the `release` and `held`
+    /// trials, because all other trials depend on them
     #[arg(long, value_name = "TRIALS", value_delimiter = ',')]
     only: Vec<Trial>,
 
-    /// Fail the check unless your lock withstands these faults
+    /// Faults that your lock must withstand, separated by commas. If one of these faults defeats
+    /// your lock, the check fails
     #[arg(long, value_name = "LIMITS", value_delimiter = ',', value_parser = limit())]
     pub(crate) require: Vec<Trial>,
 
-    /// How long your lock lasts. Set this flag only if your lock does not use a Redis key's TTL.
-    /// For example, some locks store their expiry time in a key's value
+    /// How long your lock lasts before it expires. Set this flag only if your lock does not set a
+    /// TTL on its Redis key. For example, some locks store their expiry time in the key's value
     #[arg(long, value_name = "DURATION", value_parser = between(TTL_MIN, TTL_MAX))]
     pub(crate) ttl: Option<Duration>,
 
-    /// How long Locklab waits while your program keeps retrying. Choose a duration longer than your
-    /// program's timeout for acquiring a lock
+    /// How long Locklab waits for your program to acquire the lock or give up. Choose a duration
+    /// longer than your program's timeout for acquiring a lock
     #[arg(long, value_name = "DURATION", default_value = "15s")]
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
@@ -68,7 +76,8 @@ pub struct CheckArgs {
     #[arg(value_parser = clap::value_parser!(u8).range(1..=64))]
     pub(crate) jobs: u8,
 
-    /// The worker and its arguments; it may reach your real Redis if it ignores REDIS_URL
+    /// Your program and its arguments. If your program ignores REDIS_URL, it may connect to your
+    /// real Redis
     #[arg(last = true, required_unless_present = "example", value_hint = ValueHint::CommandName)]
     pub(crate) command: Vec<OsString>,
 }

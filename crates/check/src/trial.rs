@@ -10,19 +10,33 @@ use tokio::time::Duration;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum, strum::Display)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Trial {
+    /// Checks that a released lock can be acquired again.
     Release,
+    /// Checks that no other process can acquire a lock that is held.
     Held,
+    /// Checks that acquiring the lock is atomic.
     Race,
+    /// Checks that your program does not act as the lock holder while Redis is down.
     Down,
+    /// Checks that the lock expires after its holder crashes.
     Crash,
+    /// Checks that a delayed release does not delete the next holder's lock.
     LateRelease,
+    /// Redis grants the lock, but its reply is lost.
     LostReply,
+    /// The lock holder's work takes longer than the lock TTL.
     Slow,
+    /// The connection drops while the lock holder renews its lock.
     Blip,
+    /// A network partition separates the lock holder from Redis.
     Cut,
+    /// The lock holder pauses for longer than the lock TTL.
     Pause,
+    /// The lock holder's write is delayed for longer than the lock TTL.
     LateWrite,
+    /// Redis restarts and loses its data.
     Restart,
+    /// Redis fails over to a lagging replica.
     Failover,
 }
 

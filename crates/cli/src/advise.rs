@@ -19,17 +19,17 @@ pub const WANTING_MAX: u32 = 1_000_000;
 #[derive(Debug, Clone, Args)]
 #[command(args = AdviseOptions::flags())]
 pub struct AdviseArgs {
-    /// How long your work usually takes (a bare number is in ms) [default: 300ms, or 5ms with
-    /// --local-work]
+    /// How long your work, such as a payment or a job, usually takes (default unit: ms) [default:
+    /// 300ms, or 5ms with --local-work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub work: Option<Duration>,
 
-    /// The longest that your work can take, including process pauses (a bare number is in ms)
+    /// How long your work takes in the worst case, including process pauses (default unit: ms)
     /// [default: 10 times --work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub worst: Option<Duration>,
 
-    /// Concurrent requests per product [default: 20]
+    /// Number of concurrent requests for the same product [default: 20]
     #[arg(long, value_parser = value_parser!(u32).range(1..=i64::from(WANTING_MAX)))]
     pub buyers: Option<u32>,
 
@@ -42,7 +42,8 @@ pub struct AdviseArgs {
     pub processes: Option<Spread>,
 
     /// What you need to protect. Choose `counter` or `row` for stock. Choose `outside` for a job or
-    /// an external API call. Scripts must set this flag, because Locklab cannot prompt them
+    /// an external API call. This flag is required if you run Locklab without a terminal, such as
+    /// in a script
     #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 
@@ -50,7 +51,7 @@ pub struct AdviseArgs {
     #[arg(long, value_enum, display_order = 1)]
     pub work_when: Option<WorkWhen>,
 
-    /// Whether a failover can promote a replica [default: no]
+    /// Whether your Redis or database can fail over to a replica [default: no]
     #[arg(long, value_enum)]
     pub failover: Option<Failover>,
 
@@ -58,11 +59,12 @@ pub struct AdviseArgs {
     #[arg(long, value_enum, value_delimiter = ',')]
     pub have: Option<Vec<Runs>>,
 
-    /// Lock TTL (a bare number is in ms). Run `locklab choose-ttl` to get a recommended TTL
+    /// Lock TTL (default unit: ms). Run `locklab choose-ttl` to get a recommended TTL
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Random seed for the order and delays of clients in the tests [default: random]
+    /// Random seed for the order and delays of clients when Locklab tests strategies [default:
+    /// random]
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -91,19 +93,22 @@ impl AdviseOptions {
         [
             flag(
                 "local-work",
-                "If your work makes no external calls, use this flag instead of --work-when",
+                "Set this flag if your code makes no external calls between the stock check and \
+                 the sale. This flag replaces the --work-when flag",
             )
             .action(ArgAction::SetTrue)
             .conflicts_with("work_when"),
             flag(
                 "target",
-                "With `--change outside`, the system that your job writes to [default: api]",
+                "The system that your job writes to. This flag applies only with `--change \
+                 outside` [default: api]",
             )
             .value_name("TARGET")
             .value_parser(value_parser!(Target)),
             flag(
                 "details",
-                "Also explain how well each strategy suits you, and test those that do",
+                "Also explain how well each locking strategy fits your use case. Locklab then \
+                 tests the strategies that fit",
             )
             .action(ArgAction::SetTrue)
             .conflicts_with_all(["json", "quiet"])
@@ -127,12 +132,12 @@ impl AdviseOptions {
 #[strum(serialize_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Target {
-    /// An external API, which cannot reject a stale lock holder
+    /// Your job calls an external API. The API cannot reject a caller whose lock has expired
     #[default]
     Api,
-    /// Your database, in one transaction
+    /// Your job writes to your database in one transaction
     Database,
-    /// Storage that can check a fencing token
+    /// Your job writes to storage that can check a fencing token
     Storage,
 }
 
@@ -141,11 +146,11 @@ pub enum Target {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum DoubleSale {
-    /// It only wastes work
+    /// A duplicate sale or job run only wastes work
     Annoying,
-    /// It does damage that you can repair
+    /// A duplicate sale or job run causes damage that you can repair
     Costly,
-    /// It must never happen
+    /// A duplicate sale or job run must never happen
     Forbidden,
 }
 
@@ -154,9 +159,10 @@ pub enum DoubleSale {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Spread {
-    /// Exactly one, even during a deploy
+    /// Only one process runs your code, even during a deploy
     One,
-    /// More than one, as with several workers, several hosts or rolling deploys
+    /// Several processes can run your code. Choose this value if you have several workers, several
+    /// hosts or rolling deploys
     Many,
 }
 
@@ -165,11 +171,13 @@ pub enum Spread {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Change {
-    /// Stock or another counter. It is in Redis, unless --have lists only a database
+    /// You protect a counter, such as stock. Locklab assumes that the counter is in Redis, unless
+    /// --have lists only a database
     Counter,
-    /// Stock or another row in PostgreSQL or MySQL
+    /// You protect a row in PostgreSQL or MySQL, such as a product's stock
     Row,
-    /// A job or a call to an external API, such as a payout or an e-mail (alias: job)
+    /// You protect a job or an external API call, such as a payout or an e-mail. You can also write
+    /// this value as `job`
     #[value(alias = "job")]
     Outside,
 }
@@ -179,12 +187,14 @@ pub enum Change {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum WorkWhen {
-    /// After the sale, such as sending a receipt
+    /// Your work runs after the sale. An example is sending a receipt
     #[default]
     AfterSale,
-    /// Before the sale, and you can undo it, such as a payment that you can refund
+    /// Your work runs before the sale, and you can undo the work. An example is a refundable
+    /// payment
     BeforeSale,
-    /// Before the sale, and you cannot undo it, so it must run only once
+    /// Your work runs before the sale, and you cannot undo the work. The work must therefore run
+    /// only once
     Once,
 }
 
@@ -193,10 +203,10 @@ pub enum WorkWhen {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Failover {
-    /// No failover: the server restarts with its data
+    /// Your server does not fail over. After a crash, the server restarts with its data
     #[default]
     No,
-    /// A replica is promoted, and can lack the latest writes
+    /// Your server can fail over to a replica. That replica may be missing the latest writes
     Yes,
 }
 

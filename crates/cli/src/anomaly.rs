@@ -7,7 +7,7 @@ use super::output::OutputArgs;
 /// The anomalies to show, and the flags of the report.
 #[derive(Debug, Clone, Args)]
 pub struct AnomalyArgs {
-    /// The anomalies to show [default: all]
+    /// The database locking mistakes to show [default: all]
     #[arg(value_name = "NAME", value_enum, default_values_t = AnomalyName::value_variants(),
           hide_default_value = true)]
     pub names: Vec<AnomalyName>,
@@ -20,14 +20,18 @@ pub struct AnomalyArgs {
 /// A way in which locks of SQL databases fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum AnomalyName {
-    /// PostgreSQL: a connection pooler keeps a disconnected client's session, and its advisory lock
+    /// A PostgreSQL client disconnects, but the connection pooler keeps its session open. The
+    /// session's advisory lock is not released
     StrandedAdvisoryLock,
-    /// MySQL: the connection that holds a GET_LOCK lock is killed, and its client keeps working
+    /// A MySQL client loses its GET_LOCK lock when its connection is killed. The client keeps
+    /// working without the lock
     LostGetLock,
-    /// A count with SKIP LOCKED omits rows that other transactions have locked
+    /// A query that counts rows with SKIP LOCKED misses rows that other transactions have locked
     SkipLockedMiscount,
-    /// MySQL: after waiting for a row lock, a plain SELECT still returns stale data
+    /// A MySQL transaction waits for a row lock. Afterwards, a plain SELECT still returns stale
+    /// data
     StaleSnapshot,
-    /// PostgreSQL: a transaction takes its snapshot before the advisory lock, and reads stale data
+    /// A PostgreSQL transaction reads stale data, because it takes its snapshot before it gets the
+    /// advisory lock
     LateAdvisoryLock,
 }

@@ -10,8 +10,9 @@ use super::{
 /// Who buys in `locklab charge`.
 #[derive(Debug, Clone, Args)]
 pub struct ChargeArgs {
-    /// Number of clients. One client in ten abandons its order. Another one in ten pays after its
-    /// reservation expires. A further one in ten has its payment declined
+    /// Number of clients. 10% of the clients abandon their order. Another 10% of the clients pay
+    /// after their reservation has expired. The payment is declined for a further 10% of the
+    /// clients
     #[arg(long, default_value_t = 40, value_parser = clap::value_parser!(u32).range(10..=500))]
     pub concurrency: u32,
 
@@ -19,7 +20,8 @@ pub struct ChargeArgs {
     #[arg(long, default_value_t = 10, value_parser = units)]
     pub stock: u64,
 
-    /// Random seed for the arrival order. By default, a new seed is chosen and printed
+    /// Random seed for the order in which clients arrive. By default, Locklab picks a new seed and
+    /// prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 

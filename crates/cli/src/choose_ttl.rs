@@ -25,45 +25,48 @@ const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
 /// The hold times, the lock and the risk from which a ttl is chosen.
 #[derive(Debug, Clone, Args)]
 pub struct ChooseTtlArgs {
-    /// File of lock hold times from your own system, or - for standard input. This file can list
-    /// one duration per line. Locklab also reads CSV from Grafana, JMeter or a spreadsheet. You can
-    /// also pass k6 output (CSV or JSON) or a response from Locklab's /history endpoint. Without
-    /// this flag, Locklab measures hold times with simulated work
+    /// File that contains lock hold times from your own system. To read standard input, pass `-` as
+    /// the file name. The file can list one duration per line. Locklab also reads CSV from Grafana,
+    /// JMeter or a spreadsheet. You can also pass k6 output (CSV or JSON) or a response from
+    /// Locklab's /history endpoint. Without this flag, Locklab measures hold times with simulated
+    /// work
     #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
     pub holds: Option<PathBuf>,
 
-    /// Acceptable fraction of purchases that outlast their lock's TTL (0.001 is 1 in 1,000)
+    /// Acceptable probability that a lock expires before its purchase finishes. For example, 0.001
+    /// means 1 in 1,000 purchases
     #[arg(long, default_value_t = 0.001, value_parser = risk)]
     pub risk: f64,
 
-    /// Strategy to test. You must choose a strategy whose lock has a fixed TTL
+    /// Locking strategy to test. You must choose a strategy whose lock has a fixed TTL
     #[arg(long, default_value = "safe", value_parser = expiring())]
     pub lock: StrategyId,
 
-    /// Number of purchases to measure hold times from
+    /// Number of purchases that Locklab runs to measure lock hold times
     #[arg(long, default_value_t = 3_000,
           value_parser = clap::value_parser!(u32).range(20..=1_000_000))]
     pub samples: u32,
 
-    /// Median (p50) duration of each purchase's simulated work, at most 2s (a bare number is in ms)
+    /// Median duration of the simulated work in a purchase (default unit: ms). The maximum value is
+    /// 2s
     #[arg(long, default_value = "10ms", value_name = "WORK", value_parser = work)]
     pub work_p50: Duration,
 
-    /// p99 duration of each purchase's simulated work, at most 2s (a bare number is in ms). Locklab
-    /// limits simulated work to ten times this duration
+    /// 99th percentile duration of the simulated work in a purchase (default unit: ms). The maximum
+    /// value is 2s. Simulated work never takes longer than ten times this value
     #[arg(long, default_value = "60ms", value_name = "WORK", value_parser = work)]
     pub work_p99: Duration,
 
-    /// Number of concurrent clients while hold times are measured. Each client buys a different
-    /// product
+    /// Number of concurrent clients that Locklab uses to measure lock hold times. Each client buys
+    /// a different product
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=64))]
     pub concurrency: u32,
 
-    /// Number of test purchases for each candidate TTL
+    /// Number of purchases that Locklab runs to test each candidate TTL
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(20..=10_000))]
     pub purchases: u32,
 
-    /// Random seed for the simulated work. By default, a new seed is chosen and printed
+    /// Random seed for the simulated work. By default, Locklab picks a new seed and prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -105,8 +108,9 @@ impl HoldsFormat {
         });
         let unit =
             flag("unit").value_name("UNIT").value_parser(PossibleValuesParser::new(units)).help(
-                "The unit of bare numbers in the --holds file. By default, Locklab uses the unit \
-                 in the column heading, or ms if there is none",
+                "The time unit for numbers that have no unit in the --holds file. By default, \
+                 Locklab uses the unit in the column heading. If the heading has no unit, \
+                 Locklab assumes milliseconds",
             );
         subcommand.args([column, unit])
     }
@@ -127,10 +131,10 @@ fn expiring() -> impl TypedValueParser<Value = StrategyId> {
 
 fn work(text: &str) -> Result<Duration, String> {
     let work = positive_duration(text).ok().filter(|work| *work <= WORK_MAX);
-    work.ok_or_else(|| "expected a duration above 0 and at most 2s, such as 50ms".to_owned())
+    work.ok_or_else(|| "expected a positive duration of at most 2s, such as 50ms".to_owned())
 }
 
 fn risk(text: &str) -> Result<f64, &'static str> {
     let risk = text.parse().ok().filter(|risk| RISKS.contains(risk));
-    risk.ok_or("expected a number from 0.000003 to 0.5, such as 0.001 for 1 in 1,000")
+    risk.ok_or("expected a probability from 0.000003 to 0.5, such as 0.001")
 }

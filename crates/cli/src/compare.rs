@@ -21,7 +21,7 @@ const BUYERS_MAX: i64 = 200;
 /// What `locklab compare` measures, and under which load.
 #[derive(Debug, Clone, Args)]
 pub struct CompareArgs {
-    /// The strategies to measure, separated by commas [default: all]
+    /// Locking strategies to measure, separated by commas [default: all]
     #[arg(long, value_delimiter = ',', value_parser = strategy(),
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
@@ -32,41 +32,41 @@ pub struct CompareArgs {
           hide_default_value = true)]
     pub retry: Vec<RetryPolicy>,
 
-    /// Number of concurrent clients, all buying one product. Each client sends its next request as
-    /// soon as it has a response
+    /// Number of concurrent clients. All clients buy the same product. Each client sends its next
+    /// request as soon as it has a response
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// How long to measure each pair of strategy and retry policy, per run (a bare number is in ms)
+    /// Duration of each run (default unit: ms). A run measures one strategy with one retry policy
     #[arg(long, default_value = "500ms", value_parser = measured)]
     pub duration: Duration,
 
-    /// Simulated work between reading and writing the stock (a bare number is in µs)
+    /// How long each purchase waits between reading and writing the stock (default unit: µs)
     #[arg(long, default_value = "1ms", value_parser = work_in_micros)]
     pub delay: Duration,
 
-    /// Lock TTL (a bare number is in ms)
+    /// Lock TTL (default unit: ms)
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Initial backoff before a client retries a lock (a bare number is in ms)
+    /// Initial backoff before a client retries a lock (default unit: ms)
     #[arg(long, default_value = "5ms", value_parser = positive_duration)]
     pub base: Duration,
 
-    /// Maximum backoff between retries (a bare number is in ms)
+    /// Maximum backoff between retries (default unit: ms)
     #[arg(long, default_value = "100ms", value_parser = positive_duration)]
     pub cap: Duration,
 
-    /// Number of OS processes to spread the clients over
+    /// Number of OS processes that run the clients
     #[arg(long, default_value_t = 1, value_parser = processes())]
     pub processes: u32,
 
-    /// Number of runs for each strategy and retry policy
+    /// Number of times to measure each combination of strategy and retry policy
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
-    /// Random seed for the measurement order and for jitter. By default, a new seed is chosen and
-    /// printed
+    /// Random seed for the order of measurements and for retry jitter. By default, Locklab picks a
+    /// new seed and prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -77,6 +77,7 @@ pub struct CompareArgs {
 
 fn measured(text: &str) -> Result<Duration, String> {
     let duration = positive_duration(text)?;
-    let valid = || format!("expected from {:?} to {:?}", MEASURED.start(), MEASURED.end());
+    let valid =
+        || format!("expected a duration from {:?} to {:?}", MEASURED.start(), MEASURED.end());
     MEASURED.contains(&duration).then_some(duration).ok_or_else(valid)
 }

@@ -39,27 +39,28 @@ pub struct Config {
     pub listen: SocketAddr,
 
     /// Number of server processes that share the --listen port (Linux only). Each server process
-    /// also listens on a port of its own
+    /// also listens on its own separate port
     #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub servers: u16,
 
-    /// Worker threads per process. A single thread is usually fastest, because it can pipeline its
-    /// commands to a backend such as Redis. Add threads only if one core is not enough
+    /// Number of worker threads per server process. A single thread is usually fastest, because it
+    /// can pipeline commands to Redis and other backends. Add threads only if one core is not
+    /// enough
     #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = SERVING,
           value_parser = clap::value_parser!(u16).range(1..=64))]
     pub workers: u16,
 
-    /// Redis for stock and locks: redis://[user:password@]host:port[/db]. Use rediss:// for TLS.
-    /// For Sentinel, Cluster and Unix sockets, see docs/servers.md. Without this flag, Locklab
-    /// starts an embedded Redis
+    /// URL of the Redis server that stores stock and locks. The format is
+    /// redis://[user:password@]host:port[/db]. Use rediss:// for TLS. For Sentinel, Cluster and
+    /// Unix sockets, see docs/servers.md. Without this flag, Locklab starts an embedded Redis
     #[arg(long, env = "REDIS_URL", hide_env_values = true)]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub redis_url: Option<Secret>,
 
-    /// Prefix for all keys and channels in Redis and on the Redlock nodes, such as "shop:". Locklab
-    /// deployments with different prefixes can share a Redis server
+    /// Prefix for all Redis keys and channels, such as "shop:". The prefix also applies to the
+    /// Redlock nodes. Locklab deployments with different prefixes can share a Redis server
     #[arg(long, env = "LOCKLAB_REDIS_PREFIX", default_value = "", hide_default_value = true)]
     pub redis_prefix: Prefix,
 
@@ -68,18 +69,20 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_LOCK_PREFIX", hide_short_help = true)]
     pub lock_prefix: Option<Name>,
 
-    /// Redlock nodes: three to nine independent Redis servers, separated by commas
+    /// URLs of the Redlock nodes, separated by commas. Redlock needs three to nine independent
+    /// Redis servers
     #[arg(long, env = "REDLOCK_URLS", hide_env_values = true, value_delimiter = ',')]
     pub redlock_urls: Vec<Secret>,
 
-    /// Connect and response timeout for each Redlock node (a bare number is in ms)
+    /// Connection and response timeout for each Redlock node (default unit: ms)
     #[arg(long, env = "LOCKLAB_REDLOCK_TIMEOUT", default_value = "50ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redlock_timeout: Duration,
 
-    /// How long a Redlock node must wait to grant locks again after losing its data (a bare number
-    /// is in ms). A Redlock lock's TTL cannot exceed this delay, unless the delay is 0. A delay of
-    /// 0 lets a restarted Redlock node grant a lock that another client still holds
+    /// How long a Redlock node refuses to grant locks after it loses its data (default unit: ms).
+    /// This restart delay is also the maximum TTL of a Redlock lock. Use 0 to turn off both the
+    /// restart delay and that TTL limit. Without a restart delay, a restarted Redlock node can
+    /// grant a lock that another client still holds
     #[arg(long, env = "LOCKLAB_REDLOCK_RESTART_DELAY", default_value = "60s",
           hide_short_help = true, value_parser = duration::parse_flag)]
     pub redlock_restart_delay: Duration,
@@ -100,40 +103,42 @@ pub struct Config {
     #[arg(skip)]
     pub redlock_new: bool,
 
-    /// etcd endpoints, separated by commas: http://[user:password@]host:port
+    /// URLs of the etcd members, separated by commas. The format is
+    /// http://[user:password@]host:port
     #[arg(long, env = "ETCD_ENDPOINTS", hide_env_values = true, value_delimiter = ',')]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub etcd_endpoints: Vec<Secret>,
 
-    /// File that contains user:password for etcd. Locklab rereads this file whenever it logs in to
-    /// etcd. Use this file to keep credentials out of --etcd-endpoints
+    /// File that contains the etcd credentials, as user:password. Locklab rereads this file
+    /// whenever it logs in to etcd. Use this file to keep credentials out of --etcd-endpoints
     #[arg(long, env = "LOCKLAB_ETCD_USER_FILE", hide_short_help = true)]
     #[doc(hidden)]
     pub etcd_user_file: Option<String>,
 
-    /// Connect and response timeout for etcd (a bare number is in ms). Allow enough time for etcd
-    /// to elect a leader and then replicate a write to disk
+    /// Connection and response timeout for etcd (default unit: ms). Allow enough time for etcd to
+    /// elect a leader and then replicate a write to disk
     #[arg(long, env = "LOCKLAB_ETCD_TIMEOUT", default_value = "5s", hide_short_help = true,
           value_parser = positive_duration)]
     pub etcd_timeout: Duration,
 
-    /// ZooKeeper ensemble: [user:password@]host:port,host:port[/root]. If you append a path such as
-    /// /root, Locklab creates all its locks under that path
+    /// Addresses of the ZooKeeper servers. The format is
+    /// [user:password@]host:port,host:port[/root]. If you append a path such as /root, Locklab
+    /// creates all its locks under that path
     #[arg(long, env = "ZOOKEEPER_HOSTS", hide_env_values = true)]
     #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub zookeeper_hosts: Option<Secret>,
 
-    /// Connect and response timeout for ZooKeeper (a bare number is in ms). Allow enough time for
+    /// Connection and response timeout for ZooKeeper (default unit: ms). Allow enough time for
     /// ZooKeeper to replicate a write to disk
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub zookeeper_timeout: Duration,
 
-    /// How long a crashed Locklab instance keeps its ZooKeeper locks (a bare number is in ms).
-    /// Locklab requests this session timeout, but ZooKeeper may grant a different one. A ZooKeeper
-    /// lock's TTL cannot exceed two thirds of the timeout that ZooKeeper grants
+    /// How long a crashed Locklab instance keeps its ZooKeeper locks (default unit: ms). ZooKeeper
+    /// may grant a different session timeout than Locklab requests. The maximum TTL of a ZooKeeper
+    /// lock is two thirds of the granted session timeout
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_SESSION_TIMEOUT", default_value = "6s",
           hide_short_help = true, value_parser = positive_duration)]
     pub zookeeper_session_timeout: Duration,
@@ -150,73 +155,79 @@ pub struct Config {
     #[command(flatten)]
     pub databases: DatabaseArgs,
 
-    /// Embedded servers to start, separated by commas. If you give a backend's URL, Locklab starts
-    /// no embedded server for that backend. An empty list starts none
+    /// Embedded servers to start, separated by commas. An embedded server is a backend that Locklab
+    /// starts and stops for you. If you set a backend's URL, Locklab uses that URL instead of
+    /// starting a server. An empty list starts no additional servers
     #[arg(long, env = "LOCKLAB_EMBED", value_delimiter = ',')]
     embed: Vec<Embed>,
 
-    /// Connect and response timeout for Redis (a bare number is in ms)
+    /// Connection and response timeout for Redis (default unit: ms)
     #[arg(long, env = "LOCKLAB_COMMAND_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub command_timeout: Duration,
 
-    /// Initial stock of the product "default". Locklab ignores this flag if the product "default"
+    /// Initial stock of the product named "default". Locklab ignores this flag if that product
     /// already exists
     #[arg(long, env = "LOCKLAB_STOCK", default_value_t = 100, help_heading = SERVING,
           value_parser = units_from_0)]
     pub stock: u64,
 
-    /// Maximum concurrent purchases. Further requests get a 503
+    /// Maximum number of concurrent purchases. Above this limit, Locklab rejects purchases with
+    /// HTTP 503
     #[arg(long, env = "LOCKLAB_MAX_IN_FLIGHT", default_value_t = 4_096, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub max_in_flight: u32,
 
-    /// Number of purchase records to keep per product. Locklab keeps purchase records for up to 100
-    /// products. Use 0 to keep no purchase records
+    /// Number of records to keep in each product's purchase history. Locklab keeps a purchase
+    /// history for up to 100 products. Use 0 to turn off the purchase history
     #[arg(long, env = "LOCKLAB_HISTORY", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub history: u32,
 
-    /// How long an unused product stays in Redis (a bare number is in ms). To give one product a
+    /// How long an unused product stays in Redis (default unit: ms). To give one product a
     /// different lifetime, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire.
-    /// Idempotency keys in Redis, PostgreSQL and MySQL expire after this duration or one hour,
-    /// whichever is shorter
+    /// Idempotency keys expire after one hour in Redis, PostgreSQL and MySQL. If you set this flag
+    /// to less than one hour, idempotency keys expire after that shorter time
     #[arg(long, env = "LOCKLAB_KEEP", default_value = FOR_EVER, help_heading = SERVING,
           value_parser = keep)]
     pub keep: Duration,
 
-    /// Maximum queue length per product. Locklab returns 429 if a product's queue is full. Locklab
-    /// also returns 429 if a request would queue for longer than its `wait` parameter allows
+    /// Maximum number of requests that can queue for one product with lock=queue. Locklab returns
+    /// HTTP 429 if a product's queue is full. Locklab also returns HTTP 429 if the expected time in
+    /// the queue exceeds the request's `wait` parameter
     #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = SERVING,
           value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub queue_max: u32,
 
-    /// How long to keep serving after a shutdown signal (a bare number is in ms). During this
-    /// delay, Locklab answers /readyz with 503 so that load balancers stop sending requests
+    /// How long Locklab keeps serving requests after a shutdown signal (default unit: ms). During
+    /// this delay, Locklab answers /readyz with 503 so that load balancers stop sending requests
     #[arg(long, env = "LOCKLAB_DRAIN_DELAY", default_value = "0s", help_heading = SERVING,
           value_parser = duration::parse_flag)]
     pub drain_delay: Duration,
 
-    /// How long in-flight purchases may take to finish after --drain-delay (a bare number is in ms)
+    /// How long Locklab waits for in-flight purchases during shutdown (default unit: ms). This
+    /// timeout starts when --drain-delay ends
     #[arg(long, env = "LOCKLAB_DRAIN_TIMEOUT", default_value = "10s", help_heading = SERVING,
           value_parser = duration::parse_flag)]
     pub drain_timeout: Duration,
 
     /// Host names to accept besides localhost, separated by commas. If Locklab runs behind a proxy,
-    /// list the proxy's public host name. Locklab rejects unlisted host names when you set this
-    /// flag or listen on a loopback address
+    /// list the proxy's public host name. If you set this flag, Locklab rejects requests for any
+    /// other host name. On a loopback address, Locklab rejects other host names even without this
+    /// flag
     #[arg(long, env = "LOCKLAB_ALLOWED_HOSTS", value_delimiter = ',', help_heading = SERVING,
           value_parser = host)]
     pub allowed_hosts: Vec<String>,
 
-    /// Bearer token that admin requests must send. The admin token protects /reset, purchases with
-    /// a `fault` parameter, and POST requests to /locks or /races. Without an admin token, anyone
-    /// can send admin requests
+    /// Bearer token that admin requests must send. Calls to /reset and POST requests to /locks or
+    /// /races are admin requests. A purchase with a `fault` parameter is also an admin request.
+    /// Without an admin token, anyone can send admin requests
     #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = SERVING)]
     pub admin_token: Option<Secret>,
 
-    /// Log level (error, warn, info, debug, trace) or a tracing filter. The default level is info
-    /// for `locklab serve`. Scenario commands log nothing by default
+    /// Log level: error, warn, info, debug or trace. You can also set a level per module, as in
+    /// `info,locklab=debug`. By default, `locklab serve` logs at the info level. Test commands such
+    /// as `locklab oversell` log nothing by default
     #[arg(long, env = "LOCKLAB_LOG", help_heading = LOGS)]
     pub log: Option<String>,
 
@@ -224,12 +235,13 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_LOG_FORMAT", default_value = "human", help_heading = LOGS)]
     pub log_format: LogFormat,
 
-    /// Log purchases that take at least this long (a bare number is in ms)
+    /// Log purchases that take at least this long (default unit: ms)
     #[arg(long, env = "LOCKLAB_LOG_SLOW", default_value = "1s", help_heading = LOGS,
           value_parser = duration::parse_flag)]
     pub log_slow: Duration,
 
-    /// OpenTelemetry collector to export traces to, as OTLP over HTTP: http://host:4318
+    /// URL of an OpenTelemetry collector, such as http://host:4318. Locklab exports traces to this
+    /// collector with OTLP over HTTP
     #[arg(long, env = "LOCKLAB_OTLP_ENDPOINT", hide_env_values = true, help_heading = LOGS)]
     pub otlp_endpoint: Option<Secret>,
 

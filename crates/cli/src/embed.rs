@@ -10,13 +10,14 @@ pub enum Embed {
     /// No server: Docker Compose passes variables that nobody has set as empty ones.
     #[value(name = "", hide = true)]
     Nothing,
-    /// One Redis for the stock; started by default if there is no --redis-url.
+    /// One Redis server that stores the stock. Locklab starts this server by default, unless you
+    /// set a Redis URL.
     Redis,
-    /// Redis for the stock, with two replicas and three Sentinels for failover.
+    /// A Redis primary with two replicas and three Sentinels. The primary stores the stock.
     Sentinel,
-    /// A Redis Cluster for the stock, with three primaries and three replicas.
+    /// A Redis Cluster with three primaries and three replicas. The cluster stores the stock.
     Cluster,
-    /// Five Redis servers as Redlock nodes.
+    /// Five Redis servers that act as Redlock nodes.
     Redlock,
     /// An etcd cluster of three members.
     Etcd,
@@ -26,7 +27,7 @@ pub enum Embed {
     Postgres,
     /// A MySQL or MariaDB server.
     Mysql,
-    /// All of the above, except sentinel and cluster.
+    /// Every backend except Redis Sentinel and Redis Cluster.
     All,
 }
 

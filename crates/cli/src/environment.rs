@@ -96,7 +96,7 @@ pub fn check_threads() -> Result<(), &'static str> {
     let number = env::var("TOKIO_WORKER_THREADS").ok().map(|text| text.parse::<u16>());
     match number {
         None | Some(Ok(1..)) => Ok(()),
-        Some(_) => Err("TOKIO_WORKER_THREADS: expected a number of threads, 1 or more"),
+        Some(_) => Err("TOKIO_WORKER_THREADS must be a number of threads, 1 or more"),
     }
 }
 

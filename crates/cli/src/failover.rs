@@ -12,7 +12,7 @@ pub struct FailoverArgs {
           default_values_t = FailoverPart::value_variants(), hide_default_value = true)]
     pub parts: Vec<FailoverPart>,
 
-    /// Number of runs for each failure case
+    /// Number of times to run each failure case
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
@@ -24,28 +24,31 @@ pub struct FailoverArgs {
 /// A part of the scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum FailoverPart {
-    /// The Redis primary crashes before a lock is replicated.
+    /// The Redis primary crashes before it has replicated a lock.
     LostLock,
-    /// The Redis primary crashes, but a replica had to acknowledge the lock first (WAIT).
+    /// The Redis primary crashes after a replica has acknowledged the lock (WAIT).
     Wait,
-    /// The primary crashes, and so does the replica that acknowledged the lock.
+    /// The Redis primary and the replica that acknowledged the lock both crash.
     WaitLost,
-    /// A holder renews its lock on a new primary that never received it.
+    /// A client tries to renew its lock after a failover, but the new Redis primary never received
+    /// the lock.
     Watchdog,
-    /// The new primary reissues fencing tokens that the old one already issued.
+    /// After a failover, the new Redis primary issues fencing tokens that were already used.
     Fenced,
-    /// Split brain: the primary and half of the clients are partitioned from the rest.
+    /// A network partition isolates the Redis primary and half of the clients (split brain).
     Split,
-    /// The Redis Cluster primary that owns the lock crashes.
+    /// In a Redis Cluster, the primary that stores the lock crashes.
     Cluster,
     /// A Redlock node fails over to its replica.
     Redlock,
-    /// The etcd leader crashes, and so does the ZooKeeper leader.
+    /// The etcd leader or the ZooKeeper leader crashes while a client holds a lock. Locklab tests
+    /// both backends.
     Quorum,
-    /// Redis crashes after it confirms an atomic sale, before the sale is replicated.
+    /// The Redis primary confirms a sale with lock=atomic, then crashes before it has replicated
+    /// the sale.
     Atomic,
     /// PostgreSQL crashes after it commits a sale, and its standby is promoted.
     Postgres,
-    /// PostgreSQL crashes while a client holds one of its locks.
+    /// PostgreSQL crashes while a client holds a PostgreSQL lock.
     PostgresLock,
 }

@@ -20,24 +20,24 @@ const ELECTING: [StrategyId; 4] =
 /// How leaders are elected in `locklab leader`, and what they do.
 #[derive(Debug, Clone, Args)]
 pub struct LeaderArgs {
-    /// Strategies to elect a leader with, separated by commas [default: all]
+    /// Locking strategies to use for leader election, separated by commas [default: all]
     #[arg(long, value_delimiter = ',', value_parser = electing())]
     lock: Vec<StrategyId>,
 
-    /// Number of candidate processes
+    /// Number of processes that compete to become the leader
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(2..=20))]
     pub candidates: u8,
 
-    /// Number of rounds per strategy. Each round tests three faults on the current leader: a kill,
-    /// a pause and a resignation
+    /// Number of rounds per strategy. In each round, one leader is killed, one leader is paused,
+    /// and one leader resigns
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=20))]
     pub rounds: u8,
 
-    /// TTL of each elected leader's lease, from 100ms to 30s (a bare number is in ms)
+    /// TTL of the leader's lease, from 100ms to 30s (default unit: ms)
     #[arg(long, default_value = "2s", value_parser = term)]
     pub ttl: Duration,
 
-    /// How long the elected leader works on each task, at most 20s (a bare number is in ms)
+    /// How long the leader works on each task (default unit: ms). The maximum value is 20s
     #[arg(long, default_value = "200ms", value_parser = piece)]
     pub work: Duration,
 

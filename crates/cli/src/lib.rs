@@ -70,14 +70,18 @@ pub const EXIT_USAGE: u8 = 64;
 pub const EXIT_FAILURE: u8 = 1;
 
 /// The end of the help of every scenario, and of the help that lists all commands.
-const EXIT_CODES: &str = "\
-    Exit codes: 0 all results as expected, even an oversell; 1 a check failed;\n\
-    2 something was not measured; 64 invalid usage; 128 + N stopped by signal N";
+const EXIT_CODES: &str = concat!(
+    "Exit codes: 0      All checks passed. An expected oversell counts as a pass.\n",
+    "            1      A check failed.\n",
+    "            2      Locklab could not measure a result.\n",
+    "            64     The command line or the configuration is invalid.\n",
+    "            128+N  The command was stopped by signal number N.",
+);
 
 /// The text below the list of commands.
-const AFTER: &str = "`locklab COMMAND --help` lists the flags of a command, such as `serve`.";
+const AFTER: &str = "To list a command's flags, run `locklab COMMAND --help`.";
 
-/// A test bed for distributed locks: sells limited stock and detects overselling.
+/// Locklab tests distributed locks. It sells limited stock and detects overselling.
 #[derive(Debug, Parser)]
 #[command(name = "locklab", version, max_term_width = 100)]
 #[command(after_help = format!("{AFTER}\n\n{EXIT_CODES}"))]
@@ -159,14 +163,16 @@ pub enum Command {
     Scenario(Scenario),
     /// Print a shell completion script
     ///
-    /// For the current bash session: source <(locklab completions bash). To install it permanently,
-    /// save the script as ~/.local/share/bash-completion/completions/locklab for bash, as
-    /// ~/.config/fish/completions/locklab.fish for fish, or as _locklab in a directory on $fpath
-    /// for zsh.
-    Completions(CompletionsArgs),
-    /// Print the man page, or write one for each command
+    /// To enable completion in the current bash session, run `source <(locklab completions bash)`.
     ///
-    /// To read it: locklab man | man -l -
+    /// To enable completion permanently, save the script to a file. For bash, save the script as
+    /// ~/.local/share/bash-completion/completions/locklab. For fish, save the script as
+    /// ~/.config/fish/completions/locklab.fish. For zsh, save the script as _locklab in a directory
+    /// that $fpath lists.
+    Completions(CompletionsArgs),
+    /// Print the man page, or write all man pages to a directory
+    ///
+    /// To read the man page, run `locklab man | man -l -`.
     Man(ManArgs),
 }
 

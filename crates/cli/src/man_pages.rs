@@ -15,7 +15,7 @@ use super::{
 /// The shell for which `locklab completions` prints a script.
 #[derive(Debug, Clone, Args)]
 pub struct CompletionsArgs {
-    /// The shell to generate the script for
+    /// The shell that will use the completion script
     shell: Shell,
 }
 
@@ -55,7 +55,10 @@ impl ManArgs {
         let written = fs::create_dir_all(folder);
         let written = written.and_then(|()| clap_mangen::generate_to(pages, folder));
         written.map(|()| page).map_err(|error| {
-            let text = format!("--dir {}: {error}; specify a writable directory", folder.display());
+            let text = format!(
+                "cannot write the man pages to {}: {error}. Set --dir to a writable directory",
+                folder.display()
+            );
             io::Error::new(error.kind(), text)
         })
     }
@@ -70,11 +73,13 @@ fn pages(command_line: &Command) -> Command {
 }
 
 /// Says where the flags of the configuration are explained.
-const ELSEWHERE: &str = "Embedded servers are started by default. To use your own, see `locklab \
-                         serve --help` for flags and variables such as --redis-url and REDIS_URL.";
+const ELSEWHERE: &str = "\
+    By default, this command starts its own backend servers, such as Redis.\n\
+    To use your own servers, set their URLs, for example with --redis-url or REDIS_URL.\n\
+    `locklab serve --help` lists the flags and environment variables for all backends.";
 /// Says why some scenarios use none of these flags.
 const PRIVATE: &str =
-    "This command injects faults into its servers, so it uses only embedded ones.";
+    "This command always starts its own backend servers, because it injects faults into them.";
 
 /// Gives every subcommand the flags of the configuration. The help of `serve` explains them. The
 /// help of other subcommands hides them, so that it shows only what the subcommand is about.

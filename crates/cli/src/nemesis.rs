@@ -12,14 +12,14 @@ use locklab_shop::strategy::StrategyId;
 /// Which faults `locklab nemesis` causes, and who buys meanwhile.
 #[derive(Debug, Clone, Args)]
 pub struct NemesisArgs {
-    /// How long to inject faults (a bare number is in ms). Locklab always heals the last fault
-    /// before it ends the run
+    /// How long to inject faults (default unit: ms). Locklab always heals the last fault before it
+    /// ends the run
     #[arg(long = "for", value_name = "DURATION", default_value = "120s",
           value_parser = positive_duration)]
     pub duration: Duration,
 
-    /// Random seed for the order, duration and targets of faults. By default, a new seed is chosen
-    /// and printed
+    /// Random seed for the order, duration and targets of faults. By default, Locklab picks a new
+    /// seed and prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -27,18 +27,18 @@ pub struct NemesisArgs {
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(2..=100))]
     pub buyers: u32,
 
-    /// Maximum purchases per second, across all clients [default: no limit]
+    /// Maximum number of purchases per second, across all clients [default: no limit]
     #[arg(long, value_name = "PER SECOND",
           value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub rate: Option<u32>,
 
-    /// Strategies to test, separated by commas [default: all]
+    /// Locking strategies to test, separated by commas [default: all]
     #[arg(long, value_delimiter = ',', value_parser = strategy(),
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
     /// Faults to inject, separated by commas. Locklab injects each selected fault at least once,
-    /// even if that takes longer than --for [default: all]
+    /// even if the run then exceeds the --for duration [default: all]
     #[arg(long = "fault", value_name = "FAULT", value_delimiter = ',')]
     faults: Vec<FaultName>,
 
@@ -65,19 +65,21 @@ impl NemesisArgs {
 /// A fault, and the server that it hits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum FaultName {
-    /// One Locklab instance is paused for several TTLs (SIGSTOP)
+    /// One Locklab instance is paused for several times the lock TTL (SIGSTOP)
     LocklabStop,
     /// One Locklab instance is killed and replaced
     LocklabKill,
     /// All Locklab instances are killed at once
     LocklabsKill,
-    /// The Redis that holds the stock is paused (SIGSTOP)
+    /// The Redis server that stores the stock is paused (SIGSTOP)
     RedisStop,
-    /// Redis is partitioned from Locklab. In-flight data arrives after the partition heals
+    /// A network partition separates Redis from Locklab. Data that was in flight arrives after the
+    /// partition heals
     RedisCut,
     /// Redis executes commands, but its replies time out
     RedisReplies,
-    /// 20% packet loss to and from Redis; TCP retransmits
+    /// The network drops 20% of the packets between Locklab and Redis. TCP retransmits the lost
+    /// packets
     RedisLoss,
     /// Redis is killed, and restarts with no data
     RedisKill,
@@ -85,9 +87,9 @@ pub enum FaultName {
     RedisClients,
     /// Redis blocks all clients (CLIENT PAUSE)
     RedisPause,
-    /// Redis stalls, as during a slow command (DEBUG SLEEP)
+    /// Redis stalls as if it were running a slow command (DEBUG SLEEP)
     RedisSleep,
-    /// Redis loses its script cache (SCRIPT FLUSH)
+    /// Redis loses its cached Lua scripts (SCRIPT FLUSH)
     RedisScripts,
     /// Redis deletes all data (FLUSHALL)
     RedisFlush,
@@ -107,23 +109,26 @@ pub enum FaultName {
     RedlockCut,
     /// One etcd member is paused (SIGSTOP)
     EtcdStop,
-    /// All etcd members are partitioned from Locklab
+    /// A network partition separates all etcd members from Locklab
     EtcdCut,
-    /// 20% packet loss to and from etcd; TCP retransmits
+    /// The network drops 20% of the packets between Locklab and etcd. TCP retransmits the lost
+    /// packets
     EtcdLoss,
     /// etcd runs out of space, and rejects new writes (NOSPACE alarm)
     EtcdFull,
     /// One ZooKeeper server is paused (SIGSTOP)
     ZookeeperStop,
-    /// All ZooKeeper servers are partitioned from Locklab
+    /// A network partition separates all ZooKeeper servers from Locklab
     ZookeeperCut,
-    /// 20% packet loss to and from ZooKeeper; TCP retransmits
+    /// The network drops 20% of the packets between Locklab and ZooKeeper. TCP retransmits the lost
+    /// packets
     ZookeeperLoss,
     /// All PostgreSQL processes are paused (SIGSTOP)
     PostgresStop,
-    /// PostgreSQL is partitioned from Locklab
+    /// A network partition separates PostgreSQL from Locklab
     PostgresCut,
-    /// 20% packet loss to and from PostgreSQL; TCP retransmits
+    /// The network drops 20% of the packets between Locklab and PostgreSQL. TCP retransmits the
+    /// lost packets
     PostgresLoss,
     /// PostgreSQL repeatedly terminates all sessions (pg_terminate_backend)
     PostgresSessions,
@@ -131,9 +136,10 @@ pub enum FaultName {
     PostgresCrash,
     /// MySQL is paused (SIGSTOP)
     MysqlStop,
-    /// MySQL is partitioned from Locklab
+    /// A network partition separates MySQL from Locklab
     MysqlCut,
-    /// 20% packet loss to and from MySQL; TCP retransmits
+    /// The network drops 20% of the packets between Locklab and MySQL. TCP retransmits the lost
+    /// packets
     MysqlLoss,
     /// MySQL repeatedly terminates all sessions (KILL)
     MysqlSessions,

@@ -16,7 +16,8 @@ pub struct OutputArgs {
     #[arg(long, value_name = "FILE")]
     pub html: Option<PathBuf>,
 
-    /// Print only each strategy's result, the pass/fail checks and the random seed
+    /// Print a short report. The short report has only each strategy's result, the pass/fail checks
+    /// and the random seed
     #[arg(long, conflicts_with = "json")]
     pub quiet: bool,
 }

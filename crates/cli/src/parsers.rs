@@ -45,7 +45,7 @@ pub(super) fn keep(text: &str) -> Result<Duration, String> {
         return Ok(Duration::MAX);
     }
     let kept = duration::parse(text, BareUnit::Millis).filter(|it| KEPT.contains(it));
-    kept.ok_or_else(|| format!("expected {FOR_EVER} or a duration from 1s to 365d, such as 12h"))
+    kept.ok_or_else(|| format!("expected a duration from 1s to 365d, or the word '{FOR_EVER}'"))
 }
 
 /// Formats an idle expiry as a flag value.
@@ -87,7 +87,7 @@ pub(super) fn host(text: &str) -> Result<String, &'static str> {
     let is_address = name.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
     let is_name = is_address || !name.contains([':', '/']);
     let name = is_name.then(|| name.to_owned());
-    name.ok_or("expected a name without scheme and port, such as shop.example")
+    name.ok_or("expected a host name without a scheme or port, such as shop.example")
 }
 
 /// Parses a number from 0 to 1.

@@ -21,35 +21,35 @@ pub struct PartitionArgs {
           default_values_t = PartName::value_variants(), hide_default_value = true)]
     pub parts: Vec<PartName>,
 
-    /// Ways to make servers fail, separated by commas. This flag applies only when --part is
-    /// minority, majority, etcd-member or zookeeper-server [default: all]
+    /// How the servers fail, as a comma-separated list. This flag affects only these --part values:
+    /// `minority`, `majority`, `etcd-member` and `zookeeper-server` [default: all]
     #[arg(long = "how", value_name = "HOW", value_enum, value_delimiter = ',',
           default_values_t = How::value_variants(), hide_default_value = true)]
     pub hows: Vec<How>,
 
-    /// How to partition Redlock nodes. To use network namespaces, you need root privileges and the
-    /// `ip` command
+    /// How Locklab cuts Redlock nodes off from the network. To use network namespaces, you need
+    /// root privileges and the `ip` command
     #[arg(long, default_value = "auto")]
     pub via: Via,
 
-    /// Units to sell while nodes fail and recover
+    /// Number of units to sell while nodes fail and recover
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u64).range(12..=10_000))]
     pub purchases: u64,
 
-    /// Concurrent clients
+    /// Number of concurrent clients
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=64))]
     pub concurrency: u32,
 
-    /// Lock TTL, at most 30s (a bare number is in ms)
+    /// Lock TTL, at most 30s (default unit: ms)
     #[arg(long, default_value = "3s", value_parser = short_ttl)]
     pub ttl: Duration,
 
-    /// How long a Redlock node must wait to grant locks again after losing its data (a bare number
-    /// is in ms). This delay must be at least --ttl and at most 30s. Use 0 for no delay
+    /// How long a Redlock node refuses to grant locks after it loses its data (default unit: ms).
+    /// This delay must be between the lock TTL (--ttl) and 30s. Use 0 for no delay
     #[arg(long, default_value = "3s", value_parser = short_delay)]
     pub restart_delay: Duration,
 
-    /// Number of runs for each failure case
+    /// Number of times to run each failure case
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
@@ -87,22 +87,24 @@ fn short(time: Option<Duration>) -> Option<Duration> {
 /// A part of the scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum PartName {
-    /// Two of five Redlock nodes fail, and sales continue. As a control, three fail, and nothing is
-    /// sold.
+    /// Two of five Redlock nodes fail, and sales continue. For comparison, Locklab also makes three
+    /// nodes fail, which stops all sales.
     Minority,
     /// Three of five Redlock nodes fail, then recover.
     Majority,
-    /// A node that granted the lock crashes, and restarts with no data.
+    /// A Redlock node grants the lock, then crashes and restarts with no data.
     Restart,
-    /// A Locklab instance is paused just before it writes.
+    /// A Locklab instance is paused just before it writes the stock.
     Pause,
-    /// A write to Redis is delayed in the network until its lock has expired.
+    /// The network delays a client's write to Redis until the client's lock has expired.
     Ghost,
-    /// A node's clock jumps forward by more than the TTL.
+    /// The clock of a node that granted the lock jumps forward by more than the lock TTL.
     Clock,
-    /// etcd members fail: the connected one, the leader, and a majority.
+    /// The etcd member that Locklab is connected to fails. Locklab also tests losing the etcd
+    /// leader, and losing a majority of the members.
     EtcdMember,
-    /// ZooKeeper servers fail: the connected one, the leader, and a majority.
+    /// The ZooKeeper server that Locklab is connected to fails. Locklab also tests losing the
+    /// ZooKeeper leader, and losing a majority of the servers.
     ZookeeperServer,
 }
 
@@ -111,19 +113,19 @@ pub enum PartName {
 pub enum How {
     /// The server is paused (SIGSTOP).
     Stop,
-    /// The server crashes (SIGKILL). A Redlock node restarts with no data.
+    /// The server crashes (SIGKILL). If the server is a Redlock node, it restarts with no data.
     Kill,
-    /// The server keeps running, but is partitioned from the network.
+    /// The server keeps running, but a network partition makes it unreachable.
     Cut,
 }
 
 /// What cuts off the nodes of Redlock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Via {
-    /// Network namespaces if permitted, otherwise a proxy.
+    /// Use network namespaces if Locklab has permission to create them. Otherwise, use a proxy.
     Auto,
-    /// A network namespace for each node.
+    /// Run each Redlock node in its own network namespace.
     Namespaces,
-    /// A proxy in front of each node.
+    /// Put a proxy in front of each Redlock node.
     Proxy,
 }

@@ -21,12 +21,12 @@ const BUYERS_MAX: i64 = 2_000;
 /// How often a scenario runs, with which random seed, and how its report is shown.
 #[derive(Debug, Clone, Args)]
 pub struct RunArgs {
-    /// Number of runs
+    /// Number of times to run the test
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub runs: u32,
 
-    /// Random seed for the order of clients and for jitter. By default, a new seed is chosen and
-    /// printed
+    /// Random seed for the order of clients and for retry jitter. By default, Locklab picks a new
+    /// seed and prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -38,23 +38,23 @@ pub struct RunArgs {
 /// The result that the check of a race demands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Expect {
-    /// No oversell
+    /// Pass if the product is not oversold
     Exact,
-    /// The product is oversold, and the audit detects it
+    /// Pass if the product is oversold and Locklab's audit detects the oversell
     Oversell,
-    /// Whatever the strategy guarantees under these conditions
+    /// Pass if each strategy behaves as documented. For example, the strategy `none` must oversell
     Listed,
 }
 
 /// Which strategies and buyers take part in `locklab oversell`.
 #[derive(Debug, Clone, Args)]
 pub struct OversellArgs {
-    /// Strategies to run in turn, separated by commas
+    /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
     #[arg(long, default_value = "none", value_delimiter = ',', value_parser = strategy(),
           conflicts_with = "all")]
     lock: Vec<StrategyId>,
 
-    /// Run every strategy in turn
+    /// Test every locking strategy, one at a time
     #[arg(long)]
     pub all: bool,
 
@@ -67,11 +67,11 @@ pub struct OversellArgs {
           value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// Simulated work between reading and writing the stock (a bare number is in µs)
+    /// How long each purchase waits between reading and writing the stock (default unit: µs)
     #[arg(long, default_value = "5ms", value_parser = work_in_micros)]
     pub delay: Duration,
 
-    /// Lock TTL (a bare number is in ms)
+    /// Lock TTL (default unit: ms)
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
@@ -79,17 +79,18 @@ pub struct OversellArgs {
     #[arg(long, default_value = "none", value_parser = policy())]
     pub retry: RetryPolicy,
 
-    /// Which race result counts as a pass [default: exact, or listed with --all]
+    /// Which result makes the test pass. The default is `exact`. With --all, the default is
+    /// `listed`
     #[arg(long, value_enum, default_value_t = Expect::Exact, hide_default_value = true,
           default_value_if("all", "true", "listed"))]
     pub expect: Expect,
 
     /// Write every purchase result to this file, as JSON. With several strategies or runs, Locklab
-    /// writes one file per run. Each per-run file name starts with its strategy and run number
+    /// writes one file per run. Each file's name then starts with the strategy and the run number
     #[arg(long, value_name = "FILE")]
     pub output: Option<PathBuf>,
 
-    /// Number of OS processes to spread the clients over
+    /// Number of OS processes that run the clients
     #[arg(long, default_value_t = 1, value_parser = processes())]
     pub processes: u32,
 
@@ -118,11 +119,11 @@ pub struct DeadlockArgs {
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u32).range(2..=10))]
     pub processes: u32,
 
-    /// Lock TTL (a bare number is in ms)
+    /// Lock TTL (default unit: ms)
     #[arg(long, default_value = "3s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Strategies to run in turn, separated by commas
+    /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
     #[arg(long, default_value = "safe", value_delimiter = ',', value_parser = of_several())]
     pub lock: Vec<StrategyId>,
 
@@ -140,19 +141,21 @@ fn of_several() -> impl TypedValueParser<Value = StrategyId> {
 /// How the holder fails in `locklab crash`, and under which locks.
 #[derive(Debug, Clone, Args)]
 pub struct CrashArgs {
-    /// Let a lock holder keep working after its lock expires, instead of killing the holder
+    /// Do not kill the lock holder. Instead, let the lock holder keep working after its lock
+    /// expires
     #[arg(long)]
     pub ttl_edge: bool,
 
-    /// Lock TTL (a bare number is in ms)
+    /// Lock TTL (default unit: ms)
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// How long a lock holder works when you set --ttl-edge (a bare number is in ms)
+    /// How long the lock holder works (default unit: ms). This flag has no effect unless you also
+    /// set --ttl-edge
     #[arg(long, default_value = "3s", value_parser = work)]
     pub work: Duration,
 
-    /// Strategies to run in turn, separated by commas
+    /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
     #[arg(long, default_value = "safe", value_delimiter = ',', value_parser = strategy())]
     pub lock: Vec<StrategyId>,
 
@@ -173,27 +176,28 @@ pub struct RetryArgs {
     #[arg(long, default_value_t = 10, value_parser = units)]
     pub stock: u64,
 
-    /// Maximum retries per client, after the first attempt
+    /// Maximum number of retries per client. The first attempt does not count as a retry
     #[arg(long, default_value_t = 15, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub max_retries: u32,
 
-    /// Lock TTL (a bare number is in ms)
+    /// Lock TTL (default unit: ms)
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Simulated work between reading and writing the stock (a bare number is in µs)
+    /// How long each purchase waits between reading and writing the stock (default unit: µs)
     #[arg(long, default_value = "1ms", value_parser = work_in_micros)]
     pub delay: Duration,
 
-    /// Strategy to run
+    /// Locking strategy to test
     #[arg(long, default_value = "safe", value_parser = strategy())]
     pub lock: StrategyId,
 
-    /// Retry policies to run in turn, separated by commas [default: all but "none"]
+    /// Retry policies to compare, separated by commas. By default, Locklab tests every policy
+    /// except `none`
     #[arg(long, value_delimiter = ',', value_parser = policy())]
     retry: Vec<RetryPolicy>,
 
-    /// Number of OS processes to spread the clients over
+    /// Number of OS processes that run the clients
     #[arg(long, default_value_t = 1, value_parser = processes())]
     pub processes: u32,
 
@@ -216,11 +220,11 @@ impl RetryArgs {
 /// Under which locks a holder is stopped in `locklab pause`.
 #[derive(Debug, Clone, Args)]
 pub struct PauseArgs {
-    /// Lock TTL (a bare number is in ms)
+    /// Lock TTL (default unit: ms)
     #[arg(long, default_value = "1s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Strategies to run in turn, separated by commas
+    /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
     #[arg(long, default_value = "safe,watchdog,fenced", value_delimiter = ',',
           value_parser = strategy())]
     pub lock: Vec<StrategyId>,

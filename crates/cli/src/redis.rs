@@ -14,19 +14,21 @@ pub struct RedisArgs {
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 
-    /// Size of the Redis connection pool. Applies to --redis-mode pooled
+    /// Size of the Redis connection pool. Locklab uses this pool only with `--redis-mode pooled`
     #[arg(long, env = "LOCKLAB_REDIS_POOL_SIZE", default_value_t = 10, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub redis_pool_size: u32,
 
-    /// Number of Redis replicas that must acknowledge each lock and sale (WAIT). Waiting for
-    /// replicas lowers the risk of data loss in a failover, but does not remove that risk
+    /// Number of Redis replicas that must acknowledge each lock and each sale. Locklab uses the
+    /// Redis WAIT command to wait for these replicas. Waiting for replicas lowers the risk of data
+    /// loss in a failover, but does not remove that risk
     #[arg(long, env = "LOCKLAB_REDIS_REPLICAS_ACKED", default_value_t = 0, value_name = "N",
           hide_short_help = true, value_parser = clap::value_parser!(u32).range(0..=100))]
     pub redis_replicas_acked: u32,
 
-    /// How long Locklab waits for Redis replicas to acknowledge a write (a bare number is in ms).
-    /// If Redis replicas miss this timeout, Locklab releases the lock and does not confirm the sale
+    /// How long Locklab waits for Redis replicas to acknowledge a write (default unit: ms). If the
+    /// replicas do not acknowledge the write in time, Locklab releases the lock and does not
+    /// confirm the sale
     #[arg(long, env = "LOCKLAB_REDIS_ACK_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redis_ack_timeout: Duration,
@@ -35,9 +37,10 @@ pub struct RedisArgs {
 /// How commands to Redis share connections.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum RedisMode {
-    /// All commands are pipelined over one connection.
+    /// Locklab pipelines all Redis commands over one connection.
     Multiplexed,
-    /// Each command takes a connection from a bb8 pool, which demonstrates unfair queueing.
+    /// Each Redis command takes a connection from a pool (the bb8 crate). This mode demonstrates
+    /// unfair queueing.
     Pooled,
 }
 

@@ -14,7 +14,7 @@ pub struct RunAllArgs {
     #[arg(long, value_name = "FOLDER")]
     pub output: Option<PathBuf>,
 
-    /// Number of OS processes to spread the clients over
+    /// Number of OS processes that run the clients
     #[arg(long, default_value_t = 1, value_parser = processes())]
     pub processes: u32,
 

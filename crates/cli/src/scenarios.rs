@@ -58,14 +58,15 @@ pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
     let ignored = ignored.map(|flag| {
         let why = match flag {
             "otlp_endpoint" => "sends no traces",
-            _ => "chooses its own embedded servers",
+            _ => "always chooses and starts its own servers",
         };
-        format!("--{} has no effect: locklab {name} {why}", flag.replace('_', "-"))
+        format!("--{} has no effect, because `locklab {name}` {why}", flag.replace('_', "-"))
     });
     let is_unused = name == "crash"
         && own.value_source("work") == Some(ValueSource::CommandLine)
         && !own.get_flag("ttl_edge");
-    let unused = "--work has no effect without --ttl-edge: the holder is killed while it works";
+    let unused =
+        "--work has no effect without --ttl-edge, because Locklab kills the lock holder mid-work";
     ignored.chain(is_unused.then(|| unused.to_owned())).collect()
 }
 
@@ -74,37 +75,44 @@ pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
 pub enum Scenario {
     /// Recommend a lock, or an alternative, for your use case
     Advise(AdviseArgs),
-    /// Race concurrent clients for limited stock, and count oversells
+    /// Make clients race for limited stock, and count oversold units
     Oversell(OversellArgs),
-    /// Pause a lock holder past its TTL
+    /// Pause a lock holder until its lock expires
     Pause(PauseArgs),
-    /// Kill a lock holder or let it outlive its TTL, and time recovery
+    /// Kill a lock holder, and measure how long recovery takes
+    ///
+    /// With --ttl-edge, the lock holder is not killed, and keeps working after its lock expires.
     Crash(CrashArgs),
-    /// Acquire locks in opposite orders, and cause a deadlock
+    /// Cause a deadlock by acquiring locks in opposite orders
     Deadlock(DeadlockArgs),
-    /// Reserve stock, charge, and release it if the payment fails
+    /// Reserve stock, take payment, and restock if the payment fails
     Charge(ChargeArgs),
     /// Compare retry policies under contention
     Retry(RetryArgs),
-    /// Measure the throughput and latency of every strategy
+    /// Measure the throughput and latency of every locking strategy
     Compare(CompareArgs),
     /// Recommend a TTL from measured lock hold times
     ///
-    /// Hold times come from your own system (--holds FILE), or from simulated work. A sample misses
-    /// rare events, such as GC pauses, SIGSTOP and network stalls. A good TTL makes early expiry
-    /// rare; only fencing tokens make it harmless.
+    /// To use lock hold times from your own system, pass --holds FILE. Without --holds, Locklab
+    /// measures hold times with simulated work. Measured hold times can miss rare events, such as
+    /// GC pauses, SIGSTOP and network stalls. With a good TTL, a lock rarely expires before the
+    /// work is done. To stay safe when a lock does expire too early, you need fencing tokens.
     ChooseTtl(ChooseTtlArgs),
-    /// Kill a replicated server's primary while a lock is held
+    /// Kill the primary server while a client holds a lock
     Failover(FailoverArgs),
-    /// Pause, kill and partition Redlock, etcd and ZooKeeper nodes
+    /// Test Redlock, etcd and ZooKeeper with node and network failures
     Partition(PartitionArgs),
-    /// Elect a leader, then kill it, pause it and make it resign
+    /// Test leader election when leaders crash, pause or resign
     Leader(LeaderArgs),
     /// Show PostgreSQL and MySQL locking mistakes, and their fixes
     Anomaly(AnomalyArgs),
-    /// Inject faults under load, and check results against the ledger
+    /// Run a chaos test that injects faults under load
+    ///
+    /// After each fault, Locklab compares the clients' responses with the recorded sales.
     Nemesis(NemesisArgs),
-    /// Run oversell, deadlock, crash and retry with preset parameters
+    /// Run four commands: oversell, deadlock, crash and retry
+    ///
+    /// Locklab runs each of the four commands with preset parameters.
     RunAll(RunAllArgs),
     /// A client process that a scenario starts
     #[command(hide = true)]

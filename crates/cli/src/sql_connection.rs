@@ -11,8 +11,9 @@ use super::{
 /// The URLs of SQL databases, and how Locklab connects to them.
 #[derive(Debug, Clone, Args)]
 pub struct DatabaseArgs {
-    /// PostgreSQL for stock and locks: postgres://[user[:password]@]host[:port]/database. Locklab's
-    /// table names begin with locklab_
+    /// URL of the PostgreSQL database that stores stock and locks. The format is
+    /// postgres://[user[:password]@]host[:port]/database. Locklab's table names begin with
+    /// `locklab_`
     #[arg(long, env = "POSTGRES_URL", hide_env_values = true)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub postgres_url: Option<Secret>,
@@ -23,8 +24,8 @@ pub struct DatabaseArgs {
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub postgres_pool_size: u32,
 
-    /// MySQL or MariaDB for stock and locks: mysql://[user[:password]@]host[:port]/database.
-    /// Locklab's table names begin with locklab_
+    /// URL of the MySQL or MariaDB database that stores stock and locks. The format is
+    /// mysql://[user[:password]@]host[:port]/database. Locklab's table names begin with `locklab_`
     #[arg(long, env = "MYSQL_URL", hide_env_values = true)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub mysql_url: Option<Secret>,
@@ -35,8 +36,9 @@ pub struct DatabaseArgs {
           value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub mysql_pool_size: u32,
 
-    /// Connect and response timeout for PostgreSQL and MySQL, excluding lock waits (a bare number
-    /// is in ms). Allow enough time for your database to commit a transaction
+    /// Connection and response timeout for PostgreSQL and MySQL (default unit: ms). Time spent
+    /// waiting for a lock does not count toward this timeout. Allow enough time for your database
+    /// to commit a transaction
     #[arg(long, env = "LOCKLAB_SQL_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub sql_timeout: Duration,

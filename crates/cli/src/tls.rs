@@ -7,41 +7,45 @@ use locklab_locks::clients::tls::TlsFiles;
 /// Certificates and keys for connections with TLS.
 #[derive(Debug, Clone, Args)]
 pub struct TlsArgs {
-    /// CA certificate (PEM) to verify Redis and Redlock nodes, for rediss:// URLs. Default: the
-    /// system's trusted CAs
+    /// CA certificate (PEM) for verifying Redis servers and Redlock nodes that have rediss:// URLs.
+    /// By default, Locklab uses the system's trusted CAs
     #[arg(long, env = "REDIS_TLS_CA", hide_short_help = true, value_name = "FILE")]
     redis_tls_ca: Option<String>,
 
-    /// Client certificate (PEM), if Redis requires mutual TLS
+    /// Client certificate (PEM) for Redis. Set this flag if Redis requires mutual TLS
     #[arg(long, env = "REDIS_TLS_CERT", hide_short_help = true, value_name = "FILE")]
     redis_tls_cert: Option<String>,
 
-    /// Private key for --redis-tls-cert, if it is in a separate file
+    /// Private key of the Redis client certificate. Set this flag if the --redis-tls-cert file does
+    /// not contain the key
     #[arg(long, env = "REDIS_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     redis_tls_key: Option<String>,
 
-    /// CA certificate (PEM) to verify etcd, for https:// URLs. Default: the system's trusted CAs
+    /// CA certificate (PEM) for verifying etcd members that have https:// URLs. By default, Locklab
+    /// uses the system's trusted CAs
     #[arg(long, env = "ETCD_TLS_CA", hide_short_help = true, value_name = "FILE")]
     etcd_tls_ca: Option<String>,
 
-    /// Client certificate (PEM), if etcd requires mutual TLS
+    /// Client certificate (PEM) for etcd. Set this flag if etcd requires mutual TLS
     #[arg(long, env = "ETCD_TLS_CERT", hide_short_help = true, value_name = "FILE")]
     etcd_tls_cert: Option<String>,
 
-    /// Private key for --etcd-tls-cert, if it is in a separate file
+    /// Private key of the etcd client certificate. Set this flag if the --etcd-tls-cert file does
+    /// not contain the key
     #[arg(long, env = "ETCD_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     etcd_tls_key: Option<String>,
 
-    /// CA certificate (PEM) to verify ZooKeeper, for tls:// hosts. Default: the system's trusted
-    /// CAs
+    /// CA certificate (PEM) for verifying ZooKeeper servers that have tls:// addresses. By default,
+    /// Locklab uses the system's trusted CAs
     #[arg(long, env = "ZOOKEEPER_TLS_CA", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_ca: Option<String>,
 
-    /// Client certificate (PEM), if ZooKeeper requires mutual TLS
+    /// Client certificate (PEM) for ZooKeeper. Set this flag if ZooKeeper requires mutual TLS
     #[arg(long, env = "ZOOKEEPER_TLS_CERT", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_cert: Option<String>,
 
-    /// Private key for --zookeeper-tls-cert, if it is in a separate file
+    /// Private key of the ZooKeeper client certificate. Set this flag if the --zookeeper-tls-cert
+    /// file does not contain the key
     #[arg(long, env = "ZOOKEEPER_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_key: Option<String>,
 }

@@ -37,15 +37,18 @@ pub enum LabError {
     EtcdEndpoints(InvalidEndpoint),
     #[error("--zookeeper-hosts (ZOOKEEPER_HOSTS): {0}")]
     ZooKeeperHosts(#[from] InvalidHosts),
-    #[error("--zookeeper-tls-ca, -cert, -key (ZOOKEEPER_TLS_…): {0}")]
+    #[error(
+        "invalid ZooKeeper TLS settings: {0}. Check --zookeeper-tls-ca, --zookeeper-tls-cert \
+         and --zookeeper-tls-key, or the ZOOKEEPER_TLS_* environment variables"
+    )]
     ZooKeeperTls(#[from] InvalidFiles),
     #[error("--postgres-url (POSTGRES_URL): {}", with_example(.0, POSTGRES))]
     PostgresUrl(sql::InvalidUrl),
     #[error("--mysql-url (MYSQL_URL): {}", with_example(.0, MYSQL))]
     MySqlUrl(sql::InvalidUrl),
     #[error(
-        "--embed (LOCKLAB_EMBED): expected only one of redis, sentinel and cluster, because one \
-         Redis holds the stock"
+        "--embed (LOCKLAB_EMBED) lists more than one Redis deployment for the stock. Choose only \
+         one of redis, sentinel and cluster"
     )]
     Embed,
     #[error(transparent)]

@@ -110,7 +110,8 @@ pub async fn check(listen: SocketAddr) -> Result<(), Cause> {
     let answer = asked.unwrap_or_else(|_| Err("request timed out".into()));
     let (status, said) = answer.map_err(|error| {
         format!(
-            "{listen}: {error}. Start locklab on that address, or pass its address with --listen"
+            "cannot reach Locklab at {listen}: {error}. Start Locklab on that address. If \
+             Locklab runs on another address, pass that address with --listen"
         )
     })?;
     if status.is_success() {
@@ -118,7 +119,7 @@ pub async fn check(listen: SocketAddr) -> Result<(), Cause> {
     } else {
         let problem: Value = serde_json::from_slice(&said).unwrap_or_default();
         let why = problem["detail"].as_str().unwrap_or("no reason given");
-        Err(format!("{listen}: /readyz answered {status}: {why}").into())
+        Err(format!("Locklab at {listen} is not ready. /readyz answered {status}: {why}").into())
     }
 }
 

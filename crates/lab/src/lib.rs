@@ -99,7 +99,7 @@ impl Lab {
                     .map(|task| spawn(task.run(Arc::clone(&stocks), Arc::clone(&backends)))),
             );
             if let ServerStatus::Away(_) = backends.redis.health().status() {
-                tracing::warn!("redis is not responding yet; purchases fail until it is up");
+                tracing::warn!("Redis is not responding yet. Purchases fail until Redis is up");
             }
             let mut prepared = Vec::new();
             for store in Store::VARIANTS {
@@ -193,7 +193,9 @@ impl Lab {
         let stop = servers.map(Embedded::stop);
         join_all(stop).await;
         if !released {
-            tracing::warn!("could not release all leases in time; they will expire by TTL");
+            tracing::warn!(
+                "could not release all leases in time. The remaining leases expire after their TTL"
+            );
         }
     }
 }

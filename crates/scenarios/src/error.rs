@@ -29,17 +29,20 @@ pub enum ScenarioError {
     #[error(transparent)]
     Embedded(#[from] EmbeddedError),
     /// A server failed while the scenario used it.
-    #[error("{0}; {remedy}", remedy = remedy(.0))]
+    #[error("{0}. {remedy}", remedy = remedy(.0))]
     Backend(#[from] BackendError),
     /// A system call failed.
-    #[error("{0}; check this user's permissions and limits (id, ulimit -a)")]
+    #[error("{0}. Check the current user's permissions (`id`) and resource limits (`ulimit -a`)")]
     System(#[from] io::Error),
 }
 
 fn remedy(error: &BackendError) -> &'static str {
     match error {
-        BackendError::Contended { .. } => "run it again when the machine is less busy",
-        _ => "check that the server is running, or omit its URL to use an embedded one",
+        BackendError::Contended { .. } => "Run the command again when the machine is less busy",
+        _ => {
+            "Check that the server is running. To use an embedded server instead, omit the \
+             server's URL"
+        }
     }
 }
 
@@ -69,8 +72,8 @@ impl ScenarioError {
             return Self::Backend(error);
         }
         Self::NotMeasured(format!(
-            "the user needs {privilege} for this scenario ({text}); grant it, or omit the server's \
-             URL to use an embedded one"
+            "the database user needs {privilege} for this scenario. The error was: {text}. Grant \
+             the missing permission, or omit the server's URL to use an embedded server"
         ))
     }
 

@@ -13,8 +13,9 @@ use locklab_simulator::{
 /// Tests the locks in a simulated network, where a seed determines timing and faults.
 #[derive(Parser)]
 struct Arguments {
-    /// Strategy to test, as in lock=. By default, tests each one with the faults it must tolerate
-    /// and with those that break it
+    /// Locking strategy to test. By default, the simulator tests every strategy with the faults
+    /// that it must tolerate. The default run also tests the faults that are known to break each
+    /// strategy
     #[arg(value_parser = simulated())]
     strategy: Option<StrategyId>,
     /// Faults to inject
@@ -29,7 +30,8 @@ struct Arguments {
     /// Replay this seed and print its trace
     #[arg(long, conflicts_with = "seeds", requires = "strategy")]
     seed: Option<u64>,
-    /// Steps to omit from the seed's schedule, as printed in a trace's replay command
+    /// Steps to skip when replaying a seed. Copy the step numbers from the replay command in a
+    /// trace
     #[arg(long, value_delimiter = ',', requires = "seed")]
     without: Vec<usize>,
     /// Number of seeds to run

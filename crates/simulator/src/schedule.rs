@@ -25,13 +25,14 @@ const NODES: usize = 3;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr, clap::ValueEnum)]
 #[strum(serialize_all = "kebab-case")]
 pub enum FaultKind {
-    /// Delayed messages, dropped connections and partitions.
+    /// The network delays messages, drops connections and creates partitions.
     Network,
-    /// Clients disconnect before the response.
+    /// Clients disconnect before they get a response.
     Leavers,
-    /// The reply to an acquire is lost, or the reply to a sale if there is no lock.
+    /// The reply to a lock request is lost. For a strategy without a lock, the reply to a sale is
+    /// lost.
     Unheard,
-    /// Subscriptions to lock releases are dropped.
+    /// Waiting clients lose their subscriptions to lock release notifications.
     Deafness,
     /// A lock holder crashes without releasing the lock.
     Deaths,
@@ -39,7 +40,7 @@ pub enum FaultKind {
     Pauses,
     /// A server's clock jumps forward or back.
     Clocks,
-    /// A server restarts with its keys.
+    /// A server restarts and keeps its keys.
     Restarts,
     /// A server loses its keys, or fails over to a lagging replica.
     Amnesia,

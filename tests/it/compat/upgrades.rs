@@ -20,8 +20,11 @@ fn ignored_flag_warns_and_does_not_fail() {
         (&["crash", "--work=1s"][..], "--work has no effect without --ttl-edge"),
         (&["nemesis", "--redis-url=redis://127.0.0.1:1"], "--redis-url has no effect"),
         (&["--postgres-url=postgres://h/d", "failover"], "--postgres-url has no effect"),
-        (&["oversell", "--embed=cluster"], "--embed has no effect: locklab oversell chooses"),
-        (&["oversell", "--otlp-endpoint=http://127.0.0.1:1"], "locklab oversell sends no traces"),
+        (
+            &["oversell", "--embed=cluster"],
+            "--embed has no effect, because `locklab oversell` always chooses",
+        ),
+        (&["oversell", "--otlp-endpoint=http://127.0.0.1:1"], "`locklab oversell` sends no traces"),
         (&["oversell", "--embed="], ""),
     ] {
         // Without a server, it ends soon.

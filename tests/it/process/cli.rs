@@ -24,7 +24,7 @@ fn invalid_usage_is_exit_code_64() {
         (&["leader", "--candidate", "3"], "did you mean '--candidates'?"),
         (&["--embed", "oracle"], "postgres, mysql, all]"),
         (&["--embed", "sentinel,cluster"], "only one of redis, sentinel and cluster"),
-        (&["--allowed-hosts", "a.example:80"], "expected a name without scheme and port"),
+        (&["--allowed-hosts", "a.example:80"], "a host name without a scheme or port"),
         (&["--listen", "localhost"], "expected an IP address and a port, such as 127.0.0.1:8080"),
         (&["--log", "=nonsense="], "expected error, warn, info, debug, trace, or a filter such as"),
         (&["--log", "warning"], "warning is not a log level; expected error, warn, info"),
@@ -197,7 +197,7 @@ async fn healthcheck_reports_readiness() {
     let output = run(&["healthcheck", "--listen", &address]);
     assert_eq!(output.status.code(), Some(1));
     let shown = text(&output.stderr);
-    assert!(shown.contains(&address) && shown.contains("Start locklab on that address"), "{shown}");
+    assert!(shown.contains(&address) && shown.contains("Start Locklab on that address"), "{shown}");
 }
 
 /// Whoever has nothing to say with a flag may leave it empty.

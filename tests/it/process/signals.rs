@@ -91,7 +91,8 @@ async fn cut_short(scenario: &[&str], told: &'static str) -> String {
         signal::kill(Pid::from_raw(child.id().try_into().unwrap()), Signal::SIGINT).unwrap();
         // Who hears nothing signals again, and gets no report.
         let last: Vec<String> = said.collect();
-        let is_told = last.iter().any(|line| line.contains("a second signal exits immediately"));
+        let is_told =
+            last.iter().any(|line| line.contains("To exit immediately, send the signal again"));
         assert!(is_told, "{last:?}");
         child.wait_with_output().unwrap()
     });

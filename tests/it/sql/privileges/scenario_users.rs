@@ -36,7 +36,7 @@ async fn missing_privileges_are_named_and_nothing_is_left_behind() {
         let report = text(&output.stdout);
         assert_eq!(output.status.code(), Some(2), "{report}{}", text(&output.stderr));
         for privilege in privileges {
-            assert!(report.contains(&format!("the user needs {privilege}")), "{report}");
+            assert!(report.contains(&format!("the database user needs {privilege}")), "{report}");
         }
         let tables = "SELECT COUNT(*) FROM information_schema.tables \
                       WHERE table_schema = DATABASE() AND table_name REGEXP 'anomaly|charge'";
