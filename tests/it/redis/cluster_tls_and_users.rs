@@ -177,7 +177,7 @@ async fn cluster_without_the_asking_command_works() {
 /// The rights that docs/servers.md names for a cluster, beside those for one Redis.
 fn more_rights() -> Vec<String> {
     let page = repository::read("docs/servers.md");
-    let (_, rest) = page.split_once("Its user also needs").unwrap();
+    let (_, rest) = page.split_once("The Redis user also needs").unwrap();
     let (named, _) = rest.split_once('.').unwrap();
     let named = named.split('`').filter_map(|word| word.strip_prefix('+'));
     named.map(str::to_owned).collect()

@@ -14,16 +14,21 @@ const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
 const HEAD: &str = "\
 # Metrics
 
-- Every series starts at 0, so `increase(…) > 0` catches the first event, unless it precedes the
-  first scrape. Strategies without a backend export only `locklab_strategy_available`, at 0.
-- Label cardinality is bounded: requests never create series. Long value lists are omitted below.
-  `lock` is the strategy name.
-- `backend` is `redis`, `redlock-1` and so on, `etcd`, `zookeeper`, or a database connection pool:
-  `postgres` and `mysql` for sales, `postgres-locks` and `mysql-locks` for lock sessions.
-  Unconfigured backends export nothing.
-- The stock differs from the ledger by exactly the units in `locklab_lost_updates_total`.
+- Every series starts at 0, so `increase(…) > 0` catches the first event. It misses only events that
+  happen before the first scrape.
+- A strategy whose backend is not configured exports only `locklab_strategy_available`, with the
+  value 0.
+- Label cardinality is bounded, because requests never create series. The table omits long lists of
+  label values.
+- The `lock` label is the strategy's name.
+- The `backend` label names a server or a database connection pool. The servers are `redis`, `etcd`,
+  `zookeeper`, and the Redlock nodes (`redlock-1` and so on). The pools `postgres` and `mysql`
+  handle sales. The pools `postgres-locks` and `mysql-locks` hold locks. Unconfigured backends
+  export nothing.
+- After lost updates, the stock is higher than the recorded sales imply.
+  `locklab_lost_updates_total` counts exactly that difference.
 - When several processes share a port, each series has a `server` label. `locklab_server_up` is 1
-  for each process that reported its metrics, and 0 for one that timed out.
+  for each process that reported its metrics, and 0 for a process that timed out.
 
 | metric | type | labels | meaning |
 |---|---|---|---|
