@@ -85,16 +85,40 @@ impl Suspension {
 /// For how long this machine has been suspended, in ns.
 fn total_ns() -> u64 {
     static KNOWN: AtomicU64 = AtomicU64::new(0);
-    let known = KNOWN.load(Ordering::Relaxed);
+    static MEASURED_AT: AtomicU64 = AtomicU64::new(0);
+    // Every deadline check comes here. Within one tick, the machine cannot have been suspended.
+    let tick = clock_tick();
+    if tick != Some(MEASURED_AT.load(Ordering::Acquire)) {
+        measure(&KNOWN);
+        MEASURED_AT.store(tick.unwrap_or_default(), Ordering::Release);
+    }
+    KNOWN.load(Ordering::Relaxed)
+}
+
+/// Updates the known total, if the clocks show a suspend.
+fn measure(total_ns: &AtomicU64) {
+    let known = total_ns.load(Ordering::Relaxed);
     let is_new = |total: &u64| total.abs_diff(known) >= SHORTEST_NS;
     // A process pause between the two clock reads inflates the total, so take the smaller of two
     // samples.
     let total = Some(by_clocks()).filter(is_new).map(|first| first.min(by_clocks()));
-    let Some(total) = total.filter(is_new) else { return known };
-    match KNOWN.compare_exchange(known, total, Ordering::Relaxed, Ordering::Relaxed) {
-        Ok(_) => total,
-        Err(of_another_thread) => of_another_thread,
+    if let Some(total) = total.filter(is_new) {
+        // Fails if another thread has measured the same suspend.
+        total_ns.compare_exchange(known, total, Ordering::Relaxed, Ordering::Relaxed).ok();
     }
+}
+
+/// The wall clock as of the kernel's last tick, in ns. It is much cheaper to read than an exact
+/// clock, and advances during a suspend.
+#[cfg(target_os = "linux")]
+fn clock_tick() -> Option<u64> {
+    let time = nix::time::ClockId::CLOCK_REALTIME_COARSE.now().ok()?;
+    Some(Duration::from(time).as_nanos() as u64)
+}
+
+#[cfg(not(target_os = "linux"))]
+fn clock_tick() -> Option<u64> {
+    None
 }
 
 /// How far the clock that runs during suspend is ahead of tokio's, in ns.
