@@ -61,7 +61,12 @@ impl<T: fmt::Display> fmt::Display for RedisKey<'_, T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (prefix, kind, owner) = (self.prefix, self.kind, &self.owner);
         match self.tag {
-            Tag::Nothing => write!(f, "{prefix}{kind}{owner}"),
+            // The common case. `write!` would take several times as long.
+            Tag::Nothing => {
+                f.write_str(prefix)?;
+                f.write_str(kind)?;
+                owner.fmt(f)
+            }
             Tag::OfOwner => {
                 let owner = owner.to_string();
                 let tag = slots::tag(&owner);
