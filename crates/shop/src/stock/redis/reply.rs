@@ -9,9 +9,6 @@ use crate::stock::{
     ledger::{Generation, Sold},
 };
 
-/// How many numbers follow the generation of each sold item.
-const NUMBERS: usize = 4;
-
 /// The reply of a script.
 pub struct Reply {
     word: String,
@@ -29,6 +26,15 @@ impl FromRedisValue for Reply {
 /// The index of an item: scripts count from 1, as Lua does.
 fn item(number: usize) -> usize {
     number.saturating_sub(1)
+}
+
+/// Parses a sold item: its generation and four numbers, separated by spaces. As one string, it
+/// takes a fraction of the time that redis-rs needs for five values.
+fn parse_sale(sale: &str) -> Option<(Generation, [i64; 4])> {
+    let mut words = sale.split(' ');
+    let generation = Generation(words.next()?.to_owned());
+    let mut number = || words.next()?.parse().ok();
+    Some((generation, [number()?, number()?, number()?, number()?]))
 }
 
 impl Reply {
@@ -51,12 +57,9 @@ impl Reply {
             "sold" => {
                 let mut sales = Vec::new();
                 for (quantity, read) in wanted {
-                    let generation = Generation(String::from_redis_value(next())?);
-                    let mut numbers = [0; NUMBERS];
-                    for number in &mut numbers {
-                        *number = i64::from_redis_value(next())?;
-                    }
-                    let [found, stock, sold, initial] = numbers;
+                    let sale = String::from_redis_value(next())?;
+                    let (generation, [found, stock, sold, initial]) =
+                        parse_sale(&sale).ok_or_else(|| format!("unexpected sale {sale:?}"))?;
                     let read = read.unwrap_or(found);
                     sales.push(Sold { generation, quantity, read, found, stock, sold, initial });
                 }

@@ -75,9 +75,8 @@ pub static WRITE: LazyLock<Script> = LazyLock::new(|| {
                 undo(i, is_written)
                 return sold or written
             end
-            for _, value in ipairs({ARGV[arg], found, stock, sold, was.initial}) do
-                table.insert(reply, value)
-            end
+            local initial = was.initial or ''
+            reply[i + 1] = string.format('%s %s %s %.0f %s', ARGV[arg], found, stock, sold, initial)
         end
         for i = 1, items do
             local lost = before[i][3]
@@ -183,9 +182,8 @@ pub static TAKE: LazyLock<Script> = LazyLock::new(|| {
                 undo(i, is_taken)
                 return sold or stock
             end
-            for _, value in ipairs({generation, found, stock, sold, initial}) do
-                table.insert(reply, value)
-            end
+            reply[i + 1] =
+                string.format('%s %s %.0f %.0f %s', generation, found, stock, sold, initial or '')
         end
         return reply
         ",
