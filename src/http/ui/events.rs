@@ -110,7 +110,7 @@ async fn draw_past(app: &Arc<App>) {
         let texts = app.fleet.metrics(FOR_PAGE).await;
         // Rendering takes milliseconds, for which no purchase should wait.
         let drawn = task::spawn_blocking(move || {
-            let (at, reading) = (Instant::now(), Reading::of(&app.exporter.render()));
+            let (at, reading) = (Instant::now(), Reading::of(&app.exporter.render_overview()));
             let other = |(member, text): &(Member, String)| {
                 Some(((member.number, member.pid?.as_raw()), Reading::of(text)))
             };

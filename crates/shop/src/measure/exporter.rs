@@ -2,15 +2,13 @@
 
 use std::sync::Arc;
 
-use metrics::Recorder;
-use metrics_exporter_prometheus::{
-    Matcher, PrometheusBuilder, PrometheusHandle, PrometheusRecorder,
-};
+use metrics::{Counter, Gauge, Histogram, Key, KeyName, Metadata, Recorder, SharedString, Unit};
+use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusRecorder};
 
 use super::{definitions as def, revision, runtime};
 use locklab_locks::{
     clients::{
-        metrics::{BackendKind, BackendMetrics},
+        metrics::{BACKEND_REQUEST_DURATION, BackendKind, BackendMetrics},
         redlock,
     },
     fault, lease,
@@ -29,18 +27,26 @@ pub fn definitions() -> impl Iterator<Item = &'static Definition> {
     lists.into_iter().flatten().copied()
 }
 
+/// The histograms that have two thirds of all series, and that no live page shows.
+const DETAILS: [&Definition; 5] = [
+    &BACKEND_REQUEST_DURATION,
+    &def::HTTP_REQUEST_DURATION,
+    &def::LOCK_ACQUISITION_RETRIES,
+    &def::LOCK_HANDOFF,
+    &def::RETRY_POLICY_WAIT,
+];
+
 /// The metrics of one server, with their buckets and help texts.
 pub struct Exporter {
-    recorder: Arc<PrometheusRecorder>,
-    handle: PrometheusHandle,
+    recorder: Arc<SplitRecorder>,
 }
 
 impl Default for Exporter {
     fn default() -> Self {
-        let recorder = Arc::new(recorder());
+        let recorder = Arc::new(SplitRecorder { overview: recorder(), details: recorder() });
         let build = [("version", env!("CARGO_PKG_VERSION")), ("revision", revision::get())];
         def::BUILD_INFO.gauge(&*recorder, &build).set(1.0);
-        Self { handle: recorder.handle(), recorder }
+        Self { recorder }
     }
 }
 
@@ -68,13 +74,54 @@ impl Exporter {
     /// requests are served.
     #[must_use]
     pub fn render(&self) -> String {
-        self.handle.render() + &runtime::render()
+        self.render_overview() + &self.recorder.details.handle().render() + &runtime::render()
+    }
+
+    /// The metrics that the live pages read every second.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn render_overview(&self) -> String {
+        self.recorder.overview.handle().render()
     }
 
     /// Sorts recorded samples into their buckets. Otherwise they would use more and more memory
     /// until the next scrape.
     pub fn upkeep(&self) {
-        self.handle.run_upkeep();
+        self.recorder.overview.handle().run_upkeep();
+        self.recorder.details.handle().run_upkeep();
+    }
+}
+
+/// Keeps [`DETAILS`] in a recorder of their own, so that the rest can be rendered without them.
+struct SplitRecorder {
+    overview: PrometheusRecorder,
+    details: PrometheusRecorder,
+}
+
+impl Recorder for SplitRecorder {
+    fn describe_counter(&self, name: KeyName, unit: Option<Unit>, help: SharedString) {
+        self.overview.describe_counter(name, unit, help);
+    }
+
+    fn describe_gauge(&self, name: KeyName, unit: Option<Unit>, help: SharedString) {
+        self.overview.describe_gauge(name, unit, help);
+    }
+
+    fn describe_histogram(&self, name: KeyName, unit: Option<Unit>, help: SharedString) {
+        self.overview.describe_histogram(name, unit, help);
+    }
+
+    fn register_counter(&self, key: &Key, metadata: &Metadata<'_>) -> Counter {
+        self.overview.register_counter(key, metadata)
+    }
+
+    fn register_gauge(&self, key: &Key, metadata: &Metadata<'_>) -> Gauge {
+        self.overview.register_gauge(key, metadata)
+    }
+
+    fn register_histogram(&self, key: &Key, metadata: &Metadata<'_>) -> Histogram {
+        let is_detail = DETAILS.iter().any(|detail| detail.name == key.name());
+        if is_detail { &self.details } else { &self.overview }.register_histogram(key, metadata)
     }
 }
 

@@ -247,12 +247,12 @@ mod tests {
         let metrics = ShopMetrics::new(exporter.registry(), |_| exporter.registry());
         let safe = &metrics.strategies[StrategyId::Safe];
         safe.purchases[Outcome::Sold].increment(3);
-        let before = Reading::of(&exporter.render());
+        let before = Reading::of(&exporter.render_overview());
         safe.purchases[Outcome::Sold].increment(2);
         safe.purchases[Outcome::Busy].increment(1);
         safe.lock.hold.record(0.004);
         metrics.reset();
-        let after = Reading::of(&exporter.render());
+        let after = Reading::of(&exporter.render_overview());
         let since = after.since(&before);
         let [(StrategyId::Safe, counts)] = &since[..] else { panic!("{since:?}") };
         assert_eq!((counts.purchases[Outcome::Sold], counts.all()), (2.0, 3.0));
