@@ -28,10 +28,10 @@
 //! - Clock: a holder that gets no reply on its connection for a TTL considers the lock lost.
 //! - Cancellation: safe at every await: the connection is closed. Postgres may notice late that a
 //!   waiting connection has gone, so the release task ends it (pg_terminate_backend).
-//! - Commands sent: pg_try_advisory_lock; SELECT 1 every ttl/3 and before the write;
+//! - Commands sent: pg_try_advisory_lock; an empty query every ttl/3 and before the write;
 //!   pg_advisory_unlock. By waiters: pg_backend_pid, set_config of `lock_timeout`,
-//!   pg_advisory_lock, SELECT 1. By a reset: pg_terminate_backend of holders. To show holders:
-//!   SELECT from pg_locks.
+//!   pg_advisory_lock, an empty query. By a reset: pg_terminate_backend of holders. To show
+//!   holders: SELECT from pg_locks.
 //!
 //! # Example
 //!
@@ -203,6 +203,11 @@ impl SessionLockSql for Advisory {
         let rows: Vec<(Option<i64>,)> =
             session.rows_prepared(Duration::ZERO, Op::Acquire, &sql, &values).await?;
         Ok(rows.first().and_then(|row| row.0))
+    }
+
+    /// An empty query is the cheapest proof that the session is alive.
+    async fn confirm(session: &mut Session, op: Op, _: &i64) -> Result<bool, BackendError> {
+        session.run(op, "-- locklab holds an advisory lock").await.map(|()| true)
     }
 
     async fn release(

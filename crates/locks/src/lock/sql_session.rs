@@ -137,6 +137,16 @@ pub trait SessionLockSql: Send + Sync {
         }
     }
 
+    /// Whether this session, which was granted the lock, still holds it.
+    #[doc(hidden)]
+    fn confirm(
+        session: &mut Session,
+        op: Op,
+        key: &Self::Key,
+    ) -> impl Future<Output = Result<bool, BackendError>> + Send {
+        async move { Ok(number(session, op, Self::IS_HELD, &Self::values(key)).await? == Some(1)) }
+    }
+
     /// Undoes [`Self::acquire`]. Returns whether the session held the lock, and whether a reset had
     /// the [`Self::guard`] just after the release.
     #[doc(hidden)]
@@ -264,11 +274,11 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         // lock.
         let asked = tokio::spawn(async move {
             match pinned.shared.open.lock().await.as_mut() {
-                Some(open) => number(&mut open.session, op, W::IS_HELD, &W::values(&key)).await,
-                None => Ok(None),
+                Some(open) => W::confirm(&mut open.session, op, &key).await,
+                None => Ok(false),
             }
         });
-        let is_held = matches!(asked.await, Ok(Ok(Some(1))));
+        let is_held = matches!(asked.await, Ok(Ok(true)));
         if !is_held {
             self.unpin(claim);
         }
@@ -283,7 +293,7 @@ async fn number(
     sql: &str,
     values: &[Value<'_>],
 ) -> Result<Option<i64>, BackendError> {
-    let rows: Vec<(Option<i64>,)> = session.rows_prepared(Duration::ZERO, op, sql, values).await?;
+    let rows: Vec<(Option<i64>,)> = session.rows(op, sql, values).await?;
     Ok(rows.into_iter().next().and_then(|(number,)| number))
 }
 
