@@ -37,6 +37,8 @@ const POSTGRES_NEWER: [&str; 2] =
     ["client_connection_check_interval = 1000", "transaction_timeout = 0"];
 /// For sessions that hold locks: they may be idle (Postgres 14).
 const POSTGRES_IDLE: &str = "idle_session_timeout = 0";
+/// Compresses large values several times faster than the default (Postgres 14, if built with it).
+const POSTGRES_COMPRESSION: &str = "default_toast_compression = lz4";
 /// TCP keepalive for sessions that hold a lock or a row. If the holder's machine vanishes, the
 /// server closes the connection and frees its locks within 20 s, instead of Linux's default of two
 /// hours. No effect on a Unix socket.
@@ -91,7 +93,8 @@ pub(super) async fn tell_postgres(
         POSTGRES.replace("SET LOCAL", "SET")
     );
     connection.execute(AssertSqlSafe(told)).await?;
-    let newer = [&POSTGRES_NEWER[..], &[POSTGRES_IDLE], &POSTGRES_HOLDERS].concat();
+    let newer =
+        [&POSTGRES_NEWER[..], &[POSTGRES_IDLE, POSTGRES_COMPRESSION], &POSTGRES_HOLDERS].concat();
     let newer = known(connection, &newer).await?;
     let statements: Vec<String> = newer.iter().map(|setting| format!("SET {setting}")).collect();
     if connection.execute(AssertSqlSafe(statements.join("; "))).await.is_err() {
@@ -110,7 +113,8 @@ async fn known<'a>(
 ) -> Result<Vec<&'a str>, sqlx::Error> {
     let sql = "SET LOCAL statement_timeout = 0; \
                SELECT name FROM pg_settings \
-               WHERE name LIKE '%timeout' OR name LIKE 'client%' OR name LIKE 'tcp%'";
+               WHERE name LIKE '%timeout' OR name LIKE 'client%' OR name LIKE 'tcp%' \
+               OR name LIKE '%compression' AND 'lz4' = ANY(enumvals)";
     let names: Vec<(String,)> = literals::rows(connection, sql).await?;
     let is_known = |setting: &&&str| {
         names.iter().any(|(name,)| setting.split(' ').next() == Some(name.as_str()))
