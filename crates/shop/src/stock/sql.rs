@@ -3,6 +3,7 @@
 //! The ledger is the table of orders: a sale changes the product's row and adds its order in one
 //! transaction. The row also counts the units sold, exactly, for it is locked meanwhile.
 
+mod generations;
 mod histories;
 mod idempotency;
 mod lost_updates;
@@ -16,7 +17,7 @@ use async_trait::async_trait;
 use tokio::{sync::Mutex, time::Duration};
 
 pub use self::transaction::{Change, ProductRow, ReadMode, Selling, Transaction, look};
-use self::{idempotency::Cleared, reset::RESET_WAIT};
+use self::{generations::GenerationReader, idempotency::Cleared, reset::RESET_WAIT};
 use crate::{
     measure::clock,
     product::{Item, Product},
@@ -46,13 +47,19 @@ pub struct SqlStock {
     records_max: u32,
     /// Locked while expired results are deleted.
     cleared: Arc<Mutex<Cleared>>,
+    generations: GenerationReader,
 }
 
 impl SqlStock {
     /// The products in this database, with at most `records_max` records of each.
     #[must_use]
     pub fn new(client: Arc<SqlClient>, records_max: u32) -> Self {
-        Self { client, records_max, cleared: Arc::default() }
+        Self {
+            client,
+            records_max,
+            cleared: Arc::default(),
+            generations: GenerationReader::default(),
+        }
     }
 
     /// The client of the database.
@@ -261,12 +268,7 @@ fn refused(item: usize, row: Option<ProductRow>, generation: Option<&Generation>
 #[async_trait]
 impl Stock for SqlStock {
     async fn generation(&self, product: &Product) -> Result<Option<Generation>, BackendError> {
-        let mut session = self.client.session_soon().await?;
-        let sql = "SELECT generation FROM locklab_products WHERE product = ?";
-        let rows: Vec<(String,)> = session
-            .rows_prepared(Duration::ZERO, Op::Generation, sql, &[product.as_str().into()])
-            .await?;
-        Ok(rows.into_iter().next().map(|(generation,)| Generation(generation)))
+        self.generations.read(&self.client, product).await
     }
 
     async fn read(&self, product: &Product) -> Result<Option<StockSnapshot>, BackendError> {
