@@ -295,21 +295,6 @@ pub async fn look(
     Ok(rows.into_iter().next().map(row))
 }
 
-/// Changes the row of a product if it has the wanted generation, version and units. Every column is
-/// changed relative to its current value, so it cannot be raced; except the stock, where the
-/// strategy writes what it has computed.
-const UPDATE: &str = "UPDATE locklab_products SET \
-                          stock = COALESCE(CAST(? AS {BIGINT}), stock - ?), \
-                          sold = sold + ?, version = version + 1, \
-                          bar = COALESCE(CAST(? AS {BIGINT}), bar) \
-                      WHERE product = ? AND generation <> '' \
-                          AND generation = COALESCE(CAST(? AS {TEXT}), generation) \
-                          AND version = COALESCE(CAST(? AS {BIGINT}), version) \
-                          AND stock >= COALESCE(CAST(? AS {BIGINT}), stock)";
-
-/// Restricts [`UPDATE`] to a row that has the stock that was read, and no newer fencing token.
-const IF_UNCHANGED: &str = " AND stock = ? AND (bar IS NULL OR bar <= ?)";
-
 /// Limits the wait of a statement that commits by itself. If it waited for long, it could commit
 /// well after its client has gone and another one has acquired the lock. The first condition covers
 /// a wait for the table, which precedes it, and the second a wait for the row, which follows.
@@ -357,7 +342,40 @@ pub async fn sell(
     sell_if(session, wait, sale, None, "").await
 }
 
-/// Sends a sale, with further `conditions` for its row. With `expected`, [`IF_UNCHANGED`] applies.
+/// The statement that changes the row of a product if it has the wanted generation, version and
+/// units, and its values. With `expected`, it must also have that stock, and no newer fencing token.
+///
+/// Every column is changed relative to its current value, so it cannot be raced; except the stock,
+/// where the strategy writes what it has computed.
+fn update<'a>(sale: &Selling<'a>, expected: Option<i64>) -> (String, Vec<Value<'a>>) {
+    let Selling { product, generation, version, change, fencing_token, .. } = *sale;
+    let quantity = i64::from(sale.quantity);
+    let number = |number: Option<i64>| number.map(Value::from);
+    let clauses = [
+        match change {
+            Change::From { read, .. } => ("stock = ?", number(Some(read - quantity))),
+            Change::Less | Change::LessIfEnough => ("stock = stock - ?", number(Some(quantity))),
+        },
+        (", sold = sold + ?, version = version + 1", number(Some(quantity))),
+        (", bar = ?", number(fencing_token)),
+        (" WHERE product = ? AND generation <> ''", Some(product.as_str().into())),
+        (" AND generation = ?", generation.map(|it| it.0.as_str().into())),
+        (" AND version = ?", number(version)),
+        (" AND stock >= ?", number((change == Change::LessIfEnough).then_some(quantity))),
+        (" AND stock = ?", number(expected)),
+        (" AND (bar IS NULL OR bar <= ?)", expected.map(|_| fencing_token.into())),
+    ];
+    let (mut sql, mut values) = ("UPDATE locklab_products SET ".to_owned(), Vec::new());
+    for (clause, value) in clauses {
+        if let Some(value) = value {
+            sql += clause;
+            values.push(value);
+        }
+    }
+    (sql, values)
+}
+
+/// Sends a sale, with further `conditions` for its row. See [`update`] for `expected`.
 async fn sell_if(
     session: &mut Session,
     wait: Duration,
@@ -366,31 +384,7 @@ async fn sell_if(
     conditions: &str,
 ) -> Result<Option<Sold>, BackendError> {
     let Selling { order_id, product, quantity, change, fencing_token, .. } = *sale;
-    let (left, least) = match change {
-        Change::From { read, .. } => (Some(read - i64::from(quantity)), None),
-        Change::Less => (None, None),
-        Change::LessIfEnough => (None, Some(i64::from(quantity))),
-    };
-    let generation = sale.generation.map(|generation| generation.0.as_str());
-    let name = Value::from(product.as_str());
-    let mut values = vec![
-        left.into(),
-        quantity.into(),
-        quantity.into(),
-        fencing_token.into(),
-        name,
-        Value::Text(generation),
-        sale.version.into(),
-        least.into(),
-    ];
-    let mut update = match session.dialect() {
-        Dialect::Postgres => UPDATE.replace("{BIGINT}", "BIGINT").replace("{TEXT}", "TEXT"),
-        Dialect::MySql => UPDATE.replace("{BIGINT}", "SIGNED").replace("{TEXT}", "CHAR"),
-    };
-    if expected.is_some() {
-        update += IF_UNCHANGED;
-        values.extend([expected, fencing_token].map(Value::Number));
-    }
+    let (mut update, mut values) = update(sale, expected);
     update += conditions;
     values.extend([Value::from(order_id.as_str()), quantity.into(), fencing_token.into()]);
     let insert = "INSERT INTO locklab_orders \
@@ -406,7 +400,7 @@ async fn sell_if(
             session.rows_prepared(wait, Op::Write, &sql, &values).await?
         }
         Dialect::MySql => {
-            values.extend([name, name]);
+            values.extend([Value::from(product.as_str()); 2]);
             // Each statement finds the row only if the previous one has changed a row.
             let changed = "FROM locklab_products WHERE product = ? AND ROW_COUNT() = 1";
             let sql = format!("{update}; {insert} {changed}; {select} {changed}");
