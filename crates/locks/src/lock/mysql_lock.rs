@@ -117,17 +117,18 @@ fn tag_names(session: &str, name: &str, tag: Tag) -> [String; 2] {
         .map(|it| format!("CONCAT('locklab tag ', {session}, ' ', {it})"))
 }
 
-/// The statements that follow a `GET_LOCK` in its message. They act only if it was granted.
+/// The statement that follows a `GET_LOCK` in its message. If that was granted, it tags the session
+/// and lowers its `wait_timeout`.
 fn after_grant(name: &str, tag: Option<Tag>, ttl: Duration) -> String {
-    let is_held = format!("IS_USED_LOCK({}) <=> CONNECTION_ID()", quoted(name));
-    let seconds = heartbeat::wait_timeout(ttl);
-    let seconds = format!("IF({is_held}, {seconds}, @@SESSION.wait_timeout)");
-    let mut sql = format!("; SET SESSION wait_timeout = CAST({seconds} AS UNSIGNED)");
+    let mut seconds = heartbeat::wait_timeout(ttl).to_string();
     if let Some(tag) = tag {
         let [any, own] = tag_names("CONNECTION_ID()", name, tag);
-        sql += &format!("; DO IF({is_held}, GET_LOCK({own}, 0) + GET_LOCK({any}, 0), 0)");
+        // The tags are taken for their side effect: a statement of their own would cost more.
+        seconds += &format!(" + 0 * COALESCE(GET_LOCK({own}, 0) + GET_LOCK({any}, 0), 0)");
     }
-    sql
+    let is_held = format!("IS_USED_LOCK({}) <=> CONNECTION_ID()", quoted(name));
+    let seconds = format!("IF({is_held}, {seconds}, @@SESSION.wait_timeout)");
+    format!("; SET SESSION wait_timeout = CAST({seconds} AS UNSIGNED)")
 }
 
 /// Waits for the lock, with `after` appended to each try. MySQL waits for whole seconds, so the
@@ -272,18 +273,20 @@ impl SessionLockSql for MySqlNamedLock {
         tag: Option<Tag>,
         is_last: bool,
     ) -> Result<(bool, bool), BackendError> {
+        // MySQL evaluates the columns from left to right.
         let mut sql = Self::RELEASE.replace('?', &quoted(name));
-        sql += &format!("; SELECT CAST(IS_FREE_LOCK({}) AS SIGNED)", guard_name(name));
+        sql += &format!(", CAST(IS_FREE_LOCK({}) AS SIGNED)", guard_name(name));
         if let Some(tag) = tag {
             let [any, own] = tag_names("CONNECTION_ID()", name, tag);
-            sql += &format!("; DO RELEASE_LOCK({any}), RELEASE_LOCK({own})");
+            sql += &format!(", RELEASE_LOCK({any}), RELEASE_LOCK({own})");
         }
         if is_last {
             sql += &format!("; {}", heartbeat::RESTORE);
         }
-        let rows: Vec<(Option<i64>,)> = session.batch(Duration::ZERO, Op::Release, &sql).await?;
-        let is_one = |row: usize| rows.get(row) == Some(&(Some(1),));
-        Ok((is_one(0), !is_one(1)))
+        let rows: Vec<(Option<i64>, Option<i64>)> =
+            session.batch(Duration::ZERO, Op::Release, &sql).await?;
+        let (was_held, is_unguarded) = rows.first().copied().unwrap_or_default();
+        Ok((was_held == Some(1), is_unguarded != Some(1)))
     }
 
     async fn guard(session: &mut Session, name: &String) -> Result<bool, BackendError> {

@@ -330,7 +330,7 @@ impl Session {
         };
         if self.dialect() == Dialect::MySql {
             let seconds = heartbeat::wait_timeout(Duration::ZERO);
-            begin += &format!("; SET SESSION wait_timeout = {seconds}");
+            begin += &format!(", SESSION wait_timeout = {seconds}");
             self.keep_alive();
         }
         self.deferred = begin + "; ";

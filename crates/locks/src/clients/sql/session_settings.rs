@@ -206,7 +206,8 @@ impl Settings {
     }
 }
 
-/// The statements that begin a transaction which waits for each lock for up to `wait`.
+/// The statements that begin a transaction which waits for each lock for up to `wait`. For MySQL,
+/// the last one is a SET, to which further variables can be appended.
 pub(super) fn begin(dialect: Dialect, isolation: Isolation, wait: Duration) -> String {
     let patience = patience(dialect, wait);
     match dialect {
@@ -217,14 +218,13 @@ pub(super) fn begin(dialect: Dialect, isolation: Isolation, wait: Duration) -> S
             };
             format!("BEGIN ISOLATION LEVEL {isolation}; {patience}")
         }
-        Dialect::MySql => {
-            let (isolation, start) = match isolation {
-                Isolation::ReadCommitted => ("READ COMMITTED", "START TRANSACTION"),
-                Isolation::Snapshot => {
-                    ("REPEATABLE READ", "START TRANSACTION WITH CONSISTENT SNAPSHOT")
-                }
-            };
-            format!("{patience}; SET TRANSACTION ISOLATION LEVEL {isolation}; {start}")
+        // READ COMMITTED is a setting of the session.
+        Dialect::MySql if isolation == Isolation::ReadCommitted => {
+            format!("START TRANSACTION; {patience}")
         }
+        Dialect::MySql => format!(
+            "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; \
+             START TRANSACTION WITH CONSISTENT SNAPSHOT; {patience}"
+        ),
     }
 }
