@@ -160,7 +160,7 @@ impl Session {
         self.decode(rows)
     }
 
-    /// Like [`Self::rows_within`], for a statement that every purchase sends. PostgreSQL parses and
+    /// Like [`Self::rows_within`], for a frequent statement. PostgreSQL parses and
     /// plans it once per connection, unless a pooler shares sessions.
     ///
     /// # Errors
@@ -247,7 +247,21 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<u64, BackendError> {
-        self.execute(wait, op, sql, values).await
+        self.execute(wait, op, sql, values, Text::Statement).await
+    }
+
+    /// Like [`Self::change`], for a frequent statement: see [`Self::rows_prepared`].
+    ///
+    /// # Errors
+    /// See [`BackendError`]: not sent, reply lost, or refused.
+    #[doc(hidden)]
+    pub async fn change_prepared(
+        &mut self,
+        op: Op,
+        sql: &str,
+        values: &[Value<'_>],
+    ) -> Result<u64, BackendError> {
+        self.execute(Duration::ZERO, op, sql, values, Text::Recurring).await
     }
 
     /// Carries out one statement. For the box, see [`Self::fetch`].
@@ -257,9 +271,16 @@ impl Session {
         op: Op,
         sql: &'a str,
         values: &'a [Value<'a>],
+        text: Text,
     ) -> BoxFuture<'a, Result<u64, BackendError>> {
         let before = self.before();
+        let is_prepared = text == Text::Recurring && self.is_dedicated && before.is_empty();
         Box::pin(self.observe(op, wait, async move |link| match link {
+            Connection::Postgres(connection) if is_prepared => {
+                let (sql, values) = (numbered(sql), arguments::<Postgres>(values)?);
+                let query = query_with(AssertSqlSafe(sql), values).execute(&mut *connection);
+                Ok(query.await?.rows_affected())
+            }
             Connection::Postgres(connection) => {
                 let sql = before + &literals::filled(sql, values)?;
                 Ok(connection.execute(AssertSqlSafe(sql)).await?.rows_affected())

@@ -43,47 +43,55 @@ impl SqlStock {
         Ok(())
     }
 
-    /// The common case of [`Self::add_batch`] as one PostgreSQL statement: the product has a
-    /// history, and all records name its generation. Returns false otherwise, and adds nothing.
+    /// The common case of [`Self::add_batch`], in fewer statements: all records name the generation
+    /// of the product's history. Returns false otherwise, and adds nothing.
     async fn append(
         &self,
         session: &mut Session,
         notes: &[PendingRecord],
     ) -> Result<bool, BackendError> {
-        let generation = &notes[0].generation;
-        if session.dialect() != Dialect::Postgres
-            || notes.iter().any(|note| note.generation != *generation)
-        {
+        let PendingRecord { product, generation, .. } = &notes[0];
+        let is_uniform = notes.iter().all(|note| note.generation == *generation);
+        let Some(generation) = generation.as_ref().filter(|_| is_uniform) else { return Ok(false) };
+        let (name, generation) = (Value::from(product.as_str()), generation.0.as_str().into());
+        // Locks the history's row. A reset deletes it, so the reset either follows or has left none.
+        let sql = format!(
+            "UPDATE locklab_histories SET recorded = recorded + ?, added_ms = {} \
+             WHERE product = ? AND generation = ?",
+            now_ms(session.dialect())
+        );
+        let values = [(notes.len() as i64).into(), name, generation];
+        if session.change_prepared(Op::Record, &sql, &values).await? == 0 {
             return Ok(false);
         }
-        // A reset deletes the history's row, so the update either precedes it or finds nothing.
-        let now = now_ms(Dialect::Postgres);
-        let sql = format!(
-            "WITH history AS (UPDATE locklab_histories h \
-                 SET recorded = recorded + ?, added_ms = {now} \
-                 WHERE product = ? AND generation = COALESCE(?, generation) AND generation = \
-                     (SELECT generation FROM locklab_products p WHERE p.product = h.product) \
-                 RETURNING product, generation, recorded), \
-             added AS (INSERT INTO locklab_records (product, generation, place, batch) \
-                 SELECT product, generation, recorded, ? FROM history), \
-             trimmed AS (DELETE FROM locklab_records \
-                 WHERE product = (SELECT product FROM history) \
-                     AND generation = (SELECT generation FROM history) \
-                     AND place <= (SELECT recorded - ? FROM history)) \
-             SELECT recorded FROM history"
-        );
+        let sql = "SELECT recorded FROM locklab_histories WHERE product = ?";
+        let rows: Vec<(i64,)> =
+            session.rows_prepared(Duration::ZERO, Op::Record, sql, &[name]).await?;
+        let recorded = rows.first().map_or(0, |(recorded,)| *recorded);
         let records: Vec<&Record> = notes.iter().map(|note| &note.record).collect();
-        let batch = serde_json::to_string(&records).unwrap_or_default();
-        let values = [
-            (records.len() as i64).into(),
-            notes[0].product.as_str().into(),
-            Value::Text(generation.as_ref().map(|it| it.0.as_str())),
-            batch.as_str().into(),
-            self.records_max.into(),
-        ];
-        let added: Vec<(i64,)> =
-            session.rows_prepared(Duration::ZERO, Op::Record, &sql, &values).await?;
-        Ok(!added.is_empty())
+        self.insert(session, [name, generation], recorded, &records).await.map(|()| true)
+    }
+
+    /// Inserts a batch whose last record has the number `recorded`, and trims the history.
+    async fn insert(
+        &self,
+        session: &mut Session,
+        [product, generation]: [Value<'_>; 2],
+        recorded: i64,
+        records: &[&Record],
+    ) -> Result<(), BackendError> {
+        let batch = serde_json::to_string(records).unwrap_or_default();
+        let sql = "INSERT INTO locklab_records (product, generation, place, batch) \
+                   VALUES (?, ?, ?, ?)";
+        let values = [product, generation, recorded.into(), batch.as_str().into()];
+        session.change_prepared(Op::Record, sql, &values).await?;
+        let oldest = recorded - i64::from(self.records_max);
+        if oldest > 0 {
+            let sql = "DELETE FROM locklab_records \
+                       WHERE product = ? AND generation = ? AND place <= ?";
+            session.change_prepared(Op::Record, sql, &[product, generation, oldest.into()]).await?;
+        }
+        Ok(())
     }
 
     /// Adds records of one product, but only those that belong to its current generation. The notes
@@ -126,16 +134,7 @@ impl SqlStock {
         let sql = "UPDATE locklab_histories SET generation = ?, recorded = ? WHERE product = ?";
         let values = [current.as_str().into(), recorded.into(), name.into()];
         session.change(Duration::ZERO, Op::Record, sql, &values).await?;
-        let batch = serde_json::to_string(&records).unwrap_or_default();
-        let sql = "INSERT INTO locklab_records (product, generation, place, batch) \
-                   VALUES (?, ?, ?, ?)";
-        let values = [name.into(), current.as_str().into(), recorded.into(), batch.as_str().into()];
-        session.change(Duration::ZERO, Op::Record, sql, &values).await?;
-        let sql = "DELETE FROM locklab_records \
-                   WHERE product = ? AND generation = ? AND place <= ?";
-        let oldest = recorded - i64::from(self.records_max);
-        let values = [name.into(), current.as_str().into(), oldest.into()];
-        session.change(Duration::ZERO, Op::Record, sql, &values).await.map(|_| ())
+        self.insert(session, [name.into(), current.as_str().into()], recorded, &records).await
     }
 
     /// Makes room for one more history, by deleting the one that was added to the longest time ago.
