@@ -1,5 +1,6 @@
 //! Several statements in one message: they are as safe as when sent one by one.
 
+use futures_util::{FutureExt, future::try_join_all};
 use locklab_locks::{clients::metrics::Op, token::OwnerToken};
 use locklab_shop::{
     measure::exporter::Exporter,
@@ -56,4 +57,68 @@ async fn cancelled_write_to_a_locked_row_sells_nothing() {
     assert_eq!(stock.tally(&product).await.unwrap().unwrap().sold, 0);
     let written = stock.write(&order_id, &sales, None).await.unwrap();
     assert!(matches!(written, WriteOutcome::Sold(_)), "{written:?}");
+}
+
+/// A wait for the table precedes the statement's own short `lock_timeout`.
+#[tokio::test]
+async fn cancelled_write_to_a_locked_table_sells_nothing() {
+    let postgres = Postgres::shared().await;
+    let stock = SqlStock::new(postgres.open(&Exporter::default()).await.unwrap().stock, 0);
+    let product = Product::default();
+    stock.reset(&product, 2).await.unwrap();
+    let generation = &stock.generation(&product).await.unwrap().unwrap();
+    let sell = async |read| {
+        let sales =
+            [Sale { product: &product, generation, read, quantity: 1, fencing_token: None }];
+        stock.write(&OwnerToken::random(), &sales, None).await
+    };
+    // Prepares the statement, so that the next one is sent in one message with its values.
+    assert!(matches!(sell(2).await, Ok(WriteOutcome::Sold(_))));
+    let writers = async |condition: &str| {
+        let sql = "SELECT count(*) FROM pg_stat_activity \
+                   WHERE datname = current_database() AND query LIKE 'WITH changed%'";
+        postgres.fetch::<i64>(&format!("{sql} AND {condition}")).await
+    };
+    let mut other = postgres.connect().await;
+    let mut table = other.begin().await.unwrap();
+    table.execute("LOCK TABLE locklab_orders").await.unwrap();
+    let waiting = "wait_event_type = 'Lock' AND now() - xact_start > INTERVAL '50 ms'";
+    tokio::select! {
+        written = sell(1) => panic!("the table is locked: {written:?}"),
+        () = until("it has waited for the table", async || writers(waiting).await == 1) => {}
+    }
+    table.rollback().await.unwrap();
+    until("it has ended", async || writers("state = 'active'").await == 0).await;
+    assert_eq!(stock.tally(&product).await.unwrap().unwrap().sold, 1);
+}
+
+/// Each read gets the generation of its own product, also if some that it was to share a statement
+/// with are cancelled.
+#[tokio::test]
+async fn concurrent_generation_reads_share_statements() {
+    for database in Database::both_shared().await {
+        let proxy = Proxy::start(database.address()).await;
+        let stock = SqlStock::new(database.open(&proxy).await.stock, 0);
+        let products: Vec<Product> = (0..40).map(|it| format!("p{it}").parse().unwrap()).collect();
+        let mut expected = Vec::new();
+        for (number, product) in products.iter().enumerate() {
+            if number % 5 > 0 {
+                stock.reset(product, 1).await.unwrap();
+            }
+            expected.push(stock.generation(product).await.unwrap());
+        }
+        assert_eq!(expected.iter().flatten().count(), 32);
+        // A slow reply makes reads give up sharing, so a busy machine may need several rounds.
+        until("40 reads take fewer than 20 requests", async || {
+            let before = proxy.requests();
+            let mut reads: Vec<_> = products.iter().map(|it| stock.generation(it)).collect();
+            for read in &mut reads {
+                assert!(read.now_or_never().is_none());
+            }
+            let others = try_join_all(reads.drain(..).skip(2)).await.unwrap();
+            assert_eq!(others, expected[2..], "{}", database.name());
+            proxy.requests() - before < 20
+        })
+        .await;
+    }
 }

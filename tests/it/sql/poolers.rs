@@ -3,7 +3,11 @@
 use std::io;
 
 use locklab_embedded::pgbouncer::{self, PoolMode};
-use locklab_locks::{clients::metrics::Op, error::BackendError};
+use locklab_locks::{
+    clients::{metrics::Op, sql::Session},
+    error::BackendError,
+};
+use locklab_shop::measure::exporter::Exporter;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
@@ -65,6 +69,48 @@ async fn transaction_pooling_disables_session_locks() {
                 }
             }
         }
+    }
+}
+
+/// How many statements a session of this URL has prepared after it ran a frequent one.
+async fn prepared_statements(postgres: &Postgres, url: &str) -> i64 {
+    let mut behind = postgres.clone();
+    behind.url = url.to_owned();
+    let stock = behind.open(&Exporter::default()).await.unwrap().stock;
+    let mut session = stock.session_soon().await.unwrap();
+    let (sql, values) = ("SELECT ?", ["it's $1".into()]);
+    let rows: Vec<(String,)> =
+        session.rows_prepared(Duration::ZERO, Op::Read, sql, &values).await.unwrap();
+    assert_eq!(rows, [("it's $1".to_owned(),)]);
+    let count = "SELECT COUNT(*) FROM pg_prepared_statements";
+    session.rows::<(i64,)>(Op::Read, count, &[]).await.unwrap()[0].0
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn statements_are_prepared_unless_a_pooler_shares_sessions() {
+    let postgres = Postgres::start().await;
+    assert_eq!(prepared_statements(&postgres, &postgres.url).await, 1);
+    for (sessions, mode, expected) in [(1, PoolMode::Transaction, 0), (50, PoolMode::Session, 1)] {
+        let pooler = pgbouncer::start(postgres.embedded(), sessions, mode).await.unwrap();
+        assert_eq!(prepared_statements(&postgres, &pooler.url()).await, expected, "{sessions}");
+    }
+}
+
+/// As when a pooler is switched to transaction mode: one statement fails, and has no effect.
+#[tokio::test]
+async fn a_lost_prepared_statement_ends_preparing() {
+    let stock = Postgres::shared().await.open(&Exporter::default()).await.unwrap().stock;
+    let select = async |session: &mut Session| {
+        let values = [7_i64.into()];
+        session.rows_prepared::<(i64,)>(Duration::ZERO, Op::Read, "SELECT ?", &values).await
+    };
+    for is_first in [true, false] {
+        let mut session = stock.session_soon().await.unwrap();
+        assert_eq!(select(&mut session).await.unwrap(), [(7,)]);
+        session.run(Op::Read, "DEALLOCATE ALL").await.unwrap();
+        let again = select(&mut session).await;
+        assert_eq!(matches!(again, Err(BackendError::Unavailable { .. })), is_first, "{again:?}");
     }
 }
 
