@@ -21,7 +21,7 @@ const STARTUP: Duration = Duration::from_secs(60);
 /// An unrecorded run that fills pools and statement caches.
 const WARM_UP: Duration = Duration::from_millis(200);
 /// A pause after each sample, for background work such as writing the history.
-const COOL_DOWN: Duration = Duration::from_millis(50);
+const COOL_DOWN: Duration = Duration::from_millis(300);
 /// How long the requests in flight may take at the end of a sample.
 const DRAIN: Duration = Duration::from_secs(60);
 /// A rejected request is cheaper than a sale, so a sample with a lower share of sales is invalid.
