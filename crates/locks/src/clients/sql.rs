@@ -140,7 +140,7 @@ impl SqlClient {
         let target = Target::parse(dialect, &options.url)?;
         let (needs, pool_size) = (options.needs, options.pool_size.max(1));
         let timeout = duration::timeout(options.timeout);
-        let pool = Pool::new(&target, pool_size, timeout);
+        let pool = Pool::new(&target, pool_size, timeout, needs);
         let settings = Arc::<Settings>::default();
         let client_state = ClientState::new(metrics);
         let health = Health::new(&client_state);

@@ -16,7 +16,7 @@ use std::{
 
 use futures_util::future::{BoxFuture, select_ok};
 use parking_lot::Mutex;
-use sqlx::Connection as _;
+use sqlx::{Connection as _, Executor};
 use tokio::{
     runtime::Handle,
     sync::oneshot,
@@ -25,6 +25,7 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use super::{
+    Requirements,
     connection_url::Target,
     error::{FULL, has_code},
     probe::Connection,
@@ -56,6 +57,7 @@ pub(super) struct Pool {
 
 struct Shared {
     target: Target,
+    needs: Requirements,
     size: usize,
     /// If false, each connection is closed after its first use.
     reuses: bool,
@@ -297,6 +299,10 @@ impl Shared {
             && is_dedicated
         {
             session_settings::tell_postgres(connection, self.timeout).await?;
+            if matches!(self.needs, Requirements::Tables(_)) {
+                // Fails on a standby, which would answer a prepared read with a stale stock.
+                connection.execute("BEGIN READ WRITE; COMMIT").await?;
+            }
         }
         Ok(connection)
     }
@@ -329,10 +335,10 @@ impl Shared {
 
 impl Pool {
     /// Creates a pool that connects on demand.
-    pub(super) fn new(target: &Target, size: u32, timeout: Duration) -> Self {
+    pub(super) fn new(target: &Target, size: u32, timeout: Duration, needs: Requirements) -> Self {
         let shared = |size, reuses| {
             let (target, runtime, state) = (target.clone(), Handle::current(), Mutex::default());
-            Arc::new(Shared { target, size, reuses, timeout, runtime, state })
+            Arc::new(Shared { target, needs, size, reuses, timeout, runtime, state })
         };
         Self { main: shared(size as usize, true), extra: shared(1, false) }
     }

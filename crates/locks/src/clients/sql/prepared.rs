@@ -23,9 +23,10 @@ where
     Ok(arguments)
 }
 
-/// The statement with PostgreSQL's `$1`, `$2`, … in place of each `?`.
+/// The statement with PostgreSQL's `$1`, `$2`, … in place of each `?`. Its comment keeps
+/// Pgpool-II from sending it to a standby.
 pub(super) fn numbered(sql: &str) -> String {
-    let mut numbered = String::with_capacity(sql.len() + 32);
+    let mut numbered = String::with_capacity(sql.len() + 64) + "/*NO LOAD BALANCE*/ ";
     for (number, part) in sql.split('?').enumerate() {
         if number > 0 {
             write!(numbered, "${number}").ok();

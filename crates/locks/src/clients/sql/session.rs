@@ -211,7 +211,7 @@ impl Session {
         values: &'a [Value<'a>],
         text: Text,
     ) -> BoxFuture<'a, Result<Rows, BackendError>> {
-        let before = self.before();
+        let before = self.before(text);
         let is_batch = text == Text::Batch || !before.is_empty();
         let is_prepared = text == Text::Recurring && self.is_dedicated && !is_batch;
         Box::pin(self.observe(op, wait, async move |link| match link {
@@ -273,7 +273,7 @@ impl Session {
         values: &'a [Value<'a>],
         text: Text,
     ) -> BoxFuture<'a, Result<u64, BackendError>> {
-        let before = self.before();
+        let before = self.before(text);
         let is_prepared = text == Text::Recurring && self.is_dedicated && before.is_empty();
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
@@ -390,13 +390,17 @@ impl Session {
         Ok(self.lock_wait)
     }
 
-    /// The settings that go before a statement. One that is a transaction of its own needs all of
-    /// them where a pooler may have given the session to others before.
-    fn before(&mut self) -> String {
-        if self.is_dedicated || self.holds {
-            return mem::take(&mut self.deferred);
+    /// What is sent before a statement. A PostgreSQL statement that is a transaction of its own
+    /// needs all settings, unless it is prepared on a dedicated session.
+    fn before(&mut self, text: Text) -> String {
+        let is_alone = !self.holds && self.dialect() == Dialect::Postgres;
+        let is_prepared = text == Text::Recurring && self.is_dedicated;
+        match self.client.needs {
+            Requirements::Tables(_) if is_alone && !is_prepared => {
+                self.client.settings.before(self.client.timeout)
+            }
+            _ => mem::take(&mut self.deferred),
         }
-        self.client.settings.before(self.client.timeout)
     }
 
     async fn observe<T>(
