@@ -4,7 +4,10 @@ use std::io;
 
 use locklab_embedded::pgbouncer::{self, PoolMode};
 use locklab_locks::{
-    clients::{metrics::Op, sql::Session},
+    clients::{
+        metrics::Op,
+        sql::{Isolation, Session},
+    },
     error::BackendError,
 };
 use locklab_shop::measure::exporter::Exporter;
@@ -107,6 +110,8 @@ async fn a_lost_prepared_statement_ends_preparing() {
     };
     for is_first in [true, false] {
         let mut session = stock.session_soon().await.unwrap();
+        // Outside of a transaction, sqlx would prepare the statement again.
+        session.begin(Op::Begin, Isolation::ReadCommitted, Duration::from_secs(60)).await.unwrap();
         assert_eq!(select(&mut session).await.unwrap(), [(7,)]);
         session.run(Op::Read, "DEALLOCATE ALL").await.unwrap();
         let again = select(&mut session).await;

@@ -150,6 +150,7 @@ impl SqlClient {
             needs,
             settings: Arc::clone(&settings),
             pool: pool.clone(),
+            pooler_retry: None,
             timeout,
             client_state: Arc::clone(&client_state),
         };

@@ -352,14 +352,16 @@ impl Pool {
     }
 
     /// Records whether a pooler shares sessions between connections. A change discards the current
-    /// connections, which were set up for the opposite.
-    pub(super) fn set_shares_sessions(&self, shares_sessions: bool) {
+    /// connections, which were set up for the opposite. Returns whether it was a change.
+    pub(super) fn set_shares_sessions(&self, shares_sessions: bool) -> bool {
         let changes = [&self.main, &self.extra].map(|pool| {
             mem::replace(&mut pool.state.lock().shares_sessions, shares_sessions) != shares_sessions
         });
-        if changes.contains(&true) {
+        let has_changed = changes.contains(&true);
+        if has_changed {
             self.renew();
         }
+        has_changed
     }
 
     /// Closes the idle connections that are too old, or that [`Self::renew`] has discarded.

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use tokio::time::{self, Duration};
+use tokio::time::{self, Duration, Instant};
 
 use super::{
     Dialect, Requirements,
@@ -19,6 +19,8 @@ use crate::clients::{client_state::ClientState, status::ServerStatus};
 
 /// How long it may take to look at the tables, and to make them.
 const LOOK_TIMEOUT: Duration = Duration::from_secs(60);
+/// The backoff after a failed check for a pooler.
+const POOLER_RETRY: Duration = Duration::from_secs(30);
 
 pub(super) struct Supervisor {
     pub(super) target: Target,
@@ -26,6 +28,8 @@ pub(super) struct Supervisor {
     pub(super) needs: Requirements,
     pub(super) settings: Arc<Settings>,
     pub(super) pool: Pool,
+    /// When to check for a pooler again, if the last check failed.
+    pub(super) pooler_retry: Option<Instant>,
     pub(super) timeout: Duration,
     pub(super) client_state: Arc<ClientState>,
 }
@@ -82,10 +86,9 @@ impl Supervisor {
                 Requirements::Tables(tables) => {
                     single_writer::look(&mut connection, false).await?;
                     tables.look(&mut connection, &self.settings, self.timeout).await?;
-                    if is_new && connection.dialect() == Dialect::Postgres {
-                        // If the check itself fails, assume the worst: that is only slower.
-                        let own = pooler_check::look(&mut connection, &self.target, self.timeout);
-                        self.pool.set_shares_sessions(own.await.is_err());
+                    let is_due = self.pooler_retry.is_some_and(|at| Instant::now() >= at);
+                    if (is_new || is_due) && connection.dialect() == Dialect::Postgres {
+                        self.detect_pooler(&mut connection).await;
                     }
                     Ok(())
                 }
@@ -100,5 +103,24 @@ impl Supervisor {
         };
         time::timeout(LOOK_TIMEOUT, look).await.map_err(late)??;
         Ok(connection)
+    }
+
+    /// Tells the pool whether a pooler shares its sessions. If the check itself fails, the pool
+    /// assumes so until a retry succeeds, which is slower but safe.
+    async fn detect_pooler(&mut self, connection: &mut Connection) {
+        // The check connects, queries, and then waits for a notification.
+        let check = pooler_check::look(connection, &self.target, self.timeout);
+        let found = time::timeout(3 * self.timeout, check).await;
+        let is_dedicated = matches!(found, Ok(Ok(())));
+        let is_known = is_dedicated || matches!(found, Ok(Err(ServerStatus::Unfit(_))));
+        self.pooler_retry = (!is_known).then(|| Instant::now() + POOLER_RETRY);
+        if self.pool.set_shares_sessions(!is_dedicated) {
+            let mode = match (is_dedicated, is_known) {
+                (true, _) => "no transaction pooler; preparing statements",
+                (false, true) => "transaction pooler; not preparing statements",
+                (false, false) => "pooler check failed; not preparing statements",
+            };
+            tracing::info!(backend = self.client_state.name(), "{mode}");
+        }
     }
 }
