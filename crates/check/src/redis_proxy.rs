@@ -3,7 +3,7 @@
 //! Commands are forwarded one at a time, also from a pipeline, and the keyspace stays locked from
 //! a step to the snapshot after it. So every change is attributed to the command that caused it.
 
-use std::{io, sync::Arc};
+use std::{io, net::SocketAddr, sync::Arc};
 
 use redis::Value;
 use tokio::{
@@ -99,13 +99,25 @@ async fn accept(
             accepted = listener.accept() => return Ok((listener, accepted?.0)),
         }
         let address = listener.local_addr()?;
-        // Bound, so that no other program gets the port.
-        let socket = TcpSocket::new_v4()?;
-        socket.set_reuseaddr(true)?;
         drop(listener);
-        socket.bind(address)?;
+        // A bound socket keeps the port from other programs. Only on Linux does it also refuse.
+        let reserved = if cfg!(target_os = "linux") { Some(rebind(address).await?) } else { None };
         changes.wait_for(|it| !it.is_refused).await.ok();
+        let socket = if let Some(socket) = reserved { socket } else { rebind(address).await? };
         listener = socket.listen(CONNECTIONS_MAX as u32)?;
+    }
+}
+
+/// Binds the address of a closed listener. A worker that is being spawned keeps a copy of that
+/// listener open until its `exec`.
+async fn rebind(address: SocketAddr) -> io::Result<TcpSocket> {
+    let (socket, deadline) = (TcpSocket::new_v4()?, Instant::now() + REPLY_TIMEOUT);
+    socket.set_reuseaddr(true)?;
+    loop {
+        match socket.bind(address) {
+            Err(_) if Instant::now() < deadline => time::sleep(THROTTLE).await,
+            bound => return bound.map(|()| socket),
+        }
     }
 }
 
