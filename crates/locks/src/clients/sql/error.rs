@@ -64,9 +64,6 @@ pub(super) const FULL: &[&str] = &["53300", "1040", "1203", "1226"];
 /// A pooler has begun to share sessions.
 pub(super) const OTHER_SESSION: &[&str] = &["26000", "42P05"];
 
-/// A table was altered, so a statement that this connection has prepared can no longer run.
-pub(super) const STALE_PLAN: &[&str] = &["0A000"];
-
 /// The code of the server's answer. `None` if the server has not answered.
 fn code(error: &sqlx::Error) -> Option<String> {
     let answer = error.as_database_error()?;

@@ -14,7 +14,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::{
     Dialect, Isolation, Requirements, SqlClient,
-    error::{self, OTHER_SESSION, STALE_PLAN, has_code},
+    error::{self, OTHER_SESSION, has_code},
     heartbeat::{self, SharedLink},
     literals::{self, Value},
     pool::Link,
@@ -416,11 +416,8 @@ impl Session {
         }
         self.in_doubt = true;
         let classify = |error| {
-            let is_shared = has_code(&error, OTHER_SESSION);
-            if is_shared && matches!(client.needs, Requirements::Tables(_)) {
+            if has_code(&error, OTHER_SESSION) && matches!(client.needs, Requirements::Tables(_)) {
                 client.pool.set_shares_sessions(true);
-            } else if is_shared || has_code(&error, STALE_PLAN) {
-                client.pool.renew();
             }
             Err(error::classify(error, client_state))
         };
