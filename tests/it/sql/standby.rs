@@ -3,12 +3,17 @@
 use std::process::{Child, Command, Stdio};
 
 use locklab_locks::lock::{postgres_advisory::Advisory, sql_session::SessionLockSql};
+use locklab_shop::{
+    measure::exporter::Exporter,
+    product::Product,
+    stock::{Stock, sql::SqlStock},
+};
 use nix::unistd::Uid;
 use sqlx::{Connection, PgConnection};
 
 use crate::support::{
     locklab_server::until,
-    proxy::Port,
+    proxy::{Port, Proxy},
     redis_server::Redis,
     sql_database::{Database, assert_all_exact, locklab, refused},
     sql_servers::Postgres,
@@ -92,4 +97,22 @@ async fn a_replica_sells_once_it_is_promoted() {
     let audit = server.audit_for("postgres-row", "p").await;
     let gap = audit["gaps"][0].as_str().unwrap_or_default();
     assert!(gap.contains("restarted or replaced"), "the primary may have sold more: {audit}");
+}
+
+/// A load balancer may lead some connections to a standby while the health check stays on the
+/// primary. A lock holder that read a stale stock there would oversell.
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_stock_is_never_read_from_a_standby() {
+    let primary = Postgres::start().await;
+    let database = Database::Postgres(primary.clone());
+    let (proxy, product) = (Proxy::start(database.address()).await, Product::default());
+    let direct = SqlStock::new(primary.open(&Exporter::default()).await.unwrap().stock, 0);
+    direct.reset(&product, 1).await.unwrap();
+    let replica = Replica::of(&primary).await;
+    until("the replica is up", async || PgConnection::connect(&replica.url).await.is_ok()).await;
+    let stock = SqlStock::new(database.open(&proxy).await.stock, 0);
+    proxy.lead_to(replica.url.split(['@', '/']).nth(3).unwrap());
+    let error = stock.read(&product).await.unwrap_err();
+    assert!(error.to_string().contains("recovery"), "{error}");
 }
