@@ -76,7 +76,8 @@ async fn cancelled_write_to_a_locked_table_sells_nothing() {
     assert!(matches!(sell(2).await, Ok(WriteOutcome::Sold(_))));
     let writers = async |condition: &str| {
         let sql = "SELECT count(*) FROM pg_stat_activity \
-                   WHERE datname = current_database() AND query LIKE '%*/ WITH changed%' AND pid <> pg_backend_pid()";
+                   WHERE datname = current_database() AND pid <> pg_backend_pid() \
+                   AND query LIKE '%WITH changed%'";
         postgres.fetch::<i64>(&format!("{sql} AND {condition}")).await
     };
     let mut other = postgres.connect().await;

@@ -54,7 +54,7 @@ impl SqlStock {
         let is_uniform = notes.iter().all(|note| note.generation == *generation);
         let Some(generation) = generation.as_ref().filter(|_| is_uniform) else { return Ok(false) };
         let (name, generation) = (Value::from(product.as_str()), generation.0.as_str().into());
-        // Locks the history's row. A reset deletes it, so the reset either follows or has left none.
+        // Locks the history's row. A reset deletes that row, so it cannot come in between.
         let sql = format!(
             "UPDATE locklab_histories SET recorded = recorded + ?, added_ms = {} \
              WHERE product = ? AND generation = ?",

@@ -343,7 +343,7 @@ pub async fn sell(
 }
 
 /// The statement that changes the row of a product if it has the wanted generation, version and
-/// units, and its values. With `expected`, it must also have that stock, and no newer fencing token.
+/// units, and its values. With `expected`, the row also needs that stock and no newer token.
 ///
 /// Every column is changed relative to its current value, so it cannot be raced; except the stock,
 /// where the strategy writes what it has computed.
