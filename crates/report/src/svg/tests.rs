@@ -107,7 +107,7 @@ fn whatever_happened_can_be_drawn() {
     for lanes in [0, 1, 2, 12, 13, 60, 61, 500] {
         for marks in [&[][..], &[(1_200, 'X')], &marks] {
             let svg = drawn(&Picture::Timeline(timeline(lanes, marks)));
-            let told = svg.contains(&format!("the first 60 of {lanes} lanes"));
+            let told = svg.contains(&format!("the first 60 of {lanes} rows"));
             assert_eq!(told, lanes > 60);
         }
     }
