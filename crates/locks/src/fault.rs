@@ -34,9 +34,10 @@ pub const FAULTS_MAX: usize = 8;
 
 definitions! {
     FAULTS_INJECTED: "locklab_faults_injected_total", MetricKind::Counter,
-        "Injected faults that were triggered, by kind.";
+        "Counts injected faults that took effect, by the kind of fault.";
     FAULTS_ACTIVE: "locklab_faults_active", MetricKind::Gauge,
-        "Purchases currently paused by an injected fault. Other faults are instantaneous.";
+        "Shows how many purchases are currently paused by an injected fault. Only pauses appear \
+         here, because other faults have no duration.";
 }
 
 /// What a fault does.

@@ -14,10 +14,10 @@ const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
 const HEAD: &str = "\
 # Metrics
 
-- Every series starts at 0, so `increase(…) > 0` catches the first event. It misses only events that
-  happen before the first scrape.
-- A strategy whose backend is not configured exports only `locklab_strategy_available`, with the
-  value 0.
+- Every series starts at 0, so `increase(…) > 0` catches the first event. That query misses only
+  events that happen before the first scrape.
+- If a strategy's backend is not configured, its only metric is `locklab_strategy_available`, with
+  the value 0.
 - Label cardinality is bounded, because requests never create series. The table omits long lists of
   label values.
 - The `lock` label is the strategy's name.
@@ -25,8 +25,8 @@ const HEAD: &str = "\
   `zookeeper`, and the Redlock nodes (`redlock-1` and so on). The pools `postgres` and `mysql`
   handle sales. The pools `postgres-locks` and `mysql-locks` hold locks. Unconfigured backends
   export nothing.
-- After lost updates, the stock is higher than the recorded sales imply.
-  `locklab_lost_updates_total` counts exactly that difference.
+- When one purchase overwrites another sale, the stock ends up too high.
+  `locklab_lost_updates_total` counts exactly those extra units.
 - When several processes share a port, each series has a `server` label. `locklab_server_up` is 1
   for each process that reported its metrics, and 0 for a process that timed out.
 

@@ -30,39 +30,46 @@ const POOL_SECONDS: Kind = Kind::Histogram(&[
 
 definitions! {
     BACKEND_REQUEST_DURATION: "locklab_backend_request_duration_seconds", BACKEND_SECONDS,
-        "Latency of one backend request, including the wait for a connection.";
+        "Measures how long each request to a backend takes, including the wait for a connection.";
     BACKEND_UP: "locklab_backend_up", Kind::Gauge,
-        "1 if the backend passed its last health check, otherwise 0.";
+        "The value is 1 if the backend passed its last health check, and 0 otherwise.";
     BACKEND_ERRORS: "locklab_backend_errors_total", Kind::Counter,
-        "Failed backend requests, by kind.";
+        "Counts failed requests to a backend, by the kind of error.";
     BACKEND_EVICTED_KEYS: "locklab_backend_evicted_keys_total", Kind::Counter,
-        "Keys that the backend evicted to free memory. An evicted key may have been a lock.";
+        "Counts keys that the backend evicted to free memory. An evicted key may have been a lock.";
     BACKEND_FULLNESS: "locklab_backend_fullness_ratio", Kind::Gauge,
-        "Fraction of the backend's memory limit or storage quota in use; 0 if no limit is known.";
+        "Shows how full the backend is, as a fraction of its memory limit or storage quota. The \
+         value is 0 if Locklab does not know the limit.";
     CIRCUIT_STATE: "locklab_circuit_state", Kind::Gauge,
-        "1 for the current state of the backend's circuit breaker, 0 for the other states.";
+        "Shows the state of each backend's circuit breaker. The current state has the value 1, and \
+         the other states have the value 0.";
     CIRCUIT_TRANSITIONS: "locklab_circuit_transitions_total", Kind::Counter,
-        "Circuit breaker transitions, by new state.";
+        "Counts how often a circuit breaker changed state. The label named `to` gives the new \
+         state.";
     POOL_CONNECTIONS: "locklab_pool_connections", Kind::Gauge,
-        "Pooled connections, by state.";
+        "Shows how many connections in a pool are idle, and how many are in use.";
     POOL_WAIT: "locklab_pool_wait_seconds", POOL_SECONDS,
-        "Wait for a pooled connection. Applies to transactions and SQL, not to multiplexed \
-         commands.";
+        "Measures how long a request waited for a connection from a pool. Transactions and SQL \
+         statements use a pool. Redis commands that share one connection are not measured.";
     POOL_TIMEOUTS: "locklab_pool_timeouts_total", Kind::Counter,
-        "Timeouts while waiting for a pooled connection.";
+        "Counts requests that timed out while waiting for a connection from a pool.";
     REDIS_REPLICAS: "locklab_redis_replicas", Kind::Gauge,
-        "Connected replicas, as reported by the Redis primary.";
+        "Shows how many replicas are connected to the Redis primary.";
     REDIS_REPLICAS_BEHIND: "locklab_redis_replicas_behind_bytes", Kind::Gauge,
-        "Replication lag of the slowest replica. A failover may lose these bytes.";
+        "Shows how many bytes the slowest replica lags behind the primary. A failover may lose \
+         that data.";
     REDIS_REPLICAS_ACKED: "locklab_redis_replicas_acked", Kind::Gauge,
-        "Replicas that acknowledged the last write that waited for replication; 0 if none has \
-         waited.";
+        "Shows how many replicas acknowledged a write the last time Locklab waited for them. The \
+         value is 0 if Locklab has never waited for replicas.";
     REDIS_ACK_SHORTFALLS: "locklab_redis_ack_shortfalls_total", Kind::Counter,
-        "Writes that too few replicas acknowledged in time. They were not reported as successful.";
+        "Counts writes that were not acknowledged by enough replicas in time. Locklab did not \
+         report these writes as successful.";
     REDIS_FAILOVERS: "locklab_redis_failovers_total", Kind::Counter,
-        "Detected failovers: a replica replaced the primary.";
+        "Counts the Redis failovers that Locklab detected. In a failover, a replica replaces the \
+         primary.";
     REDIS_FAILOVER_DURATION: "locklab_redis_failover_seconds", Kind::Gauge,
-        "Time without a usable primary during the last failover; 0 if there was none.";
+        "Shows how long Redis had no usable primary during the last failover. The value is 0 if \
+         there has been no failover.";
 }
 
 /// What a command was for.

@@ -12,13 +12,14 @@ use crate::{
 
 definitions! {
     LOCK_AMBIGUOUS_ACQUIRES: "locklab_lock_ambiguous_acquires_total", Kind::Counter,
-        "Acquire attempts with an unknown result: the reply was lost, or the caller stopped \
-         waiting.";
+        "Counts attempts to acquire a lock whose result Locklab never learned. Either the reply \
+         was lost, or the caller stopped waiting for it.";
     LOCK_RENEWALS: "locklab_lock_renewals_total", Kind::Counter,
-        "Lease renewals, by outcome. unknown: no reply, or too few replies.";
+        "Counts attempts to renew a lock, by outcome. The label value `unknown` means that Locklab \
+         got no reply, or too few replies.";
     LOCK_ORPHANS: "locklab_lock_orphans_total", Kind::Counter,
-        "Locks that a purchase left unreleased, by cause. Except after a crash, a background task \
-         releases them.";
+        "Counts locks that a purchase failed to release, by cause. A background task releases \
+         these locks, unless the purchase crashed.";
 }
 
 /// How a renewal ended.

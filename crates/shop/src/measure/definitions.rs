@@ -33,105 +33,123 @@ const RATIO: Kind = Kind::Histogram(&[
 
 definitions! {
     HTTP_REQUEST_DURATION: "http_server_request_duration_seconds", HTTP_SECONDS,
-        "Request latency, from request headers to response headers. Status 499: the client \
-         disconnected first.";
+        "Measures the time from receiving a request's headers to sending the response headers. \
+         Status 499 means that the client disconnected first.";
     REQUESTS_IN_FLIGHT: "locklab_requests_in_flight", Kind::Gauge,
-        "Purchases in progress, including those whose client has disconnected.";
+        "Shows how many purchases are in progress. A purchase still counts after its client \
+         disconnects.";
     REQUESTS_SHED: "locklab_requests_shed_total", Kind::Counter,
-        "Purchases rejected or cancelled by load shedding, by reason. forsaken: cancelled to free \
-         capacity after its client disconnected.";
+        "Counts purchases that Locklab rejected or cancelled to shed load. The label value \
+         `forsaken` means that Locklab cancelled a disconnected client's purchase to free \
+         capacity.";
     PURCHASES: "locklab_purchases_total", Kind::Counter,
-        "Completed purchases, by strategy and outcome. Excludes shed, cancelled and replayed \
-         requests.";
+        "Counts completed purchases, by strategy and outcome. Requests that were shed, cancelled \
+         or replayed are not counted.";
     PURCHASE_RETRIES: "locklab_purchase_retries_total", Kind::Counter,
-        "Retries of lock acquisition or, for lock-free strategies, of the sale.";
+        "Counts how often purchases tried again to acquire a lock. For lock-free strategies, this \
+         metric counts how often a sale was retried.";
     PURCHASES_REPEATED: "locklab_purchases_repeated_total", Kind::Counter,
-        "Responses replayed from an earlier purchase with the same Idempotency-Key.";
+        "Counts requests that repeated an Idempotency-Key and got the original response again.";
     UNITS_SOLD: "locklab_units_sold_total", Kind::Counter,
-        "Units sold, as acknowledged by the store. A sale whose reply was lost appears only in the \
-         ledger.";
+        "Counts units whose sale Redis or the database confirmed. If that confirmation is lost, \
+         the sale appears in /audit but not in this metric.";
     UNITS_OVERSOLD: "locklab_units_oversold_total", Kind::Counter,
-        "Units oversold, by the strategy whose lost update caused it.";
+        "Counts oversold units. The `lock` label names the strategy that caused the oversell by \
+         overwriting a sale.";
     LOST_UPDATES: "locklab_lost_updates_total", Kind::Counter,
-        "Units wrongly returned to stock because a write overwrote concurrent sales.";
+        "Counts sold units that went back into stock because one purchase overwrote other sales.";
     LOCK_ATTEMPTS: "locklab_lock_attempts_total", Kind::Counter,
-        "Lock acquisition attempts, by outcome. unknown: the reply was lost.";
+        "Counts attempts to acquire a lock, by outcome. The label value `unknown` means that the \
+         lock service's reply was lost.";
     LOCK_ACQUISITIONS: "locklab_lock_acquisitions_total", Kind::Counter,
-        "Lock acquisitions, by the outcome of the last attempt. A cart counts once per lock.";
+        "Counts requests for a lock, by their final outcome after any retries. A purchase of \
+         several products counts once for each lock.";
     LOCK_ACQUISITION_RETRIES: "locklab_lock_acquisition_retries", RETRIES,
-        "Retries per lock acquisition, by retry policy.";
+        "Measures how many times each request retried a lock, by retry policy.";
     LOCK_WAITERS: "locklab_lock_waiters", Kind::Gauge,
-        "Requests currently waiting for a lock.";
+        "Shows how many requests are waiting for a lock.";
     LOCK_WAIT: "locklab_lock_wait_seconds", LOCK_SECONDS,
-        "Time until a request acquired the lock or gave up.";
+        "Measures how long a request waited before it acquired the lock or gave up.";
     RETRY_POLICY_WAIT: "locklab_retry_policy_wait_seconds", LOCK_SECONDS,
-        "Lock wait by retry policy, over all strategies.";
+        "Measures how long requests waited for a lock with each retry policy. All strategies are \
+         counted together.";
     LOCK_HANDOFF: "locklab_lock_handoff_seconds", LOCK_SECONDS,
-        "Time from the start of a release until the next waiter on this instance holds the lock. \
-         Recorded only if one was waiting.";
+        "Measures how long a lock takes to pass to the next waiting request on this instance. The \
+         time starts when the previous holder begins to release the lock. Nothing is recorded if \
+         no request was waiting.";
     LOCK_HOLD: "locklab_lock_hold_seconds", LOCK_SECONDS,
-        "Lock hold time, including the release or handover.";
+        "Measures how long a request held a lock. This includes the time to release the lock or \
+         hand it over.";
     LOCK_HOLD_TTL_RATIO: "locklab_lock_hold_ttl_ratio", RATIO,
-        "Lease age at release, divided by its TTL. Above 1, the lease had expired. Excludes \
-         renewed leases.";
+        "Measures what fraction of a lock's TTL had passed when the lock was released. A value \
+         above 1 means that the lock had already expired. Renewed locks are not measured.";
     LOCK_TTL_VIOLATIONS: "locklab_lock_ttl_violations_total", Kind::Counter,
-        "Purchases whose lease expired before release, by the stage that first detected it.";
+        "Counts purchases whose lock expired before they released it. The `stage` label says when \
+         Locklab first noticed that the lock had expired.";
     LOCK_RELEASES: "locklab_lock_releases_total", Kind::Counter,
-        "Lease releases, by the lock service's reply.";
+        "Counts attempts to release a lock. The `outcome` label gives the lock service's reply.";
     LOCK_HAND_OVERS: "locklab_lock_hand_overs_total", Kind::Counter,
-        "Leases handed over to the next waiter on this instance without a release.";
+        "Counts locks that were passed directly to the next waiting request on this instance, \
+         instead of being released.";
     LEASES_ENDED_BY_FORCE: "locklab_leases_ended_by_force_total", Kind::Counter,
-        "Leases revoked on request while a purchase held them.";
+        "Counts locks that a user revoked while a purchase still held them.";
     CRITICAL_SECTIONS: "locklab_critical_sections", Kind::Gauge,
-        "Purchases currently in a critical section, from lock grant to end of write. A cart counts \
-         once per product.";
+        "Shows how many purchases are in a critical section. A critical section starts when the \
+         lock is granted, and ends when the stock is written. A purchase of several products \
+         counts once for each product.";
     CRITICAL_SECTIONS_PEAK: "locklab_critical_sections_peak", Kind::Gauge,
-        "Peak concurrent purchases in one product's critical section since the last scrape.";
+        "Shows the highest number of purchases that were in the same critical section at once. \
+         Each product has its own critical section. Each scrape resets this metric.";
     CRITICAL_SECTION_OVERLAPS: "locklab_critical_section_overlaps_total", Kind::Counter,
-        "Purchases that entered a product's critical section while another on this instance was in \
-         it.";
+        "Counts how often a purchase entered a critical section that another purchase had not yet \
+         left. Only purchases of the same product on this instance are compared.";
     FENCING_REJECTIONS: "locklab_fencing_rejections_total", Kind::Counter,
-        "Stale holders that the store rejected because it had seen a newer fencing token.";
+        "Counts lock holders that the data store rejected because their fencing token was out of \
+         date.";
     QUEUE_WAITING: "locklab_queue_waiting", Kind::Gauge,
-        "Requests on this instance waiting for a result from the `queue` strategy.";
+        "Shows how many requests with `lock=queue` are waiting for their result on this instance.";
     QUEUE_LEASES: "locklab_queue_leases_total", Kind::Counter,
-        "Lease releases by queue consumers, by the lock service's reply.";
+        "Counts how often a queue's consumer released its lock. The `outcome` label gives the lock \
+         service's reply.";
     QUEUE_ELECTIONS: "locklab_queue_elections_total", Kind::Counter,
-        "Times this instance was elected consumer of a queue.";
+        "Counts how often this instance was elected as the consumer of a queue.";
     HISTORY_DROPPED: "locklab_history_dropped_records_total", Kind::Counter,
-        "History records that may be lost: the buffer was full, or the store rejected their batch.";
+        "Counts records that may be missing from the purchase history. Records are dropped when \
+         Locklab's buffer is full, or when the data store rejects them.";
     RESETS: "locklab_resets_total", Kind::Counter,
-        "Product resets.";
+        "Counts how often products were reset.";
     LAST_RESET_TIMESTAMP: "locklab_last_reset_timestamp_seconds", Kind::Gauge,
-        "Unix time of the last product reset; 0 if there was none.";
+        "Shows when a product was last reset, as a Unix timestamp. The value is 0 if no product \
+         has been reset.";
     STRATEGY_INFO: "locklab_strategy_info", Kind::Gauge,
-        "Always 1. The labels give the strategy's family, store and guarantee.";
+        "The value is always 1. The labels give each strategy's family, data store and guarantee.";
     STRATEGY_AVAILABLE: "locklab_strategy_available", Kind::Gauge,
-        "1 if the strategy is available, otherwise 0. /strategies shows the reason.";
+        "The value is 1 if the strategy is available, and 0 otherwise. The /strategies page shows \
+         why a strategy is unavailable.";
     BUILD_INFO: "locklab_build_info", Kind::Gauge,
-        "Always 1. The labels give the build's version and revision.";
+        "The value is always 1. The labels give the build's version and revision.";
     PROCESS_CPU_SECONDS: "process_cpu_seconds_total", Kind::Counter,
-        "Total user and system CPU time, in seconds.";
+        "Counts the seconds of user and system CPU time that this process has used.";
     PROCESS_RESIDENT_MEMORY: "process_resident_memory_bytes", Kind::Gauge,
-        "Resident memory size, in bytes.";
+        "Shows the resident memory of this process, in bytes.";
     PROCESS_VIRTUAL_MEMORY: "process_virtual_memory_bytes", Kind::Gauge,
-        "Virtual memory size, in bytes.";
+        "Shows the virtual memory of this process, in bytes.";
     PROCESS_OPEN_FDS: "process_open_fds", Kind::Gauge,
-        "Open file descriptors. Each connection uses one.";
+        "Shows how many file descriptors are open. Each connection uses one descriptor.";
     PROCESS_MAX_FDS: "process_max_fds", Kind::Gauge,
-        "Limit on open file descriptors.";
+        "Shows how many file descriptors this process may open.";
     PROCESS_THREADS: "process_threads", Kind::Gauge,
-        "Operating system threads in this process.";
+        "Shows how many operating system threads this process has.";
     PROCESS_START_TIME: "process_start_time_seconds", Kind::Gauge,
-        "Process start time, as Unix time in seconds.";
+        "Shows when this process started, as a Unix timestamp in seconds.";
     TOKIO_WORKERS: "tokio_workers", Kind::Gauge,
-        "Worker threads of the Tokio runtime.";
+        "Shows how many worker threads the Tokio runtime has.";
     TOKIO_WORKER_BUSY: "tokio_worker_busy_seconds_total", Kind::Counter,
-        "Total busy time of all worker threads, in seconds.";
+        "Counts the seconds that all worker threads have spent busy.";
     TOKIO_WORKER_PARKS: "tokio_worker_parks_total", Kind::Counter,
-        "Times a worker thread parked because it was idle.";
+        "Counts how often a worker thread went to sleep because it had no work.";
     TOKIO_ALIVE_TASKS: "tokio_alive_tasks", Kind::Gauge,
-        "Tasks that were spawned and have not finished.";
+        "Shows how many Tokio tasks have been spawned and have not finished.";
     TOKIO_GLOBAL_QUEUE_DEPTH: "tokio_global_queue_depth", Kind::Gauge,
-        "Runnable tasks waiting in the runtime's global queue.";
+        "Shows how many tasks are waiting to run in Tokio's global queue.";
 }
