@@ -341,8 +341,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced broke mutual exclusion, but the store protects the stock'
-              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
+              summary: 'fenced broke mutual exclusion, but the data store protects the stock'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - eval_time: 30s
@@ -367,8 +367,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced broke mutual exclusion, but the store protects the stock'
-              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
+              summary: 'fenced broke mutual exclusion, but the data store protects the stock'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
 
@@ -531,14 +531,14 @@ tests:
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mysql-lock'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced broke mutual exclusion, but the store protects the stock'
-              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
+              summary: 'fenced broke mutual exclusion, but the data store protects the stock'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: layered}
             exp_annotations:
-              summary: 'layered broke mutual exclusion, but the store protects the stock'
-              description: 'Critical sections overlapped under lock=layered on a:8080 (about 1 in the last 5 minutes). The store rejects invalid writes.'
+              summary: 'layered broke mutual exclusion, but the data store protects the stock'
+              description: 'Critical sections overlapped under lock=layered on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=layered'
       - eval_time: 500s
@@ -738,8 +738,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'The store rejected stale fenced holders'
-              description: 'The store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
+              summary: 'The data store rejected stale fenced holders'
+              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - eval_time: 200s
@@ -747,8 +747,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'The store rejected stale fenced holders'
-              description: 'The store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
+              summary: 'The data store rejected stale fenced holders'
+              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - {eval_time: 320s, alertname: FencingRejections}

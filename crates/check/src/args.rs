@@ -34,10 +34,11 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 /// and exit. If your program does not get the lock, it must exit without making these HTTP calls.
 ///
 /// Locklab runs your program about 40 times against temporary Redis servers. During these runs,
-/// Locklab delays or drops your program's Redis commands. Six trials look for bugs in your lock:
-/// `release`, `held`, `race`, `down`, `crash` and `late-release`. If one of these six trials finds
-/// a bug, the check fails. The other trials inject faults that defeat even most correct locks.
-/// Those trials can fail the check only if you list them in the --require flag.
+/// Locklab delays or drops your program's Redis commands. Six trials look for bugs in your lock.
+/// These trials are named `release`, `held`, `race`, `down`, `crash` and `late-release`. If one of
+/// these six trials finds a bug, the check fails. The other trials inject faults that even a
+/// correct lock usually cannot withstand. Those trials can fail the check only if you list them in
+/// the --require flag.
 ///
 /// Warning: if your program ignores the Redis environment variables, it will connect to your real
 /// Redis. For example, a cached configuration can override those variables. Locklab cannot stop
@@ -49,8 +50,8 @@ pub struct CheckArgs {
     #[arg(value_parser = EXAMPLES.map(|(name, _)| name))]
     example: Option<String>,
 
-    /// Run only these trials, separated by commas. Locklab always runs the `release` and `held`
-    /// trials, because all other trials depend on them
+    /// Run only these trials, separated by commas. Locklab always runs the trials named `release`
+    /// and `held`, because all other trials depend on them
     #[arg(long, value_name = "TRIALS", value_delimiter = ',')]
     only: Vec<Trial>,
 

@@ -133,8 +133,8 @@ async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> Strin
     // Its last output may still be in the pipe.
     time::sleep(Duration::from_millis(100)).await;
     if worker.get(|it| it.connects == 0 && it.entered.is_none()) {
-        text += "\nIt never connected to REDIS_URL. If it uses another Redis, it may have changed \
-                 keys there.";
+        text += "\nYour program never connected to REDIS_URL. If your program uses another Redis, \
+            it may have changed keys there.";
     }
     if let Some(error) = worker.get(|it| it.last_error.clone()) {
         let hint = if error.starts_with("NOAUTH") { " Pass REDIS_PASSWORD to it." } else { "" };
@@ -147,5 +147,5 @@ async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> Strin
     if !output.is_empty() {
         write!(text, "\nThe end of its output:\n  {}", output.replace('\n', "\n  ")).ok();
     }
-    text + "\nFor a worker to start from: locklab check --example php|python|node|sh"
+    text + "\nTo get an example program, run: locklab check --example php|python|node|sh"
 }

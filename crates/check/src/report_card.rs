@@ -155,8 +155,8 @@ impl Card<'_> {
             note += " \"detected\" is no guarantee: the lease can expire after the check.";
         }
         if has(Verdict::Fenced) {
-            note += " \"fenced\" assumes that your store records the token on reads as well as \
-                     writes, and rejects lower ones.";
+            note += " \"fenced\" assumes that your data store records the token on reads as well \
+                as writes, and rejects lower tokens.";
         }
         let mut part = Part::new("Limits");
         part.table(note, &["trial", "result", "fault"], rows);

@@ -93,7 +93,7 @@ impl Trial {
             Self::Slow => "Renew the lease while working, or use fencing tokens.",
             Self::Blip => "Renew the lease, and retry a failed renewal on a new connection.",
             Self::Cut | Self::Pause | Self::LateWrite => {
-                "Use fencing tokens, and have your store reject stale ones (docs/fencing.md)."
+                "Use fencing tokens, and have your data store reject stale ones (docs/fencing.md)."
             }
             Self::Restart => "Use fencing tokens from a source that survives Redis losing data.",
             Self::Failover => "Enter only after `WAIT` confirms that the replicas have the lock.",

@@ -41,9 +41,9 @@ pub struct AdviseArgs {
     #[arg(long, value_enum)]
     pub processes: Option<Spread>,
 
-    /// What you need to protect. Choose `counter` or `row` for stock. Choose `outside` for a job or
-    /// an external API call. This flag is required if you run Locklab without a terminal, such as
-    /// in a script
+    /// What you need to protect. To protect stock, pass `--change counter` or `--change row`. To
+    /// protect a job or an external API call, pass `--change outside`. This flag is required if you
+    /// run Locklab without a terminal, such as in a script
     #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 
@@ -63,8 +63,8 @@ pub struct AdviseArgs {
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Random seed for the order and delays of clients when Locklab tests strategies [default:
-    /// random]
+    /// Random seed for testing strategies. The seed determines the order and delays of the clients
+    /// [default: random]
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -100,8 +100,8 @@ impl AdviseOptions {
             .conflicts_with("work_when"),
             flag(
                 "target",
-                "The system that your job writes to. This flag applies only with `--change \
-                 outside` [default: api]",
+                "The system that your job writes to. This flag applies only if you are protecting \
+                 a job (`--change outside`) [default: api]",
             )
             .value_name("TARGET")
             .value_parser(value_parser!(Target)),

@@ -21,8 +21,8 @@ pub struct PartitionArgs {
           default_values_t = PartName::value_variants(), hide_default_value = true)]
     pub parts: Vec<PartName>,
 
-    /// How the servers fail, as a comma-separated list. This flag affects only these --part values:
-    /// `minority`, `majority`, `etcd-member` and `zookeeper-server` [default: all]
+    /// The ways in which the servers fail, separated by commas. This flag affects only these --part
+    /// values: `minority`, `majority`, `etcd-member` and `zookeeper-server` [default: all]
     #[arg(long = "how", value_name = "HOW", value_enum, value_delimiter = ',',
           default_values_t = How::value_variants(), hide_default_value = true)]
     pub hows: Vec<How>,

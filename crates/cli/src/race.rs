@@ -42,7 +42,7 @@ pub enum Expect {
     Exact,
     /// Pass if the product is oversold and Locklab's audit detects the oversell
     Oversell,
-    /// Pass if each strategy behaves as documented. For example, the strategy `none` must oversell
+    /// Pass if each strategy behaves as documented. For example, `--lock none` must oversell
     Listed,
 }
 
@@ -79,8 +79,9 @@ pub struct OversellArgs {
     #[arg(long, default_value = "none", value_parser = policy())]
     pub retry: RetryPolicy,
 
-    /// Which result makes the test pass. The default is `exact`. With --all, the default is
-    /// `listed`
+    /// Which result makes the test pass. By default, the test passes if nothing is oversold
+    /// (`--expect exact`). If you set --all, each strategy must behave as documented instead
+    /// (`--expect listed`)
     #[arg(long, value_enum, default_value_t = Expect::Exact, hide_default_value = true,
           default_value_if("all", "true", "listed"))]
     pub expect: Expect,
@@ -192,8 +193,8 @@ pub struct RetryArgs {
     #[arg(long, default_value = "safe", value_parser = strategy())]
     pub lock: StrategyId,
 
-    /// Retry policies to compare, separated by commas. By default, Locklab tests every policy
-    /// except `none`
+    /// Retry policies to compare, separated by commas. By default, Locklab tests every policy that
+    /// retries, so it skips `--retry none`
     #[arg(long, value_delimiter = ',', value_parser = policy())]
     retry: Vec<RetryPolicy>,
 

@@ -9,8 +9,8 @@ use locklab_locks::clients;
 /// How commands reach Redis, and how many replicas are waited for.
 #[derive(Debug, Clone, Args)]
 pub struct RedisArgs {
-    /// How Locklab connects to Redis. Use `pooled` only to demonstrate how a connection pool queues
-    /// requests unfairly
+    /// How Locklab connects to Redis. Use `--redis-mode pooled` only to demonstrate that a
+    /// connection pool serves requests in an unfair order
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 

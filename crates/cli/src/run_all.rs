@@ -9,7 +9,7 @@ use super::{parsers::processes, race::RunArgs};
 /// How `locklab run-all` runs its scenarios, and where it writes their results.
 #[derive(Debug, Clone, Args)]
 pub struct RunAllArgs {
-    /// Write the `oversell` scenario's purchase results to this directory, as JSON. With several
+    /// Write the purchase results of `locklab oversell` to this directory, as JSON. With several
     /// runs, each file name starts with the run number
     #[arg(long, value_name = "FOLDER")]
     pub output: Option<PathBuf>,

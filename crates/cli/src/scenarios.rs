@@ -110,7 +110,7 @@ pub enum Scenario {
     ///
     /// After each fault, Locklab compares the clients' responses with the recorded sales.
     Nemesis(NemesisArgs),
-    /// Run four commands: oversell, deadlock, crash and retry
+    /// Run the oversell, deadlock, crash and retry commands
     ///
     /// Locklab runs each of the four commands with preset parameters.
     RunAll(RunAllArgs),

@@ -66,7 +66,7 @@ impl Verdict {
         let AuditInput { tally, history, recorded, is_replaced } = evidence;
         let mut verdict = judge(tally, history, *recorded);
         if *is_replaced {
-            let gap = "the store was restarted or replaced since the last reset, so confirmed \
+            let gap = "the data store was restarted or replaced since the last reset, so confirmed \
                 sales may be missing";
             verdict.gaps.push(gap.to_owned());
         }

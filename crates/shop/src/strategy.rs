@@ -161,7 +161,7 @@ impl Expected {
             }
             Self::Exact => "This strategy is correct.",
             Self::ExactAlways => {
-                "This strategy is correct, because the store rejects stale writes."
+                "This strategy is correct, because the data store rejects stale writes."
             }
             Self::ExactInLayers => "This strategy is correct even if the Redis lock fails.",
         }

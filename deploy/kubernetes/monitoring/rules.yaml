@@ -339,10 +339,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.lock }} broke mutual exclusion, but the store protects the stock'
+            summary: '{{ $labels.lock }} broke mutual exclusion, but the data store protects the stock'
             description: >-
               Critical sections overlapped under lock={{ $labels.lock }} on {{ $labels.instance }} (about
-              {{ printf "%.0f" $value }} in the last 5 minutes). The store rejects invalid writes.
+              {{ printf "%.0f" $value }} in the last 5 minutes). The data store rejects invalid writes.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#mutualexclusionbroken
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -406,9 +406,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The store rejected stale {{ $labels.lock }} holders'
+            summary: 'The data store rejected stale {{ $labels.lock }} holders'
             description: >-
-              The store rejected writes with stale fencing tokens under lock={{ $labels.lock }} on
+              The data store rejected writes with stale fencing tokens under lock={{ $labels.lock }} on
               {{ $labels.instance }} (about {{ printf "%.0f" $value }} in the last 5 minutes). Fencing kept the stock
               correct.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#fencingrejections

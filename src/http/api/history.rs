@@ -65,7 +65,7 @@ pub struct EventReply<'a> {
     /// The load test's `X-Run-Id`, if the client sent one.
     #[serde(skip_serializing_if = "Option::is_none")]
     run_id: Option<&'a str>,
-    /// The offset between this event's clock and the store's clock; absent if unknown.
+    /// The offset between this event's clock and the data store's clock; absent if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     store_clock: Option<StoreClock>,
 }

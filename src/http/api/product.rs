@@ -123,7 +123,7 @@ pub async fn reset_by_url(
 pub struct StockReply {
     /// The product.
     product_id: String,
-    /// The store that holds these counts.
+    /// The data store that holds these counts.
     store: Store,
     #[serde(flatten)]
     tally: Tally,
@@ -189,7 +189,7 @@ async fn read_stock(
 pub struct AuditReply {
     /// The product.
     product_id: String,
-    /// The store that holds the product's sales records and history.
+    /// The data store that holds the product's sales records and history.
     store: Store,
     #[serde(flatten)]
     audit: Audit,

@@ -36,8 +36,8 @@ use locklab_shop::{
 };
 
 /// The hint for when one of several stores is down.
-pub const ONE_STORE: &str = "To use only one store, pass a strategy that keeps its stock there, \
-                             such as lock=safe for Redis";
+pub const ONE_STORE: &str = "To use only one data store, pass a strategy that keeps its stock \
+                             there, such as lock=safe for Redis";
 
 /// The concurrency limit for reading histories. Other requests wait, because 100,000 records take
 /// half a second of CPU time, which purchases need.

@@ -95,8 +95,8 @@ impl IntoParams for PurchaseHeaders {
                 "Makes retries safe. A later request with the same key returns the original result \
                  and sells nothing. A result is kept for up to an hour, or until the product is \
                  reset. Responses with status 429 or 5xx are not kept. A key applies to one \
-                 product in one store, so retry with the same `lock` value. For a cart, the key \
-                 applies to the product whose name sorts first. A key consists of {KEY_VALID}."
+                 product in one data store, so retry with the same `lock` value. For a cart, the \
+                 key applies to the product whose name sorts first. A key consists of {KEY_VALID}."
             ),
             ObjectBuilder::new().max_length(Some(KEY_MAX + 2)),
         );

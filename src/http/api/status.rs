@@ -50,7 +50,7 @@ pub struct StrategyReply {
     name: &'static str,
     /// A one-line summary of how the strategy works.
     summary: &'static str,
-    /// The kind of store in which the strategy keeps the stock.
+    /// The kind of data store in which the strategy keeps the stock.
     store: Store,
     /// The strategy's guarantee, which the test suite verifies.
     expected: String,

@@ -110,9 +110,9 @@ pub const LOCK: Parameter<StrategyId> = Parameter::new(
 pub const STORE_OF: Parameter<StrategyId> = Parameter::new(
     "lock",
     None,
-    "The name of a strategy. The request then uses only the store that holds that strategy's \
-     stock. By default, a reset applies to every store, and a read uses the store that sold the \
-     product.",
+    "The name of a strategy. The request then uses only the data store that holds that strategy's \
+     stock. By default, a reset applies to every data store. A read uses the data store that \
+     recorded the product's sales.",
 )
 .alias("lock_strategy");
 pub const DELAY: Parameter<Delay> = Parameter::new(

@@ -68,7 +68,7 @@ topics! {
     }
     "Understand failures" {
         "how-locks-fail.md": "Races, lease expiry, process pauses, deadlocks and Redlock.",
-        "fencing.md": "Reject stale writes in your own store.",
+        "fencing.md": "Reject stale writes in your own data store.",
         "failover.md": "How a failover loses locks and sales.",
     }
     "Test" {

@@ -54,7 +54,7 @@ const HOLDERS_MAX: usize = 30;
     params(QueryParameters),
     responses((status = 200, description = "A page", body = String, content_type = "text/html"),
               (status = 404, description = "Product not found"),
-              (status = 500, description = "A store error or an internal error"))
+              (status = 500, description = "A data store error or an internal error"))
 )]
 pub async fn products(State(app): State<Arc<App>>, uri: Uri) -> Result<Page, Problem> {
     let query = pairs(uri.query().unwrap_or_default().as_bytes());
@@ -227,7 +227,7 @@ fn ago(time: Duration) -> String {
     params(OfProduct, LookParameters),
     responses((status = 200, description = "A page", body = String, content_type = "text/html"),
               (status = 404, description = "Product not found"),
-              (status = 500, description = "A store error or an internal error"))
+              (status = 500, description = "A data store error or an internal error"))
 )]
 pub async fn product(State(app): State<Arc<App>>, path: InPath, uri: Uri) -> Result<Page, Problem> {
     one(&app, look(path, &uri, LookParameters::ALL)?).await
@@ -273,7 +273,7 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
         p.lead.result {
             (judged.did())
             @if verdict.ok { " Audit passed." } @else { " Audit failed." }
-            " Store: " code { (store.name()) } "."
+            " Data store: " code { (store.name()) } "."
             @for (index, name) in strategies.iter().enumerate() {
                 (if index == 0 { " Strategy: " } else { ", " }) (ui::strategy_name(name))
             }

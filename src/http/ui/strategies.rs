@@ -53,7 +53,7 @@ const SHORTLIST: [Pick; 5] = [
     Pick {
         id: StrategyId::Fenced,
         title: "Fencing tokens",
-        use_if: "Running the work twice is harmful, and your store can reject stale writes.",
+        use_if: "Running the work twice is harmful, and your data store can reject stale writes.",
         risk: "A Redis failover can roll back the counter that issues the tokens.",
         also: &[StrategyId::Etcd, StrategyId::Zookeeper],
     },
@@ -160,7 +160,7 @@ fn entry(row: &Strategy, unavailable: Option<&str>, wants_token: bool) -> Markup
                     dt { "Guarantee" } dd { (prose(row.expected.description())) }
                     dt { "Protocol" } dd { (prose(row.summary)) }
                     dt { "Failure modes" } dd { (prose(row.fails)) }
-                    dt { "Store" } dd { code { (row.store.name()) } }
+                    dt { "Data store" } dd { code { (row.store.name()) } }
                     @if let Some(reason) = unavailable {
                         dt { "Not available" } dd.away { (ui::flags(reason)) }
                     }

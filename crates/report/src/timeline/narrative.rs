@@ -96,7 +96,7 @@ fn event(lane: &str, label: &str) -> String {
         "TTL expires" => format!("{who}'s lock{on} expires"),
         "sold" => format!("{who} completes its purchase{of}"),
         "oversold" => format!("{who} completes its purchase{of}, which is an oversell"),
-        "write rejected" => format!("the store rejects the stale write from {who}"),
+        "write rejected" => format!("the data store rejects the stale write from {who}"),
         "in the database" => format!("{who} starts its purchase{of} in the database"),
         "killed" | "paused" | "partitioned" | "selling" => format!("{who} is {label}"),
         "resumes" | "resumed" => format!("{who} resumes"),

@@ -94,13 +94,13 @@ fn missing_backend(case: &Case, row: &Strategy) -> Option<Backend> {
 
 fn without_lease(case: &Case, row: &Strategy) -> Result<&'static str, &'static str> {
     if case.is_job() {
-        Err("It protects only the stock in its own store.")
+        Err("It protects only stock, not a job.")
     } else if case.change == Change::Row && row.store == Store::Redis {
         Err("It protects keys in Redis, and the row is in a database.")
     } else if is_atomic(row) && case.local_work {
         Err("It sells in one step, so your logic cannot run between the check and the sale.")
     } else if is_atomic(row) {
-        Ok("The store checks and updates in one step, so no request waits for another's work.")
+        Ok("It checks and updates in one step, so no request waits for another's work.")
     } else if row.locks_rows() {
         Ok("The lock and the write share a transaction. Each waiter occupies a connection.")
     } else if row.steps.contains(&Step::Enqueue) {
@@ -126,7 +126,7 @@ fn with_lease(case: &Case, row: &Strategy) -> Ruling {
             );
         }
         Expected::ExactAlways if checks_tokens(case) => {
-            return Ok("The store rejects stale writes, if it checks the fencing token.".to_owned());
+            return Ok("Storage that checks the fencing token rejects stale writes.".to_owned());
         }
         _ => {}
     }

@@ -208,8 +208,8 @@ pub fn doubt(known: &Samples, candidates: &[Candidate]) -> Option<String> {
     is_more.then(|| {
         let Share { k, n } = outlasted;
         format!(
-            " However, {k} of {n} test purchases exceeded {ttl:?}, because the lock and the store \
-             add more latency here than your samples include. Use a longer TTL."
+            " However, {k} of {n} test purchases exceeded {ttl:?}, because the lock and the data \
+             store add more latency here than your samples include. Use a longer TTL."
         )
     })
 }

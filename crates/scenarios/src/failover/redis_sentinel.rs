@@ -202,8 +202,8 @@ async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioEr
         && ended(&after, [Outcome::Fenced, Outcome::Fenced, Outcome::Sold])
         && recorded.is_exact(units);
     let claim = format!(
-        "the failover rolls the token counter back by {FORGOTTEN}. The store rejects valid lock \
-         holders until the counter catches up"
+        "the failover rolls the token counter back by {FORGOTTEN}. The data store rejects valid \
+         lock holders until the counter catches up"
     );
     let told: Vec<String> = after.iter().map(tell).collect();
     part.check(

@@ -52,7 +52,7 @@ impl Recorded {
         store: Store,
     ) -> Result<Self, ScenarioError> {
         for lab in labs {
-            poll("all records are flushed to the store", async || {
+            poll("all records are flushed to the data store", async || {
                 Ok(lab.shop().flush_to(store).await.then_some(()))
             })
             .await?;

@@ -79,8 +79,8 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
             _ => part.check(claim, first(&found), false),
         }
     };
-    let claim = "the store recorded every confirmed sale. Any other recorded sale belongs to a \
-        request with an unknown outcome";
+    let claim = "the data store recorded every confirmed sale. Any other recorded sale belongs to \
+        a request with an unknown outcome";
     let ends = format!("unknown outcomes: {unknown}");
     check(Violation::Ledger, claim, format!("sales: {sold}, {ends}, ledgers: {ledgers}"), ledgers);
     let claim = "/audit agrees with the counts";

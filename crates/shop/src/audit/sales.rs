@@ -48,8 +48,8 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     let (lost, unexplained) = account(tally, traces, &sales);
     if lost > 0 {
         let line = format!(
-            "the store confirmed the sale of {}, but its sales count is only {}. The store has \
-             lost writes",
+            "the data store confirmed the sale of {}, but its sales count is only {}. The data \
+             store has lost writes",
             units(tally.sold.saturating_add(lost)),
             tally.sold
         );

@@ -260,8 +260,8 @@ fn dropped_records_are_reported_as_a_gap() {
     }
     // The records that are left still show that the ledger went back.
     let verdict = judge(&tally(9, 1, 8), &history, 12);
-    let lost = "lost sales: the store confirmed the sale of 9 units, but its sales count is only \
-        8. The store has lost writes";
+    let lost = "lost sales: the data store confirmed the sale of 9 units, but its sales count is \
+        only 8. The data store has lost writes";
     assert_eq!((verdict.ok, verdict.evidence.as_slice()), (false, [lost.to_owned()].as_slice()));
 }
 
@@ -282,7 +282,8 @@ fn known_outcome_overrides_unknown() {
 #[test]
 fn confirmed_sale_missing_from_the_ledger_is_lost() {
     let verdict = judged(&tally(5, 5, 0), &[record("a", "s", &[invoke(0), ok(9)])]);
-    assert!(verdict.evidence[0].starts_with("lost sales: the store confirmed the sale of 1 unit,"));
+    let lost = "lost sales: the data store confirmed the sale of 1 unit,";
+    assert!(verdict.evidence[0].starts_with(lost));
     assert!(!verdict.ok);
 }
 
@@ -309,8 +310,8 @@ fn sales_of_the_same_units() {
     assert_eq!(
         verdict.evidence,
         [
-            "lost sales: the store confirmed the sale of 3 units, but its sales count is only 2. \
-             The store has lost writes",
+            "lost sales: the data store confirmed the sale of 3 units, but its sales count is only \
+             2. The data store has lost writes",
             "duplicate sale: order b (server s, lock=safe) got unit 2, but order c (server s, \
              lock=safe) also got unit 2",
         ]

@@ -227,7 +227,8 @@ impl RecorderTask {
                 %error,
                 records = notes.len(),
                 unlogged = (unlogged > 0).then_some(unlogged),
-                "the store rejected history records; the history is incomplete until the next reset"
+                "the data store rejected history records; the history is incomplete until the next \
+                 reset"
             );
         }
         false

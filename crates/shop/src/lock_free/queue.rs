@@ -230,7 +230,7 @@ impl Queue {
             Ok(IdempotencyState::Answered(answer)) => return Ok(answer),
             Ok(IdempotencyState::First | IdempotencyState::UnderWay) => BackendError::Unknown {
                 backend: "redis",
-                cause: "the store has lost the sale".into(),
+                cause: "the data store has lost the sale".into(),
             },
             Err(error) => error.into_unknown(),
         };

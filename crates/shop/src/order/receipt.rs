@@ -88,10 +88,10 @@ pub enum Failure {
     Fenced,
     /// The store had seen a higher fencing token before the purchase read anything.
     #[error(
-        "stale fencing token: the store has already seen a higher token. If every purchase gets \
-         this error, reset the product. One possible cause is that the lock service restarted its \
-         token counter. Another is that an older Locklab version sold the product with a different \
-         lock"
+        "stale fencing token: the data store has already seen a higher token. If every purchase \
+         gets this error, reset the product. One possible cause is that the lock service restarted \
+         its token counter. Another is that an older Locklab version sold the product with a \
+         different lock"
     )]
     #[doc(alias = "Fenced")]
     Barred,
@@ -100,8 +100,8 @@ pub enum Failure {
     Reset,
     /// The consumer of the queue could not serve the order, because the store rejected it.
     #[error(
-        "the store rejected the queued order. For the reason, see the log of the instance that \
-         processed the order"
+        "the data store rejected the queued order. For the reason, see the log of the instance \
+         that processed the order"
     )]
     Refused,
     /// The queue, which has this length, did not admit the order.

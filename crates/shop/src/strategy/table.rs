@@ -23,7 +23,7 @@ const PLAIN_STEPS: &[Step] = &[Read, Work, BeforeWrite, Write, AfterWrite];
 const TAKE_STEPS: &[Step] = &[Take, AfterTake, Work];
 
 /// The only failure mode of the atomic strategies and `layered`.
-const FORGETS: &str = "A failover of the store can lose a confirmed sale.";
+const FORGETS: &str = "A failover of the data store can lose a confirmed sale.";
 
 /// An atomic sale. If it updates no row, the product is sold out.
 const ONE_STATEMENT: &str =
@@ -108,7 +108,7 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
             lock without checking the owner.",
         expected: Expected::OversellsOrSticks,
         fails: "If the lock holder crashes before it sets the TTL (`between-setnx-and-expire`), \
-            the lock never expires. Work that outlasts the TTL lets a second request in.",
+            the lock never expires. If the work outlasts the TTL, a second request gets the lock.",
         steps: &[
             Acquire,
             BetweenSetnxAndExpire,
@@ -123,15 +123,15 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Naive)
     },
     Strategy {
-        summary: "The request acquires a Redis lock with SET NX PX. It deletes the lock only if it \
-            is still the owner.",
+        summary: "The request acquires a Redis lock with SET NX PX. The request deletes the lock \
+            only if it still owns the lock.",
         expected: Expected::ExactWithinTtl,
         fails: "If slow work or a pause outlasts the TTL, a second request gets the lock.",
         ..LOCK.named(StrategyId::Safe)
     },
     Strategy {
-        summary: "The request takes the `safe` lock, and renews it three times per TTL, up to a \
-            time limit. If the lock is lost, the work is cancelled.",
+        summary: "The request takes the same Redis lock as `lock=safe`. It renews the lock three \
+            times per TTL, up to a time limit. If the lock is lost, the work is cancelled.",
         expected: Expected::ExactWhileRenewed,
         fails: "If a process pause (SIGSTOP) or a delayed write outlasts the TTL, the late write \
             can oversell.",
@@ -139,18 +139,18 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Watchdog)
     },
     Strategy {
-        summary: "The Redis lock comes with a fencing token, which the store checks on each write. \
-            The lock is not renewed.",
+        summary: "The Redis lock comes with a fencing token, which the data store checks on each \
+            write. The lock is not renewed.",
         fails: "A Redis failover can roll back the counter that issues the fencing tokens.",
         ..FENCED.named(StrategyId::Fenced)
     },
     Strategy {
         backend: Backend::Redlock,
-        summary: "The request locks a majority of independent Redis nodes. The acquisition time \
-            and a margin for clock drift are subtracted from the TTL.",
+        summary: "The request locks a majority of independent Redis nodes. The lock is valid for \
+            its TTL, minus the time taken to acquire it and a margin for clock drift.",
         expected: Expected::ExactWithinTtl,
-        fails: "A long pause, data loss on a node, or a clock jump can let a second request in. \
-            Without a majority of nodes, requests fail as `unavailable`.",
+        fails: "A long pause, data loss on a node, or a clock jump can give the lock to a second \
+            request. Without a majority of nodes, requests fail with the outcome `unavailable`.",
         extends_leases: true,
         ..LOCK.named(StrategyId::Redlock)
     },
@@ -158,8 +158,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         backend: Backend::Etcd,
         summary: "Each client creates an expiring key, and the oldest key holds the lock. That \
             key's revision (create_revision) is the fencing token.",
-        fails: "If a pause outlasts the lease, the write is rejected as `fenced`. Without a \
-            quorum, requests fail as `unavailable`.",
+        fails: "If a pause outlasts the lease, the write is rejected with the outcome `fenced`. \
+            Without a quorum, requests fail with the outcome `unavailable`.",
         renews_leases: true,
         ..FENCED.named(StrategyId::Etcd)
     },
@@ -167,8 +167,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         backend: Backend::ZooKeeper,
         summary: "Each client creates an ephemeral sequential node, and the oldest node holds the \
             lock. That node's transaction ID (czxid) is the fencing token.",
-        fails: "If a pause outlasts the session, the write is rejected as `fenced`. Without a \
-            quorum, requests fail as `unavailable`.",
+        fails: "If a pause outlasts the session, the write is rejected with the outcome `fenced`. \
+            Without a quorum, requests fail with the outcome `unavailable`.",
         renews_leases: true,
         ..FENCED.named(StrategyId::Zookeeper)
     },
@@ -188,8 +188,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     },
     Strategy {
         store: Store::Postgres,
-        summary: "The request takes the `safe` lock. The database adds three guards: SELECT … FOR \
-            UPDATE, CHECK (stock ≥ 0) and idempotent orders.",
+        summary: "The request takes the same Redis lock as `lock=safe`. The database adds three \
+            guards: SELECT … FOR UPDATE, CHECK (stock ≥ 0) and idempotent orders.",
         expected: Expected::ExactInLayers,
         fails: FORGETS,
         steps: &[
@@ -222,7 +222,7 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         code: "each client: LPUSH orders ID\n\
                the consumer, under a fenced lock: BRPOP orders 0",
         summary: "Each product has a queue of orders and one elected consumer. If the consumer is \
-            replaced, the store rejects its late writes.",
+            replaced, Redis rejects its late writes.",
         fails: "If the consumer crashes, orders stall until its lease expires.",
         steps: &[Enqueue, Read, Work, BeforeWrite, Write, AfterWrite],
         sells_carts: false,

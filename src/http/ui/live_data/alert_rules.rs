@@ -54,7 +54,7 @@ pub fn alarms(past: &Past) -> Vec<Alarm> {
     let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alarm {
         alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
         what: format!("`lock={}` oversold {} in a race", id.row().name, units(&counts)),
-        remedy: "Races cause failures on purpose, so this does not count as a problem.",
+        remedy: "Demo races fail on purpose, so this oversell is not a problem.",
         severity: Severity::Expected,
     });
     long.chain(short).chain(races).collect()

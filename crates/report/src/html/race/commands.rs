@@ -20,8 +20,8 @@ const SET: Command = ("SET lock:item <token> NX PX <ttl>", "acquire the lock, if
 const READ: Command = ("GET inventory:item", "read the stock, then do the work");
 const WRITE: Command = ("EVALSHA <write>", "write back the stock it read, minus 1");
 const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it is still ours");
-const FENCE: Command = ("EVALSHA <fence>", "tell the store to reject older tokens");
-const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless the store has seen a newer token");
+const FENCE: Command = ("EVALSHA <fence>", "tell Redis to reject older tokens");
+const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless Redis has seen a newer token");
 const SELECT: Command = ("SELECT stock …", "read the stock, then do the work");
 const LOCK_ROW: Command = ("SELECT … FOR UPDATE", "lock and read the row, then do the work");
 const UPDATE: Command = ("UPDATE … SET stock = …", "write the new stock");

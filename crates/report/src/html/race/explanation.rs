@@ -17,8 +17,8 @@ pub fn of(raced: &Raced<'_>, outcome: LockOutcome) -> &'static str {
         _ if !EXPLAINED.contains(&raced.scenario) => None,
         LockOutcome::SoldTwice | LockOutcome::LostUpdates => failure(raced),
         LockOutcome::RefusedLateWrite if raced.strategy.row().has_fencing_token() => Some(
-            "One buyer's lock expired, and the next buyer got a higher fencing token. The store \
-             then rejected the late write with the older token.",
+            "One buyer's lock expired, and the next buyer got a higher fencing token. The late \
+             write had the older token, so it was rejected.",
         ),
         LockOutcome::SoldExactly => Some(success(raced)),
         LockOutcome::RefusedLateWrite | LockOutcome::SoldWrongly => None,
@@ -30,7 +30,7 @@ pub fn of(raced: &Raced<'_>, outcome: LockOutcome) -> &'static str {
         }
         LockOutcome::SoldWrongly => "The audit cannot account for every sale.",
         LockOutcome::RefusedLateWrite => {
-            "A buyer wrote after it had lost the lock, and the store rejected that write."
+            "A buyer wrote after it had lost the lock, and that write was rejected."
         }
         LockOutcome::SoldExactly => "No unit was sold more than once.",
     })
@@ -68,12 +68,12 @@ fn success(raced: &Raced<'_>) -> &'static str {
     let is_shared = row.has_lock() && raced.strategy != StrategyId::Mutex;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
     if row.steps.contains(&Step::Take) {
-        return "The store checks and decrements the stock in one atomic step. There is no gap \
-            between read and write, and no lock to wait for.";
+        return "One atomic operation checks and decrements the stock. There is no gap between read \
+            and write, and no lock to wait for.";
     }
     if row.steps.contains(&Step::Enqueue) {
         return "Only one consumer at a time takes orders from the queue. If that consumer is \
-            replaced, the store rejects its late writes.";
+            replaced, Redis rejects its late writes.";
     }
     if has(raced, KILLED) {
         return if has(raced, EXPIRY) {

@@ -210,7 +210,7 @@ impl Consumers {
                 .raise_bar_as(StrategyId::Queue, product, generation, fencing_token)
                 .await?
         {
-            return Err(refused("the store has seen a newer consumer"));
+            return Err(refused("the data store has seen a newer consumer"));
         }
         let (mut done, mut next) = (None, None);
         while !lease.is_lost() {
@@ -262,7 +262,7 @@ impl Consumers {
                     time::sleep(PAUSE).await;
                 }
                 Err(error) => {
-                    self.tell(product, &error, "the store rejected a queued order");
+                    self.tell(product, &error, "the data store rejected a queued order");
                     self.conclude(&head.ticket, Outcome::Error, ItemResult::default()).await?;
                     done = Some(head);
                 }
