@@ -211,7 +211,7 @@ fn sell_first(
 fn atomic_update(case: &Case) -> Advice {
     let texts = (
         "No lock needed: use one atomic update",
-        "The store checks and decrements the stock in one step. There is no race condition, and no \
+        "Check and decrement the stock in one step. There is no race condition, and no \
          lock that can expire. If a request is retried, the code below makes a second sale. To \
          prevent that, also record a unique order ID in the same transaction or script.",
     );
