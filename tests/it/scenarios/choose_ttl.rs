@@ -131,7 +131,8 @@ fn hold_times_are_read_from_a_file_or_pipe() {
         assert_eq!(samples(held, "hold time").len(), 300);
         // The p99 is 94.7 ms, and lock services count whole ones: none of 300 outlasts that.
         let recommended = seen(risks, "at most 1.0% of purchases exceed");
-        assert!(recommended[0].1.starts_with("95ms (1 × p99): 0 of 300"), "{recommended:?}");
+        let expected = "the recommended TTL is 95ms (1 × p99). 0 of 300";
+        assert!(recommended[0].1.starts_with(expected), "{recommended:?}");
         // What a purchase adds is in the samples already.
         let added = samples(held, "purchase overhead on this machine");
         let added: Vec<f64> = added.iter().map(|sample| sample.as_f64().unwrap()).collect();

@@ -93,11 +93,12 @@ async fn prepared_statements(postgres: &Postgres, url: &str) -> i64 {
 #[ignore = "slow"]
 async fn statements_are_prepared_unless_a_pooler_shares_sessions() {
     let postgres = Postgres::start().await;
-    assert_eq!(prepared_statements(&postgres, &postgres.url).await, 1);
     for (sessions, mode, expected) in [(1, PoolMode::Transaction, 0), (50, PoolMode::Session, 1)] {
         let pooler = pgbouncer::start(postgres.embedded(), sessions, mode).await.unwrap();
         assert_eq!(prepared_statements(&postgres, &pooler.url()).await, expected, "{sessions}");
     }
+    // Last, so that the pooler's user owns the tables.
+    assert_eq!(prepared_statements(&postgres, &postgres.url).await, 1);
 }
 
 /// As when a pooler is switched to transaction mode: one statement fails, and has no effect.
