@@ -1,16 +1,16 @@
 //! PostgreSQL behind PgBouncer, in session, transaction and statement pooling mode.
 
-use std::io;
+use std::{io, sync::Arc};
 
 use locklab_embedded::pgbouncer::{self, PoolMode};
 use locklab_locks::{
     clients::{
-        metrics::Op,
-        sql::{Isolation, Session},
+        metrics::{BackendKind, BackendMetrics, Op},
+        sql::{Dialect, Isolation, Requirements, Session, SqlClient, SqlOptions},
     },
     error::BackendError,
 };
-use locklab_shop::measure::exporter::Exporter;
+use locklab_shop::{measure::exporter::Exporter, stock::sql::tables};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
@@ -76,10 +76,11 @@ async fn transaction_pooling_disables_session_locks() {
 }
 
 /// How many statements a session of this URL has prepared after it ran a frequent one.
-async fn prepared_statements(postgres: &Postgres, url: &str) -> i64 {
-    let mut behind = postgres.clone();
-    behind.url = url.to_owned();
-    let stock = behind.open(&Exporter::default()).await.unwrap().stock;
+async fn prepared_statements(url: &str) -> i64 {
+    let needs = Requirements::Tables(tables::of(Dialect::Postgres));
+    let options = SqlOptions { needs, timeout: Duration::from_secs(60), ..SqlOptions::new(url) };
+    let metrics = BackendMetrics::noop(BackendKind::SqlStock, "postgres");
+    let stock = Arc::new(SqlClient::connect(Dialect::Postgres, &options, metrics).await.unwrap());
     let mut session = stock.session_soon().await.unwrap();
     let (sql, values) = ("SELECT ?", ["it's $1".into()]);
     let rows: Vec<(String,)> =
@@ -95,10 +96,10 @@ async fn statements_are_prepared_unless_a_pooler_shares_sessions() {
     let postgres = Postgres::start().await;
     for (sessions, mode, expected) in [(1, PoolMode::Transaction, 0), (50, PoolMode::Session, 1)] {
         let pooler = pgbouncer::start(postgres.embedded(), sessions, mode).await.unwrap();
-        assert_eq!(prepared_statements(&postgres, &pooler.url()).await, expected, "{sessions}");
+        assert_eq!(prepared_statements(&pooler.url()).await, expected, "{sessions}");
     }
     // Last, so that the pooler's user owns the tables.
-    assert_eq!(prepared_statements(&postgres, &postgres.url).await, 1);
+    assert_eq!(prepared_statements(&postgres.url).await, 1);
 }
 
 /// As when a pooler is switched to transaction mode: one statement fails, and has no effect.
