@@ -41,9 +41,9 @@ pub struct AdviseArgs {
     #[arg(long, value_enum)]
     pub processes: Option<Spread>,
 
-    /// What you need to protect. To protect stock, pass `--change counter` or `--change row`. To
-    /// protect a job or an external API call, pass `--change outside`. This flag is required if you
-    /// run Locklab without a terminal, such as in a script
+    /// The kind of change that your code makes. For stock, pass `--change counter` or `--change
+    /// row`. For a job or an external API call, pass `--change outside`. This flag is required if
+    /// you run Locklab without a terminal, such as in a script
     #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 

@@ -33,7 +33,7 @@ pub struct ChooseTtlArgs {
     #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
     pub holds: Option<PathBuf>,
 
-    /// Acceptable probability that a lock expires before its purchase finishes. For example, 0.001
+    /// The risk you accept that a lock expires while a purchase still uses it. For example, 0.001
     /// means 1 in 1,000 purchases
     #[arg(long, default_value_t = 0.001, value_parser = risk)]
     pub risk: f64,
