@@ -6,7 +6,7 @@
 
 mod connection_url;
 mod error;
-pub(crate) mod heartbeat;
+mod heartbeat;
 mod literals;
 mod pool;
 mod pooler_check;

@@ -8,7 +8,7 @@
 //!   wait for each other. With `retry=notify` or `fifo`, buyers wait in MySQL's own queue, each on
 //!   a connection. Once waiters use half of the pool, further ones queue in their process. All
 //!   locks of a cart share one connection.
-//! - Resets: the message that takes the lock also takes two locks that tag the holder with its
+//! - Resets: the statement that takes the lock also takes two locks that tag the holder with its
 //!   database and exact product. A reset spares holders with another tag. It ends an untagged one
 //!   only on MariaDB, because on MySQL that holder may protect a product in another case.
 //! - When the holder's machine vanishes, or its process pauses: the server closes the connection
@@ -58,7 +58,7 @@ use super::sql_session::{SessionHolder, SessionLockSql};
 use crate::{
     clients::{
         metrics::Op,
-        sql::{Session, Value, heartbeat},
+        sql::{Session, Value},
     },
     duration::TIME_MAX,
     error::BackendError,
@@ -92,64 +92,70 @@ macro_rules! takes_writes {
     };
 }
 
-/// A string literal. Sessions set a `sql_mode` in which a backslash escapes.
-fn quoted(text: &str) -> String {
-    format!("'{}'", text.replace('\\', "\\\\").replace('\'', "''"))
-}
-
 /// The first bytes of the SHA-256 of a text, as this many hexadecimal digits.
 fn digest(text: &str, digits: usize) -> String {
     Sha256::digest(text).iter().take(digits / 2).map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// The name of the lock that announces a reset of the lock `name`, as a literal.
+/// The name of the lock that announces a reset of the lock `name`.
 fn guard_name(name: &str) -> String {
-    format!("'locklab reset {}'", digest(name, 32))
+    format!("locklab reset {}", digest(name, 32))
 }
 
-/// Expressions for the names of the two locks that tag `session` as the holder of `name`. The first
+/// Expressions for the names of the two locks that tag `session` as the holder of a lock. The first
 /// says that it has a tag. The second says which, and includes the database, since the locks of all
-/// databases share one namespace.
-fn tag_names(session: &str, name: &str, tag: Tag) -> [String; 2] {
-    let lock = digest(name, 24);
-    let resource = format!("LEFT(SHA2(CONCAT_WS(' ', DATABASE(), '{lock} {tag}'), 256), 24)");
-    [format!("'{lock}'"), resource]
+/// databases share one namespace. Each takes one of the [`tag_values`].
+fn tag_names(session: &str) -> [String; 2] {
+    ["?", "LEFT(SHA2(CONCAT_WS(' ', DATABASE(), ?), 256), 24)"]
         .map(|it| format!("CONCAT('locklab tag ', {session}, ' ', {it})"))
 }
 
-/// The statement that follows a `GET_LOCK` in its message. If that was granted, it tags the session
-/// and lowers its `wait_timeout`.
-fn after_grant(name: &str, tag: Option<Tag>, ttl: Duration) -> String {
-    let mut seconds = heartbeat::wait_timeout(ttl).to_string();
-    if let Some(tag) = tag {
-        let [any, own] = tag_names("CONNECTION_ID()", name, tag);
-        // The tags are taken for their side effect: a statement of their own would cost more.
-        seconds += &format!(" + 0 * COALESCE(GET_LOCK({own}, 0) + GET_LOCK({any}, 0), 0)");
-    }
-    let is_held = format!("IS_USED_LOCK({}) <=> CONNECTION_ID()", quoted(name));
-    let seconds = format!("IF({is_held}, {seconds}, @@SESSION.wait_timeout)");
-    format!("; SET SESSION wait_timeout = CAST({seconds} AS UNSIGNED)")
+fn tag_values(name: &str, tag: Tag) -> [String; 2] {
+    let lock = digest(name, 24);
+    [lock.clone(), format!("{lock} {tag}")]
 }
 
-/// Waits for the lock, with `after` appended to each try. MySQL waits for whole seconds, so the
-/// rest of the last one is spent polling.
+/// Runs a SELECT whose first column calls `GET_LOCK(?, …)`, and returns that column. If the lock is
+/// granted, a second column tags the session: MySQL evaluates the columns from left to right.
+async fn get_lock(
+    session: &mut Session,
+    (op, wait): (Op, Duration),
+    mut sql: String,
+    name: &str,
+    tag: Option<Tag>,
+) -> Result<Option<i64>, BackendError> {
+    let tags = tag.map(|tag| tag_values(name, tag));
+    let mut values = vec![name];
+    if let Some([any_value, own_value]) = &tags {
+        let [any, own] = tag_names("CONNECTION_ID()");
+        let tagged = format!("GET_LOCK({own}, 0) + GET_LOCK({any}, 0)");
+        sql += &format!(", IF(IS_USED_LOCK(?) <=> CONNECTION_ID(), {tagged}, 0)");
+        values.extend([name, own_value, any_value]);
+    }
+    let values: Vec<Value<'_>> = values.into_iter().map(Value::from).collect();
+    // A wait has its timeout in its text, so preparing it would only fill the statement cache.
+    let rows: Vec<(Option<i64>,)> = match wait.is_zero() {
+        true => session.rows(op, &sql, &values).await?,
+        false => session.rows_of_batch(wait, op, &sql, &values).await?,
+    };
+    Ok(rows.first().and_then(|row| row.0))
+}
+
+/// Waits for the lock. MySQL waits for whole seconds, so the rest of the last one is spent polling.
 async fn wait_for(
     session: &mut Session,
     name: &str,
+    tag: Option<Tag>,
     wait: Duration,
-    after: &str,
 ) -> Result<Option<i64>, BackendError> {
-    let (name, wait) = (quoted(name), wait.min(TIME_MAX));
+    let wait = wait.min(TIME_MAX);
     let until = Instant::now() + wait;
     let mut seconds = wait.as_secs();
     loop {
-        let sql = format!(
-            "SELECT CAST(IF({}, GET_LOCK({name}, {seconds}), NULL) AS SIGNED){after}",
-            takes_writes!()
-        );
-        let patience = wait + Duration::from_secs(1);
-        let rows: Vec<(Option<i64>,)> = session.batch(patience, Op::Enqueue, &sql).await?;
-        let answer = rows.first().and_then(|row| row.0);
+        let sql =
+            format!("SELECT CAST(IF({}, GET_LOCK(?, {seconds}), NULL) AS SIGNED)", takes_writes!());
+        let timeout = wait + Duration::from_secs(1);
+        let answer = get_lock(session, (Op::Enqueue, timeout), sql, name, tag).await?;
         let left = until.saturating_duration_since(Instant::now());
         if answer != Some(0) || left.is_zero() {
             return Ok(answer);
@@ -247,7 +253,7 @@ impl SessionLockSql for MySqlNamedLock {
         name: &String,
         wait: Duration,
     ) -> Result<Option<i64>, BackendError> {
-        wait_for(session, name, wait, "").await
+        wait_for(session, name, None, wait).await
     }
 
     async fn acquire(
@@ -257,45 +263,40 @@ impl SessionLockSql for MySqlNamedLock {
         ttl: Duration,
         wait: Option<Duration>,
     ) -> Result<Option<i64>, BackendError> {
-        let after = after_grant(name, tag, ttl);
-        session.keep_alive();
-        if let Some(wait) = wait {
-            return wait_for(session, name, wait, &after).await;
+        session.expire_when_silent(ttl);
+        match wait {
+            Some(wait) => wait_for(session, name, tag, wait).await,
+            None => {
+                get_lock(session, (Op::Acquire, Duration::ZERO), Self::TRY.into(), name, tag).await
+            }
         }
-        let sql = Self::TRY.replace('?', &quoted(name)) + &after;
-        let rows: Vec<(Option<i64>,)> = session.batch(Duration::ZERO, Op::Acquire, &sql).await?;
-        Ok(rows.first().and_then(|row| row.0))
     }
 
     async fn release(
         session: &mut Session,
         name: &String,
         tag: Option<Tag>,
-        is_last: bool,
     ) -> Result<(bool, bool), BackendError> {
         // MySQL evaluates the columns from left to right.
-        let mut sql = Self::RELEASE.replace('?', &quoted(name));
-        sql += &format!(", CAST(IS_FREE_LOCK({}) AS SIGNED)", guard_name(name));
+        let mut sql = format!("{}, CAST(IS_FREE_LOCK(?) AS SIGNED)", Self::RELEASE);
+        let mut names = vec![name.clone(), guard_name(name)];
         if let Some(tag) = tag {
-            let [any, own] = tag_names("CONNECTION_ID()", name, tag);
+            let [any, own] = tag_names("CONNECTION_ID()");
             sql += &format!(", RELEASE_LOCK({any}), RELEASE_LOCK({own})");
+            names.extend(tag_values(name, tag));
         }
-        if is_last {
-            sql += &format!("; {}", heartbeat::RESTORE);
-        }
+        let values: Vec<Value<'_>> = names.iter().map(|name| name.as_str().into()).collect();
         let rows: Vec<(Option<i64>, Option<i64>)> =
-            session.batch(Duration::ZERO, Op::Release, &sql).await?;
+            session.rows(Op::Release, &sql, &values).await?;
         let (was_held, is_unguarded) = rows.first().copied().unwrap_or_default();
         Ok((was_held == Some(1), is_unguarded != Some(1)))
     }
 
     async fn guard(session: &mut Session, name: &String) -> Result<bool, BackendError> {
-        let (guard, seconds) = (guard_name(name), heartbeat::wait_timeout(Duration::ZERO));
-        let sql = format!(
-            "SET SESSION wait_timeout = {seconds}; SELECT CAST(GET_LOCK({guard}, 0) AS SIGNED)"
-        );
-        session.keep_alive();
-        let rows: Vec<(Option<i64>,)> = session.batch(Duration::ZERO, Op::Clear, &sql).await?;
+        session.expire_when_silent(Duration::ZERO);
+        let (sql, guard) = ("SELECT CAST(GET_LOCK(?, 0) AS SIGNED)", guard_name(name));
+        let rows: Vec<(Option<i64>,)> =
+            session.rows(Op::Clear, sql, &[guard.as_str().into()]).await?;
         Ok(rows == [(Some(1),)])
     }
 
@@ -307,14 +308,18 @@ impl SessionLockSql for MySqlNamedLock {
         tag: Tag,
     ) -> Result<Vec<i64>, BackendError> {
         let Some(id) = Self::holders(session, name).await?.pop() else { return Ok(Vec::new()) };
-        let ([any, own], guard) = (tag_names(&id.to_string(), name, tag), guard_name(name));
+        let [any, own] = tag_names(&id.to_string());
         let sql = format!(
             "SELECT CAST({id} AS SIGNED) FROM DUAL WHERE NOT IS_FREE_LOCK({own}) \
-             OR IS_FREE_LOCK({any}) AND IS_FREE_LOCK(UPPER({guard})) \
+             OR IS_FREE_LOCK({any}) AND IS_FREE_LOCK(UPPER(?)) \
              AND EXISTS (SELECT 1 FROM information_schema.processlist WHERE id = {id} \
                  AND (db IS NULL OR CAST(db AS BINARY) = CAST(DATABASE() AS BINARY)))"
         );
-        let rows: Vec<(i64,)> = session.batch(Duration::ZERO, Op::Clear, &sql).await?;
+        let [any_value, own_value] = tag_values(name, tag);
+        let names = [own_value, any_value, guard_name(name)];
+        let values = names.each_ref().map(|name| Value::from(name.as_str()));
+        let rows: Vec<(i64,)> =
+            session.rows_of_batch(Duration::ZERO, Op::Clear, &sql, &values).await?;
         Ok(rows.into_iter().map(|(id,)| id).collect())
     }
 }

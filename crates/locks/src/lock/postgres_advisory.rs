@@ -214,7 +214,6 @@ impl SessionLockSql for Advisory {
         session: &mut Session,
         key: &i64,
         tag: Option<Tag>,
-        _: bool,
     ) -> Result<(bool, bool), BackendError> {
         // Postgres evaluates the columns from left to right.
         let sql = format!(

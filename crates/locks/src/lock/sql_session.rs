@@ -154,7 +154,6 @@ pub trait SessionLockSql: Send + Sync {
         session: &mut Session,
         key: &Self::Key,
         _tag: Option<Tag>,
-        _is_last: bool,
     ) -> impl Future<Output = Result<(bool, bool), BackendError>> + Send {
         async move {
             let answer = number(session, Op::Release, Self::RELEASE, &Self::values(key)).await?;
@@ -214,9 +213,8 @@ struct OpenSession {
 impl OpenSession {
     /// Releases a claim's lock. Returns whether the session held it.
     async fn release<W: SessionLockSql>(&mut self, claim: &Claim) -> Result<bool, BackendError> {
-        let (key, is_last) = (W::key(&claim.name), self.locks == 1);
-        let (was_held, is_guarded) =
-            W::release(&mut self.session, &key, tag(claim), is_last).await?;
+        let key = W::key(&claim.name);
+        let (was_held, is_guarded) = W::release(&mut self.session, &key, tag(claim)).await?;
         self.is_targeted |= is_guarded;
         Ok(was_held)
     }

@@ -1,12 +1,14 @@
 //! MySQL frees what a silent client holds. For Postgres, the kernel detects that, so
 //! `sql_settings` checks its keepalive settings instead.
 
+use std::sync::Arc;
+
 use futures_util::future::join_all;
-use locklab_locks::clients::{metrics::Op, sql::Isolation};
-use locklab_shop::{
-    measure::exporter::Exporter,
-    strategy::{server::Store, table::STRATEGIES},
+use locklab_locks::clients::{
+    metrics::{BackendKind, BackendMetrics, Op},
+    sql::{Dialect, Isolation, Requirements, Session, SqlClient, SqlOptions},
 };
+use locklab_shop::strategy::{server::Store, table::STRATEGIES};
 use tokio::time::{self, Duration};
 
 use crate::support::{
@@ -55,20 +57,59 @@ async fn a_silent_holder_is_ended_and_a_live_one_is_not() {
     live.post(&buy(cases[0])).await.ended("busy");
 }
 
+/// The session's id, its `wait_timeout` and its `innodb_lock_wait_timeout`.
+async fn timeouts(session: &mut Session) -> (i64, i64, i64) {
+    let sql = "SELECT CAST(CONNECTION_ID() AS SIGNED), CAST(@@SESSION.wait_timeout AS SIGNED), \
+               CAST(@@SESSION.innodb_lock_wait_timeout AS SIGNED)";
+    session.rows(Op::Read, sql, &[]).await.unwrap()[0]
+}
+
+/// A client whose callers all get the same connection.
+async fn single_connection_client(mysql: &MySql) -> Arc<SqlClient> {
+    let (url, timeout) = (mysql.url.clone(), Duration::from_secs(60));
+    let options = SqlOptions { url, pool_size: 1, timeout, needs: Requirements::Nothing };
+    let metrics = BackendMetrics::noop(BackendKind::SqlStock, "mysql");
+    Arc::new(SqlClient::connect(Dialect::MySql, &options, metrics).await.unwrap())
+}
+
+/// Runs an empty transaction, and returns the timeouts that it had.
+async fn transaction(client: &Arc<SqlClient>, wait_s: u64) -> (i64, i64, i64) {
+    let mut session = client.session_soon().await.unwrap();
+    session.begin(Op::Begin, Isolation::ReadCommitted, Duration::from_secs(wait_s)).await.unwrap();
+    let timeouts = timeouts(&mut session).await;
+    session.run(Op::Commit, "COMMIT").await.unwrap();
+    session.holds(false);
+    timeouts
+}
+
+#[tokio::test]
+async fn every_transaction_has_its_own_timeouts() {
+    let mysql = MySql::shared().await;
+    let client = single_connection_client(&mysql).await;
+    let (id, ..) = transaction(&client, 3).await;
+    for wait_s in [3, 7, 7, 3] {
+        assert_eq!(transaction(&client, wait_s).await, (id, 20, wait_s as i64));
+    }
+    let change = "SET SESSION wait_timeout = 99, innodb_lock_wait_timeout = 99";
+    client.session_soon().await.unwrap().run(Op::Read, change).await.unwrap();
+    assert_eq!(transaction(&client, 3).await, (id, 20, 3));
+}
+
 /// Otherwise the server would close idle connections of the pool.
 #[tokio::test]
-async fn the_short_timeout_ends_with_the_transaction() {
+#[ignore = "slow"]
+async fn an_idle_connection_regains_its_long_timeout() {
     let mysql = MySql::shared().await;
-    let client = mysql.open(&Exporter::default()).await.unwrap().stock;
-    let mut session = client.session_soon().await.unwrap();
-    let sql = "SELECT CAST(@@SESSION.wait_timeout AS SIGNED)";
-    let before: Vec<(i64,)> = session.rows(Op::Read, sql, &[]).await.unwrap();
-    for end in ["COMMIT", "ROLLBACK"] {
-        session.begin(Op::Begin, Isolation::ReadCommitted, Duration::from_secs(1)).await.unwrap();
-        assert_eq!(session.rows::<(i64,)>(Op::Read, sql, &[]).await.unwrap(), [(20,)]);
-        session.run(Op::Commit, end).await.unwrap();
-        assert_eq!(session.rows::<(i64,)>(Op::Read, sql, &[]).await.unwrap(), before, "{end}");
-    }
+    let client = single_connection_client(&mysql).await;
+    let (id, short, _) = transaction(&client, 3).await;
+    assert_eq!(short, 20);
+    until("the timeout is restored", async || {
+        // Each query restarts the idle time.
+        time::sleep(Duration::from_secs(7)).await;
+        timeouts(&mut client.session_soon().await.unwrap()).await == (id, 28_800, 3)
+    })
+    .await;
+    assert_eq!(transaction(&client, 3).await, (id, 20, 3));
 }
 
 /// A proxy may answer a ping itself, and MySQL would then end a live holder.

@@ -28,6 +28,7 @@ use super::{
     Requirements,
     connection_url::Target,
     error::{FULL, has_code},
+    heartbeat::{self, Timeouts},
     probe::Connection,
     session_settings,
 };
@@ -92,6 +93,7 @@ pub(super) struct Link {
     /// Whether the connection has a session of its own, which keeps its settings and its prepared
     /// statements.
     pub(super) is_dedicated: bool,
+    pub(super) timeouts: Timeouts,
     /// When the server last replied on it.
     pub(super) replied: Instant,
     /// Whether another connection has failed since then.
@@ -142,7 +144,7 @@ impl Link {
         is_alive
     }
 
-    fn release(self) {
+    pub(super) fn release(self) {
         let Some(pool) = self.slot.0.upgrade() else { return };
         if pool.reuses && !self.is_expired() { pool.offer(self) } else { pool.close(self) }
     }
@@ -264,6 +266,7 @@ impl Shared {
                 self.offer(Link {
                     connection,
                     is_dedicated,
+                    timeouts: Timeouts::NEW,
                     replied,
                     is_suspect,
                     opened,
@@ -367,6 +370,15 @@ impl Pool {
     /// Closes the idle connections that are too old, or that [`Self::renew`] has discarded.
     pub(super) fn close_expired(&self) {
         self.main.close_expired();
+    }
+
+    /// Keeps MySQL from closing the idle connections that still have a holder's short timeout.
+    pub(super) fn restore_timeouts(&self) {
+        let Shared { state, runtime, timeout, .. } = &*self.main;
+        let due: Vec<Link> = state.lock().idle.extract_if(.., heartbeat::needs_restore).collect();
+        for link in due {
+            runtime.spawn(heartbeat::restore(link, *timeout));
+        }
     }
 
     /// Has every idle connection pinged before its next use. What has broken one connection, such

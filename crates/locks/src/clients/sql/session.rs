@@ -15,7 +15,7 @@ use tokio_util::task::AbortOnDropHandle;
 use super::{
     Dialect, Isolation, Requirements, SqlClient,
     error::{self, OTHER_SESSION, has_code},
-    heartbeat::{self, SharedLink},
+    heartbeat::{self, SharedLink, Timeouts},
     literals::{self, Value},
     pool::Link,
     prepared::{arguments, numbered},
@@ -56,8 +56,10 @@ enum Text {
 /// Dropping a future of a session leaves its state in doubt: what was sent may be carried out.
 pub struct Session {
     link: Arc<Mutex<SharedLink>>,
-    /// Runs once a MySQL session has begun a transaction or taken a lock.
+    /// Runs once a MySQL session has a short `wait_timeout`.
     heartbeat: Option<AbortOnDropHandle<()>>,
+    /// Those of a MySQL session, once the deferred statements have run.
+    timeouts: Timeouts,
     client: Arc<SqlClient>,
     /// Whether the server keeps settings and prepared statements for this connection.
     is_dedicated: bool,
@@ -74,8 +76,9 @@ pub struct Session {
 impl Session {
     pub(super) fn new(link: Link, client: Arc<SqlClient>) -> Self {
         client.sessions.lock().change(1);
-        Self {
+        let mut session = Self {
             is_dedicated: link.is_dedicated,
+            timeouts: link.timeouts,
             link: Arc::new(Mutex::new(SharedLink(Some(Box::new(link))))),
             heartbeat: None,
             client,
@@ -83,7 +86,9 @@ impl Session {
             holds: false,
             lock_wait: Duration::ZERO,
             deferred: String::new(),
-        }
+        };
+        session.keep_alive();
+        session
     }
 
     /// The kind of database that the session is connected to.
@@ -99,36 +104,29 @@ impl Session {
     }
 
     /// Keeps a MySQL session with a short `wait_timeout` alive until it is dropped.
-    pub(crate) fn keep_alive(&mut self) {
-        if self.dialect() == Dialect::MySql && self.heartbeat.is_none() {
+    fn keep_alive(&mut self) {
+        if self.timeouts.may_expire() && self.heartbeat.is_none() {
             self.heartbeat = Some(heartbeat::start(&self.link));
         }
     }
 
-    /// Sends several statements in one message, and reads the rows that they return. They may wait
-    /// for a lock for up to `wait`.
-    #[cfg(feature = "mysql")]
-    pub(crate) async fn batch<T: Row>(
-        &mut self,
-        wait: Duration,
-        op: Op,
-        sql: &str,
-    ) -> Result<Vec<T>, BackendError> {
-        let rows = self.fetch_batch(wait, op, sql).await?;
-        self.decode(rows)
+    /// From its next statement on, has MySQL end this session if the client goes silent, but not
+    /// within `ttl` of a reply.
+    pub(crate) fn expire_when_silent(&mut self, ttl: Duration) {
+        let statement = self.timeouts.set_wait_timeout(ttl);
+        self.defer(statement);
+        self.keep_alive();
     }
 
-    #[cfg(feature = "mysql")]
-    fn fetch_batch<'a>(
-        &'a mut self,
-        wait: Duration,
-        op: Op,
-        sql: &'a str,
-    ) -> BoxFuture<'a, Result<Rows, BackendError>> {
-        Box::pin(self.observe(op, wait, async move |link| match link {
-            Connection::Postgres(it) => it.fetch_all(AssertSqlSafe(sql)).await.map(Rows::Postgres),
-            Connection::MySql(it) => it.fetch_all(AssertSqlSafe(sql)).await.map(Rows::MySql),
-        }))
+    fn defer(&mut self, statement: Option<String>) {
+        self.deferred.extend(statement.map(|statement| statement + "; "));
+    }
+
+    /// Has the MySQL timeouts sent again, after a statement that may have changed or skipped them.
+    fn forget_timeouts(&mut self) {
+        if self.dialect() == Dialect::MySql {
+            self.timeouts = Timeouts::UNKNOWN;
+        }
     }
 
     /// Sends one statement, and reads the rows of its answer.
@@ -302,10 +300,9 @@ impl Session {
     /// # Errors
     /// See [`BackendError`]: not sent, reply lost, or refused.
     pub async fn run(&mut self, op: Op, sql: &str) -> Result<(), BackendError> {
-        let mut message = mem::take(&mut self.deferred) + sql;
-        // The end of a transaction also ends the short `wait_timeout` that `begin` has set.
-        if self.heartbeat.is_some() && matches!(sql, "COMMIT" | "ROLLBACK") {
-            message = message + "; " + heartbeat::RESTORE;
+        let message = mem::take(&mut self.deferred) + sql;
+        if !matches!(sql, "COMMIT" | "ROLLBACK") {
+            self.forget_timeouts();
         }
         self.execute_all(op, &message).await
     }
@@ -345,16 +342,18 @@ impl Session {
     #[doc(hidden)]
     pub fn defer_begin(&mut self, isolation: Isolation, wait: Duration) {
         (self.holds, self.lock_wait) = (true, wait);
-        let mut begin = match self.is_dedicated {
-            true => session_settings::begin(self.dialect(), isolation, wait),
-            false => self.client.settings.begin(self.dialect(), isolation, wait),
+        let dialect = self.dialect();
+        let begin = match dialect {
+            Dialect::MySql => session_settings::start(dialect, isolation).to_owned(),
+            _ if self.is_dedicated => session_settings::begin(dialect, isolation, wait),
+            _ => self.client.settings.begin(dialect, isolation, wait),
         };
-        if self.dialect() == Dialect::MySql {
-            let seconds = heartbeat::wait_timeout(Duration::ZERO);
-            begin += &format!(", SESSION wait_timeout = {seconds}");
-            self.keep_alive();
+        self.defer(Some(begin));
+        if dialect == Dialect::MySql {
+            let statement = self.timeouts.set_lock_wait(wait);
+            self.defer(statement);
+            self.expire_when_silent(Duration::ZERO);
         }
-        self.deferred = begin + "; ";
     }
 
     /// Sends the statements that were deferred, if any.
@@ -377,14 +376,18 @@ impl Session {
     pub async fn wait_less(&mut self, op: Op, until: Instant) -> Result<Duration, BackendError> {
         let left = until.saturating_duration_since(Instant::now());
         if left + UNNOTICED < self.lock_wait {
-            let told = session_settings::patience(self.dialect(), self.lock_wait);
-            let news = session_settings::patience(self.dialect(), left);
             self.lock_wait = left;
             match self.dialect() {
-                Dialect::Postgres => self.deferred += &(news + "; "),
-                // MySQL counts whole seconds, so it often knows already.
-                Dialect::MySql if news == told => {}
-                Dialect::MySql => self.run(op, &news).await?,
+                Dialect::Postgres => {
+                    self.defer(Some(session_settings::patience(Dialect::Postgres, left)));
+                }
+                // MySQL counts whole seconds, so its timeout often stays the same.
+                Dialect::MySql => {
+                    if let Some(statement) = self.timeouts.set_lock_wait(left) {
+                        self.defer(Some(statement));
+                        self.flush(op).await?;
+                    }
+                }
             }
         }
         Ok(self.lock_wait)
@@ -441,6 +444,9 @@ impl Session {
         if self.in_doubt {
             client.pool.suspect_idle();
         }
+        if result.is_err() {
+            self.forget_timeouts();
+        }
         result
     }
 }
@@ -451,8 +457,12 @@ impl Drop for Session {
         // Any other connection is closed, including one with a ping in flight.
         if !self.in_doubt
             && !self.holds
-            && let Some(link) = self.link.try_lock().ok().and_then(|mut link| link.0.take())
+            && let Some(mut link) = self.link.try_lock().ok().and_then(|mut link| link.0.take())
         {
+            if !self.deferred.is_empty() {
+                self.forget_timeouts();
+            }
+            link.link().timeouts = self.timeouts;
             link.give_back();
         }
     }

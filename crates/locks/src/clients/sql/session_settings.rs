@@ -126,7 +126,7 @@ fn milliseconds(time: Duration) -> u128 {
     time.as_millis().clamp(1, i32::MAX as u128)
 }
 
-fn whole_seconds(time: Duration) -> u128 {
+pub(super) fn whole_seconds(time: Duration) -> u128 {
     time.as_millis().div_ceil(1_000).clamp(1, 1_000_000)
 }
 
@@ -206,25 +206,25 @@ impl Settings {
     }
 }
 
-/// The statements that begin a transaction which waits for each lock for up to `wait`. For MySQL,
-/// the last one is a SET, to which further variables can be appended.
+/// The statements that begin a transaction which waits for each lock for up to `wait`.
 pub(super) fn begin(dialect: Dialect, isolation: Isolation, wait: Duration) -> String {
-    let patience = patience(dialect, wait);
-    match dialect {
-        Dialect::Postgres => {
-            let isolation = match isolation {
-                Isolation::ReadCommitted => "READ COMMITTED, READ WRITE",
-                Isolation::Snapshot => "REPEATABLE READ, READ ONLY",
-            };
-            format!("BEGIN ISOLATION LEVEL {isolation}; {patience}")
+    format!("{}; {}", start(dialect, isolation), patience(dialect, wait))
+}
+
+/// The statements that begin a transaction with the session's timeouts.
+pub(super) fn start(dialect: Dialect, isolation: Isolation) -> &'static str {
+    match (dialect, isolation) {
+        (Dialect::Postgres, Isolation::ReadCommitted) => {
+            "BEGIN ISOLATION LEVEL READ COMMITTED, READ WRITE"
+        }
+        (Dialect::Postgres, Isolation::Snapshot) => {
+            "BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY"
         }
         // READ COMMITTED is a setting of the session.
-        Dialect::MySql if isolation == Isolation::ReadCommitted => {
-            format!("START TRANSACTION; {patience}")
-        }
-        Dialect::MySql => format!(
+        (Dialect::MySql, Isolation::ReadCommitted) => "START TRANSACTION",
+        (Dialect::MySql, Isolation::Snapshot) => {
             "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; \
-             START TRANSACTION WITH CONSISTENT SNAPSHOT; {patience}"
-        ),
+             START TRANSACTION WITH CONSISTENT SNAPSHOT"
+        }
     }
 }

@@ -58,6 +58,7 @@ impl Supervisor {
         self.client_state.publish_status(found);
         self.pool.close_expired();
         self.pool.count(&self.client_state.metrics);
+        self.pool.restore_timeouts();
     }
 
     async fn check_server(&mut self) -> Result<Connection, ServerStatus> {

@@ -189,9 +189,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
             // then keeps the lock, although the answer is an error. So the connection is closed,
             // or, if it has other locks, releases this one.
             Some(Err(error)) if !error.is_outage() => {
-                open.locks += 1;
                 let is_kept = has_others && open.release::<W>(claim).await.is_ok();
-                open.locks -= 1;
                 let is_busy = matches!(error, BackendError::Contended { .. });
                 (is_kept.then_some(open), if is_busy { Ok(None) } else { Err(error) })
             }
