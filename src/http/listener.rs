@@ -2,7 +2,7 @@
 //! connections, and timeouts for slow clients.
 
 use std::{
-    collections::HashMap,
+    collections::BTreeMap,
     convert::Infallible,
     iter,
     net::{IpAddr, SocketAddr},
@@ -137,7 +137,8 @@ struct Connections {
 #[derive(Default)]
 struct Open {
     next: u64,
-    by_id: HashMap<u64, Arc<Connection>>,
+    /// A tree, because a hash map would keep the memory of a spike.
+    by_id: BTreeMap<u64, Arc<Connection>>,
 }
 
 impl Connections {

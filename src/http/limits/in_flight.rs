@@ -2,7 +2,7 @@
 //! purchase whose client has disconnected is evicted, or else the new one is rejected.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap},
+    collections::{BTreeMap, BTreeSet},
     mem,
     net::{IpAddr, Ipv6Addr},
     sync::Arc,
@@ -33,7 +33,8 @@ pub struct InFlightLimiter {
 #[derive(Default)]
 struct Taken {
     next: u64,
-    by_id: HashMap<u64, Holder>,
+    /// A tree, because a hash map would keep the memory of a spike.
+    by_id: BTreeMap<u64, Holder>,
     /// There are usually few clients, so a tree is faster than a hash map.
     by_client: BTreeMap<Option<IpAddr>, usize>,
     /// Permits whose client has disconnected: the time of the disconnect, and the permit's id.
