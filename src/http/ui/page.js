@@ -89,10 +89,11 @@ const TWICE_MS = 1000;
 
 /** Sends a form once when somebody presses its button twice. */
 roles['form[method=post]'] = form => {
-  let sentAt = -TWICE_MS;
+  let isSent = false;
   form.addEventListener('submit', event => {
-    if (event.timeStamp - sentAt < TWICE_MS) event.preventDefault();
-    else sentAt = event.timeStamp;
+    if (isSent) return event.preventDefault();
+    isSent = true;
+    setTimeout(() => { isSent = false; }, TWICE_MS);
   });
 };
 
