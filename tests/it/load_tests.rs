@@ -216,11 +216,11 @@ async fn soak_watches_the_server() {
 #[ignore = "slow"]
 async fn an_outage_crosses_thresholds() {
     let outage = async |script: &str, short: &[&str], expected: &[&str]| {
-        let (redis, server) = Redis::with_server(&BRIEF).await;
+        let (redis, proxy, server) = Redis::behind_proxy(&BRIEF).await;
+        // The outage begins with the second lock request, so the run cannot finish before it.
+        proxy.hold_after(1, "\r\nPX\r\n");
         let run = Running::start(&server.url, script, short);
-        let sold = "locklab_purchases_total{lock=\"safe\",outcome=\"sold\"}";
-        until("it sells", async || server.metric(sold).await + server.in_flight().await > 0.0)
-            .await;
+        until("purchases have begun", async || proxy.held_connections() > 0).await;
         redis.hang();
         let run = run.ended().await.ended_with(ABORTED);
         for threshold in expected {
