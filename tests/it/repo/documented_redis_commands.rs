@@ -11,7 +11,7 @@ use crate::support::{
 
 const PAGE: &str = include_str!("../../../docs/architecture.md");
 /// What the page calls the commands that follow each purchase.
-const RECORD: &str = "the record, for which no purchase waits";
+const RECORD: &str = "history record, written in the background";
 /// The exchanges with Redis for which purchases wait, as metrics name them.
 const AWAITED: [&str; 6] = ["generation", "acquire", "read", "write", "release", "take"];
 
