@@ -14,21 +14,19 @@ const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
 const HEAD: &str = "\
 # Metrics
 
-- Every series starts at 0, so `increase(…) > 0` catches the first event. That query misses only
-  events that happen before the first scrape.
-- If a strategy's backend is not configured, its only metric is `locklab_strategy_available`, with
-  the value 0.
-- Label cardinality is bounded, because requests never create series. The table omits long lists of
-  label values.
+- Every series starts at 0, so `increase(…) > 0` catches even the first event. However, Prometheus
+  cannot see an increase before its first scrape.
+- A strategy without a configured backend exports only `locklab_strategy_available`, set to 0.
+- Label cardinality is bounded, because requests never create new time series. The table omits long
+  lists of label values.
 - The `lock` label is the strategy's name.
 - The `backend` label names a server or a database connection pool. The servers are `redis`, `etcd`,
-  `zookeeper`, and the Redlock nodes (`redlock-1` and so on). The pools `postgres` and `mysql`
-  handle sales. The pools `postgres-locks` and `mysql-locks` hold locks. Unconfigured backends
-  export nothing.
-- When one purchase overwrites another sale, the stock ends up too high.
-  `locklab_lost_updates_total` counts exactly those extra units.
-- When several processes share a port, each series has a `server` label. `locklab_server_up` is 1
-  for each process that reported its metrics, and 0 for a process that timed out.
+  `zookeeper`, and the Redlock nodes (`redlock-1` and so on). Sales use the `postgres` and `mysql`
+  pools. Locks use the `postgres-locks` and `mysql-locks` pools. Unconfigured backends export
+  nothing.
+- A lost update leaves the stock too high. `locklab_lost_updates_total` counts the excess units.
+- When several processes share a port, each series has a `server` label. `locklab_server_up` is 1 if
+  a process reported its metrics in time, and 0 otherwise.
 
 | metric | type | labels | meaning |
 |---|---|---|---|

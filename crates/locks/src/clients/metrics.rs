@@ -41,8 +41,8 @@ definitions! {
         "Shows how full the backend is, as a fraction of its memory limit or storage quota. The \
          value is 0 if Locklab does not know the limit.";
     CIRCUIT_STATE: "locklab_circuit_state", Kind::Gauge,
-        "Shows the state of each backend's circuit breaker. The current state has the value 1, and \
-         the other states have the value 0.";
+        "Shows the state of each backend's circuit breaker. The value is 1 for the current state, \
+         and 0 for the other states.";
     CIRCUIT_TRANSITIONS: "locklab_circuit_transitions_total", Kind::Counter,
         "Counts how often a circuit breaker changed state. The label named `to` gives the new \
          state.";
@@ -50,7 +50,8 @@ definitions! {
         "Shows how many connections in a pool are idle, and how many are in use.";
     POOL_WAIT: "locklab_pool_wait_seconds", POOL_SECONDS,
         "Measures how long a request waited for a connection from a pool. Transactions and SQL \
-         statements use a pool. Redis commands that share one connection are not measured.";
+         statements use a pool. Other Redis commands share one connection, so they are not \
+         measured.";
     POOL_TIMEOUTS: "locklab_pool_timeouts_total", Kind::Counter,
         "Counts requests that timed out while waiting for a connection from a pool.";
     REDIS_REPLICAS: "locklab_redis_replicas", Kind::Gauge,
@@ -59,10 +60,10 @@ definitions! {
         "Shows how many bytes the slowest replica lags behind the primary. A failover may lose \
          that data.";
     REDIS_REPLICAS_ACKED: "locklab_redis_replicas_acked", Kind::Gauge,
-        "Shows how many replicas acknowledged a write the last time Locklab waited for them. The \
-         value is 0 if Locklab has never waited for replicas.";
+        "Shows how many replicas acknowledged Locklab's latest Redis WAIT command. The value is 0 \
+         if Locklab has never waited for replicas.";
     REDIS_ACK_SHORTFALLS: "locklab_redis_ack_shortfalls_total", Kind::Counter,
-        "Counts writes that were not acknowledged by enough replicas in time. Locklab did not \
+        "Counts writes that too few replicas acknowledged before the timeout. Locklab did not \
          report these writes as successful.";
     REDIS_FAILOVERS: "locklab_redis_failovers_total", Kind::Counter,
         "Counts the Redis failovers that Locklab detected. In a failover, a replica replaces the \

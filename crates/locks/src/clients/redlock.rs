@@ -100,9 +100,9 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 definitions! {
     REDLOCK_VOTES: "locklab_redlock_votes_total", Kind::Counter,
-        "Counts how Redlock nodes voted on requests to acquire or extend a lock.";
+        "Counts the replies (votes) of Redlock nodes to lock and extension requests.";
     REDLOCK_VOTERS: "locklab_redlock_voters", Kind::Gauge,
-        "Shows how many Redlock nodes were able to vote at the last health check.";
+        "Shows how many Redlock nodes could grant locks at the last health check.";
 }
 
 /// Why there can be no Redlock on these nodes.

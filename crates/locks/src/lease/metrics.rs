@@ -12,14 +12,14 @@ use crate::{
 
 definitions! {
     LOCK_AMBIGUOUS_ACQUIRES: "locklab_lock_ambiguous_acquires_total", Kind::Counter,
-        "Counts attempts to acquire a lock whose result Locklab never learned. Either the reply \
-         was lost, or the caller stopped waiting for it.";
+        "Counts lock attempts with an unknown result. Either the reply was lost, or the caller \
+         stopped waiting for it.";
     LOCK_RENEWALS: "locklab_lock_renewals_total", Kind::Counter,
-        "Counts attempts to renew a lock, by outcome. The label value `unknown` means that Locklab \
-         got no reply, or too few replies.";
+        "Counts attempts to renew a lock, by outcome. The label value `unknown` means that the \
+         lock service did not reply, or too few of its nodes replied.";
     LOCK_ORPHANS: "locklab_lock_orphans_total", Kind::Counter,
         "Counts locks that a purchase failed to release, by cause. A background task releases \
-         these locks, unless the purchase crashed.";
+         these locks, except after a crash.";
 }
 
 /// How a renewal ended.

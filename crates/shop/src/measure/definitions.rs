@@ -33,39 +33,38 @@ const RATIO: Kind = Kind::Histogram(&[
 
 definitions! {
     HTTP_REQUEST_DURATION: "http_server_request_duration_seconds", HTTP_SECONDS,
-        "Measures the time from receiving a request's headers to sending the response headers. \
-         Status 499 means that the client disconnected first.";
+        "Measures HTTP request latency, until the response headers are sent. Status 499 means that \
+         the client disconnected first.";
     REQUESTS_IN_FLIGHT: "locklab_requests_in_flight", Kind::Gauge,
         "Shows how many purchases are in progress. A purchase still counts after its client \
          disconnects.";
     REQUESTS_SHED: "locklab_requests_shed_total", Kind::Counter,
-        "Counts purchases that Locklab rejected or cancelled to shed load. The label value \
-         `forsaken` means that Locklab cancelled a disconnected client's purchase to free \
-         capacity.";
+        "Counts purchases that Locklab rejected or cancelled to shed load. The reason `forsaken` \
+         means that the client had disconnected, so Locklab cancelled its purchase.";
     PURCHASES: "locklab_purchases_total", Kind::Counter,
-        "Counts completed purchases, by strategy and outcome. Requests that were shed, cancelled \
-         or replayed are not counted.";
+        "Counts completed purchases, by strategy and outcome. Shed requests, cancelled requests \
+         and idempotent replays are not counted.";
     PURCHASE_RETRIES: "locklab_purchase_retries_total", Kind::Counter,
-        "Counts how often purchases tried again to acquire a lock. For lock-free strategies, this \
-         metric counts how often a sale was retried.";
+        "Counts retries to acquire a lock. For lock-free strategies, this metric counts retries of \
+         the sale itself.";
     PURCHASES_REPEATED: "locklab_purchases_repeated_total", Kind::Counter,
         "Counts requests that repeated an Idempotency-Key and got the original response again.";
     UNITS_SOLD: "locklab_units_sold_total", Kind::Counter,
-        "Counts units whose sale Redis or the database confirmed. If that confirmation is lost, \
-         the sale appears in /audit but not in this metric.";
+        "Counts units sold, as confirmed by the data store. If a confirmation is lost, the sale \
+         appears in /audit but not in this metric.";
     UNITS_OVERSOLD: "locklab_units_oversold_total", Kind::Counter,
-        "Counts oversold units. The `lock` label names the strategy that caused the oversell by \
-         overwriting a sale.";
+        "Counts oversold units. The `lock` label names the strategy that caused the oversell.";
     LOST_UPDATES: "locklab_lost_updates_total", Kind::Counter,
-        "Counts sold units that went back into stock because one purchase overwrote other sales.";
+        "Counts sold units that reappeared in stock because one purchase overwrote another \
+         purchase's update.";
     LOCK_ATTEMPTS: "locklab_lock_attempts_total", Kind::Counter,
         "Counts attempts to acquire a lock, by outcome. The label value `unknown` means that the \
          lock service's reply was lost.";
     LOCK_ACQUISITIONS: "locklab_lock_acquisitions_total", Kind::Counter,
-        "Counts requests for a lock, by their final outcome after any retries. A purchase of \
-         several products counts once for each lock.";
+        "Counts lock requests by their final outcome, after any retries. A purchase that locks \
+         several products counts once per product.";
     LOCK_ACQUISITION_RETRIES: "locklab_lock_acquisition_retries", RETRIES,
-        "Measures how many times each request retried a lock, by retry policy.";
+        "Measures the number of retries per lock request, by retry policy.";
     LOCK_WAITERS: "locklab_lock_waiters", Kind::Gauge,
         "Shows how many requests are waiting for a lock.";
     LOCK_WAIT: "locklab_lock_wait_seconds", LOCK_SECONDS,
@@ -74,23 +73,23 @@ definitions! {
         "Measures how long requests waited for a lock with each retry policy. All strategies are \
          counted together.";
     LOCK_HANDOFF: "locklab_lock_handoff_seconds", LOCK_SECONDS,
-        "Measures how long a lock takes to pass to the next waiting request on this instance. The \
-         time starts when the previous holder begins to release the lock. Nothing is recorded if \
-         no request was waiting.";
+        "Measures the time to pass a lock to the next waiting request on this instance. Timing \
+         starts when the previous holder begins its release. Nothing is recorded if no request was \
+         waiting.";
     LOCK_HOLD: "locklab_lock_hold_seconds", LOCK_SECONDS,
         "Measures how long a request held a lock. This includes the time to release the lock or \
          hand it over.";
     LOCK_HOLD_TTL_RATIO: "locklab_lock_hold_ttl_ratio", RATIO,
-        "Measures what fraction of a lock's TTL had passed when the lock was released. A value \
-         above 1 means that the lock had already expired. Renewed locks are not measured.";
+        "Measures how long a lock was held, as a fraction of its TTL. A value above 1 means that \
+         the lock had already expired. Renewed locks are not measured.";
     LOCK_TTL_VIOLATIONS: "locklab_lock_ttl_violations_total", Kind::Counter,
-        "Counts purchases whose lock expired before they released it. The `stage` label says when \
-         Locklab first noticed that the lock had expired.";
+        "Counts purchases that ran past their lock's TTL. The `stage` label gives the step at \
+         which Locklab noticed the expiry.";
     LOCK_RELEASES: "locklab_lock_releases_total", Kind::Counter,
         "Counts attempts to release a lock. The `outcome` label gives the lock service's reply.";
     LOCK_HAND_OVERS: "locklab_lock_hand_overs_total", Kind::Counter,
-        "Counts locks that were passed directly to the next waiting request on this instance, \
-         instead of being released.";
+        "Counts direct lock handovers. In a handover, the next waiting request on this instance \
+         takes over the lock without a release.";
     LEASES_ENDED_BY_FORCE: "locklab_leases_ended_by_force_total", Kind::Counter,
         "Counts locks that a user revoked while a purchase still held them.";
     CRITICAL_SECTIONS: "locklab_critical_sections", Kind::Gauge,
@@ -98,23 +97,22 @@ definitions! {
          lock is granted, and ends when the stock is written. A purchase of several products \
          counts once for each product.";
     CRITICAL_SECTIONS_PEAK: "locklab_critical_sections_peak", Kind::Gauge,
-        "Shows the highest number of purchases that were in the same critical section at once. \
-         Each product has its own critical section. Each scrape resets this metric.";
+        "Shows the peak number of concurrent purchases in one product's critical section. Each \
+         scrape resets this metric.";
     CRITICAL_SECTION_OVERLAPS: "locklab_critical_section_overlaps_total", Kind::Counter,
-        "Counts how often a purchase entered a critical section that another purchase had not yet \
-         left. Only purchases of the same product on this instance are compared.";
+        "Counts how often two purchases were in one product's critical section at once. Overlaps \
+         between different instances are not counted.";
     FENCING_REJECTIONS: "locklab_fencing_rejections_total", Kind::Counter,
-        "Counts lock holders that the data store rejected because their fencing token was out of \
-         date.";
+        "Counts how often the data store rejected a stale fencing token.";
     QUEUE_WAITING: "locklab_queue_waiting", Kind::Gauge,
-        "Shows how many requests with `lock=queue` are waiting for their result on this instance.";
+        "Shows how many `lock=queue` requests on this instance are waiting for a result.";
     QUEUE_LEASES: "locklab_queue_leases_total", Kind::Counter,
-        "Counts how often a queue's consumer released its lock. The `outcome` label gives the lock \
-         service's reply.";
+        "Counts lock releases by the `lock=queue` consumer, which processes a product's orders. \
+         The `outcome` label gives the lock service's reply.";
     QUEUE_ELECTIONS: "locklab_queue_elections_total", Kind::Counter,
-        "Counts how often this instance was elected as the consumer of a queue.";
+        "Counts how often this instance was elected to process a product's `lock=queue` orders.";
     HISTORY_DROPPED: "locklab_history_dropped_records_total", Kind::Counter,
-        "Counts records that may be missing from the purchase history. Records are dropped when \
+        "Counts purchase history records that may have been dropped. Records are dropped when \
          Locklab's buffer is full, or when the data store rejects them.";
     RESETS: "locklab_resets_total", Kind::Counter,
         "Counts how often products were reset.";
