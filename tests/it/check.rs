@@ -72,7 +72,7 @@ fn invalid_flags_name_what_is_valid() {
         (&["check", "--only", "races", "--", "true"], "late-release"),
         (&["check", "--require", "race", "--", "true"], "lost-reply, slow"),
         (&["check", "--ttl", "2", "--", "true"], "from 500 ms to 60 s, such as 5s"),
-        (&["check", "--jobs", "0", "--", "true"], "1..=64"),
+        (&["check", "--jobs", "0", "--", "true"], "a whole number from 1 to 64"),
     ] {
         let error = refused(flags);
         assert!(error.contains(valid), "{flags:?}: {error}");

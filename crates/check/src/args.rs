@@ -13,6 +13,7 @@ use crate::{
     trial::{Trial, seconds},
 };
 use locklab_locks::duration;
+use locklab_shop::number;
 
 /// Correct workers: the name of each language, and the source code.
 pub const EXAMPLES: [(&str, &str); 4] = [
@@ -74,7 +75,7 @@ pub struct CheckArgs {
     /// How many test cases run concurrently. Each test case starts its own Redis and up to 3 copies
     /// of your program
     #[arg(long, value_name = "N", default_value_t = 16)]
-    #[arg(value_parser = clap::value_parser!(u8).range(1..=64))]
+    #[arg(value_parser = number::between::<u8>(1, 64))]
     pub(crate) jobs: u8,
 
     /// Your program and its arguments. If your program ignores REDIS_URL, it may connect to your

@@ -10,7 +10,7 @@ use super::{
     parsers::{random, ttl},
 };
 use locklab_locks::duration;
-use locklab_shop::strategy::server::Backend;
+use locklab_shop::{number, strategy::server::Backend};
 
 /// The largest number of concurrent requests in a case.
 pub const WANTING_MAX: u32 = 1_000_000;
@@ -30,7 +30,7 @@ pub struct AdviseArgs {
     pub worst: Option<Duration>,
 
     /// Number of concurrent requests for the same product [default: 20]
-    #[arg(long, value_parser = value_parser!(u32).range(1..=i64::from(WANTING_MAX)))]
+    #[arg(long, value_parser = number::between::<u32>(1, WANTING_MAX))]
     pub buyers: Option<u32>,
 
     /// How harmful it is to sell a unit twice or run a job twice [default: forbidden]

@@ -6,6 +6,7 @@ use super::{
     output::OutputArgs,
     parsers::{random, units},
 };
+use locklab_shop::number;
 
 /// Who buys in `locklab charge`.
 #[derive(Debug, Clone, Args)]
@@ -13,7 +14,7 @@ pub struct ChargeArgs {
     /// Number of clients. 10% of the clients abandon their order. Another 10% of the clients pay
     /// after their reservation has expired. The payment is declined for a further 10% of the
     /// clients
-    #[arg(long, default_value_t = 40, value_parser = clap::value_parser!(u32).range(10..=500))]
+    #[arg(long, default_value_t = 40, value_parser = number::between::<u32>(10, 500))]
     pub concurrency: u32,
 
     /// Initial stock

@@ -12,7 +12,10 @@ use super::{
     output::OutputArgs,
     parsers::{positive_duration, random},
 };
-use locklab_shop::strategy::{Expected, StrategyId};
+use locklab_shop::{
+    number,
+    strategy::{Expected, StrategyId},
+};
 
 const NAME: &str = "choose-ttl";
 /// The flags that apply only when hold times are measured here.
@@ -44,7 +47,7 @@ pub struct ChooseTtlArgs {
 
     /// Number of purchases that Locklab runs to measure lock hold times
     #[arg(long, default_value_t = 3_000,
-          value_parser = clap::value_parser!(u32).range(20..=1_000_000))]
+          value_parser = number::between::<u32>(20, 1_000_000))]
     pub samples: u32,
 
     /// Median duration of the simulated work in a purchase (default unit: ms). The maximum value is
@@ -59,11 +62,11 @@ pub struct ChooseTtlArgs {
 
     /// Number of concurrent clients that Locklab uses to measure lock hold times. Each client buys
     /// a different product
-    #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=64))]
+    #[arg(long, default_value_t = 8, value_parser = number::between::<u32>(1, 64))]
     pub concurrency: u32,
 
     /// Number of purchases that Locklab runs to test each candidate TTL
-    #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(20..=10_000))]
+    #[arg(long, default_value_t = 100, value_parser = number::between::<u32>(20, 10_000))]
     pub purchases: u32,
 
     /// Random seed for the simulated work. By default, Locklab picks a new seed and prints it

@@ -8,7 +8,7 @@ use super::{
     parsers::{policy, positive_duration, processes, random, strategy, ttl, work_in_micros},
 };
 use locklab_locks::wait::RetryPolicy;
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{number, strategy::StrategyId};
 
 /// The default retry policies: one of each kind. The other policies are variants of a back-off.
 const POLICIES: &str = "none,fixed,jitter,notify,fifo";
@@ -16,7 +16,7 @@ const POLICIES: &str = "none,fixed,jitter,notify,fifo";
 const MEASURED: std::ops::RangeInclusive<Duration> =
     Duration::from_millis(50)..=Duration::from_secs(20);
 /// The maximum number of clients. Each sends purchases in a loop.
-const BUYERS_MAX: i64 = 200;
+const BUYERS_MAX: u32 = 200;
 
 /// What `locklab compare` measures, and under which load.
 #[derive(Debug, Clone, Args)]
@@ -34,7 +34,7 @@ pub struct CompareArgs {
 
     /// Number of concurrent clients. All clients buy the same product. Each client sends its next
     /// request as soon as it has a response
-    #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
+    #[arg(long, default_value_t = 8, value_parser = number::between::<u32>(1, BUYERS_MAX))]
     pub concurrency: u32,
 
     /// Duration of each run (default unit: ms). A run measures one strategy with one retry policy
@@ -62,7 +62,7 @@ pub struct CompareArgs {
     pub processes: u32,
 
     /// Number of times to measure each combination of strategy and retry policy
-    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
+    #[arg(long, default_value_t = 3, value_parser = number::between::<u32>(1, 100))]
     pub runs: u32,
 
     /// Random seed for the order of measurements and for retry jitter. By default, Locklab picks a

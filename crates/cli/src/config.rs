@@ -19,7 +19,7 @@ use super::{
     tls::TlsArgs,
 };
 use locklab_locks::{clients::redis::Prefix, duration, name::Name};
-use locklab_shop::strategy::server::Backend;
+use locklab_shop::{number, strategy::server::Backend};
 
 /// The heading, in the help, of flags about the servers that Locklab uses.
 pub(super) const SERVERS: &str = "Backends";
@@ -41,14 +41,14 @@ pub struct Config {
     /// Number of server processes that share the --listen port (Linux only). Each server process
     /// also listens on its own separate port
     #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = SERVING,
-          value_parser = clap::value_parser!(u16).range(1..=64))]
+          value_parser = number::between::<u16>(1, 64))]
     pub servers: u16,
 
     /// Number of worker threads per server process. A single thread is usually fastest, because it
     /// can pipeline commands to Redis and other backends. Add threads only if one core is not
     /// enough
     #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = SERVING,
-          value_parser = clap::value_parser!(u16).range(1..=64))]
+          value_parser = number::between::<u16>(1, 64))]
     pub workers: u16,
 
     /// URL of the Redis server that stores stock and locks. The format is
@@ -175,13 +175,13 @@ pub struct Config {
     /// Maximum number of concurrent purchases. Above this limit, Locklab rejects purchases with
     /// HTTP 503
     #[arg(long, env = "LOCKLAB_MAX_IN_FLIGHT", default_value_t = 4_096, help_heading = SERVING,
-          value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+          value_parser = number::between::<u32>(1, 1_000_000))]
     pub max_in_flight: u32,
 
     /// Number of records to keep in each product's purchase history. Locklab keeps a purchase
     /// history for up to 100 products. Use 0 to turn off the purchase history
     #[arg(long, env = "LOCKLAB_HISTORY", default_value_t = 1_000, help_heading = SERVING,
-          value_parser = clap::value_parser!(u32).range(0..=100_000))]
+          value_parser = number::between::<u32>(0, 100_000))]
     pub history: u32,
 
     /// How long an unused product stays in Redis (default unit: ms). To give one product a
@@ -196,7 +196,7 @@ pub struct Config {
     /// HTTP 429 if a product's queue is full. Locklab also returns HTTP 429 if the expected time in
     /// the queue exceeds the request's `wait` parameter
     #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = SERVING,
-          value_parser = clap::value_parser!(u32).range(1..=100_000))]
+          value_parser = number::between::<u32>(1, 100_000))]
     pub queue_max: u32,
 
     /// How long Locklab keeps serving requests after a shutdown signal (default unit: ms). During

@@ -3,6 +3,7 @@
 use clap::{Args, ValueEnum};
 
 use super::output::OutputArgs;
+use locklab_shop::number;
 
 /// Which parts `locklab failover` runs, and how often.
 #[derive(Debug, Clone, Args)]
@@ -13,7 +14,7 @@ pub struct FailoverArgs {
     pub parts: Vec<FailoverPart>,
 
     /// Number of times to run each failure case
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
+    #[arg(long, default_value_t = 1, value_parser = number::between::<u32>(1, 100))]
     pub runs: u32,
 
     /// The flags of the report.

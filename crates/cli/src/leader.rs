@@ -10,7 +10,7 @@ use super::{
     output::OutputArgs,
     parsers::{positive_duration, work},
 };
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{number, strategy::StrategyId};
 
 /// The locks with which a leader can be elected. Their leases are renewed. `watchdog` is the
 /// control, because it has no fencing tokens.
@@ -25,12 +25,12 @@ pub struct LeaderArgs {
     lock: Vec<StrategyId>,
 
     /// Number of processes that compete to become the leader
-    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(2..=20))]
+    #[arg(long, default_value_t = 3, value_parser = number::between::<u8>(2, 20))]
     pub candidates: u8,
 
     /// Number of rounds per strategy. In each round, one leader is killed, one leader is paused,
     /// and one leader resigns
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=20))]
+    #[arg(long, default_value_t = 1, value_parser = number::between::<u8>(1, 20))]
     pub rounds: u8,
 
     /// TTL of the leader's lease, from 100ms to 30s (default unit: ms)

@@ -7,7 +7,7 @@ use super::{
     output::OutputArgs,
     parsers::{self, positive_duration, random, strategy},
 };
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{number, strategy::StrategyId};
 
 /// Which faults `locklab nemesis` causes, and who buys meanwhile.
 #[derive(Debug, Clone, Args)]
@@ -24,12 +24,12 @@ pub struct NemesisArgs {
     pub seed: u64,
 
     /// Number of clients per strategy. Each client keeps sending requests to two Locklab instances
-    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(2..=100))]
+    #[arg(long, default_value_t = 3, value_parser = number::between::<u32>(2, 100))]
     pub buyers: u32,
 
     /// Maximum number of purchases per second, across all clients [default: no limit]
     #[arg(long, value_name = "PER SECOND",
-          value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+          value_parser = number::between::<u32>(1, 1_000_000))]
     pub rate: Option<u32>,
 
     /// Locking strategies to test, separated by commas [default: all]

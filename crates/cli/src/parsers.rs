@@ -17,6 +17,7 @@ use locklab_locks::{
     wait::RetryPolicy,
 };
 use locklab_shop::{
+    number,
     stock::{STOCK_MAX, whole_number},
     strategy::StrategyId,
 };
@@ -121,7 +122,7 @@ pub(super) fn policy() -> impl TypedValueParser<Value = RetryPolicy> {
 
 /// Parses a number of processes.
 pub(super) fn processes() -> impl TypedValueParser<Value = u32> {
-    clap::value_parser!(u32).range(1..=200)
+    number::between::<u32>(1, 200)
 }
 
 /// Parses the TTL of a lease. Only whole milliseconds are valid, because Redis measures in these.

@@ -5,6 +5,7 @@ use tokio::time::Duration;
 
 use super::{output::OutputArgs, parsers::ttl};
 use locklab_locks::duration;
+use locklab_shop::number;
 
 /// The maximum TTL and restart delay. Clients wait these out, with a one-minute timeout.
 const LONGEST: Duration = Duration::from_secs(30);
@@ -33,11 +34,11 @@ pub struct PartitionArgs {
     pub via: Via,
 
     /// Number of units to sell while nodes fail and recover
-    #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u64).range(12..=10_000))]
+    #[arg(long, default_value_t = 30, value_parser = number::between::<u64>(12, 10_000))]
     pub purchases: u64,
 
     /// Number of concurrent clients
-    #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=64))]
+    #[arg(long, default_value_t = 4, value_parser = number::between::<u32>(1, 64))]
     pub concurrency: u32,
 
     /// Lock TTL, at most 30s (default unit: ms)
@@ -50,7 +51,7 @@ pub struct PartitionArgs {
     pub restart_delay: Duration,
 
     /// Number of times to run each failure case
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
+    #[arg(long, default_value_t = 1, value_parser = number::between::<u32>(1, 100))]
     pub runs: u32,
 
     /// The flags of the report.

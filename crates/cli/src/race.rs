@@ -14,15 +14,15 @@ use super::{
     parsers::{each_once, policy, processes, random, strategy, ttl, units, work, work_in_micros},
 };
 use locklab_locks::wait::RetryPolicy;
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{number, strategy::StrategyId};
 
 /// The largest number of buyers in a race.
-const BUYERS_MAX: i64 = 2_000;
+const BUYERS_MAX: u32 = 2_000;
 /// How often a scenario runs, with which random seed, and how its report is shown.
 #[derive(Debug, Clone, Args)]
 pub struct RunArgs {
     /// Number of times to run the test
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
+    #[arg(long, default_value_t = 1, value_parser = number::between::<u32>(1, 100))]
     pub runs: u32,
 
     /// Random seed for the order of clients and for retry jitter. By default, Locklab picks a new
@@ -64,7 +64,7 @@ pub struct OversellArgs {
 
     /// Number of concurrent clients. All clients start at the same instant
     #[arg(long, default_value_t = 50,
-          value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
+          value_parser = number::between::<u32>(1, BUYERS_MAX))]
     pub concurrency: u32,
 
     /// How long each purchase waits between reading and writing the stock (default unit: µs)
@@ -117,7 +117,7 @@ pub struct DeadlockArgs {
     pub mitigate: bool,
 
     /// Number of processes that deadlock. Each process waits for a lock that the next process holds
-    #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u32).range(2..=10))]
+    #[arg(long, default_value_t = 2, value_parser = number::between::<u32>(2, 10))]
     pub processes: u32,
 
     /// Lock TTL (default unit: ms)
@@ -170,7 +170,7 @@ pub struct CrashArgs {
 pub struct RetryArgs {
     /// Number of concurrent clients. All clients start at the same instant
     #[arg(long, default_value_t = 20,
-          value_parser = clap::value_parser!(u32).range(1..=BUYERS_MAX))]
+          value_parser = number::between::<u32>(1, BUYERS_MAX))]
     pub concurrency: u32,
 
     /// Initial stock
@@ -178,7 +178,7 @@ pub struct RetryArgs {
     pub stock: u64,
 
     /// Maximum number of retries per client. The first attempt does not count as a retry
-    #[arg(long, default_value_t = 15, value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(long, default_value_t = 15, value_parser = number::between::<u32>(0, 100_000))]
     pub max_retries: u32,
 
     /// Lock TTL (default unit: ms)

@@ -5,6 +5,7 @@ use tokio::time::Duration;
 
 use super::parsers::{micros, name, positive_duration};
 use locklab_locks::clients;
+use locklab_shop::number;
 
 /// How commands reach Redis, and how many replicas are waited for.
 #[derive(Debug, Clone, Args)]
@@ -16,14 +17,14 @@ pub struct RedisArgs {
 
     /// Size of the Redis connection pool. Locklab uses this pool only with `--redis-mode pooled`
     #[arg(long, env = "LOCKLAB_REDIS_POOL_SIZE", default_value_t = 10, hide_short_help = true,
-          value_parser = clap::value_parser!(u32).range(1..=1_000))]
+          value_parser = number::between::<u32>(1, 1_000))]
     pub redis_pool_size: u32,
 
     /// Number of Redis replicas that must acknowledge each lock and each sale. Locklab uses the
     /// Redis WAIT command to wait for these replicas. Waiting for replicas lowers the risk of data
     /// loss in a failover, but does not remove that risk
     #[arg(long, env = "LOCKLAB_REDIS_REPLICAS_ACKED", default_value_t = 0, value_name = "N",
-          hide_short_help = true, value_parser = clap::value_parser!(u32).range(0..=100))]
+          hide_short_help = true, value_parser = number::between::<u32>(0, 100))]
     pub redis_replicas_acked: u32,
 
     /// How long Locklab waits for Redis replicas to acknowledge a write (default unit: ms). If the

@@ -7,6 +7,7 @@ use super::{
     parsers::{micros, positive_duration},
     secret::Secret,
 };
+use locklab_shop::number;
 
 /// The URLs of SQL databases, and how Locklab connects to them.
 #[derive(Debug, Clone, Args)]
@@ -21,7 +22,7 @@ pub struct DatabaseArgs {
     /// PostgreSQL connection pool size. Locklab uses a second pool of this size for connections
     /// that hold locks
     #[arg(long, env = "LOCKLAB_POSTGRES_POOL_SIZE", default_value_t = 10, hide_short_help = true,
-          value_parser = clap::value_parser!(u32).range(1..=1_000))]
+          value_parser = number::between::<u32>(1, 1_000))]
     pub postgres_pool_size: u32,
 
     /// URL of the MySQL or MariaDB database that stores stock and locks. The format is
@@ -33,7 +34,7 @@ pub struct DatabaseArgs {
     /// MySQL connection pool size. Locklab uses a second pool of this size for connections that
     /// hold locks
     #[arg(long, env = "LOCKLAB_MYSQL_POOL_SIZE", default_value_t = 10, hide_short_help = true,
-          value_parser = clap::value_parser!(u32).range(1..=1_000))]
+          value_parser = number::between::<u32>(1, 1_000))]
     pub mysql_pool_size: u32,
 
     /// Connection and response timeout for PostgreSQL and MySQL (default unit: ms). Time spent

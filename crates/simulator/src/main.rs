@@ -3,7 +3,7 @@
 use std::{borrow::Cow, collections::BTreeSet, error::Error, io::Write, process::ExitCode};
 
 use clap::{Parser, builder::PossibleValuesParser, builder::TypedValueParser};
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{number, strategy::StrategyId};
 use locklab_simulator::{
     Met, cases, explain,
     schedule::{Case, FaultKind},
@@ -22,7 +22,8 @@ struct Arguments {
     #[arg(long, value_delimiter = ',', requires = "strategy")]
     with: Vec<FaultKind>,
     /// Number of processes
-    #[arg(long, default_value_t = 2, value_parser = 1..=9, requires = "strategy")]
+    #[arg(long, default_value_t = 2, requires = "strategy",
+          value_parser = number::between::<i64>(1, 9))]
     processes: i64,
     /// Disable the Redlock restart delay, so that nodes vote right after losing their data
     #[arg(long, requires = "strategy")]
@@ -35,7 +36,7 @@ struct Arguments {
     #[arg(long, value_delimiter = ',', requires = "seed")]
     without: Vec<usize>,
     /// Number of seeds to run
-    #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, default_value_t = 100_000, value_parser = number::at_least::<u64>(1))]
     seeds: u64,
 }
 

@@ -219,7 +219,7 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--risk", "0.000002"], "", "from 0.000003 to 0.5"),
         (&["--work-p50", "60ms", "--work-p99", "10ms"], "", "must be at least --work-p50"),
         (&["--work-p99", "soon"], "", "at most 2s, such as 50ms"),
-        (&["--samples", "1"], "", "20..=1000000"),
+        (&["--samples", "1"], "", "a whole number from 20 to 1000000"),
     ] {
         let output = run(flags, input);
         let shown = text(&output.stderr);

@@ -180,6 +180,6 @@ fn bad_input_lists_the_valid_values() {
     let policies = said(&["--retry", "patiently"]);
     assert!(RetryPolicy::VARIANTS.iter().all(|it| policies.contains(it.name())), "{policies}");
     assert!(said(&["--duration", "1ms"]).contains("from 50ms to 20s"));
-    assert!(said(&["--concurrency", "0"]).contains("1..=200"));
+    assert!(said(&["--concurrency", "0"]).contains("a whole number from 1 to 200"));
     assert!(said(&["--ttl", "1500us"]).contains("from 1ms to 600s in whole milliseconds"));
 }
