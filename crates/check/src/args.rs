@@ -25,8 +25,9 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 
 /// Test your own Redis lock, in any language, by fault injection
 ///
-/// COMMAND is a small program of yours that acquires your lock once. Locklab's report calls your
-/// program the worker. To get an example program, run `locklab check --example python > worker.py`.
+/// COMMAND is a small program of yours that acquires your lock once. The report refers to your
+/// program as "the worker". To get an example program, run `locklab check --example python >
+/// worker.py`.
 ///
 /// Your program must connect to the Redis server in the REDIS_URL environment variable.
 /// Alternatively, your program can read REDIS_HOST, REDIS_PORT and REDIS_PASSWORD. The LOCKLAB
@@ -35,15 +36,15 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 /// and exit. If your program does not get the lock, it must exit without making these HTTP calls.
 ///
 /// Locklab runs your program about 40 times against temporary Redis servers. During these runs,
-/// Locklab delays or drops your program's Redis commands. Six trials look for bugs in your lock.
-/// These trials are named `release`, `held`, `race`, `down`, `crash` and `late-release`. If one of
-/// these six trials finds a bug, the check fails. The other trials inject faults that even a
-/// correct lock usually cannot withstand. Those trials can fail the check only if you list them in
-/// the --require flag.
+/// Locklab delays or drops your program's Redis commands. The runs are grouped into tests, which
+/// are called trials. Six trials look for bugs in your lock: `release`, `held`, `race`, `down`,
+/// `crash` and `late-release`. If any of these six trials finds a bug, the command fails. The
+/// remaining trials inject faults that usually break even a correct lock. A failure in one of the
+/// remaining trials affects the exit code only if you list that trial in --require.
 ///
 /// Warning: if your program ignores the Redis environment variables, it will connect to your real
-/// Redis. For example, a cached configuration can override those variables. Locklab cannot stop
-/// your program from using your real Redis, but reports the problem after the first run.
+/// Redis. For example, a cached configuration can override those variables. Locklab cannot block a
+/// connection to your real Redis. It can only warn you after your program's first run.
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {
     /// Print an example program that uses a Redis lock correctly
@@ -51,29 +52,29 @@ pub struct CheckArgs {
     #[arg(value_parser = EXAMPLES.map(|(name, _)| name))]
     example: Option<String>,
 
-    /// Run only these trials, separated by commas. Locklab always runs the trials named `release`
-    /// and `held`, because all other trials depend on them
+    /// Run only these trials, separated by commas. The `release` and `held` trials always run,
+    /// because all other trials depend on them
     #[arg(long, value_name = "TRIALS", value_delimiter = ',')]
     only: Vec<Trial>,
 
-    /// Faults that your lock must withstand, separated by commas. If one of these faults defeats
-    /// your lock, the check fails
+    /// Faults that your lock must withstand, separated by commas. If one of these faults breaks
+    /// your lock, the command fails
     #[arg(long, value_name = "LIMITS", value_delimiter = ',', value_parser = limit())]
     pub(crate) require: Vec<Trial>,
 
-    /// How long your lock lasts before it expires. Set this flag only if your lock does not set a
-    /// TTL on its Redis key. For example, some locks store their expiry time in the key's value
+    /// How long your lock lasts before it expires. You need this flag only if your lock's Redis key
+    /// has no TTL. For example, some locks store their expiry time in the key's value
     #[arg(long, value_name = "DURATION", value_parser = between(TTL_MIN, TTL_MAX))]
     pub(crate) ttl: Option<Duration>,
 
-    /// How long Locklab waits for your program to acquire the lock or give up. Choose a duration
-    /// longer than your program's timeout for acquiring a lock
+    /// How long Locklab waits for your program to acquire the lock or give up. This duration must
+    /// be longer than your program's own lock timeout
     #[arg(long, value_name = "DURATION", default_value = "15s")]
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
 
-    /// How many test cases run concurrently. Each test case starts its own Redis and up to 3 copies
-    /// of your program
+    /// Number of test cases to run in parallel. Each test case starts its own Redis and up to 3
+    /// copies of your program
     #[arg(long, value_name = "N", default_value_t = 16)]
     #[arg(value_parser = number::between::<u8>(1, 64))]
     pub(crate) jobs: u8,

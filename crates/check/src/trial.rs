@@ -16,13 +16,13 @@ pub(crate) enum Trial {
     Held,
     /// Checks that acquiring the lock is atomic.
     Race,
-    /// Checks that your program does not act as the lock holder while Redis is down.
+    /// Checks that your program does not proceed without the lock when Redis is down.
     Down,
     /// Checks that the lock expires after its holder crashes.
     Crash,
     /// Checks that a delayed release does not delete the next holder's lock.
     LateRelease,
-    /// Redis grants the lock, but its reply is lost.
+    /// Redis grants the lock, but the reply never reaches your program.
     LostReply,
     /// The lock holder's work takes longer than the lock TTL.
     Slow,

@@ -19,7 +19,7 @@ pub const WANTING_MAX: u32 = 1_000_000;
 #[derive(Debug, Clone, Args)]
 #[command(args = AdviseOptions::flags())]
 pub struct AdviseArgs {
-    /// How long your work, such as a payment or a job, usually takes (default unit: ms) [default:
+    /// Typical duration of your work, such as a payment or a job (default unit: ms) [default:
     /// 300ms, or 5ms with --local-work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub work: Option<Duration>,
@@ -41,13 +41,14 @@ pub struct AdviseArgs {
     #[arg(long, value_enum)]
     pub processes: Option<Spread>,
 
-    /// The kind of change that your code makes. For stock, pass `--change counter` or `--change
-    /// row`. For a job or an external API call, pass `--change outside`. This flag is required if
-    /// you run Locklab without a terminal, such as in a script
+    /// What you need to protect from concurrent changes. To protect stock, pass `--change counter`
+    /// or `--change row`. To protect a job or an external API call, pass `--change outside`. This
+    /// flag is required if you run Locklab without a terminal, such as in a script
     #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 
-    /// Whether your work, such as a payment, runs before or after a sale [default: after-sale]
+    /// Whether your work (a payment, for example) runs before or after you record the sale
+    /// [default: after-sale]
     #[arg(long, value_enum, display_order = 1)]
     pub work_when: Option<WorkWhen>,
 
@@ -63,8 +64,8 @@ pub struct AdviseArgs {
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Random seed for testing strategies. The seed determines the order and delays of the clients
-    /// [default: random]
+    /// Random seed for testing strategies. The seed determines the order of the test clients and
+    /// how long they wait [default: random]
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -93,8 +94,8 @@ impl AdviseOptions {
         [
             flag(
                 "local-work",
-                "Set this flag if your code makes no external calls between the stock check and \
-                 the sale. This flag replaces the --work-when flag",
+                "Set this flag if your code calls no external service between checking the stock \
+                 and recording the sale. You cannot combine this flag with --work-when",
             )
             .action(ArgAction::SetTrue)
             .conflicts_with("work_when"),
@@ -107,8 +108,8 @@ impl AdviseOptions {
             .value_parser(value_parser!(Target)),
             flag(
                 "details",
-                "Also explain how well each locking strategy fits your use case. Locklab then \
-                 tests the strategies that fit",
+                "Also explain how well each locking strategy fits your use case. With this flag, \
+                 Locklab also tests each suitable strategy",
             )
             .action(ArgAction::SetTrue)
             .conflicts_with_all(["json", "quiet"])
@@ -132,7 +133,7 @@ impl AdviseOptions {
 #[strum(serialize_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Target {
-    /// Your job calls an external API. The API cannot reject a caller whose lock has expired
+    /// Your job calls an external API. That API accepts the call even if your lock has expired
     #[default]
     Api,
     /// Your job writes to your database in one transaction
@@ -171,13 +172,13 @@ pub enum Spread {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Change {
-    /// You protect a counter, such as stock. Locklab assumes that the counter is in Redis, unless
-    /// --have lists only a database
+    /// Your code updates a counter, such as stock. By default, Locklab assumes that the counter is
+    /// in Redis. If you list only a SQL database in --have, Locklab assumes that database instead
     Counter,
-    /// You protect a row in PostgreSQL or MySQL, such as a product's stock
+    /// Your code updates a row in PostgreSQL or MySQL, such as a product's stock
     Row,
-    /// You protect a job or an external API call, such as a payout or an e-mail. You can also write
-    /// this value as `job`
+    /// Your code runs a job or calls an external API, for example to send a payout or an e-mail.
+    /// `--change job` means the same as `--change outside`
     #[value(alias = "job")]
     Outside,
 }
@@ -187,14 +188,14 @@ pub enum Change {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum WorkWhen {
-    /// Your work runs after the sale. An example is sending a receipt
+    /// Your work runs after you record the sale, as when you send a receipt
     #[default]
     AfterSale,
-    /// Your work runs before the sale, and you can undo the work. An example is a refundable
+    /// Your work runs before you record the sale, and can be undone. For example, you can refund a
     /// payment
     BeforeSale,
-    /// Your work runs before the sale, and you cannot undo the work. The work must therefore run
-    /// only once
+    /// Your work runs before you record the sale. The work cannot be undone, so it must never run
+    /// twice
     Once,
 }
 

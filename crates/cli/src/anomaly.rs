@@ -7,7 +7,7 @@ use super::output::OutputArgs;
 /// The anomalies to show, and the flags of the report.
 #[derive(Debug, Clone, Args)]
 pub struct AnomalyArgs {
-    /// The database locking mistakes to show [default: all]
+    /// Names of the SQL locking mistakes to demonstrate [default: all]
     #[arg(value_name = "NAME", value_enum, default_values_t = AnomalyName::value_variants(),
           hide_default_value = true)]
     pub names: Vec<AnomalyName>,
@@ -23,15 +23,16 @@ pub enum AnomalyName {
     /// A PostgreSQL client disconnects, but the connection pooler keeps its session open. The
     /// session's advisory lock is not released
     StrandedAdvisoryLock,
-    /// A MySQL client loses its GET_LOCK lock when its connection is killed. The client keeps
-    /// working without the lock
+    /// A MySQL client takes a lock with GET_LOCK, and loses the lock when its connection is killed.
+    /// The client keeps working without the lock
     LostGetLock,
-    /// A query that counts rows with SKIP LOCKED misses rows that other transactions have locked
+    /// A query with SKIP LOCKED counts too few rows, because other transactions have locked some of
+    /// them
     SkipLockedMiscount,
-    /// A MySQL transaction waits for a row lock. Afterwards, a plain SELECT still returns stale
-    /// data
+    /// A MySQL transaction waits for a row lock. Even after the transaction gets the lock, a plain
+    /// SELECT returns stale data
     StaleSnapshot,
-    /// A PostgreSQL transaction reads stale data, because it takes its snapshot before it gets the
-    /// advisory lock
+    /// A PostgreSQL transaction takes its snapshot before it gets an advisory lock. The transaction
+    /// therefore reads stale data while it holds the lock
     LateAdvisoryLock,
 }

@@ -12,8 +12,8 @@ use locklab_shop::number;
 #[derive(Debug, Clone, Args)]
 pub struct ChargeArgs {
     /// Number of clients. 10% of the clients abandon their order. Another 10% of the clients pay
-    /// after their reservation has expired. The payment is declined for a further 10% of the
-    /// clients
+    /// after their reservation has expired. A further 10% of the clients have their payment
+    /// declined
     #[arg(long, default_value_t = 40, value_parser = number::between::<u32>(10, 500))]
     pub concurrency: u32,
 

@@ -30,14 +30,14 @@ const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
 pub struct ChooseTtlArgs {
     /// File that contains lock hold times from your own system. To read standard input, pass `-` as
     /// the file name. The file can list one duration per line. Locklab also reads CSV from Grafana,
-    /// JMeter or a spreadsheet. You can also pass k6 output (CSV or JSON) or a response from
-    /// Locklab's /history endpoint. Without this flag, Locklab measures hold times with simulated
-    /// work
+    /// JMeter or a spreadsheet. The file can also be k6 output, in CSV or JSON. A saved response
+    /// from Locklab's /history endpoint works too. Without this flag, Locklab measures hold times
+    /// with simulated work
     #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
     pub holds: Option<PathBuf>,
 
-    /// The risk you accept that a lock expires while a purchase still uses it. For example, 0.001
-    /// means 1 in 1,000 purchases
+    /// Acceptable probability that a lock expires in the middle of a purchase. For example, 0.001
+    /// lets the lock expire in 1 of 1,000 purchases
     #[arg(long, default_value_t = 0.001, value_parser = risk)]
     pub risk: f64,
 
@@ -45,7 +45,7 @@ pub struct ChooseTtlArgs {
     #[arg(long, default_value = "safe", value_parser = expiring())]
     pub lock: StrategyId,
 
-    /// Number of purchases that Locklab runs to measure lock hold times
+    /// Number of test purchases for measuring lock hold times
     #[arg(long, default_value_t = 3_000,
           value_parser = number::between::<u32>(20, 1_000_000))]
     pub samples: u32,
@@ -56,16 +56,16 @@ pub struct ChooseTtlArgs {
     pub work_p50: Duration,
 
     /// 99th percentile duration of the simulated work in a purchase (default unit: ms). The maximum
-    /// value is 2s. Simulated work never takes longer than ten times this value
+    /// value is 2s. The slowest simulated work takes at most ten times --work-p99
     #[arg(long, default_value = "60ms", value_name = "WORK", value_parser = work)]
     pub work_p99: Duration,
 
-    /// Number of concurrent clients that Locklab uses to measure lock hold times. Each client buys
-    /// a different product
+    /// Number of concurrent clients during the measurement of lock hold times. Each client buys a
+    /// different product
     #[arg(long, default_value_t = 8, value_parser = number::between::<u32>(1, 64))]
     pub concurrency: u32,
 
-    /// Number of purchases that Locklab runs to test each candidate TTL
+    /// Number of test purchases for each candidate TTL
     #[arg(long, default_value_t = 100, value_parser = number::between::<u32>(20, 10_000))]
     pub purchases: u32,
 
@@ -111,9 +111,9 @@ impl HoldsFormat {
         });
         let unit =
             flag("unit").value_name("UNIT").value_parser(PossibleValuesParser::new(units)).help(
-                "The time unit for numbers that have no unit in the --holds file. By default, \
-                 Locklab uses the unit in the column heading. If the heading has no unit, \
-                 Locklab assumes milliseconds",
+                "Time unit of the plain numbers in the --holds file. By default, Locklab uses \
+                 the unit in the column heading. If the heading has no unit, Locklab assumes \
+                 milliseconds",
             );
         subcommand.args([column, unit])
     }

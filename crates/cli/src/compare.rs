@@ -49,7 +49,7 @@ pub struct CompareArgs {
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Initial backoff before a client retries a lock (default unit: ms)
+    /// Initial backoff between attempts to acquire the lock (default unit: ms)
     #[arg(long, default_value = "5ms", value_parser = positive_duration)]
     pub base: Duration,
 
@@ -65,8 +65,8 @@ pub struct CompareArgs {
     #[arg(long, default_value_t = 3, value_parser = number::between::<u32>(1, 100))]
     pub runs: u32,
 
-    /// Random seed for the order of measurements and for retry jitter. By default, Locklab picks a
-    /// new seed and prints it
+    /// Random seed that determines the order of the measurements and the retry jitter. By default,
+    /// Locklab picks a new seed and prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 

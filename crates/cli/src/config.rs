@@ -39,14 +39,13 @@ pub struct Config {
     pub listen: SocketAddr,
 
     /// Number of server processes that share the --listen port (Linux only). Each server process
-    /// also listens on its own separate port
+    /// also has a second port, which it does not share
     #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = SERVING,
           value_parser = number::between::<u16>(1, 64))]
     pub servers: u16,
 
-    /// Number of worker threads per server process. A single thread is usually fastest, because it
-    /// can pipeline commands to Redis and other backends. Add threads only if one core is not
-    /// enough
+    /// Number of worker threads per server process. One thread is usually fastest, because it sends
+    /// backend commands in batches (pipelining). Add threads only if one core is not enough
     #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = SERVING,
           value_parser = number::between::<u16>(1, 64))]
     pub workers: u16,
@@ -80,9 +79,9 @@ pub struct Config {
     pub redlock_timeout: Duration,
 
     /// How long a Redlock node refuses to grant locks after it loses its data (default unit: ms).
-    /// This restart delay is also the maximum TTL of a Redlock lock. Use 0 to turn off both the
-    /// restart delay and that TTL limit. Without a restart delay, a restarted Redlock node can
-    /// grant a lock that another client still holds
+    /// The TTL of a Redlock lock cannot be longer than this delay. A value of 0 means no delay and
+    /// no limit on the TTL. Without a delay, a restarted node can grant a lock that another client
+    /// still holds
     #[arg(long, env = "LOCKLAB_REDLOCK_RESTART_DELAY", default_value = "60s",
           hide_short_help = true, value_parser = duration::parse_flag)]
     pub redlock_restart_delay: Duration,
@@ -116,8 +115,8 @@ pub struct Config {
     #[doc(hidden)]
     pub etcd_user_file: Option<String>,
 
-    /// Connection and response timeout for etcd (default unit: ms). Allow enough time for etcd to
-    /// elect a leader and then replicate a write to disk
+    /// Connection and response timeout for etcd (default unit: ms). The timeout must be long enough
+    /// for a leader election followed by one replicated disk write
     #[arg(long, env = "LOCKLAB_ETCD_TIMEOUT", default_value = "5s", hide_short_help = true,
           value_parser = positive_duration)]
     pub etcd_timeout: Duration,
@@ -130,15 +129,16 @@ pub struct Config {
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub zookeeper_hosts: Option<Secret>,
 
-    /// Connection and response timeout for ZooKeeper (default unit: ms). Allow enough time for
-    /// ZooKeeper to replicate a write to disk
+    /// Connection and response timeout for ZooKeeper (default unit: ms). The timeout must be long
+    /// enough for ZooKeeper to replicate a write and save it to disk
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub zookeeper_timeout: Duration,
 
-    /// How long a crashed Locklab instance keeps its ZooKeeper locks (default unit: ms). ZooKeeper
-    /// may grant a different session timeout than Locklab requests. The maximum TTL of a ZooKeeper
-    /// lock is two thirds of the granted session timeout
+    /// Session timeout to request from ZooKeeper (default unit: ms). If a Locklab instance crashes,
+    /// ZooKeeper releases its locks after this timeout. ZooKeeper may choose a shorter or longer
+    /// timeout than you request. A lock's TTL can be at most two thirds of the timeout that
+    /// ZooKeeper chooses
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_SESSION_TIMEOUT", default_value = "6s",
           hide_short_help = true, value_parser = positive_duration)]
     pub zookeeper_session_timeout: Duration,
@@ -157,7 +157,7 @@ pub struct Config {
 
     /// Embedded servers to start, separated by commas. An embedded server is a backend that Locklab
     /// starts and stops for you. If you set a backend's URL, Locklab uses that URL instead of
-    /// starting a server. An empty list starts no additional servers
+    /// starting a server. If the list is empty, Locklab starts no server except its default Redis
     #[arg(long, env = "LOCKLAB_EMBED", value_delimiter = ',')]
     embed: Vec<Embed>,
 
@@ -186,15 +186,15 @@ pub struct Config {
 
     /// How long an unused product stays in Redis (default unit: ms). To give one product a
     /// different lifetime, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire.
-    /// Idempotency keys expire after one hour in Redis, PostgreSQL and MySQL. If you set this flag
-    /// to less than one hour, idempotency keys expire after that shorter time
+    /// Idempotency keys normally expire after one hour. A --keep value below one hour also applies
+    /// to idempotency keys, in every data store
     #[arg(long, env = "LOCKLAB_KEEP", default_value = FOR_EVER, help_heading = SERVING,
           value_parser = keep)]
     pub keep: Duration,
 
     /// Maximum number of requests that can queue for one product with lock=queue. Locklab returns
-    /// HTTP 429 if a product's queue is full. Locklab also returns HTTP 429 if the expected time in
-    /// the queue exceeds the request's `wait` parameter
+    /// HTTP 429 if a product's queue is full. A request also gets HTTP 429 if it would probably
+    /// queue for longer than its `wait` parameter allows
     #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = SERVING,
           value_parser = number::between::<u32>(1, 100_000))]
     pub queue_max: u32,
@@ -211,17 +211,17 @@ pub struct Config {
           value_parser = duration::parse_flag)]
     pub drain_timeout: Duration,
 
-    /// Host names to accept besides localhost, separated by commas. If Locklab runs behind a proxy,
-    /// list the proxy's public host name. If you set this flag, Locklab rejects requests for any
-    /// other host name. On a loopback address, Locklab rejects other host names even without this
-    /// flag
+    /// Host names to accept in the Host header, separated by commas. Locklab always accepts
+    /// localhost. If Locklab runs behind a proxy, list the proxy's public host name. If you set
+    /// this flag, Locklab rejects host names that are not in the list. If Locklab listens on a
+    /// loopback address, it rejects unlisted host names by default
     #[arg(long, env = "LOCKLAB_ALLOWED_HOSTS", value_delimiter = ',', help_heading = SERVING,
           value_parser = host)]
     pub allowed_hosts: Vec<String>,
 
-    /// Bearer token that admin requests must send. Calls to /reset and POST requests to /locks or
-    /// /races are admin requests. A purchase with a `fault` parameter is also an admin request.
-    /// Without an admin token, anyone can send admin requests
+    /// Bearer token that admin requests must send. The token protects /reset, POST /locks and POST
+    /// /races. A purchase also needs the token if it has a `fault` parameter. Without an admin
+    /// token, anyone can send admin requests
     #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = SERVING)]
     pub admin_token: Option<Secret>,
 
@@ -235,7 +235,7 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_LOG_FORMAT", default_value = "human", help_heading = LOGS)]
     pub log_format: LogFormat,
 
-    /// Log purchases that take at least this long (default unit: ms)
+    /// Threshold for logging a purchase as slow (default unit: ms)
     #[arg(long, env = "LOCKLAB_LOG_SLOW", default_value = "1s", help_heading = LOGS,
           value_parser = duration::parse_flag)]
     pub log_slow: Duration,
@@ -245,8 +245,8 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_OTLP_ENDPOINT", hide_env_values = true, help_heading = LOGS)]
     pub otlp_endpoint: Option<Secret>,
 
-    /// Fraction of purchases to trace, from 0 to 1. If a request has a traceparent header, that
-    /// header decides whether Locklab traces the request
+    /// Fraction of purchases to trace, from 0 to 1. If a request has a traceparent header, Locklab
+    /// follows the sampling decision in that header instead
     #[arg(long, env = "LOCKLAB_OTLP_SAMPLE", default_value_t = 1.0, help_heading = LOGS,
           value_parser = ratio)]
     pub otlp_sample: f64,

@@ -29,14 +29,13 @@ pub enum FailoverPart {
     LostLock,
     /// The Redis primary crashes after a replica has acknowledged the lock (WAIT).
     Wait,
-    /// The Redis primary and the replica that acknowledged the lock both crash.
+    /// A replica acknowledges the lock (WAIT). Then both that replica and the Redis primary crash.
     WaitLost,
-    /// A client tries to renew its lock after a failover, but the new Redis primary never received
-    /// the lock.
+    /// A Redis failover loses a lock, and the lock holder then tries to renew it.
     Watchdog,
     /// After a failover, the new Redis primary issues fencing tokens that were already used.
     Fenced,
-    /// A network partition isolates the Redis primary and half of the clients (split brain).
+    /// A network partition leaves half of the clients with the old Redis primary (split brain).
     Split,
     /// In a Redis Cluster, the primary that stores the lock crashes.
     Cluster,
@@ -45,8 +44,8 @@ pub enum FailoverPart {
     /// The etcd leader or the ZooKeeper leader crashes while a client holds a lock. Locklab tests
     /// both backends.
     Quorum,
-    /// The Redis primary confirms a sale with lock=atomic, then crashes before it has replicated
-    /// the sale.
+    /// A client buys with lock=atomic. The Redis primary confirms the sale, but crashes before
+    /// replicating it.
     Atomic,
     /// PostgreSQL crashes after it commits a sale, and its standby is promoted.
     Postgres,

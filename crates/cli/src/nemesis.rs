@@ -12,8 +12,8 @@ use locklab_shop::{number, strategy::StrategyId};
 /// Which faults `locklab nemesis` causes, and who buys meanwhile.
 #[derive(Debug, Clone, Args)]
 pub struct NemesisArgs {
-    /// How long to inject faults (default unit: ms). Locklab always heals the last fault before it
-    /// ends the run
+    /// How long to inject faults (default unit: ms). When this time is up, Locklab undoes the
+    /// current fault before it ends the run
     #[arg(long = "for", value_name = "DURATION", default_value = "120s",
           value_parser = positive_duration)]
     pub duration: Duration,
@@ -37,8 +37,8 @@ pub struct NemesisArgs {
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
-    /// Faults to inject, separated by commas. Locklab injects each selected fault at least once,
-    /// even if the run then exceeds the --for duration [default: all]
+    /// Faults to inject, separated by commas. Locklab injects each of these faults at least once.
+    /// The run can therefore take longer than you set with --for [default: all]
     #[arg(long = "fault", value_name = "FAULT", value_delimiter = ',')]
     faults: Vec<FaultName>,
 
@@ -65,7 +65,7 @@ impl NemesisArgs {
 /// A fault, and the server that it hits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum FaultName {
-    /// One Locklab instance is paused for several times the lock TTL (SIGSTOP)
+    /// One Locklab instance is paused (SIGSTOP) for much longer than the lock TTL
     LocklabStop,
     /// One Locklab instance is killed and replaced
     LocklabKill,
@@ -76,7 +76,7 @@ pub enum FaultName {
     /// A network partition separates Redis from Locklab. Data that was in flight arrives after the
     /// partition heals
     RedisCut,
-    /// Redis executes commands, but its replies time out
+    /// Redis executes commands, but Locklab times out waiting for the replies
     RedisReplies,
     /// The network drops 20% of the packets between Locklab and Redis. TCP retransmits the lost
     /// packets

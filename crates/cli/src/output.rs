@@ -16,8 +16,7 @@ pub struct OutputArgs {
     #[arg(long, value_name = "FILE")]
     pub html: Option<PathBuf>,
 
-    /// Print a short report. The short report has only each strategy's result, the pass/fail checks
-    /// and the random seed
+    /// Print a short report. It contains only the results, the pass/fail checks and the random seed
     #[arg(long, conflicts_with = "json")]
     pub quiet: bool,
 }

@@ -22,8 +22,8 @@ pub struct PartitionArgs {
           default_values_t = PartName::value_variants(), hide_default_value = true)]
     pub parts: Vec<PartName>,
 
-    /// The ways in which the servers fail, separated by commas. This flag affects only these --part
-    /// values: `minority`, `majority`, `etcd-member` and `zookeeper-server` [default: all]
+    /// The ways in which the servers fail, separated by commas. This flag applies only when --part
+    /// is `minority`, `majority`, `etcd-member` or `zookeeper-server` [default: all]
     #[arg(long = "how", value_name = "HOW", value_enum, value_delimiter = ',',
           default_values_t = How::value_variants(), hide_default_value = true)]
     pub hows: Vec<How>,
@@ -46,7 +46,7 @@ pub struct PartitionArgs {
     pub ttl: Duration,
 
     /// How long a Redlock node refuses to grant locks after it loses its data (default unit: ms).
-    /// This delay must be between the lock TTL (--ttl) and 30s. Use 0 for no delay
+    /// This delay must be at least as long as --ttl, and at most 30s. Use 0 for no delay
     #[arg(long, default_value = "3s", value_parser = short_delay)]
     pub restart_delay: Duration,
 
@@ -88,8 +88,8 @@ fn short(time: Option<Duration>) -> Option<Duration> {
 /// A part of the scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum PartName {
-    /// Two of five Redlock nodes fail, and sales continue. For comparison, Locklab also makes three
-    /// nodes fail, which stops all sales.
+    /// Two of five Redlock nodes fail, and sales continue. For comparison, a second test takes down
+    /// three nodes, which stops all sales.
     Minority,
     /// Three of five Redlock nodes fail, then recover.
     Majority,
@@ -97,15 +97,15 @@ pub enum PartName {
     Restart,
     /// A Locklab instance is paused just before it writes the stock.
     Pause,
-    /// The network delays a client's write to Redis until the client's lock has expired.
+    /// A client's write is delayed in the network, and reaches Redis after the lock has expired.
     Ghost,
-    /// The clock of a node that granted the lock jumps forward by more than the lock TTL.
+    /// A server grants the lock, and then its clock jumps forward by more than the lock TTL.
     Clock,
-    /// The etcd member that Locklab is connected to fails. Locklab also tests losing the etcd
-    /// leader, and losing a majority of the members.
+    /// One etcd member fails while Locklab is connected to it. In further tests, the etcd leader
+    /// fails, or a majority of the members fail.
     EtcdMember,
-    /// The ZooKeeper server that Locklab is connected to fails. Locklab also tests losing the
-    /// ZooKeeper leader, and losing a majority of the servers.
+    /// One ZooKeeper server fails while Locklab is connected to it. In further tests, the ZooKeeper
+    /// leader fails, or a majority of the servers fail.
     ZookeeperServer,
 }
 

@@ -25,8 +25,8 @@ pub struct RunArgs {
     #[arg(long, default_value_t = 1, value_parser = number::between::<u32>(1, 100))]
     pub runs: u32,
 
-    /// Random seed for the order of clients and for retry jitter. By default, Locklab picks a new
-    /// seed and prints it
+    /// Random seed that determines the order of the clients and the retry jitter. By default,
+    /// Locklab picks a new seed and prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
     pub seed: u64,
 
@@ -42,7 +42,8 @@ pub enum Expect {
     Exact,
     /// Pass if the product is oversold and Locklab's audit detects the oversell
     Oversell,
-    /// Pass if each strategy behaves as documented. For example, `--lock none` must oversell
+    /// Pass if each strategy gives its documented result. For example, `--lock none` is expected to
+    /// oversell
     Listed,
 }
 
@@ -75,19 +76,19 @@ pub struct OversellArgs {
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// How a client retries when another client holds the lock
+    /// Retry policy for a client that finds the lock already held
     #[arg(long, default_value = "none", value_parser = policy())]
     pub retry: RetryPolicy,
 
-    /// Which result makes the test pass. By default, the test passes if nothing is oversold
-    /// (`--expect exact`). If you set --all, each strategy must behave as documented instead
-    /// (`--expect listed`)
+    /// The result that counts as a pass. The default is `exact`, which passes if nothing is
+    /// oversold. With --all, the default is `listed`
     #[arg(long, value_enum, default_value_t = Expect::Exact, hide_default_value = true,
           default_value_if("all", "true", "listed"))]
     pub expect: Expect,
 
     /// Write every purchase result to this file, as JSON. With several strategies or runs, Locklab
-    /// writes one file per run. Each file's name then starts with the strategy and the run number
+    /// writes one file per run. Locklab prefixes each of those file names with the strategy and the
+    /// run number
     #[arg(long, value_name = "FILE")]
     pub output: Option<PathBuf>,
 
@@ -193,8 +194,8 @@ pub struct RetryArgs {
     #[arg(long, default_value = "safe", value_parser = strategy())]
     pub lock: StrategyId,
 
-    /// Retry policies to compare, separated by commas. By default, Locklab tests every policy that
-    /// retries, so it skips `--retry none`
+    /// Retry policies to compare, separated by commas. By default, Locklab tests every policy
+    /// except `none`
     #[arg(long, value_delimiter = ',', value_parser = policy())]
     retry: Vec<RetryPolicy>,
 

@@ -10,8 +10,8 @@ use locklab_shop::number;
 /// How commands reach Redis, and how many replicas are waited for.
 #[derive(Debug, Clone, Args)]
 pub struct RedisArgs {
-    /// How Locklab connects to Redis. Use `--redis-mode pooled` only to demonstrate that a
-    /// connection pool serves requests in an unfair order
+    /// How Locklab connects to Redis. The `pooled` mode is only for demonstrations. It shows that a
+    /// connection pool does not serve requests in arrival order
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 
@@ -27,9 +27,8 @@ pub struct RedisArgs {
           hide_short_help = true, value_parser = number::between::<u32>(0, 100))]
     pub redis_replicas_acked: u32,
 
-    /// How long Locklab waits for Redis replicas to acknowledge a write (default unit: ms). If the
-    /// replicas do not acknowledge the write in time, Locklab releases the lock and does not
-    /// confirm the sale
+    /// How long Locklab waits for Redis replicas to acknowledge a write (default unit: ms). After
+    /// this timeout, Locklab releases the lock and does not confirm the sale to the client
     #[arg(long, env = "LOCKLAB_REDIS_ACK_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redis_ack_timeout: Duration,
@@ -40,8 +39,8 @@ pub struct RedisArgs {
 pub enum RedisMode {
     /// Locklab pipelines all Redis commands over one connection.
     Multiplexed,
-    /// Each Redis command takes a connection from a pool (the bb8 crate). This mode demonstrates
-    /// unfair queueing.
+    /// Each Redis command takes a connection from a pool (the bb8 crate). This mode shows that a
+    /// pool can serve new commands before older ones.
     Pooled,
 }
 

@@ -81,7 +81,7 @@ pub enum Scenario {
     Pause(PauseArgs),
     /// Kill a lock holder, and measure how long recovery takes
     ///
-    /// With --ttl-edge, the lock holder is not killed, and keeps working after its lock expires.
+    /// To let the lock holder work past its TTL instead of killing it, pass --ttl-edge.
     Crash(CrashArgs),
     /// Cause a deadlock by acquiring locks in opposite orders
     Deadlock(DeadlockArgs),
@@ -96,7 +96,8 @@ pub enum Scenario {
     /// To use lock hold times from your own system, pass --holds FILE. Without --holds, Locklab
     /// measures hold times with simulated work. Measured hold times can miss rare events, such as
     /// GC pauses, SIGSTOP and network stalls. With a good TTL, a lock rarely expires before the
-    /// work is done. To stay safe when a lock does expire too early, you need fencing tokens.
+    /// work is done. You still need fencing tokens to protect your data when a lock expires too
+    /// early.
     ChooseTtl(ChooseTtlArgs),
     /// Kill the primary server while a client holds a lock
     Failover(FailoverArgs),
@@ -110,7 +111,7 @@ pub enum Scenario {
     ///
     /// After each fault, Locklab compares the clients' responses with the recorded sales.
     Nemesis(NemesisArgs),
-    /// Run the oversell, deadlock, crash and retry commands
+    /// Run four commands: oversell, deadlock, crash and retry
     ///
     /// Locklab runs each of the four commands with preset parameters.
     RunAll(RunAllArgs),

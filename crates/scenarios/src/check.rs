@@ -21,7 +21,7 @@ pub fn command() -> Command {
     let output = OutputArgs::augment_args(Command::new(NAME));
     CheckArgs::augment_args(Command::new(NAME))
         .args(output.get_arguments().cloned())
-        .mut_arg("quiet", |flag| flag.help("Print only the results that set the exit code"))
+        .mut_arg("quiet", |flag| flag.help("Print only the results that affect the exit code"))
         .display_order(1)
 }
 

@@ -13,9 +13,9 @@ use locklab_simulator::{
 /// Tests the locks in a simulated network, where a seed determines timing and faults.
 #[derive(Parser)]
 struct Arguments {
-    /// Locking strategy to test. By default, the simulator tests every strategy with the faults
-    /// that it must tolerate. The default run also tests the faults that are known to break each
-    /// strategy
+    /// Locking strategy to test. By default, the simulator checks that every strategy tolerates the
+    /// faults it is designed for. The default run also tests the faults that are known to break
+    /// each strategy
     #[arg(value_parser = simulated())]
     strategy: Option<StrategyId>,
     /// Faults to inject
