@@ -17,13 +17,13 @@ pub enum BackendError {
     #[error("{backend} is unavailable: {cause}")]
     Unavailable { backend: &'static str, cause: Cause },
     /// The command was sent, but its reply was lost: the command may have been executed.
-    #[error("no reply from {backend}, so the outcome is unknown: {cause}")]
+    #[error("{backend} did not reply, so the outcome is unknown: {cause}")]
     Unknown { backend: &'static str, cause: Cause },
     /// The server rejected the command. It had no effect.
     #[error("{backend} rejected the command: {cause}")]
     Refused { backend: &'static str, cause: Cause },
     /// The command timed out waiting for a row, a lock or a pooled connection. It had no effect.
-    #[error("timed out waiting for {backend}: {cause}")]
+    #[error("the request timed out waiting for {backend}: {cause}")]
     Contended { backend: &'static str, cause: Cause },
     /// The database rolled the transaction back because of another transaction: a deadlock or a
     /// constraint violation. Nothing changed, and the database is healthy.

@@ -127,7 +127,8 @@ async fn delayed_write_does_not_overlap_the_next_holder() {
     // The buyer reads the stock, works, and writes it. Tokens and times have any number in them.
     proxy.hold_after(1, "inventory:p");
     let reply = delayed.post("/purchase?product=p&lock=safe&ttl=60s&quantity=789").await.put_off();
-    assert!(reply.json["detail"].as_str().unwrap().starts_with("write: "), "{}", reply.text);
+    let detail = reply.json["detail"].as_str().unwrap();
+    assert!(detail.starts_with("at the write step, "), "{}", reply.text);
     assert_eq!(delayed.orphans("safe", "write_unknown").await, 1.0);
     assert_eq!(other.post("/purchase?product=p&lock=safe").await.outcome(), "busy");
     proxy.pass();

@@ -134,7 +134,8 @@ async fn an_acquire_without_a_reply_leaves_no_lock() {
     server.reset("p", 10).await;
     proxy.hold_at("lock:p");
     let reply = server.post("/purchase?product=p&lock=safe&ttl=600s").await.ended("unavailable");
-    assert!(reply.json["detail"].as_str().unwrap().starts_with("acquire: "), "{}", reply.text);
+    let detail = reply.json["detail"].as_str().unwrap();
+    assert!(detail.starts_with("at the acquire step, "), "{}", reply.text);
     assert_eq!(server.lock_total("safe", "attempts", "unknown").await, 1.0);
     assert_eq!(server.orphans("safe", "unknown").await, 1.0);
     assert!(!redis.is_locked("p").await, "nothing has arrived yet");

@@ -58,7 +58,7 @@ pub struct Receipt {
 #[derive(Debug, thiserror::Error)]
 pub enum Failure {
     /// A backend failed at a step.
-    #[error("{}: {error}", .step.name())]
+    #[error("at the {} step, {error}", .step.name())]
     Backend {
         /// The step that failed.
         step: Step,
@@ -82,15 +82,16 @@ pub enum Failure {
     Lost,
     /// The store rejected the write as stale.
     #[error(
-        "stale write rejected. Either another request has taken over the lock, or another strategy \
-         sold the product after this purchase read the stock. To try again, send a new purchase"
+        "stale write rejected. Another request may have taken over the lock. It is also possible \
+         that another strategy sold the product during this purchase. To try again, send a new \
+         purchase"
     )]
     Fenced,
     /// The store had seen a higher fencing token before the purchase read anything.
     #[error(
         "stale fencing token: the data store has already seen a higher token. If every purchase \
-         gets this error, reset the product. One possible cause is that the lock service restarted \
-         its token counter. Another is that an older Locklab version sold the product with a \
+         gets this error, reset the product. The lock service may have restarted its token \
+         counter. It is also possible that an older Locklab version sold the product with a \
          different lock"
     )]
     #[doc(alias = "Fenced")]
@@ -106,8 +107,9 @@ pub enum Failure {
     Refused,
     /// The queue, which has this length, did not admit the order.
     #[error(
-        "the queue is too long ({0} ahead). Either it has reached --queue-max, or the estimated \
-         waiting time exceeds `wait`. The estimate is {0} × `delay`. Retry later, or send a longer \
+        "the queue is too long ({0} ahead). Either the queue has reached --queue-max, or this \
+         request would queue for longer than its `wait` parameter allows. Locklab estimates the \
+         time in the queue as {0} times the `delay` parameter. Retry later, or send a longer \
          `wait`"
     )]
     QueueFull(u64),
