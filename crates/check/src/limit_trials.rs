@@ -72,7 +72,10 @@ pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Measured<Finding> 
             .because(format!("the new holder's token {new} is below {stale}, and is rejected")),
         _ if !has_written => {
             if loses_data(trial) && !profile.is_valid_at(decided - renewed(profile, &holder)) {
-                return inconclusive("the holder's lease was over anyway: use a longer TTL");
+                return inconclusive(
+                    "the holder's lease would have expired even without the fault. Use a longer \
+                     TTL",
+                );
             }
             Verdict::Detected.because("the stale holder skipped its write")
         }
@@ -176,7 +179,9 @@ async fn contender(case: &mut Case<'_>, injected: Instant) -> Measured<Option<Rc
         if started < end {
             time::sleep_until(end).await;
         } else if case.lock_keys().await?.is_empty() {
-            return inconclusive("a contender did not enter, although the key was gone");
+            return inconclusive(
+                "a second worker did not get the lock, although the lock key was gone",
+            );
         } else if case.lock_ttl().await? >= case.profile.ttl.map(|ttl| ttl * 2) {
             return inconclusive("the key's TTL is longer than --ttl, so the lease never expired");
         } else {
@@ -192,7 +197,10 @@ fn check_fault(profile: &Profile, trial: Trial, holder: &Worker, since: Instant)
         return inconclusive(violation);
     }
     if matches!(trial, Trial::Pause | Trial::LateWrite) && history.last_sent > since + ttl / 2 {
-        return inconclusive("the worker kept running after SIGSTOP, as happens in a container");
+        return inconclusive(
+            "the worker kept running after SIGSTOP. This can happen if the worker runs in a \
+             container",
+        );
     }
     let Some(left) = history.left().filter(|_| trial != Trial::LateWrite) else { return Ok(()) };
     // Cancelling the work is a valid response to a failed renewal, or to the end of the lease.
@@ -201,7 +209,10 @@ fn check_fault(profile: &Profile, trial: Trial, holder: &Worker, since: Instant)
     if history.wrote.is_none() && (renewal_failed || lease_ended) {
         return Ok(());
     }
-    inconclusive("the holder left its critical section early: does its HTTP client time out?")
+    inconclusive(
+        "the holder left its critical section early. Check whether the worker's HTTP client \
+         timed out",
+    )
 }
 
 /// When the holder last asked for a lease that it got.

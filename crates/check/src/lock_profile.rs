@@ -60,11 +60,14 @@ impl Profile {
         match self.ttl {
             Some(ttl) if ttl <= TTL_MAX => Ok(ttl),
             Some(ttl) => inconclusive(format!(
-                "a TTL of {} is too long to wait for: use at most {} in the worker",
+                "a TTL of {} is too long to wait for. Set the worker's TTL to at most {}",
                 seconds(ttl),
                 seconds(TTL_MAX)
             )),
-            None => inconclusive("the key has no TTL: if its value holds the expiry, pass --ttl"),
+            None => inconclusive(
+                "the key has no TTL. If your lock stores its expiry time in the key's value, \
+                 pass --ttl",
+            ),
         }
     }
 

@@ -50,7 +50,7 @@ pub(crate) fn without_cases(trial: Trial, profile: &Profile) -> Finding {
     match trial {
         Trial::Race => Verdict::Pass
             .because(format!("it takes one command, {}", profile.commands(Phase::Acquire))),
-        _ => Verdict::NotMeasured.because("the worker sent no command to inject this fault at"),
+        _ => Verdict::NotMeasured.because("the worker sent no command that this fault applies to"),
     }
 }
 
@@ -65,7 +65,7 @@ pub(crate) async fn release(case: &mut Case<'_>) -> Measured<Finding> {
     } else if a.get(|it| case.profile.exited_in_time(it)) {
         Ok(Verdict::Fail.because("A exited but left its key, so B could not acquire the lock"))
     } else {
-        inconclusive("A ran for longer than its TTL, and may have skipped its release for that")
+        inconclusive("A ran for longer than its TTL, which may be why it did not release the lock")
     }
 }
 
@@ -206,7 +206,9 @@ async fn contenders_extend_lease(case: &mut Case<'_>) -> Measured<bool> {
 pub(crate) async fn late_release(case: &mut Case<'_>, fault: Fault) -> Measured<Finding> {
     let (a, command) = delayed(case, fault).await?;
     let Some(b) = successor(case, &a).await? else {
-        return inconclusive("the lock never expires, so no release could be made late");
+        return inconclusive(
+            "the lock never expires, so Locklab cannot test a release after expiry",
+        );
     };
     let is_last = fault == Fault::Delay(Phase::Release, case.profile.release.len() - 1);
     let timed_out = a.get(|it| it.timed_out);
@@ -230,7 +232,8 @@ pub(crate) async fn late_release(case: &mut Case<'_>, fault: Fault) -> Measured<
 
 pub(crate) async fn lost_reply(case: &mut Case<'_>, fault: Fault) -> Measured<Finding> {
     let a = case.worker(fault).await?;
-    a.until("send the command whose reply was to be lost", |it| it.injected.is_some()).await?;
+    a.until("send the command that this trial drops the reply to", |it| it.injected.is_some())
+        .await?;
     if a.attempt(case.profile).await? == Attempt::Excluded {
         // It may still release by token when it gives up.
         a.within(case.args.patience, |it| it.entered.is_some() || it.has_ended()).await?;
@@ -262,7 +265,8 @@ async fn delayed(case: &mut Case<'_>, fault: Fault) -> Measured<(Rc<Worker>, Str
     if phase == Phase::Release {
         a.finish_work();
     }
-    a.until(&format!("send {expected} as it did alone"), |it| it.injected.is_some()).await?;
+    a.until(&format!("send {expected} as it did in its first run"), |it| it.injected.is_some())
+        .await?;
     let differs =
         |step: &Step| step.name != *expected || step.mentions(keys) != baseline.mentions(keys);
     if a.get(|it| it.steps_in(phase).nth(number).is_none_or(differs)) {
@@ -293,7 +297,9 @@ async fn successor(case: &mut Case<'_>, holder: &Worker) -> Measured<Option<Rc<W
             return Ok(Some(contender));
         }
         if case.lock_keys().await?.is_empty() {
-            return inconclusive("a contender did not enter, although the key was gone");
+            return inconclusive(
+                "a second worker did not get the lock, although the lock key was gone",
+            );
         }
         if case.lock_ttl().await?.is_some() && repairs < 3 {
             repairs += 1;
@@ -314,11 +320,14 @@ async fn successor(case: &mut Case<'_>, holder: &Worker) -> Measured<Option<Rc<W
 fn prove_overlap(case: &Case<'_>, holder: &Worker, intruder: &Worker) -> Measured<()> {
     let (holder, entered) = (holder.get(History::clone), intruder.get(|it| it.entered));
     if holder.left().is_some_and(|left| Some(left) < entered) {
-        inconclusive("the holder left its critical section early: does its HTTP client time out?")
+        inconclusive(
+            "the holder left its critical section early. Check whether the worker's HTTP client \
+             timed out",
+        )
     } else if was_lease_valid(case.profile, &holder, &case.histories()) {
         Ok(())
     } else {
-        inconclusive("two workers entered, but the first lease may have expired: use a longer TTL")
+        inconclusive("two workers entered, but the first lease may have expired. Use a longer TTL")
     }
 }
 

@@ -68,8 +68,9 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     }
     if worker.get(|it| it.steps.is_empty()) {
         return inconclusive(
-            "the worker entered its critical section without sending a command to REDIS_URL. It \
-             has no lock, a local one, or uses another Redis: it may have changed keys there",
+            "the worker entered its critical section without sending a command to REDIS_URL. The \
+             worker may have no lock, or only a local lock. If the worker uses another Redis, it \
+             may have changed keys there",
         );
     }
     let held = keys(case).await?;
@@ -83,17 +84,21 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     if let Some(ttl) = seen.filter(|ttl| *ttl < TTL_MIN) {
         let (ttl, min) = (seconds(ttl), seconds(TTL_MIN));
         return inconclusive(format!(
-            "the lock's TTL is {ttl}, and at least {min} are needed. Is it in the wrong unit?"
+            "the lock's TTL is {ttl}, but the check needs at least {min}. Is the TTL in the \
+             wrong unit?"
         ));
     }
     if keys.is_empty() {
-        return inconclusive("Redis has no key while the worker is in its critical section");
+        return inconclusive(
+            "the worker entered its critical section, but Redis contains no lock key",
+        );
     }
     let steps = |phase| worker.get(|it| it.steps_in(phase).cloned().collect::<Vec<_>>());
     let (acquire, release) = (steps(Phase::Acquire), steps(Phase::Release));
     if acquire.len() + release.len() > STEPS_MAX {
         return inconclusive(format!(
-            "the worker sends more than {STEPS_MAX} commands: remove those that are not the lock's"
+            "the worker sends more than {STEPS_MAX} commands. Remove the Redis commands that are \
+             not part of your lock"
         ));
     }
     let (expires, needs_replica) = (key_ttl.is_some(), case.profile.needs_replica);
@@ -133,19 +138,24 @@ async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> Strin
     // Its last output may still be in the pipe.
     time::sleep(Duration::from_millis(100)).await;
     if worker.get(|it| it.connects == 0 && it.entered.is_none()) {
-        text += "\nYour program never connected to REDIS_URL. If your program uses another Redis, \
-            it may have changed keys there.";
+        text += "\nYour program never connected to REDIS_URL. If your program connected to another \
+             Redis server, check that server for changed keys.";
     }
     if let Some(error) = worker.get(|it| it.last_error.clone()) {
-        let hint = if error.starts_with("NOAUTH") { " Pass REDIS_PASSWORD to it." } else { "" };
+        let hint = if error.starts_with("NOAUTH") {
+            " Your program must log in with REDIS_PASSWORD."
+        } else {
+            ""
+        };
         write!(text, "\nThe last error from Redis: {error}{hint}").ok();
     }
     if let Some(status) = worker.process.status().filter(|status| !status.success()) {
-        write!(text, "\nIt ended with {status}.").ok();
+        write!(text, "\nYour program ended with {status}.").ok();
     }
     let output = worker.process.output();
     if !output.is_empty() {
-        write!(text, "\nThe end of its output:\n  {}", output.replace('\n', "\n  ")).ok();
+        write!(text, "\nThe end of your program's output:\n  {}", output.replace('\n', "\n  "))
+            .ok();
     }
     text + "\nTo get an example program, run: locklab check --example php|python|node|sh"
 }

@@ -151,7 +151,9 @@ impl<'a> Relay<'a> {
     ) -> Result<(), Closed> {
         let address = keyspace.lock().await.address;
         let server = TcpStream::connect(address).await.map_err(|error| {
-            Closed::Unsupported(format!("could not be connected to the private Redis: {error}"))
+            Closed::Unsupported(format!(
+                "could not be connected to the temporary Redis server: {error}"
+            ))
         })?;
         let (client, server) = (Connection::new(client), Connection::new(server));
         let mut relay = Self { client, server, keyspace, history, is_subscribed: false };
@@ -305,7 +307,7 @@ fn check_supported(name: &str, words: &[String]) -> Result<(), Closed> {
         _ => return Ok(()),
     };
     Err(Closed::Unsupported(format!(
-        "{what}, which is not supported: connect to REDIS_URL as an ordinary client of one server"
+        "{what}, which is not supported. Connect to REDIS_URL with an ordinary single-server client"
     )))
 }
 

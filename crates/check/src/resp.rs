@@ -94,7 +94,7 @@ pub(crate) fn command(buffer: &[u8]) -> Parsed {
     match buffer.first() {
         Some(b'*') => reply(buffer),
         Some(&TLS_HANDSHAKE) => Err(Closed::Unsupported(
-            "started a TLS handshake, which is not supported: connect to REDIS_URL without TLS"
+            "started a TLS handshake, which is not supported. Connect to REDIS_URL without TLS"
                 .to_owned(),
         )),
         _ => Ok(buffer.iter().position(|byte| *byte == b'\n').map(|end| {

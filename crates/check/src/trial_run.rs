@@ -54,7 +54,7 @@ async fn replicate(primary: &Embedded, place: &RedisSpec) -> Measured<Embedded> 
             return Ok(replica);
         }
         if Instant::now() > deadline {
-            return inconclusive("the private replica did not sync");
+            return inconclusive("the temporary Redis replica did not sync with its primary");
         }
         time::sleep(Duration::from_millis(50)).await;
     }

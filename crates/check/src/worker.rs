@@ -110,7 +110,7 @@ impl Worker {
         } else if self.get(condition) {
             Ok(())
         } else {
-            inconclusive(format!("the worker exited, and did not {what}"))
+            inconclusive(format!("the worker did not {what} before it exited"))
         }
     }
 
@@ -149,7 +149,7 @@ impl Worker {
             if Instant::now() >= deadline {
                 let timeout = seconds(self.timeout);
                 return inconclusive(format!(
-                    "a worker neither entered, retried nor exited within {timeout}"
+                    "a worker did not enter its critical section, retry or exit within {timeout}"
                 ));
             }
         }
@@ -159,7 +159,9 @@ impl Worker {
     pub(crate) async fn contends(&self, profile: &Profile) -> Measured<bool> {
         match self.attempt(profile).await? {
             Attempt::Entered => Ok(true),
-            Attempt::Abandoned => inconclusive("a worker acquired the lock, but did not enter"),
+            Attempt::Abandoned => {
+                inconclusive("a worker acquired the lock, but did not enter its critical section")
+            }
             Attempt::Excluded => {
                 let seen = self.get(|it| it.steps.iter().filter(|it| it.succeeded()).count());
                 self.kill().await?;
@@ -185,7 +187,11 @@ impl Worker {
         self.process.signal(Signal::SIGKILL);
         let is_over =
             |it: &History| it.has_ended() || (it.exited.is_some() && it.fault == Fault::Partition);
-        self.until("disconnect after SIGKILL, as happens in a container", is_over).await?;
+        self.until(
+            "disconnect after SIGKILL (a worker in a container can survive the signal)",
+            is_over,
+        )
+        .await?;
         self.servers.lock().abort_all();
         Ok(())
     }

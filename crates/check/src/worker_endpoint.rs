@@ -68,7 +68,10 @@ async fn respond(
 
 fn enter(history: &mut History, query: &str) {
     if history.entered.is_some() {
-        return history.violate("the worker called /read twice: it must acquire the lock once");
+        return history.violate(
+            "the worker called /read twice. Each run of the worker must acquire the lock only \
+             once",
+        );
     }
     history.entered = Some(Instant::now());
     if let Some(token) = query.split('&').find_map(|pair| pair.strip_prefix("token=")) {

@@ -29,7 +29,7 @@ async fn assert_refused(worker: &[String], reason: &str) {
 async fn a_worker_that_cannot_be_checked_is_told_why() {
     for (lock, reason) in [
         ("no_lock", "uses another Redis"),
-        ("no_key", "Redis has no key"),
+        ("no_key", "Redis contains no lock key"),
         ("never_writes", "did not call $LOCKLAB/write"),
         ("reads_twice", "called /read twice"),
         ("bad_token", "token \"abc\" is not an unsigned integer"),
@@ -40,7 +40,7 @@ async fn a_worker_that_cannot_be_checked_is_told_why() {
         ("send_bytes 160301", "TLS"),
         ("send_bytes 2a780d0a", "not valid RESP"),
         ("send_bytes 41 3000000", "more than 1 MiB"),
-        ("send_bytes 47455420610d0a", "Pass REDIS_PASSWORD"),
+        ("send_bytes 47455420610d0a", "log in with REDIS_PASSWORD"),
     ] {
         assert_refused(&handwritten(lock, 30_000), reason).await;
     }
