@@ -297,7 +297,8 @@ fn closest_route(path: &str) -> Option<String> {
 
 async fn no_such_method(request: Request) -> Problem {
     Problem::method_not_allowed(format!(
-        "this route does not accept {}. Use a method from the Allow header",
+        "this route does not accept {}. The Allow header of this response lists the accepted \
+         methods",
         request.method()
     ))
 }

@@ -63,21 +63,21 @@ const OF_EACH_BATCH: [&str; 5] = [
 pub enum TelemetryError {
     /// The log filter is not valid.
     #[error(
-        "--log (LOCKLAB_LOG): {0}; expected error, warn, info, debug, trace, or a filter such as \
+        "--log (LOCKLAB_LOG): {0}. Use error, warn, info, debug, trace, or a filter such as \
          info,locklab=debug"
     )]
     Log(#[from] ParseError),
     /// The log filter is a single word that is not a level.
     #[error(
-        "--log (LOCKLAB_LOG): {0} is not a log level; expected error, warn, info, debug, trace, or \
-         a filter such as info,locklab=debug"
+        "--log (LOCKLAB_LOG): {0} is not a log level. Use error, warn, info, debug, trace, or a \
+         filter such as info,locklab=debug"
     )]
     Level(String),
     /// The address of the collector is not valid. The message does not repeat it, because it may
     /// contain a password.
     #[error(
-        "--otlp-endpoint (LOCKLAB_OTLP_ENDPOINT): expected http://host:port; for TLS, run a local \
-         collector"
+        "--otlp-endpoint (LOCKLAB_OTLP_ENDPOINT): expected http://host:port. To export over TLS, \
+         send the traces through a local collector"
     )]
     Endpoint,
     /// The exporter could not be built.

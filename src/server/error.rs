@@ -28,9 +28,9 @@ pub enum ServerError {
     Lab(#[from] LabError),
     /// Several servers should share the port, which works on Linux only.
     #[error(
-        "--servers requires Linux, because Linux can balance the connections on one port across \
-         several processes. On this system, run several Locklab instances on separate ports, and \
-         give them the same --redis-url"
+        "--servers requires Linux, which can spread one port's connections across several \
+         processes. On this system, run several Locklab instances on separate ports, and give \
+         them the same --redis-url"
     )]
     OnlyOnLinux,
     /// One of several server processes exited during startup.

@@ -78,7 +78,7 @@ pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
         banner += &format!("  {name:<9} {place}{}\n", note.unwrap_or_default());
         if config.counts_anew(*backend) {
             let advice = format!("reset products previously sold with lock={name}");
-            banner += &format!("            fencing tokens have restarted: {advice}\n");
+            banner += &format!("            fencing tokens have restarted, so {advice}\n");
         }
     }
     for Member { number, address, pid, .. } in lab.fleet().members() {

@@ -11,7 +11,7 @@ use locklab_shop::number;
 #[derive(Debug, Clone, Args)]
 pub struct RedisArgs {
     /// How Locklab connects to Redis. The `pooled` mode is only for demonstrations. It shows that a
-    /// connection pool does not serve requests in arrival order
+    /// connection pool may not serve requests in arrival order
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 

@@ -62,8 +62,8 @@ pub enum EmbeddedError {
     NotInstalled(&'static str),
     /// The operating system refused to start the program.
     #[error(
-        "could not start {program}: {source}. Check that it runs on its own and that the temporary \
-         directory has free space, or connect to a running server"
+        "could not start {program}: {source}. Check that you can run that program yourself, and \
+         that the temporary directory has free space. Alternatively, connect to a running server"
     )]
     Start {
         /// The program that was to be started.

@@ -69,8 +69,9 @@ pub(super) fn first_executable(
     let Some(other) = programs.find(is_executable) else { return Some(first) };
     tracing::warn!(
         target: "locklab::configuration",
-        "the user {} cannot execute {}, so {} is started instead. To use the first, install it \
-         where that user can read it, or do not run locklab as root",
+        "the user {} cannot execute {}, so Locklab starts {} instead. To use the first program, \
+         install it in a directory that this user can read. Alternatively, do not run locklab as \
+         root",
         user.name,
         first.path,
         other.path

@@ -73,10 +73,9 @@ pub struct Fault {
 }
 
 /// The accepted forms of a fault in words, for error messages.
-pub const FAULT_VALID: &str = "a fault such as pause:2s@before-write. The valid forms are \
-                               pause:DURATION@STEP, crash@STEP, drop-reply@STEP and skip@lock-row. \
-                               A pause can last at most 60s. GET /strategies lists the steps of \
-                               each strategy";
+pub const FAULT_VALID: &str = "a fault such as pause:2s@before-write. Write the fault as \
+    pause:DURATION@STEP, crash@STEP, drop-reply@STEP or skip@lock-row. A pause can last at most \
+    60s. GET /strategies lists the steps of each strategy";
 /// The accepted forms of a fault as a regular expression. The parser accepts these and no others.
 pub static FAULT_PATTERN: LazyLock<String> = LazyLock::new(|| {
     let names = |is_meant: fn(&Step) -> bool| {

@@ -59,9 +59,11 @@ const RECONNECTED: Duration = Duration::from_millis(100);
 #[derive(Debug, thiserror::Error)]
 pub enum LookupError {
     /// The product was sold from several stores, and the request named none of them.
-    #[error("the product has sales in several data stores: {}. Select a data store by passing a \
-             strategy that uses it, such as lock=safe for Redis",
-            .0.iter().map(|store| store.name()).collect::<Vec<_>>().join(" and "))]
+    #[error(
+        "the product has sales in several data stores: {}. Add the lock parameter to select a \
+         data store. For example, lock=safe selects Redis",
+        .0.iter().map(|store| store.name()).collect::<Vec<_>>().join(" and ")
+    )]
     Ambiguous(Vec<Store>),
     /// A store could not be read.
     #[error(transparent)]

@@ -36,8 +36,8 @@ use locklab_shop::{
 };
 
 /// The hint for when one of several stores is down.
-pub const ONE_STORE: &str = "To use only one data store, pass a strategy that keeps its stock \
-                             there, such as lock=safe for Redis";
+pub const ONE_STORE: &str =
+    "To use only one data store, add the lock parameter. For example, lock=safe selects Redis";
 
 /// The concurrency limit for reading histories. Other requests wait, because 100,000 records take
 /// half a second of CPU time, which purchases need.
@@ -88,7 +88,7 @@ pub fn look_by_query(uri: &Uri, known: Parameters) -> Result<(Product, Fields<'_
     let product = fields.take(&NAMED)?.ok_or_else(|| {
         let path = uri.path();
         Problem::unknown_route(format!(
-            "the request names no product. Use {path}/NAME or {path}?product=NAME"
+            "the product name is missing. Use {path}/NAME or {path}?product=NAME"
         ))
     })?;
     Ok((product, fields))

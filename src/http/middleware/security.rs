@@ -74,14 +74,14 @@ impl Guard {
             && !FOR_ANY_NAME.contains(&request.uri().path())
         {
             return Err(Problem::refused(format!(
-                "host {} is not allowed. Add it to the server's --allowed-hosts flag",
+                "host {} is not allowed. Add this host name to the server's --allowed-hosts flag",
                 host.host()
             )));
         }
         let is_effective = !request.method().is_safe() || EFFECTIVE.contains(&request.uri().path());
         if is_effective && is_for_another_site(request.headers(), host.as_ref()) {
-            let detail = "cross-site requests are not allowed on this route. Type or paste the URL \
-                          into the address bar instead";
+            let detail = "cross-site requests are not allowed on this route. Instead of following \
+                a link, paste the URL into your browser's address bar";
             return Err(Problem::refused(detail));
         }
         if is_effective && is_ahead(request.headers()) {

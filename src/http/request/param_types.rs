@@ -127,8 +127,8 @@ impl<const MAX: u64, const IS_WHOLE: bool> Input for Time<MAX, IS_WHOLE> {
     fn valid() -> Valid {
         if IS_WHOLE {
             format!(
-                "a duration from 1ms to {MAX}s, such as 500ms. It must be a whole number of \
-                 milliseconds"
+                "a duration from 1ms to {MAX}s, such as 500ms. The duration must be a whole \
+                 number of milliseconds"
             )
             .into()
         } else {
@@ -263,8 +263,8 @@ impl Input for Item {
         let (product, quantity) = (Product::valid(), Quantity::valid());
         let example = r#"{"product_id":"shoes","quantity":2}"#;
         format!(
-            "one JSON object per item, such as {example}. In a query string, repeat items= for \
-             each item. A product_id consists of {product}. A quantity is {quantity}"
+            "one JSON object per item, such as {example}. In a query string, send one items \
+             parameter per item. A product_id consists of {product}. A quantity is {quantity}"
         )
         .into()
     }

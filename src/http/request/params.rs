@@ -324,7 +324,9 @@ fn parse_members(bytes: &[u8]) -> Result<Vec<(String, Value)>, Problem> {
     let mut json = serde_json::Deserializer::from_slice(bytes);
     let members = json.deserialize_map(Members).and_then(|members| json.end().map(|()| members));
     members.map_err(|error| {
-        Problem::malformed_body(format!("the body must be one JSON object of parameters: {error}"))
+        Problem::malformed_body(format!(
+            "the request body must be a single JSON object. The JSON parser reported: {error}"
+        ))
     })
 }
 

@@ -91,7 +91,7 @@ async fn restarted_embedded_etcd_needs_a_reset() {
     while !banner.contains("  try ") {
         banner += &lines.next_line().await.unwrap().expect("locklab says where its servers are");
     }
-    assert!(banner.contains("tokens have restarted: reset products"), "{banner}");
+    assert!(banner.contains("tokens have restarted, so reset products"), "{banner}");
 }
 
 /// Whichever member hangs, the one that is used and the leader among them, every purchase is sold

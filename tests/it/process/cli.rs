@@ -26,8 +26,8 @@ fn invalid_usage_is_exit_code_64() {
         (&["--embed", "sentinel,cluster"], "only one of redis, sentinel and cluster"),
         (&["--allowed-hosts", "a.example:80"], "a host name without a scheme or port"),
         (&["--listen", "localhost"], "expected an IP address and a port, such as 127.0.0.1:8080"),
-        (&["--log", "=nonsense="], "expected error, warn, info, debug, trace, or a filter such as"),
-        (&["--log", "warning"], "warning is not a log level; expected error, warn, info"),
+        (&["--log", "=nonsense="], "Use error, warn, info, debug, trace, or a filter such as"),
+        (&["--log", "warning"], "warning is not a log level. Use error, warn, info"),
         (&["oversell", "--log", "warning"], "warning is not a log level"),
         (&["--redlock-urls", "redis://127.0.0.1:1"], "expected 3 to 9 URLs, got 1"),
         (

@@ -288,7 +288,7 @@ async fn named_lock_is_rejected_with_multiple_writers() {
         assert_exact(&server, "mysql-lock", "20ms").await;
         proxy.replace(asked, instead);
         let reason = refused(&server, "mysql-lock").await;
-        assert!(reason.contains("each could grant the same lock"), "{asked}: {reason}");
+        assert!(reason.contains("two of them could grant the same lock"), "{asked}: {reason}");
         assert_exact(&server, "mysql-row", "20ms").await;
         proxy.pass();
         server.offers("mysql-lock").await;

@@ -313,7 +313,9 @@ impl RedlockClient {
                     self.restart_delay
                 ),
                 (ServerStatus::Fit, Seen::Hides) => {
-                    "cannot vote, because it hides its run_id".to_owned()
+                    "cannot vote, because it hides its run_id, which Locklab needs to detect \
+                     restarts"
+                        .to_owned()
                 }
                 (ServerStatus::Fit, Seen::Votes | Seen::Fails) => continue,
             };

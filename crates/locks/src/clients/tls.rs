@@ -164,13 +164,13 @@ pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
                 "the server certificate is not valid yet. Check the clocks of both hosts"
             }
             Bad::NotValidForName | Bad::NotValidForNameContext { .. } => {
-                "the server certificate does not match the host in the URL. Use a name from the \
-                 certificate, or add this host to it (subjectAltName)"
+                "the server certificate does not match the host in the URL. Use a host name from \
+                 the certificate, or add this host to the certificate (subjectAltName)"
             }
             // rustls has no variant of its own for this error.
             Bad::Other(other) if other.to_string().contains("CaUsedAsEndEntity") => {
-                "the server presents a CA certificate as its own. Sign a separate server \
-                 certificate with that CA"
+                "the server presents a CA certificate instead of a server certificate. Sign a \
+                 separate server certificate with that CA"
             }
             // What `openssl x509 -req` signs without extensions, before OpenSSL 3.2.
             Bad::Other(other) if other.to_string().contains("UnsupportedCertVersion") => {

@@ -6,16 +6,19 @@ use url::Url;
 /// Parameters of other clients that ask for a protection that this client lacks, and what is then
 /// not checked. Case, `_` and `-` differ between clients, and are ignored in names.
 const PROTECTIONS: [(&str, &str); 5] = [
-    ("require_auth", "the server may choose any authentication method; use sslmode=verify-full"),
-    ("gssencmode", "GSSAPI does not encrypt the connection; use sslmode=verify-full"),
-    ("requirepeer", "the owner of the Unix socket is not checked; restrict its directory"),
+    ("require_auth", "the server may choose any authentication method. Use sslmode=verify-full"),
+    ("gssencmode", "GSSAPI does not encrypt the connection. Use sslmode=verify-full"),
+    (
+        "requirepeer",
+        "the owner of the Unix socket is not checked. Restrict access to the socket's directory",
+    ),
     (
         "server-public-key-path",
-        "any RSA key from the server is trusted; use ssl-mode=VERIFY_IDENTITY",
+        "any RSA key from the server is trusted. Use ssl-mode=VERIFY_IDENTITY",
     ),
     (
         "serverRSAPublicKeyFile",
-        "any RSA key from the server is trusted; use ssl-mode=VERIFY_IDENTITY",
+        "any RSA key from the server is trusted. Use ssl-mode=VERIFY_IDENTITY",
     ),
 ];
 /// Values with which such a parameter requires nothing.
@@ -48,7 +51,8 @@ pub(super) fn only_known(mut url: Url, known: &[&str]) -> Result<Url, &'static s
     for (name, effect) in others.iter().filter_map(|(name, value)| protection(name, value)) {
         tracing::warn!(
             target: "locklab::configuration",
-            "the URL parameter {name} is not supported, so this protection is off: {effect}"
+            "the URL parameter {name} is not supported, so this protection is off. As a result, \
+             {effect}"
         );
     }
     if !others.is_empty() {

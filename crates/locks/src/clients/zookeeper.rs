@@ -38,7 +38,7 @@ use crate::{
 
 /// Why the ensemble is not available.
 const NO_SESSION: &str =
-    "no session is connected; ZooKeeper needs a majority of its servers to be up";
+    "no session is connected. ZooKeeper needs a majority of its servers to be up";
 /// Why the ensemble denies access.
 const AUTH_FAILED: &str =
     "authentication failed. Check the user name and password, as in user:password@host:port";

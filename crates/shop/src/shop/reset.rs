@@ -216,7 +216,7 @@ async fn warn_if_spared(id: StrategyId, lock: &dyn Lock, product: &Product, owne
         key = lock.holders().map(|holders| holders.called(product)),
         holder = %owner,
         "the lock is still held after the reset, because its holder may belong to another \
-         deployment or product. Wait for the lease to expire, or delete the key or end the session \
-         at the lock service"
+         deployment or product. Wait for the lease to expire. To free the lock sooner, delete \
+         its key or end its session on the lock server"
     );
 }

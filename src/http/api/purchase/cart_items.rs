@@ -24,8 +24,8 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
     }
     if let Some(beside) = [&PRODUCT.any, &QUANTITY.any].into_iter().find(|it| fields.has(it)) {
         let detail = format!(
-            "parameter {:?} cannot be combined with \"items\". Put the product and the quantity \
-             inside each item",
+            "parameter {:?} cannot be combined with \"items\". Set product_id and quantity in \
+             each item instead",
             beside.name
         );
         return Err(Problem::invalid(beside.name, detail, "either items, or product and quantity"));

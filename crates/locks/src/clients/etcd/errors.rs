@@ -105,8 +105,9 @@ pub(super) fn server_status(error: &Error, keys: &str) -> Option<ServerStatus> {
     let own = said(error);
     if says(error, "permission denied") {
         let why = format!(
-            "the user cannot access keys under {keys} ({own}). Give one of the user's roles access \
-             with `etcdctl role grant-permission ROLE --prefix=true readwrite {keys}`"
+            "the user cannot access keys under {keys} ({own}). To grant access to one of the \
+             user's roles, run `etcdctl role grant-permission ROLE --prefix=true readwrite \
+             {keys}`"
         );
         return Some(ServerStatus::Refusing(why.into()));
     }

@@ -9,9 +9,8 @@ pub(super) const PAUSE: Duration = Duration::from_secs(10);
 /// The longest wait for the answer of one member.
 const LOOK: Duration = Duration::from_secs(1);
 /// Why such endpoints cannot be used, and what to do.
-pub(super) const WHY: &str = "the endpoints hold different data, so two of them could grant the \
-                              same lock at once. List only members of one cluster, as shown by \
-                              `etcdctl member list`";
+pub(super) const WHY: &str = "the endpoints hold different data, so two endpoints could grant the \
+    same lock at once. List only members of one cluster, as shown by `etcdctl member list`";
 
 /// The id of a member's cluster, and the revision of the data that the member has answered with.
 type Seen = (u64, i64);

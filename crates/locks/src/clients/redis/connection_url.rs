@@ -73,7 +73,9 @@ impl Address {
             let (hosts, path, server) = Self::of_several(rest, SENTINEL_PORT)?;
             let (service, database) = path.split_once('/').unwrap_or((&path, ""));
             if service.is_empty() || service.contains('#') {
-                return Err(Malformed("one service name must follow the Sentinel hosts"));
+                return Err(Malformed(
+                    "the URL needs exactly one service name after the Sentinel hosts",
+                ));
             }
             let sentinels = Some((hosts, service.to_owned()));
             return Ok(Self { sentinels, ..server.with_database(database)? });

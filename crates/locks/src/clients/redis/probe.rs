@@ -26,8 +26,7 @@ const EVICTS: &str = "memory is almost full, and eviction could delete a held lo
 /// What a KeyDB is that takes writes of its own while it replicates those of another server.
 const ACTIVE: &str = "active-replica";
 const BOTH_GRANT: &str = "this replica accepts writes (active-replica), so it could grant a lock \
-                          that its primary has already granted. Set active-replica no, and connect \
-                          to the primary";
+    that its primary has already granted. Set `active-replica no`, and connect to the primary";
 
 /// What all databases say of themselves that other regions write to as well (Active-Active).
 const REGIONAL: [&str; 2] = ["crdt_config_version", "crdt_replid"];

@@ -164,8 +164,8 @@ impl Known {
         let place = place.split(['/', '?']).next().unwrap_or_default();
         if place.rsplit('@').next().is_some_and(|hosts| hosts.contains(',')) {
             return Err(
-                "multiple hosts are not supported: use a proxy, or a DNS name that follows the \
-                 primary",
+                "multiple hosts are not supported. Use a proxy, or a DNS name that always points \
+                 to the primary",
             );
         }
         let url = Url::parse(text).map_err(|_| "invalid URL syntax")?;

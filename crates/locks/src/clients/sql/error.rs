@@ -164,15 +164,15 @@ pub(super) fn login_failure(error: &sqlx::Error, target: &Target) -> ServerStatu
     // asks for an RSA key. The server takes that request for a wrong password.
     if target.may_use_mysql_socket_without_tls() && has_code(error, &["1045"]) {
         let remedy = "check the user and password in the URL. If they are correct, set \
-            ssl-mode=REQUIRED, or remove socket= to use TCP. This client needs TLS for a first \
-            caching_sha2_password login over a Unix socket";
+            ssl-mode=REQUIRED, or remove socket= to use TCP. Over a Unix socket, the first login \
+            with caching_sha2_password requires TLS";
         return ServerStatus::Refusing(format!("{}: {remedy}", words(error)).into());
     }
     let is_tls = tls::explain(error).is_some() || matches!(error, sqlx::Error::Tls(_));
     match server_status(error, Phase::Login) {
         ServerStatus::Refusing(why) if is_tls && target.verifies_postgres_host() => {
             let note = "channel_binding=require and sslrootcert=system each imply \
-                        sslmode=verify-full: remove them to use a weaker mode";
+                sslmode=verify-full. To use a weaker sslmode, remove both parameters";
             ServerStatus::Refusing(format!("{why}; {note}").into())
         }
         other => other,
@@ -221,7 +221,8 @@ pub(super) fn server_status(error: &sqlx::Error, phase: Phase) -> ServerStatus {
     }
     if is(CONTENDED) {
         return ServerStatus::Unfit(said(
-            "another session has locked the tables. Locklab recovers when they are unlocked",
+            "another session has locked the tables. Locklab recovers when that session unlocks \
+             the tables",
         ));
     }
     match code.as_str() {

@@ -16,8 +16,8 @@ use super::{
 use crate::clients::status::ServerStatus;
 
 /// Why session locks cannot be used, and what to do.
-const SHARED: &str = "it is behind a transaction pooler, which would leak session locks to other \
-    clients. Connect directly, or use session pooling";
+const SHARED: &str = "the database is behind a transaction pooler, which would leak session locks \
+    to other clients. Connect directly, or use session pooling";
 
 /// The channel on which one connection notifies another.
 const CHANNEL: &str = "locklab";

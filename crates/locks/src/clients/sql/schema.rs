@@ -46,7 +46,8 @@ const THERE: &[&str] = &["42P07", "42701", "42710", "23505", "1050", "1060", "10
 const FORGETS_CHECKS: &str = "1109";
 
 const IN_POSTGRES: &str = "SELECT CAST(c.relname AS TEXT), CASE \
-        WHEN c.relkind NOT IN ('r', 'p') OR c.relpersistence = 't' THEN 'no lasting table' \
+        WHEN c.relkind NOT IN ('r', 'p') OR c.relpersistence = 't' \
+            THEN 'not a permanent table' \
         WHEN c.relpersistence = 'u' THEN 'unlogged' \
         WHEN row_security_active(c.oid) THEN 'under row-level security' ELSE '' END, \
         (SELECT count(*) FROM pg_index i \
@@ -93,8 +94,10 @@ impl Tables {
         match self.lack(connection, settings, timeout).await? {
             None => Ok(()),
             Some(lack) => Err(ServerStatus::Refusing(
-                format!("{lack}, although Locklab created it. Restore it, or drop the table")
-                    .into(),
+                format!(
+                    "{lack}, even after Locklab tried to create it. Restore it, or drop the table"
+                )
+                .into(),
             )),
         }
     }
@@ -208,7 +211,7 @@ fn remedy(kind: &str) -> (&'static str, &'static str) {
         "under row-level security" => {
             ("may hide rows from this user", "ALTER TABLE DISABLE ROW LEVEL SECURITY;")
         }
-        "no lasting table" => ("does not persist data", "ALTER TABLE RENAME TO another_name;"),
+        "not a permanent table" => ("does not persist data", "ALTER TABLE RENAME TO another_name;"),
         "a view" => ("does not persist data", "RENAME TABLE TO another_name;"),
         _ => (
             "has no transactions, so failed writes would not roll back",

@@ -13,8 +13,8 @@ const READ_ONLY: &str =
     "the server is read-only (read_only is on). Connect to the primary, or enable writes";
 
 /// Why a server of a group cannot grant locks, which are in the memory of one server.
-const WHY: &str = "the cluster has several primaries (Galera, or multi-primary group replication), \
-    so each could grant the same lock. Use a single-primary server";
+const WHY: &str = "the cluster has several primaries (Galera, or multi-primary group \
+    replication), so two of them could grant the same lock. Use a single-primary server";
 
 /// Has a row if this server takes no writes, is a node of Galera, or is in a replication group with
 /// several primaries. Most servers lack one of these variables, and to read one that is missing is

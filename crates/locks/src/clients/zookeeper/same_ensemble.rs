@@ -23,8 +23,8 @@ const FIRST_LOOK: Duration = Duration::from_secs(1);
 const ALONE: &str = "Mode: standalone";
 /// Why such servers cannot be used, and what to do.
 const WHY: &str = "one of the listed servers is not part of an ensemble (`Mode: standalone`). It \
-                   could grant a lock that the other servers have already granted. List either \
-                   that server alone or the servers of one ensemble";
+    could grant a lock that the other servers have already granted. List only that server, or \
+    list only servers from one ensemble";
 
 impl EnsembleConnector {
     /// What servers are that answer, and that let us create locks.

@@ -19,8 +19,8 @@ pub fn ours<T>(found: Option<Option<T>>, name: &Name) -> Result<Option<T>, Backe
     if matches!(found, Some(None)) {
         let cause = format!(
             "the node {} belongs to another user (not authorized). Use the same user on all \
-             clients of this lock, as in user:password@host:port, or have that user delete the \
-             node",
+             clients of this lock, as in user:password@host:port. Alternatively, ask the node's \
+             owner to delete it",
             parent(name)
         );
         return Err(BackendError::Refused { backend: "zookeeper", cause: cause.into() });
