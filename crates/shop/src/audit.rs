@@ -144,13 +144,13 @@ fn conserve(tally: &Tally, findings: &mut Findings) {
     }
     if tally.lost_updates() > 0 {
         let sold = findings::units_sold(sold);
-        let line = format!("{sold}, but the stock went from {initial} to {stock}");
+        let line = format!("{sold}, but the stock only went from {initial} to {stock}");
         findings.add("lost updates", [line]);
     }
     if stock < expected {
         let line = format!(
-            "the stock is {stock}, but it should be {expected} after selling {sold} of {initial}. \
-             Something other than a purchase changed the stock"
+            "after selling {sold} of {initial} units, the stock should be {expected}. It is only \
+             {stock}. Something other than a purchase changed the stock"
         );
         findings.add("foreign write", [line]);
     }
@@ -167,7 +167,7 @@ fn gaps(
     let mut gaps = Vec::new();
     if dropped > 0 {
         gaps.push(format!(
-            "the history has dropped {dropped} of its records, which were not audited"
+            "the history has dropped {dropped} of its records, so the audit could not check them"
         ));
     } else if recorded == 0 && unexplained > 0 {
         gaps.push("no history was recorded, so only the totals were audited".to_owned());
@@ -181,14 +181,14 @@ fn gaps(
     let clocks = leases::clocks(traces);
     if clocks > 1 && !leases.is_whole {
         gaps.push(format!(
-            "leases were timed by {clocks} clocks whose offsets are not always known. The audit \
-             may therefore have missed overlaps between machines"
+            "the lease times come from {clocks} different clocks. Some offsets between those \
+             clocks are unknown. The audit may therefore have missed overlaps between machines"
         ));
     }
     if leases.unclear > 0 {
         gaps.push(format!(
-            "some leases on different machines may have overlapped, but the clocks are not precise \
-             enough to tell (lease pairs: {})",
+            "some leases on different machines may have overlapped. The clocks are not precise \
+             enough to tell. The number of lease pairs in doubt is {}",
             leases.unclear
         ));
     }

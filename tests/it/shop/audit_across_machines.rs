@@ -41,7 +41,7 @@ fn on_another_machine(redis: &Redis) -> (Server, NamedTempFile) {
 /// What an audit cannot tell because clocks could not be compared.
 fn untold(audit: &Value) -> usize {
     let gaps = audit["gaps"].as_array().unwrap().iter();
-    gaps.filter(|gap| gap.as_str().unwrap().contains("offsets are not always known")).count()
+    gaps.filter(|gap| gap.as_str().unwrap().contains("those clocks are unknown")).count()
 }
 
 /// `mutex` is no lock between machines: two buyers hold it at once. Under `safe`, none do.

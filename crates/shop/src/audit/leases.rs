@@ -42,8 +42,8 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> Judged {
     let told = told.iter().map(|(first, second)| {
         let ((one, granted, ended), (other, meanwhile, _)) = (words(first), words(second));
         format!(
-            "{one} held the lock from {granted} to {ended}. The lock service also granted the lock \
-             to {other} at {meanwhile}"
+            "{one} held the lock from {granted} to {ended}. But the same lock was also granted to \
+             {other} at {meanwhile}"
         )
     });
     let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
@@ -75,14 +75,14 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> Judged {
     let told = told.iter().map(|(first, second)| {
         let ((one, from, to), (other, since, until)) = (words(first), words(second));
         format!(
-            "{one} acted as the lock holder from {from} to {to}. Meanwhile, {other} also acted as \
-             the lock holder from {since} to {until}"
+            "{one} assumed that it held the lock from {from} to {to}. But {other} also assumed \
+             that it held the lock from {since} to {until}"
         )
     });
     let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
         format!(
-            "{one} and {other} both acted as the lock holder for {ms}. They ran on different \
-             machines"
+            "{one} and {other} both assumed that they held the lock for {ms}. They ran on \
+             different machines"
         )
     }));
     let beliefs = beliefs + apart.certain;

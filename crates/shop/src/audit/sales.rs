@@ -48,7 +48,7 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     let (lost, unexplained) = account(tally, traces, &sales);
     if lost > 0 {
         let line = format!(
-            "the data store confirmed the sale of {}, but its sales count is only {}. The data \
+            "the data store confirmed the sale of {}, but now counts only {} as sold. The data \
              store has lost writes",
             units(tally.sold.saturating_add(lost)),
             tally.sold
@@ -151,8 +151,8 @@ fn interleaved(traces: &Traces<'_>, sold: &OrderSale<'_, '_>) -> Option<String> 
         return None;
     }
     Some(format!(
-        "{} read the stock at {} and bought {} at {}. In between, the number of units sold went \
-         from {read} to {before}",
+        "{} read the stock at {}, but did not buy {} until {}. In between, the number of units \
+         sold went from {read} to {before}",
         who(sold.sale.origin),
         ms(traces, sale.origin.clock, read_ns),
         unit(sale),

@@ -97,9 +97,10 @@ fn lost_update_without_a_lock_is_detected() {
         verdict.evidence,
         [
             "oversold: 2 units were sold from a stock of 1",
-            "lost updates: 2 units were sold, but the stock went from 1 to 0",
-            "stale read: order 3f2a9c01… (server 7-a, lock=safe) read the stock at 1.000 ms and \
-             bought unit 2 at 4.000 ms. In between, the number of units sold went from 0 to 1",
+            "lost updates: 2 units were sold, but the stock only went from 1 to 0",
+            "stale read: order 3f2a9c01… (server 7-a, lock=safe) read the stock at 1.000 ms, but \
+             did not buy unit 2 until 4.000 ms. In between, the number of units sold went from 0 \
+             to 1",
         ]
     );
     assert!(verdict.gaps.is_empty());
@@ -129,9 +130,9 @@ fn expired_lease_is_a_stale_holder_not_a_double_grant() {
     let history = [record("a", "s", &sleeper), record("b", "t", &next)];
     let verdict = judged(&tally(5, 4, 2), &history);
     assert_eq!(verdict.overlaps, Overlaps { grants: 0, beliefs: 1, effects: 1, unclear: 0 });
-    let line = "stale holder: order a (server s, lock=safe) acted as the lock holder from 1.000 ms \
-        to 31.000 ms. Meanwhile, order b (server t, lock=safe) also acted as the lock holder from \
-        11.000 ms to 14.000 ms";
+    let line = "stale holder: order a (server s, lock=safe) assumed that it held the lock from \
+        1.000 ms to 31.000 ms. But order b (server t, lock=safe) also assumed that it held the \
+        lock from 11.000 ms to 14.000 ms";
     assert!(verdict.evidence.iter().any(|it| it == line), "{:#?}", verdict.evidence);
 
     // If the store rejects the late write, nothing is wrong.
@@ -166,8 +167,8 @@ fn a_lease_that_its_holder_lost() {
     assert!(verdict.ok, "nobody sold anything");
     assert_eq!(
         verdict.evidence[0],
-        "double grant: order a (server s, lock=safe) held the lock from 0.000 ms to 30.000 ms. The \
-         lock service also granted the lock to order b (server t, lock=safe) at 20.000 ms"
+        "double grant: order a (server s, lock=safe) held the lock from 0.000 ms to 30.000 ms. But \
+         the same lock was also granted to order b (server t, lock=safe) at 20.000 ms"
     );
     assert_eq!(
         verdict.evidence[2],
@@ -254,14 +255,15 @@ fn dropped_records_are_reported_as_a_gap() {
     for dropped in [1, 11] {
         let verdict = judge(&tally(9, 0, 9), &history, 1 + dropped);
         assert!(verdict.ok);
-        let gap =
-            format!("the history has dropped {dropped} of its records, which were not audited");
+        let gap = format!(
+            "the history has dropped {dropped} of its records, so the audit could not check them"
+        );
         assert_eq!(verdict.gaps, [gap]);
     }
     // The records that are left still show that the ledger went back.
     let verdict = judge(&tally(9, 1, 8), &history, 12);
-    let lost = "lost sales: the data store confirmed the sale of 9 units, but its sales count is \
-        only 8. The data store has lost writes";
+    let lost = "lost sales: the data store confirmed the sale of 9 units, but now counts only 8 as \
+        sold. The data store has lost writes";
     assert_eq!((verdict.ok, verdict.evidence.as_slice()), (false, [lost.to_owned()].as_slice()));
 }
 
@@ -310,8 +312,8 @@ fn sales_of_the_same_units() {
     assert_eq!(
         verdict.evidence,
         [
-            "lost sales: the data store confirmed the sale of 3 units, but its sales count is only \
-             2. The data store has lost writes",
+            "lost sales: the data store confirmed the sale of 3 units, but now counts only 2 as \
+             sold. The data store has lost writes",
             "duplicate sale: order b (server s, lock=safe) got unit 2, but order c (server s, \
              lock=safe) also got unit 2",
         ]

@@ -70,7 +70,7 @@ proptest! {
         let doubt = 4 * (machines.iter().map(|it| it.2 + it.3).max().unwrap_or_default() + 20);
         prop_assert!(certain >= pairs(false, doubt));
         prop_assert!(certain + unclear <= pairs(false, -doubt));
-        prop_assert!(!verdict.gaps.iter().any(|gap| gap.contains("offsets are not always known")));
+        prop_assert!(!verdict.gaps.iter().any(|gap| gap.contains("those clocks are unknown")));
     }
 }
 
@@ -87,7 +87,7 @@ fn unmonitored_clock_proves_no_overlap() {
     for store_clock in [late, None] {
         let verdict = judged(Record { store_clock, ..other.clone() });
         assert_eq!(verdict.overlaps, Overlaps::default());
-        assert!(verdict.gaps[0].contains("2 clocks whose offsets"), "{verdict:?}");
+        assert!(verdict.gaps[0].contains("2 different clocks. Some offsets"), "{verdict:?}");
         assert_eq!(verdict.gaps.len(), 1, "{verdict:?}");
     }
 }
