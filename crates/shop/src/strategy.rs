@@ -157,7 +157,7 @@ impl Expected {
                 "This strategy is correct even if the work outlasts the TTL."
             }
             Self::ExactWhileConnected => {
-                "This strategy is correct while the lock's connection stays open."
+                "This strategy is correct while the connection that holds the lock stays open."
             }
             Self::Exact => "This strategy is correct.",
             Self::ExactAlways => {

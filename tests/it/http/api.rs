@@ -190,8 +190,8 @@ async fn status_endpoints_describe_the_server() {
     let safe = strategies["strategies"].as_array().unwrap().iter().find(|it| it["name"] == "safe");
     let expected = json!({
         "name": "safe",
-        "summary": "The request acquires a Redis lock with SET NX PX. The request deletes the lock \
-                    only if it still owns the lock.",
+        "summary": "The request acquires a Redis lock with SET NX PX. To release the lock, the \
+            request deletes the key only if it is still the owner.",
         "store": "redis",
         "expected": "exact while work < ttl", "available": true, "reason": null,
         "sells_carts": true,

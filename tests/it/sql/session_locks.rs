@@ -72,7 +72,8 @@ async fn a_connection_killed_during_the_write_oversells() {
         let row = STRATEGIES.iter().find(|row| row.name == side.lock).unwrap();
         assert_eq!(
             row.fails,
-            "If the lock's connection drops during the write, a second request gets the lock."
+            "If the connection that holds the lock drops during the write, a second request gets \
+             the lock."
         );
     }))
     .await;

@@ -107,8 +107,9 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         summary: "This flawed Redis lock sends SETNX and EXPIRE as two commands. It releases the \
             lock without checking the owner.",
         expected: Expected::OversellsOrSticks,
-        fails: "If the lock holder crashes before it sets the TTL (`between-setnx-and-expire`), \
-            the lock never expires. If the work outlasts the TTL, a second request gets the lock.",
+        fails: "If the lock holder crashes before it sets the TTL, the lock never expires. To \
+            inject that crash, use `fault=crash@between-setnx-and-expire`. If the work outlasts \
+            the TTL, a second request gets the lock.",
         steps: &[
             Acquire,
             BetweenSetnxAndExpire,
@@ -123,18 +124,19 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         ..LOCK.named(StrategyId::Naive)
     },
     Strategy {
-        summary: "The request acquires a Redis lock with SET NX PX. The request deletes the lock \
-            only if it still owns the lock.",
+        summary: "The request acquires a Redis lock with SET NX PX. To release the lock, the \
+            request deletes the key only if it is still the owner.",
         expected: Expected::ExactWithinTtl,
         fails: "If slow work or a pause outlasts the TTL, a second request gets the lock.",
         ..LOCK.named(StrategyId::Safe)
     },
     Strategy {
         summary: "The request takes the same Redis lock as `lock=safe`. It renews the lock three \
-            times per TTL, up to a time limit. If the lock is lost, the work is cancelled.",
+            times per TTL, until the work ends or reaches a time limit. If the lock is lost, the \
+            work is cancelled.",
         expected: Expected::ExactWhileRenewed,
-        fails: "If a process pause (SIGSTOP) or a delayed write outlasts the TTL, the late write \
-            can oversell.",
+        fails: "The lock can expire while the process is paused or its write is delayed. The late \
+            write can then oversell.",
         renews_leases: true,
         ..LOCK.named(StrategyId::Watchdog)
     },
@@ -147,49 +149,52 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
         backend: Backend::Redlock,
         summary: "The request locks a majority of independent Redis nodes. The lock is valid for \
-            its TTL, minus the time taken to acquire it and a margin for clock drift.",
+            less than its TTL. Redlock subtracts the acquisition time and a margin for clock \
+            drift.",
         expected: Expected::ExactWithinTtl,
-        fails: "A long pause, data loss on a node, or a clock jump can give the lock to a second \
-            request. Without a majority of nodes, requests fail with the outcome `unavailable`.",
+        fails: "A second request can get the lock after a long pause, a clock jump, or data loss \
+            on a node. Without a majority of nodes, requests fail with the outcome `unavailable`.",
         extends_leases: true,
         ..LOCK.named(StrategyId::Redlock)
     },
     Strategy {
         backend: Backend::Etcd,
-        summary: "Each client creates an expiring key, and the oldest key holds the lock. That \
-            key's revision (create_revision) is the fencing token.",
-        fails: "If a pause outlasts the lease, the write is rejected with the outcome `fenced`. \
-            Without a quorum, requests fail with the outcome `unavailable`.",
+        summary: "Each client creates an expiring key. The client with the oldest key holds the \
+            lock. That key's revision (create_revision) is the fencing token.",
+        fails: "If the holder pauses until its lease expires, its write is rejected with the \
+            outcome `fenced`. Without a quorum, requests fail with the outcome `unavailable`.",
         renews_leases: true,
         ..FENCED.named(StrategyId::Etcd)
     },
     Strategy {
         backend: Backend::ZooKeeper,
-        summary: "Each client creates an ephemeral sequential node, and the oldest node holds the \
-            lock. That node's transaction ID (czxid) is the fencing token.",
-        fails: "If a pause outlasts the session, the write is rejected with the outcome `fenced`. \
-            Without a quorum, requests fail with the outcome `unavailable`.",
+        summary: "Each client creates an ephemeral sequential node. The client with the oldest \
+            node holds the lock. That node's transaction ID (czxid) is the fencing token.",
+        fails: "If the holder pauses until its session expires, its write is rejected with the \
+            outcome `fenced`. Without a quorum, requests fail with the outcome `unavailable`.",
         renews_leases: true,
         ..FENCED.named(StrategyId::Zookeeper)
     },
     Strategy {
         summary: "The request takes a session-level advisory lock on a dedicated connection.",
         expected: Expected::ExactWhileConnected,
-        fails: "If the lock's connection drops during the write, a second request gets the lock.",
+        fails: "If the connection that holds the lock drops during the write, a second request \
+            gets the lock.",
         renews_leases: true,
         ..LOCK.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresAdvisory)
     },
     Strategy {
         summary: "The request calls GET_LOCK on a dedicated connection.",
         expected: Expected::ExactWhileConnected,
-        fails: "If the lock's connection drops during the write, a second request gets the lock.",
+        fails: "If the connection that holds the lock drops during the write, a second request \
+            gets the lock.",
         renews_leases: true,
         ..LOCK.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlLock)
     },
     Strategy {
         store: Store::Postgres,
         summary: "The request takes the same Redis lock as `lock=safe`. The database adds three \
-            guards: SELECT … FOR UPDATE, CHECK (stock ≥ 0) and idempotent orders.",
+            guards: a row lock, a CHECK constraint against negative stock, and idempotent orders.",
         expected: Expected::ExactInLayers,
         fails: FORGETS,
         steps: &[
@@ -221,8 +226,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
         code: "each client: LPUSH orders ID\n\
                the consumer, under a fenced lock: BRPOP orders 0",
-        summary: "Each product has a queue of orders and one elected consumer. If the consumer is \
-            replaced, Redis rejects its late writes.",
+        summary: "Each product has a queue of orders and one elected consumer. If a new consumer \
+            takes over, Redis rejects writes from the old consumer.",
         fails: "If the consumer crashes, orders stall until its lease expires.",
         steps: &[Enqueue, Read, Work, BeforeWrite, Write, AfterWrite],
         sells_carts: false,
@@ -234,8 +239,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     VERSION.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresOptimistic),
     VERSION.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlOptimistic),
     Strategy {
-        summary: "A single UPDATE … WHERE stock ≥ quantity makes the sale. A CHECK constraint also \
-            keeps the stock from going negative.",
+        summary: "A single conditional UPDATE checks and decrements the stock. A CHECK constraint \
+            also keeps the stock from going negative.",
         code: ONE_STATEMENT,
         fails: FORGETS,
         steps: TAKE_STEPS,
@@ -243,8 +248,8 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     },
     Strategy {
         code: ONE_STATEMENT,
-        summary: "One transaction runs UPDATE … WHERE stock ≥ quantity and inserts the order. A \
-            CHECK constraint also keeps the stock from going negative.",
+        summary: "A conditional UPDATE checks and decrements the stock. The same transaction \
+            inserts the order. A CHECK constraint also keeps the stock from going negative.",
         fails: FORGETS,
         steps: TAKE_STEPS,
         ..SELLER.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlAtomic)
