@@ -60,7 +60,8 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     let strategies = counted(workload.strategies.len() as u64, "strategy", "strategies");
     let clients = counted(args.buyers.into(), "client", "clients");
     let mut part = Part::new(format!(
-        "Chaos test: {strategies}, {clients} per strategy, {} Locklab instances, {:?}",
+        "Chaos test of {strategies}, with {clients} per strategy. It uses {} Locklab instances, \
+         and runs for {:?}",
         testbed::LOCKLABS,
         args.duration
     ));
@@ -138,7 +139,10 @@ fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<Faul
         if let Some((why, is_defect)) = reason
             && (is_defect || args.names_faults())
         {
-            part.unknown("every fault can be injected", format!("{}: {why}", name.name()));
+            part.unknown(
+                "every fault can be injected",
+                format!("cannot inject `{}`: {why}", name.name()),
+            );
         }
         reason.is_none()
     });

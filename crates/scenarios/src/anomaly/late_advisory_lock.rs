@@ -23,25 +23,26 @@ type Arm = (&'static str, [&'static str; 2], Writes, ExpectedResult);
 
 const ARMS: [Arm; 4] = [
     (
-        "under REPEATABLE READ, locking in the first statement oversells",
+        "under REPEATABLE READ, the product is oversold if the transaction's first statement takes \
+         the lock",
         [REPEATABLE_READ, LOCK_WITHIN],
         Writes::Sale,
         ExpectedResult::Misread,
     ),
     (
-        "control: locking before BEGIN does not oversell",
+        "control: if the lock is taken before BEGIN, there is no oversell",
         [LOCK_BEFORE, REPEATABLE_READ],
         Writes::Sale,
         ExpectedResult::TurnedAway,
     ),
     (
-        "control: READ COMMITTED takes a new snapshot per statement, and does not oversell",
+        "control: READ COMMITTED takes a new snapshot per statement, so there is no oversell",
         [READ_COMMITTED, LOCK_WITHIN],
         Writes::Sale,
         ExpectedResult::TurnedAway,
     ),
     (
-        "control: if both transactions update the same row, PostgreSQL rejects the second",
+        "control: if both transactions update the same row, PostgreSQL rejects the second update",
         [REPEATABLE_READ, LOCK_WITHIN],
         Writes::StockToo,
         ExpectedResult::Failed,
@@ -76,7 +77,7 @@ pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError>
         let (sold, ()) = tokio::try_join!(sells, waits)?;
         let look = second.look(item, &left, &values).await?;
         let bought = second.decide(item, look, writes).await;
-        let story = format!("session {second_id} waited for the lock held by session {}", first.id);
+        let story = "the second buyer waited for the first buyer to release the lock".to_owned();
         ledger.judge(part, item, (claim, ends), story, &[sold, bought]).await?;
     }
     Ok(())

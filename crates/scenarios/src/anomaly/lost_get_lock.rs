@@ -7,7 +7,7 @@ use tokio::time::Duration;
 
 use super::{
     databases::Databases,
-    purchase_checks::ExpectedResult,
+    purchase_checks::{ExpectedResult, totals},
     scratch_tables::{Awaited, Ledger, Writes},
 };
 use crate::{AGAIN, STEP_TIMEOUT, ScenarioError, harness, poll};
@@ -46,15 +46,17 @@ pub async fn show(
     ledger: &Ledger,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let claim = "a holder that writes on another connection oversells";
+    let claim = "if the buyer locks on one connection and writes on another connection, the \
+        product is oversold";
     race(ledger, part, "elsewhere", Works::Elsewhere, (claim, ExpectedResult::Overlap)).await?;
-    let claim = "control: a write on the lock's own connection fails, so there is no oversell";
+    let claim = "control: if the buyer locks and writes on the same connection, its write fails. \
+        There is no oversell";
     race(ledger, part, "there", Works::There, (claim, ExpectedResult::Failed)).await?;
     // The strategy is tried in a lab that sells from the same MySQL.
     let servers = [(Backend::MySql, databases.url(Dialect::MySql).await?)];
     let config = databases.config.with_servers(&servers);
-    let claim = "control: `mysql-lock` checks its lock before writing and returns `lost`, so there \
-                 is no oversell";
+    let claim = "control: `mysql-lock` checks its lock before it writes. The purchase ends with \
+        the outcome `lost`, so there is no oversell";
     let asked = async {
         let lab = Lab::open(&config).await?;
         let asked = ask_first(&lab, ledger, claim, part).await;
@@ -99,15 +101,18 @@ async fn race(
     let after = ledger.ask(HOLDER, &[lock.as_str().into()]).await?;
     if granted != Some(1) || (before, after) != (Some(holder_id), Some(second_id)) {
         let text = format!(
-            "the lock was not handed over (holder before: {before:?}, after: {after:?}); {AGAIN}"
+            "the lock did not pass to the second buyer (session before: {before:?}, after: \
+             {after:?}); {AGAIN}"
         );
         return Err(ScenarioError::NotMeasured(text));
     }
     let second_look = second.look(item, &left, &[item.into()]).await?;
     let sold = first.decide(item, first_look, Writes::StockToo).await;
     let bought = second.decide(item, second_look, Writes::StockToo).await;
-    let story =
-        format!("lock holder (session {holder_id}) killed, lock acquired by session {second_id}");
+    let story = format!(
+        "the connection that held the first buyer's lock (session {holder_id}) was killed. The \
+         second buyer then acquired the lock"
+    );
     ledger.judge(part, item, claim, story, &[sold, bought]).await
 }
 
@@ -143,8 +148,9 @@ async fn ask_first(
     let outcomes = [first.outcome, second.outcome];
     let [of_first, of_second] = outcomes.map(<&str>::from);
     let seen = format!(
-        "lock holder (session {killed}) killed; first: {of_first}; second: {of_second}; {sold} \
-         sold, stock {initial}, {oversold} oversold"
+        "the connection that held the first buyer's lock (session {killed}) was killed. The first \
+         buyer's outcome was `{of_first}`. The second buyer's outcome was `{of_second}`. {}",
+        totals(&tally)
     );
     let is_met = outcomes == [Outcome::Lost, Outcome::Sold] && (initial, sold) == (1, 1);
     part.check(claim, seen, is_met);

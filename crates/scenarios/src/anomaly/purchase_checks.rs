@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use locklab_report::counted;
 use locklab_shop::stock::ledger::Tally;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -34,13 +35,26 @@ pub enum PurchaseResult {
 impl Purchase {
     pub fn seen(&self) -> String {
         let Self { buyer, session, look: StockRead { read, free }, did } = self;
+        let who = if *buyer == "buyer" { "buyer".to_owned() } else { format!("{buyer} buyer") };
+        let real =
+            if read == free { String::new() } else { format!(", but the real stock was {free}") };
         let did = match did {
-            PurchaseResult::Sold => "sold",
-            PurchaseResult::TurnedAway => "sold out",
-            PurchaseResult::Failed(why) => &format!("failed ({why})"),
+            PurchaseResult::Sold => "That buyer completed its purchase".to_owned(),
+            PurchaseResult::TurnedAway => "That buyer found the product sold out".to_owned(),
+            PurchaseResult::Failed(why) => format!("That buyer got an error ({why})"),
         };
-        format!("{buyer} (session {session}) read stock {read} (actual {free}): {did}")
+        format!("The {who} (session {session}) read a stock of {read}{real}. {did}")
     }
+}
+
+/// The units sold and oversold, as sentences.
+pub fn totals(tally: &Tally) -> String {
+    let units = counted(tally.sold.max(0) as u64, "unit was", "units were");
+    let harm = match tally.oversold() {
+        0 => "Nothing was oversold".to_owned(),
+        oversold => format!("The product was oversold by {oversold}"),
+    };
+    format!("In total, {units} sold from a stock of {}. {harm}", tally.initial)
 }
 
 /// How the purchases of an experiment should end.

@@ -7,7 +7,7 @@ use parking_lot::Mutex;
 use serde_json::{Value as Json, json};
 use tokio::time::{self, Duration};
 
-use super::purchase_checks::{ExpectedResult, Purchase, PurchaseResult, StockRead};
+use super::purchase_checks::{ExpectedResult, Purchase, PurchaseResult, StockRead, totals};
 use crate::{STEP_TIMEOUT, ScenarioError, harness::scratch_tables, poll};
 use locklab_locks::{
     clients::{
@@ -167,11 +167,11 @@ impl Ledger {
         let (initial, sold, oversold) = (tally.initial, tally.sold, tally.oversold());
         let mut seen = vec![story];
         seen.extend(purchases.iter().map(Purchase::seen));
-        seen.push(format!("{sold} sold, stock {initial}, {oversold} oversold"));
+        seen.push(totals(&tally));
         let anomaly = part.title.split(':').next().unwrap_or_default().to_owned();
         let counted = Tally { stock: tally.expected(), ..tally };
         part.did(&anomaly, LockOutcome::of(&counted, true, false));
-        part.check(claim, seen.join("; "), ends.is_met(purchases, &tally));
+        part.check(claim, seen.join(". "), ends.is_met(purchases, &tally));
         part.evidence.push(json!({
             "claim": claim, "expected": ends, "purchases": purchases, "steps": self.steps(),
             "ledger": { "initial": initial, "sold": sold, "oversold": oversold },

@@ -13,10 +13,11 @@ const UNITS: i64 = 2;
 
 /// Counts sales while one sale is locked. The control picks unlocked rows instead.
 pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
-    let claim = "counting sales with SKIP LOCKED oversells by 1";
+    let claim =
+        "if the buyer counts sales with SKIP LOCKED, it misses a locked row and oversells by 1";
     let skips = " FOR UPDATE SKIP LOCKED";
     count(ledger, part, "counted", skips, (claim, ExpectedResult::Misread)).await?;
-    let claim = "control: counting sales without SKIP LOCKED does not oversell";
+    let claim = "control: if the buyer counts sales without SKIP LOCKED, there is no oversell";
     count(ledger, part, "counted-all", "", (claim, ExpectedResult::TurnedAway)).await?;
     pick(ledger, part).await
 }
@@ -52,7 +53,10 @@ async fn count(
     let look = buyer.look(item, &left, &[units.into(), item.into()]).await?;
     let bought = buyer.decide(item, look, Writes::Sale).await;
     packer.run("COMMIT").await?;
-    let story = format!("{UNITS} earlier sales, one locked by session {}", packer.id);
+    let story = format!(
+        "all {UNITS} units were already sold. Session {} held a row lock on one of those sales",
+        packer.id
+    );
     ledger.judge(part, item, claim, story, &[bought]).await
 }
 
@@ -81,7 +85,10 @@ async fn pick(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
         }
         purchases.push(buyer.decide(item, look, Writes::Sale).await);
     }
-    let claim = "control: claiming one row per unit with SKIP LOCKED sells each row once";
-    let story = "all transactions claim a row before any commits".to_owned();
+    let claim = "control: if each unit has its own row, buyers can claim rows with SKIP LOCKED. \
+        Each unit is sold once";
+    let story = "every buyer tried to claim a row before the first buyer committed. Each buyer \
+        counted only its claimed row as stock"
+        .to_owned();
     ledger.judge(part, item, (claim, ExpectedResult::TurnedAway), story, &purchases).await
 }

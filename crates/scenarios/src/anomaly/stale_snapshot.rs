@@ -36,25 +36,28 @@ pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError>
     };
     let arms = [
         (
-            "under REPEATABLE READ, using a plain SELECT after FOR UPDATE oversells",
+            "under REPEATABLE READ, a plain SELECT after FOR UPDATE returns stale stock, so the \
+             product is oversold",
             begin("OFF", "REPEATABLE READ"),
             Acts::OnRead,
             ExpectedResult::Misread,
         ),
         (
-            "control: using the row that FOR UPDATE returned does not oversell",
+            "control: if the buyer uses the row that FOR UPDATE returned, there is no oversell",
             begin("OFF", "REPEATABLE READ"),
             Acts::OnRow,
             ExpectedResult::TurnedAway,
         ),
         (
-            "control: under READ COMMITTED, using a plain SELECT does not oversell",
+            "control: under READ COMMITTED, a plain SELECT returns the current stock, so there is \
+             no oversell",
             begin("OFF", "READ COMMITTED"),
             Acts::OnRead,
             ExpectedResult::TurnedAway,
         ),
         (
-            "control: with innodb_snapshot_isolation on, MariaDB rejects the FOR UPDATE",
+            "control: with innodb_snapshot_isolation on, MariaDB rejects the second buyer's SELECT \
+             … FOR UPDATE",
             begin("ON", "REPEATABLE READ"),
             Acts::OnRead,
             ExpectedResult::Failed,
@@ -98,7 +101,7 @@ async fn race(
         }
     };
     let (sold, row) = tokio::try_join!(sells, waits)?;
-    let gave = row.as_ref().map_or("an error".to_owned(), |row| row.read.to_string());
+    let gave = row.as_ref().map_or("an error".to_owned(), |row| format!("a stock of {}", row.read));
     let bought = match row {
         Ok(row) => {
             let look = match acts {
@@ -109,6 +112,8 @@ async fn race(
         }
         Err(refusal) => second.leave(shown, PurchaseResult::Failed(refusal)).await,
     };
-    let story = format!("FOR UPDATE waited, then returned {gave}");
+    let story = format!(
+        "the second buyer's SELECT … FOR UPDATE waited for the row lock, and then returned {gave}"
+    );
     ledger.judge(part, item, claim, story, &[sold, bought]).await
 }

@@ -71,7 +71,8 @@ pub async fn show(databases: &Databases, part: &mut Part) -> Result<(), Scenario
     judge_stranded(part, &strand(&pooled).await?);
     let claim = "control: without PgBouncer, the lock is released when its client disconnects";
     judge_free(part, claim, &let_go(&pooled, LockScope::Session).await?);
-    let claim = "control: behind PgBouncer, pg_advisory_xact_lock is released at commit";
+    let claim =
+        "control: behind PgBouncer, a lock taken with pg_advisory_xact_lock is released at commit";
     judge_free(part, claim, &let_go(&pooled, LockScope::Transaction).await?);
     pooled.pooler.stop().await;
     Ok(())
@@ -193,8 +194,11 @@ fn judge_stranded(part: &mut Part, tries: &LockTries) {
     let is_by =
         |answered: &Answered, yes, same| answered.yes == yes && (answered.session == took) == same;
     part.check(
-        "the unlock runs in a different server session, and releases nothing",
-        format!("acquired in session {took}; pg_advisory_unlock {}", told(released.as_ref())),
+        "PgBouncer sends the unlock to a different server session, so the lock is not released",
+        format!(
+            "the lock was acquired in session {took}. Then pg_advisory_unlock {}",
+            told(released.as_ref())
+        ),
         taken.yes && released.as_ref().is_some_and(|released| is_by(released, false, false)),
     );
     part.check(
@@ -203,13 +207,14 @@ fn judge_stranded(part: &mut Part, tries: &LockTries) {
         is_by(next, false, false),
     );
     part.check(
-        "a client that is assigned the holder's server session acquires the lock immediately",
+        "if PgBouncer gives another client the holder's server session, that client acquires the \
+         lock immediately",
         format!("pg_try_advisory_lock {}", told(same.as_ref())),
         same.as_ref().is_some_and(|same| is_by(same, true, true)),
     );
     part.check(
         "the lock is still held after all clients have finished",
-        format!("held by {}", named(holders)),
+        format!("the lock is held by {}", named(holders)),
         matches!(holders.as_slice(), [(holder, _)] if *holder == took),
     );
     part.evidence.push(json!(tries));
@@ -218,7 +223,8 @@ fn judge_stranded(part: &mut Part, tries: &LockTries) {
 fn judge_free(part: &mut Part, claim: &str, tries: &LockTries) {
     let LockTries { taken, meanwhile, holders, next, .. } = tries;
     let seen = format!(
-        "acquired in session {}; a concurrent attempt {}; then held by {}; the next attempt {}",
+        "the lock was acquired in session {}. While it was held, another client's attempt {}. \
+         Afterwards, the lock was held by {}. The next attempt {}",
         taken.session,
         told(meanwhile.as_ref()),
         named(holders),

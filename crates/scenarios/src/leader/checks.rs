@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::candidate_processes::{Ended, Handover, Late, LeaderFault};
 use crate::Recorded;
 use locklab_report::{
-    Part, Picture,
+    Part, Picture, counted,
     timeline::{Lane, Shade, Span, Timeline},
 };
 use locklab_shop::{
@@ -26,8 +26,8 @@ fn check(
     if certain || dropped == 0 {
         part.check(claim, seen, is_met);
     } else {
-        let why = "history records dropped";
-        part.unknown(claim, format!("{seen}; {why}: {dropped}; increase --work"));
+        let why = format!("The history dropped {dropped} of its records");
+        part.unknown(claim, format!("{seen}. {why}. Increase --work"));
     }
 }
 
@@ -45,35 +45,56 @@ pub fn judge(
     let count = |late| stops.iter().filter(|it| **it == late).count();
     let (grants, beliefs) = (verdict.overlaps.grants, verdict.overlaps.beliefs);
     let claim = "the backend never grants leadership to two processes at once";
-    check(part, claim, format!("overlaps: {grants}"), (grants == 0, grants > 0), *dropped);
+    let periods = counted(grants, "period", "periods");
+    let seen = format!("the audit found {periods} in which two leaders had a valid lease");
+    check(part, claim, seen, (grants == 0, grants > 0), *dropped);
     let (all, missed) = (stops.len(), count(Late::Missed));
     let claim = "a paused leader still acts as the leader after a new leader is elected";
-    let seen = format!("pauses: {all}, overlaps with a stale leader: {beliefs}");
+    let pauses = counted(all as u64, "time", "times");
+    let periods = counted(beliefs, "period", "periods");
+    let seen = format!(
+        "a leader was paused {pauses}. The audit found {periods} in which two processes acted as \
+         the leader"
+    );
     let believe = beliefs >= all as u64;
     check(part, claim, seen, (believe, believe), *dropped);
     if missed > 0 {
-        let why = format!("{missed} of {all} pauses fell between tasks");
-        part.unknown("leaders are paused mid-task", why);
+        let why =
+            format!("in {missed} of {all} pauses, the leader was not in the middle of a task");
+        part.unknown("each leader is paused in the middle of a task", why);
     } else if strategy.row().has_fencing_token() {
         let fenced = count(Late::Fenced);
-        let seen = format!("{fenced} of {all} stale writes were rejected as `fenced`");
+        let seen = format!(
+            "the data store rejected {fenced} of {all} stale writes, with the outcome `fenced`"
+        );
         part.check("a stale leader's write is rejected", seen, fenced == all);
         let (epochs, are_in_order) = epochs(&traces);
-        let claim = "each epoch has one leader, and epochs increase";
-        let seen = format!("epochs: {epochs}");
+        let claim =
+            "each new leader gets its own fencing token, which is higher than all earlier tokens";
+        let seen = format!(
+            "the leaders used {}",
+            counted(epochs as u64, "fencing token", "fencing tokens")
+        );
         check(part, claim, seen, (are_in_order, !are_in_order), *dropped);
         let (twice, late) = (verdict.overlaps.effects, verdict.fencing.unwrap_or_default());
-        let sold = tally.sold;
-        let seen = format!("tasks: {sold}, duplicates: {twice}, writes from an old epoch: {late}");
+        let tasks = counted(tally.sold.max(0) as u64, "task", "tasks");
+        let (twice, late) =
+            (counted(twice, "duplicate", "duplicates"), counted(late, "write", "writes"));
+        let seen = format!(
+            "the leaders committed {tasks}, with {twice}. The data store accepted {late} with a \
+             stale fencing token"
+        );
         let claim = "no task is committed twice";
         check(part, claim, seen, (verdict.ok, !verdict.ok), *dropped);
     } else {
         let accepted = count(Late::Accepted);
-        let seen = format!("{accepted} of {all} stale writes were accepted");
+        let seen = format!("the data store accepted {accepted} of {all} stale writes");
         part.check("a stale leader's write is accepted", seen, accepted == all);
         let twice = verdict.overlaps.effects;
-        let seen = format!("duplicate tasks: {twice} of {}", tally.sold);
-        let claim = "without fencing, tasks are committed twice";
+        let tasks = counted(tally.sold.max(0) as u64, "task", "tasks");
+        let duplicates = counted(twice, "duplicate", "duplicates");
+        let seen = format!("the leaders committed {tasks}, with {duplicates}");
+        let claim = "without fencing tokens, some tasks are committed twice";
         check(part, claim, seen, (twice > 0, twice > 0), *dropped);
     }
     for (fault, name) in [

@@ -68,7 +68,11 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                 if buyer.purchase(products, &batch, HELD_MAX).await
                     == PurchaseResult::Not(Outcome::Busy)
                 {
-                    record.stuck.push(format!("{}: {}", row.name, under(&batch)));
+                    let stuck = format!(
+                        "Its `{}` lock was still held after all purchases had ended",
+                        row.name
+                    );
+                    record.stuck.push(format!("{}. {stuck}", under(&batch)));
                 }
             }
             record.judge(workload, &batch, true).await?;
@@ -117,7 +121,7 @@ impl Record {
                 if !is_rewound && !effect.is_some_and(|effect| effect.loses_ledger(row)) {
                     self.note(
                         Violation::Ledger,
-                        format!("{}: the ledger is missing", under(batch)),
+                        format!("{}. The data store has lost its sales records", under(batch)),
                     );
                 }
             }
@@ -133,7 +137,7 @@ impl Record {
             if breach == Violation::Twice && !is_promised {
                 self.excused += u64::from(is_first);
             } else if is_first || breach != Violation::Told {
-                self.note(breach, format!("{}: {seen}", under(batch)));
+                self.note(breach, format!("{}. {seen}", under(batch)));
             }
         }
         if is_first && count.unknown > 0 {
@@ -154,8 +158,11 @@ impl Record {
 
 /// The product, and the fault during which it was on sale.
 fn under(batch: &Batch) -> String {
-    let fault = batch.fault.map_or_else(|| "no fault".to_owned(), FaultName::name);
-    format!("{} ({fault})", batch.product)
+    let when = match batch.fault.map(FaultName::name) {
+        Some(fault) => format!("during the fault `{fault}`"),
+        None => "while no fault was active".to_owned(),
+    };
+    format!("product {} was on sale {when}", batch.product)
 }
 
 #[cfg(test)]

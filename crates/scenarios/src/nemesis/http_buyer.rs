@@ -153,7 +153,7 @@ impl Buyer {
                 _ => true,
             };
             if !is_same {
-                let wrong = format!("retrying a confirmed sale returned {}", again.name());
+                let wrong = format!("the retry of a confirmed sale returned {}", again.name());
                 batch.count.lock().wrong(wrong);
             }
         }

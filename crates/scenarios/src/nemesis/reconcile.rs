@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 
+use locklab_report::counted;
+
 /// The maximum number of distinct invalid responses that are counted separately.
 const WRONGS_MAX: usize = 20;
 
@@ -90,24 +92,31 @@ impl Count {
         let mut found: Vec<(Violation, String)> = self
             .wrongs
             .iter()
-            .map(|(it, times)| (Violation::Told, format!("{it} ({times})")))
+            .map(|(it, times)| {
+                let responses = counted(*times, "invalid response", "invalid responses");
+                (Violation::Told, format!("Clients got {responses}: {it}"))
+            })
             .collect();
         let Self { units, sold, unknown, .. } = *self;
-        let told = format!("{sold} of {units} units confirmed, {unknown} unknown");
+        let unsure = counted(unknown, "purchase", "purchases");
+        let told = format!(
+            "Responses confirmed the sale of {sold} of {units} units. {unsure} had an unknown \
+             outcome"
+        );
         let mut is_exact = sold <= units;
         if let Some(Audited { ok, stock, initial, sold: ledger, evidence }) = audited {
-            let seen = format!("{told}; {ledger} in the ledger, {stock} in stock");
+            let seen = format!("{told}. The data store has {ledger} sold and {stock} in stock");
             if !(sold..=sold + unknown).contains(&(*ledger).max(0).unsigned_abs()) {
                 found.push((Violation::Ledger, seen.clone()));
             }
             let adds_up = ledger <= initial && stock + ledger == *initial;
             is_exact &= adds_up;
             if *ok && !is_exact {
-                found.push((Violation::Audit, format!("{seen}; /audit passed")));
+                found.push((Violation::Audit, format!("{seen}. Yet /audit passed")));
             }
             if !ok {
                 let why = evidence.first().cloned().unwrap_or_default();
-                found.push((Violation::Twice, format!("{seen}; {why}")));
+                found.push((Violation::Twice, format!("{seen}. /audit reported: {why}")));
                 return found;
             }
         }

@@ -20,7 +20,7 @@ use locklab_report::{
 use locklab_shop::strategy::{Strategy, server::Store};
 
 /// The reason given if the run ended before any product was audited.
-const NOTHING: &str = "no product was audited; increase --for";
+const NOTHING: &str = "no product was audited. Increase --for";
 
 /// Adds all results to a part. `faults` are those that could have been injected.
 pub fn tell(
@@ -39,7 +39,8 @@ pub fn tell(
     part.measure("purchases", "total", vec![all.all as f64]);
     let columns =
         ["strategy", "purchases", "confirmed", "unknown", "expired", "fenced", "ledgers", "lost"];
-    let title = "Client responses, and ledgers audited or lost";
+    let title = "Purchases by strategy. Each product has a ledger of its sales. The last two \
+        columns count the ledgers that were audited and the ledgers that were lost";
     part.table(title, &columns, records.iter().map(row).collect());
     part.tables.extend(recoveries(records, phases));
     part.pictures.extend(timeline(workload, phases).map(Picture::Timeline));
@@ -81,12 +82,24 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     };
     let claim = "the data store recorded every confirmed sale. Any other recorded sale belongs to \
         a request with an unknown outcome";
-    let ends = format!("unknown outcomes: {unknown}");
-    check(Violation::Ledger, claim, format!("sales: {sold}, {ends}, ledgers: {ledgers}"), ledgers);
-    let claim = "/audit agrees with the counts";
-    check(Violation::Audit, claim, format!("audits: {ledgers}"), ledgers);
+    let products = counted(ledgers, "product", "products");
+    let sales = counted(*sold, "sale", "sales");
+    let unsure = counted(*unknown, "purchase", "purchases");
+    let seen = format!(
+        "responses confirmed {sales}, and {unsure} had an unknown outcome. Locklab audited \
+         {products}"
+    );
+    check(Violation::Ledger, claim, seen, ledgers);
+    let claim = "/audit passes only if the sales and the stock add up";
+    check(
+        Violation::Audit,
+        claim,
+        format!("the test checked the audit result of {products}"),
+        ledgers,
+    );
     let claim = "every response is valid, and the only server error is 503";
-    check(Violation::Told, claim, format!("purchases: {purchases}"), *purchases);
+    let seen = format!("the clients attempted {}", counted(*purchases, "purchase", "purchases"));
+    check(Violation::Told, claim, seen, *purchases);
     let unjudged: Vec<&String> = records.iter().flat_map(|record| &record.unjudged).collect();
     if !unjudged.is_empty() {
         part.unknown("every product is audited", first(&unjudged));
@@ -95,7 +108,11 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     let claim = "no lock is leaked";
     match (&stuck[..], *purchases) {
         ([], 0) => part.unknown(claim, NOTHING),
-        ([], _) => part.check(claim, "none", true),
+        ([], _) => part.check(
+            claim,
+            "the test found no lock that stayed held after its purchases ended",
+            true,
+        ),
         _ => part.check(claim, first(&stuck), false),
     }
 }
@@ -108,7 +125,10 @@ fn found<'a>(records: &'a [Record], breach: &Violation) -> Vec<&'a String> {
 
 /// The number of findings, and the first of them. There is at least one.
 fn first(found: &[impl Display]) -> String {
-    format!("{}, first: {}", counted(found.len() as u64, "time", "times"), found[0])
+    match found.len() {
+        1 => found[0].to_string(),
+        all => format!("{}. This is the first of {all} findings", found[0]),
+    }
 }
 
 fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
@@ -118,17 +138,20 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
         for (record, recovery) in records.iter().zip(&phase.recoveries) {
             let row = record.lock.row();
             if recovery.is_none() && !may_stick(row) {
-                away.push(format!("{} after {name}", row.name));
+                away.push(format!("`{}` made no sale after the fault `{name}`", row.name));
             }
         }
         if !phase.is_well {
-            away.push(format!("a Locklab instance after {name}"));
+            away.push(format!("a Locklab instance did not become ready after the fault `{name}`"));
         }
     }
     let claim = "every strategy recovers after every fault";
     match (phases, &away[..]) {
-        ([], _) => part.unknown(claim, "no fault was injected; increase --for"),
-        (_, []) => part.check(claim, format!("faults: {}", phases.len()), true),
+        ([], _) => part.unknown(claim, "no fault was injected. Increase --for"),
+        (_, []) => {
+            let faults = counted(phases.len() as u64, "fault", "faults");
+            part.check(claim, format!("the test injected {faults}"), true);
+        }
         _ => part.check(claim, first(&away), false),
     }
 }
@@ -148,21 +171,27 @@ fn check_promise(part: &mut Part, record: &Record) {
         },
     );
     if is_control(lock.row()) {
-        let seen = format!("products oversold: {excused}, ledgers audited: {ledgers}");
+        let oversold = counted(excused, "product was", "products were");
+        let audited = counted(*ledgers, "product", "products");
+        let seen = format!("{oversold} oversold. Locklab audited {audited}");
         let claim = format!("control: `{name}` oversells, and the audit detects it");
         return match ledgers {
-            0 if excused == 0 => part.unknown(claim, "no ledger was audited"),
+            0 if excused == 0 => part.unknown(claim, "no product was audited"),
             _ => part.check(claim, seen, excused > 0),
         };
     }
     let claim = format!("`{name}` does not oversell while its guarantee applies");
     let beyond = match excused {
         0 => String::new(),
-        products => format!("; products oversold outside the guarantee: {products}"),
+        products => {
+            let products = counted(products, "product was", "products were");
+            format!(". {products} oversold while the guarantee did not apply")
+        }
     };
+    let units = counted(sold, "unit was", "units were");
     match (&twice[..], sold) {
         ([], 0) => part.unknown(claim, "nothing was sold"),
-        ([], _) => part.check(claim, format!("{sold} sold{beyond}"), true),
+        ([], _) => part.check(claim, format!("{units} sold{beyond}"), true),
         _ => part.check(claim, first(&twice), false),
     }
 }
@@ -182,19 +211,25 @@ fn check_sometimes(
         }
         let has_come = phases.iter().any(|phase| phase.drawn.name == fault);
         match count {
-            0 if has_come => part.unknown(claim, "not observed; increase --for"),
+            0 if has_come => {
+                part.unknown(claim, "this did not happen during the run. Increase --for")
+            }
             0 => {
                 let name = fault.name();
-                let why = format!("{name} was never injected; increase --for");
+                let why = format!("the fault `{name}` was never injected. Increase --for");
                 part.unknown(claim, why);
             }
-            _ => part.check(claim, counted(count, "time", "times"), true),
+            _ => {
+                let times = counted(count, "time", "times");
+                part.check(claim, format!("this happened {times}"), true);
+            }
         }
     };
     let [stop, replies] = WANTED;
     let claim = "at least one lock expired mid-work";
     check(stop, |row| row.has_lock() && !is_control(row), claim, all.outlived);
-    let claim = "at least one lost sale response was recovered by a retry";
+    let claim =
+        "at least one client lost the response to a sale, and confirmed the sale by retrying";
     check(replies, |row| row.store == Store::Redis, claim, all.unheard);
 }
 
@@ -227,8 +262,8 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
     });
     let columns: Vec<&str> =
         iter::once("fault").chain(locks.iter().map(|lock| lock.name)).collect();
-    let title =
-        "Recovery time in seconds, from the end of a fault to each affected strategy's next sale";
+    let title = "Recovery time in seconds. It is the time from the end of a fault until the \
+        affected strategy makes its next sale";
     (!names.is_empty()).then(|| Table::new(title, &columns, rows.collect()))
 }
 

@@ -48,7 +48,8 @@ const SESSION: Duration = Duration::from_secs(2);
 /// The interval of an action that is repeated during a fault.
 const AGAIN: Duration = Duration::from_millis(250);
 /// The reason for skipping a fault whose backend is not running.
-const UNUSED: &str = "no selected strategy uses this backend; add one with --lock";
+const UNUSED: &str = "no selected strategy uses the backend that this fault targets. Add such a \
+    strategy with --lock";
 
 /// All servers.
 pub struct Testbed {
@@ -171,7 +172,7 @@ impl Testbed {
         };
         let Some((_, nodes)) = self.nodes.iter_mut().find(|(it, _)| *it == backend) else {
             return Err(ScenarioError::NotMeasured(format!(
-                "{}: its backend is not running",
+                "cannot inject `{}`, because its backend is not running",
                 name.name()
             )));
         };
