@@ -106,7 +106,7 @@ async fn show(
     part.check("every unit is paid for or back in stock", seen, left + paid == units);
     let charged = sold.count(Ended::Paid);
     let seen = format!("{charged} buyers were charged, and {paid} got a unit");
-    part.check("every buyer who was charged and not refunded has a unit", seen, charged == paid);
+    part.check("every charged buyer gets either a unit or a refund", seen, charged == paid);
     let missing = units - kept.left - kept.paid;
     part.check(
         "control: if reservations never expire, abandoned orders leak units",

@@ -182,8 +182,8 @@ impl Killed {
         let Self { ttl, before, at_once, next, .. } = self;
         let blocked_ms = self.blocked_ms();
         let seen = format!(
-            "the second buyer arrived before the kill and {}. The third buyer arrived right after \
-             the kill and {}. The next buyer kept retrying, and {} after {blocked_ms:.0} ms",
+            "the second buyer arrived before the crash and {}. The third buyer arrived right after \
+             the crash and {}. The next buyer kept retrying, and {} after {blocked_ms:.0} ms",
             outcome(before),
             outcome(at_once),
             outcome(next)
@@ -196,7 +196,7 @@ impl Killed {
             }
             Frees::Connection => {
                 let claim = "the lock is released as soon as the killed buyer's connection closes, \
-                    without waiting for the TTL";
+                    before the TTL expires";
                 if is_served && kept_out && blocked_ms >= ttl.as_secs_f64() * 1e3 {
                     let why = "The TTL may have expired before the connection closed. Raise --ttl";
                     part.unknown(claim, format!("{seen}. {why}"));
@@ -238,7 +238,7 @@ impl Killed {
             let claim = "the killed buyer's order is processed at most once";
             part.check(claim, seen, is_ok && (0..=1).contains(&sold));
         } else {
-            let claim = "the killed buyer's unfinished purchase sells nothing";
+            let claim = "no unit is sold to the killed buyer";
             part.check(claim, seen, is_ok && sold == 0);
         }
     }
@@ -349,8 +349,12 @@ async fn outlast(
     let ends = holders().map(outcome).collect::<Vec<_>>().join(", then ");
     let late = runs.iter().filter(|run| run.entries.iter().any(|entry| entry.ttl_violated)).count();
     let all = runs.len();
-    let of_all = counted(all as u64, "run", "runs");
-    let seen = format!("the first buyer {ends}. A lock expired mid-work in {late} of {of_all}");
+    let expired = match (late, all) {
+        (0, _) => "No lock expired mid-work".to_owned(),
+        (_, 1) => "A lock expired mid-work".to_owned(),
+        _ => format!("A lock expired mid-work in {late} of {all} runs"),
+    };
+    let seen = format!("the first buyer {ends}. {expired}");
     if promise == Promise::Oversell && Frees::of(lock) == Frees::Ttl {
         part.check("the first buyer keeps working after its lock expires", seen, late == all);
     } else if lock.row().expected == Expected::ExactAlways && work > ttl {

@@ -80,7 +80,9 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
         .show_each(asked, &locks, async |harness, lock, progress| {
             let name = lock.row().name;
             let DeadlockArgs { processes, ttl, .. } = *args;
-            let title = format!("{processes} processes each lock two products {order}");
+            let title = format!(
+                "{processes} processes each need two products. They lock the products {order}"
+            );
             let mut part = Part::new(format!("{name}: {title}. The lock TTL is {ttl:?}"));
             let mut runs = Vec::new();
             if !harness.allows(lock, &mut part, "every process finishes or times out") {
@@ -146,7 +148,7 @@ async fn circle(
     let seen = format!("{confirmed} confirmed, and {units} sold");
     // Strategies without exclusion may oversell, which other scenarios show.
     if !matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer) {
-        let claim = "each purchase gets either both products or neither, as its response says";
+        let claim = "a confirmed purchase gets both products, and a failed purchase gets nothing";
         part.check(claim, seen, is_ok && sold == 2 * told as i64);
     }
     let audits: Vec<Value> = all.iter().map(Recorded::audit).collect();
@@ -261,7 +263,7 @@ fn judge(
     let mut seen = seen.collect::<Vec<_>>().join(". ");
     let ends = EndsWait::of(lock);
     let claim = match ends {
-        _ if args.mitigate => "no deadlock: every process gets both products",
+        _ if args.mitigate => "there is no deadlock, and every process gets both products",
         EndsWait::Nothing => "every process gets both products without waiting for a lock",
         EndsWait::Lease => {
             "the processes stay deadlocked until a lock expires or a process times out"

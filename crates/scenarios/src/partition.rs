@@ -71,8 +71,8 @@ fn fenced() -> impl Iterator<Item = StrategyId> {
 /// Runs the selected parts.
 pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, ScenarioError> {
     if !args.restart_delay.is_zero() && args.restart_delay < args.ttl {
-        let text = "--restart-delay is shorter than --ttl, so a lock could outlast it. Use 0, or \
-                    at least the TTL";
+        let text = "--restart-delay is shorter than --ttl, so a lock could outlast the delay. Set \
+            --restart-delay to 0, or to at least the TTL";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
     if args.ignores_how() {

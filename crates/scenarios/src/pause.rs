@@ -180,9 +180,12 @@ fn judge(
     part.check(fate.claim(), seen, is_so);
     if lock.row().has_lock() && fate != LateWrite::Harmless {
         let beliefs = recorded.verdict.overlaps.beliefs;
-        let overlaps = counted(beliefs, "overlap", "overlaps");
+        let overlaps = counted(beliefs, "period", "periods");
         let claim =
             "the lock expires during the pause, so both buyers think that they hold the lock";
-        part.check(claim, format!("the audit found {overlaps} between lock holders"), beliefs > 0);
+        let seen = format!(
+            "the audit found {overlaps} in which two buyers assumed that they held the lock"
+        );
+        part.check(claim, seen, beliefs > 0);
     }
 }

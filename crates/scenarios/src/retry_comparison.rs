@@ -122,9 +122,9 @@ fn winner(policies: &[PolicyRuns<'_>]) -> Option<String> {
     let rule = "most units sold, then shortest time";
     let overlaps = times.iter().any(|(other, time)| other != name && time.least <= best.most);
     Some(if overlaps {
-        format!("No clear winner: {result}, which overlaps with another policy's range.")
+        format!("No clear winner: {result}. That range overlaps with the range of another policy.")
     } else if best.count == 1 {
-        format!("Winner of this run ({rule}): {result}; use --runs to confirm it.")
+        format!("Winner of this run ({rule}): {result}. Use --runs to confirm the result.")
     } else {
         format!("Winner ({rule}): {result}.")
     })

@@ -161,7 +161,9 @@ fn insufficient_data_is_reported_as_unknown() {
     assert!(told.contains("Too few samples (3). Collect at least 2995"), "{told}");
     let (code, long) = report(&["--holds", "-", "--risk", "0.5"], &"90s\n".repeat(10));
     assert_eq!(code, 2, "{long:#}");
-    let [(met, told)] = seen(&long["parts"][2], "a TTL below p50")[..] else { panic!("{long:#}") };
+    let [(met, told)] = seen(&long["parts"][2], "a TTL below the p50")[..] else {
+        panic!("{long:#}")
+    };
     assert!(met == "unknown" && told.contains("1s"), "{told}");
 }
 

@@ -60,7 +60,7 @@ async fn minority_of_nodes_down() {
         let claim = format!("purchases continue with 2 of 5 nodes {how}");
         assert_eq!(met(part, &claim), ["yes"], "{how}");
     }
-    assert_eq!(met(part, "3 votes granted and 2 failed"), ["yes"; 3]);
+    assert_eq!(met(part, "3 nodes granted the lock and 2 nodes failed"), ["yes"; 3]);
     assert_eq!(met(part, "control: nothing is sold with 3 of 5 nodes"), ["yes"; 3]);
     let evidence = list(part, "evidence");
     assert_eq!(evidence[0]["cut_by"], "a proxy");

@@ -96,11 +96,11 @@ fn without_lease(case: &Case, row: &Strategy) -> Result<&'static str, &'static s
     if case.is_job() {
         Err("It protects only stock, not a job.")
     } else if case.change == Change::Row && row.store == Store::Redis {
-        Err("It protects keys in Redis, and the row is in a database.")
+        Err("It protects keys in Redis, but your row is in a database.")
     } else if is_atomic(row) && case.local_work {
         Err("It sells in one step, so your logic cannot run between the check and the sale.")
     } else if is_atomic(row) {
-        Ok("It checks and updates in one step, so no request waits for another's work.")
+        Ok("It checks and updates the stock in one step, so requests do their work in parallel.")
     } else if row.locks_rows() {
         Ok("The lock and the write share a transaction. Each waiter occupies a connection.")
     } else if row.steps.contains(&Step::Enqueue) {
@@ -133,7 +133,7 @@ fn with_lease(case: &Case, row: &Strategy) -> Ruling {
     // From here on, nothing rejects a stale write. What matters is when one can occur.
     let is_fixed = !row.renews_leases;
     if is_fixed && worst >= ttl {
-        return Err(format!("Its TTL is {ttl:?}, and the work can take {worst:?}."));
+        return Err(format!("Its TTL is only {ttl:?}, but the work can take {worst:?}."));
     }
     let overlap = match row.expected {
         Expected::ExactWhileConnected => "Two processes can hold the lock if a connection drops",

@@ -24,9 +24,9 @@ pub const RECOMMENDED: &str = "recommended";
 /// The floating-point error tolerated in a percentage, in units of the last displayed digit.
 const NOISE: f64 = 1e-6;
 /// A risk that the samples cannot show.
-const CAVEAT: &str = "This estimate ignores pauses longer than any sample, such as garbage \
-    collection, SIGSTOP or network stalls. A long TTL makes expiries rare, but only fencing makes \
-    them harmless";
+const CAVEAT: &str = "This estimate ignores pauses that are longer than any sample. Garbage \
+    collection, SIGSTOP or a network stall can cause such a pause. A long TTL makes expiries rare, \
+    but only fencing makes them harmless";
 
 /// Imported work is capped at this length in TTL tests, which does not affect shorter TTLs.
 pub const WORK_CUT: Duration = Duration::from_secs(1);
@@ -208,8 +208,8 @@ pub fn doubt(known: &Samples, candidates: &[Candidate]) -> Option<String> {
     is_more.then(|| {
         let Share { k, n } = outlasted;
         format!(
-            " However, {k} of {n} test purchases exceeded {ttl:?}, because the lock and the data \
-             store add more latency here than your samples include. Use a longer TTL."
+            " However, {k} of {n} test purchases exceeded {ttl:?}. On this machine, the lock and \
+             the data store add more latency than your samples include. Use a longer TTL."
         )
     })
 }
@@ -255,8 +255,8 @@ fn compare(known: &Samples, (which, ttl, tried): &Candidate, part: &mut Part) ->
     part.check(
         format!("a TTL of {ttl:?} ({which}) is violated as often as predicted"),
         format!(
-            "the predicted rate was {predicted}, or {range} with backend latency. {seen} purchases \
-             ({}) exceeded the TTL. Units oversold: {}",
+            "the predicted violation rate was {predicted}. With backend latency, the expected \
+             range was {range}. {seen} purchases ({}) exceeded the TTL. Units oversold: {}",
             percent(recorded.ratio()),
             tried.oversold
         ),
@@ -270,7 +270,8 @@ fn compare(known: &Samples, (which, ttl, tried): &Candidate, part: &mut Part) ->
 
 /// The control: a TTL that is too short must be seen to be exceeded.
 fn control(known: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
-    let claim = "control: a TTL below p50 causes violations, and they are detected";
+    let claim =
+        "control: a TTL below the p50 hold time causes TTL violations, and Locklab detects them";
     let why = match candidate {
         Some((_, ttl, _)) if millis(*ttl) >= known.quantile(0.5) => {
             format!("the minimum TTL, {ttl:?}, is not below the p50 hold time")

@@ -134,13 +134,14 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     let known = sold.iter().filter_map(|(name, runs)| Some((name, Summary::of(runs)?)));
     let known: Vec<(&String, Summary)> = known.collect();
     if !known.is_empty() && known.iter().all(|(_, it)| it.most == 0.0) {
-        let why = "no sale completed within --duration, which must be longer than one sale";
+        let why = "no sale completed within --duration. Set --duration higher than the time that \
+            one sale takes";
         return Some(format!("No winner: {why}."));
     }
     let best = known.iter().max_by(|one, other| one.1.median.total_cmp(&other.1.median));
     let (first, best) = best?;
     if known.len() > 1 && known.iter().any(|(_, it)| it.count == 1) {
-        let why = "some were measured only once (raise --runs)";
+        let why = "some strategies were measured only once. Raise --runs";
         return Some(format!("No clear winner, because {why}."));
     }
     let near = known.iter().filter(|(name, it)| name != first && it.most >= best.least).count();
@@ -148,8 +149,8 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     Some(match near {
         0 => format!("Winner: {first} sold {rate}, with no oversell."),
         near => {
-            let others = counted(near as u64, "other", "others");
-            format!("No clear winner: {first} sold {rate}, which overlaps with {others}.")
+            let others = counted(near as u64, "other result", "other results");
+            format!("No clear winner: {first} sold {rate}. That range overlaps with {others}.")
         }
     })
 }
@@ -258,8 +259,8 @@ type Column = (&'static str, Sum, fn(&Sample) -> f64);
 const TABLES: [(&str, &[Column]); 4] = [
     (
         "Throughput, and latency excluding work (min to max over runs). p50 and p99 omit the \
-         clients that gave up, which are counted in attempts per sale. With fewer than 100 sales \
-         in a run, p99 is the maximum",
+         clients that gave up. Those clients are counted in attempts per sale. With fewer than 100 \
+         sales in a run, p99 is the maximum",
         &[
             ("sold/s", Sum::Spread, |it| it.sold_per_s),
             ("p50 ms", Sum::Median, |it| sample::median(&it.waits_ms)),
@@ -277,8 +278,8 @@ const TABLES: [(&str, &[Column]); 4] = [
         ],
     ),
     (
-        "Cost per sale: attempts and CPU time. Locklab's time includes its clients. Server time is \
-         measured only for embedded servers that used at least 50 ms over all runs",
+        "Cost per sale: attempts and CPU time. Locklab's CPU time includes the clients. A server's \
+         CPU time is shown only if the server is embedded and used at least 50 ms in total",
         &[
             ("attempts per sale", Sum::Median, |it| it.tries_per_sale),
             ("Locklab µs", Sum::Median, |it| it.cpu_us),
@@ -313,7 +314,7 @@ mod tests {
         assert_eq!(said(&[slow, quick]), clear);
         let near = ("queue", &[900.0, 1_000.0][..]);
         let range = "atomic sold 1500 units/s (1000 to 3000)";
-        let unclear = format!("No clear winner: {range}, which overlaps with 1 other.");
+        let unclear = format!("No clear winner: {range}. That range overlaps with 1 other result.");
         assert_eq!(said(&[near, quick, slow]), unclear);
         assert!(said(&[slow, ("atomic", &[3e3])]).starts_with("No clear winner, because some"));
         assert!(said(&[("safe", &[84.0])]).starts_with("Winner: safe sold 84 units/s, "));

@@ -113,9 +113,10 @@ pub async fn locks(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         try_join!(hold(context, advisory, Step::Work), hold(context, advisory, Step::Write))?;
     let row = hold(context, StrategyId::PostgresRow, Step::Work).await?;
     late.draw(part);
-    let claim = "the holder detects its lost advisory lock before it writes";
+    let claim = "before it writes, the holder detects that its advisory lock is lost";
     seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
-    let claim = "an advisory lock that is lost after the holder's last check causes an oversell";
+    let claim =
+        "if the advisory lock is lost after the holder's last check, the product is oversold";
     late.check(part, claim, late.is_sold_twice());
     let claim =
         "control: with a row lock, the write is lost with its transaction, so there is no oversell";

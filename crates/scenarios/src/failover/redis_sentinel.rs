@@ -140,7 +140,8 @@ pub async fn wait_lost(context: &Context<'_>, part: &mut Part) -> Result<(), Sce
     let cases = [Case { lost: &[0], ..confirmed }, Case { lost: &[1], ..confirmed }];
     let [seen, control] =
         compare(context, part, cases, "Killing the Redis primary and one replica").await?;
-    let claim = "the acknowledging replica also fails, so two buyers hold the lock and oversell";
+    let claim = "the replica that acknowledged the lock also fails, so two buyers hold the lock \
+        and oversell";
     seen.check(part, claim, seen.is_sold_twice());
     let claim =
         "control: the other replica fails instead, so the second buyer cannot acquire the lock";
@@ -157,7 +158,7 @@ pub async fn watchdog(context: &Context<'_>, part: &mut Part) -> Result<(), Scen
         compare(context, part, cases, "Killing the Redis primary of a `watchdog` lock").await?;
     let claim = "the holder detects the lost lock at its next renewal, and does not write";
     seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
-    let claim = "control: work that finishes before the next renewal oversells";
+    let claim = "control: if the work finishes before the next renewal, the product is oversold";
     control.check(part, claim, control.is_sold_twice());
     Ok(())
 }

@@ -32,10 +32,11 @@ pub async fn redlock(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
     let _progress = Progress::spinner("Failing over one of three Redlock nodes");
     let (mut seen, guarded) = try_join!(meet(context, Duration::ZERO), meet(context, TTL))?;
     seen.draw(part);
-    let claim = "the promoted replica lacks the lock and votes immediately, so two buyers oversell";
+    let claim = "the promoted replica does not have the lock, and grants it again. Two buyers then \
+        hold the lock and oversell";
     seen.check(part, claim, seen.is_sold_twice());
-    let claim = "with a restart delay, the replica does not vote, so the second buyer cannot \
-                 acquire the lock";
+    let claim = "with a restart delay, the replica grants no locks yet, so the second buyer cannot \
+        acquire the lock";
     guarded.check(part, claim, guarded.is_kept_out());
     Ok(())
 }

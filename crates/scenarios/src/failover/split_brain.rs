@@ -51,12 +51,12 @@ pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     unguarded.meeting.check(part, claim, unguarded.meeting.is_sold_twice());
     let name = "time until the isolated primary rejects writes (min-replicas-max-lag 1)";
     part.measure(name, "ms", vec![millis(guarded.refused)]);
-    let claim = "with min-replicas-to-write 1, there is no oversell if the old primary rejects \
-                 writes before the promotion";
+    let claim = "with min-replicas-to-write 1, there is no oversell if the old primary starts \
+        rejecting writes before a replica is promoted";
     let is_met = guarded.meeting.is_sold_once([Outcome::Unavailable, Outcome::Sold]);
     guarded.meeting.check(part, claim, is_met);
-    let claim = "with min-replicas-to-write 1, a lock granted before the old primary rejects \
-                 writes still causes an oversell";
+    let claim = "with min-replicas-to-write 1, the old primary can still grant a lock before it \
+        starts rejecting writes. That lock causes an oversell";
     late.meeting.check(part, claim, late.meeting.is_sold_twice());
     Ok(())
 }

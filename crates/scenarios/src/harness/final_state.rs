@@ -133,7 +133,7 @@ pub fn ending(outcome: Outcome) -> &'static str {
         Outcome::Sold => "completed its purchase",
         Outcome::SoldOut => "found the product sold out",
         Outcome::Busy => "was blocked",
-        Outcome::Fenced => "had its write rejected",
+        Outcome::Fenced => "tried to write, but was rejected",
         Outcome::Lost => "lost its lock",
         Outcome::Conflict => "hit a write conflict",
         Outcome::Unavailable => "could not reach a backend",

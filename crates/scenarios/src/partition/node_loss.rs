@@ -52,8 +52,12 @@ pub async fn minority(
     if sales > 0 {
         let expected = Votes { granted: MAJORITY, refused: 0, failed: MINORITY };
         let as_expected = sold(&seen.tried).filter(|it| it.votes == Some(expected)).count();
-        let claim = "every sale had 3 votes granted and 2 failed";
-        part.check(claim, format!("{as_expected} of {sales}"), as_expected == sales);
+        let claim = "for every sale, 3 nodes granted the lock and 2 nodes failed";
+        part.check(
+            claim,
+            format!("this was true for {as_expected} of {sales} sales"),
+            as_expected == sales,
+        );
     }
     let is_exact = seen.recorded.is_exact(context.args.purchases);
     part.check("every unit is sold exactly once", seen.recorded.numbers(), is_exact);
@@ -83,7 +87,7 @@ pub async fn majority(
     part.measure(name, "ms", vec![ms]);
     if how == How::Kill {
         let claim = format!("restarted nodes do not vote for {} ms", delay.as_millis());
-        let text = format!("first sale after {ms:.0} ms");
+        let text = format!("the first sale came after {ms:.0} ms");
         part.check(claim, text, seen.recovery >= delay);
     }
     let is_exact = seen.recorded.is_exact(context.args.purchases);

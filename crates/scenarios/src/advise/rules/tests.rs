@@ -121,7 +121,7 @@ fn a_row_is_protected_in_its_database() {
         assert!(row.family == Family::LockFree && row.store != Store::Redis, "{name}");
     }
     assert_eq!(locks, ["layered", "fenced", "etcd", "zookeeper"]);
-    assert!(rejection(&case, "atomic").contains("the row is in a database"));
+    assert!(rejection(&case, "atomic").contains("your row is in a database"));
     for lock in ["safe", "watchdog", "redlock", "postgres-advisory", "mysql-lock"] {
         assert!(rejection(&case, lock).contains("needs fencing tokens"), "{lock}");
     }
