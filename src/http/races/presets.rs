@@ -49,9 +49,9 @@ impl Lesson {
             Self::LongWork => &About {
                 title: "The lock expires mid-work",
                 summary: "The work outlasts the TTL, and a second buyer gets the lock.",
-                story: "A lock expires after its TTL (time to live), so that a crashed process \
-                    cannot block others forever. But the lock also expires if the work outlasts \
-                    the TTL.",
+                story: "A lock expires after its TTL (time to live), so a crashed process cannot \
+                    hold it forever. But the lock also expires if the work takes longer than the \
+                    TTL.",
                 command: &["crash", "--ttl-edge"],
                 locks: &["safe", "fenced"],
                 usual: &[("ttl", "500ms"), ("work", "800ms")],
@@ -59,9 +59,9 @@ impl Lesson {
             Self::Pause => &About {
                 title: "A process pauses",
                 summary: "A paused process resumes after its lock has expired, and writes anyway.",
-                story: "The first buyer takes the lock and reads the stock. Then it freezes, as in \
-                    a long garbage collection. Meanwhile, a second buyer asks for the last unit. \
-                    Finally, the first buyer resumes and writes.",
+                story: "The first buyer takes the lock and reads the stock. Then its process \
+                    freezes, as in a long GC pause. Meanwhile, a second buyer asks for the last \
+                    unit. Finally, the first buyer resumes and writes.",
                 command: &["pause"],
                 locks: &["watchdog", "fenced"],
                 usual: &[("ttl", "500ms")],
@@ -79,7 +79,7 @@ impl Lesson {
                 title: "A mutex across two processes",
                 summary: "An in-process lock stops working when you scale out.",
                 story: "The buyers are spread over two processes, as they would be behind a load \
-                    balancer. A mutex only excludes buyers within its own process.",
+                    balancer. A mutex cannot block a buyer in another process.",
                 command: &["oversell", "--expect=listed", "--processes=2"],
                 locks: &["mutex", "safe"],
                 usual: MANY_BUYERS,
@@ -88,7 +88,7 @@ impl Lesson {
                 title: "Deadlock",
                 summary: "Two buyers each hold the lock that the other needs.",
                 story: "Two buyers both want items A and B. One buyer locks A first, and the other \
-                    buyer locks B first. Each buyer then waits for the lock that it is missing.",
+                    buyer locks B first. Each buyer then waits for the other buyer's lock.",
                 command: &["deadlock"],
                 locks: &["safe", "atomic"],
                 usual: &[("ttl", "1s")],

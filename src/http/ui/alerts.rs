@@ -26,8 +26,8 @@ const FULL: f64 = 0.8;
 
 /// The alerts that this page evaluates, and their conditions.
 const CHECKS: [(&str, &str); 8] = [
-    ("Oversold", "a strategy that should be correct oversells"),
-    ("LostUpdates", "a strategy that should be correct overwrites a sale"),
+    ("Oversold", "a supposedly safe strategy oversells"),
+    ("LostUpdates", "a supposedly safe strategy overwrites a sale"),
     ("TtlViolations", "a lock expires before the work finishes"),
     ("HoldNearTtl", "locks are held for most of their TTL"),
     ("HighContention", "the lock is nearly always held"),
@@ -51,7 +51,10 @@ pub async fn problems(State(app): State<Arc<App>>) -> Page {
     };
     let list = app.live.open(View::Problems, draw).await;
     let main = html! {
-        p.lead { "This page lists active alerts from the last five minutes, each with its fix." }
+        p.lead {
+            "This page lists the active alerts and how to fix them. The alerts cover the last \
+             five minutes."
+        }
         div data-stream="/events?page=problems" { (list) }
     };
     Page { is_pending: true, ..Page::new("/problems", "Problems", main) }
@@ -131,7 +134,8 @@ pub fn list(problems: &[Alarm]) -> Markup {
             p.note {
                 "These checks ignore purchases from the " a href="/races" { "demo races" }
                 ", which fail on purpose. "
-                "Prometheus evaluates " a href="/docs/alerts.md" { "many more alerts" } "."
+                "If you run Prometheus, you get "
+                a href="/docs/alerts.md" { "many more alerts" } "."
             }
         }
     }

@@ -70,8 +70,9 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
             (whole)
         }
         p.note {
-            "Some lessons, such as the pause and the crash, run buyers in child processes. Those \
-             purchases are not counted here. You can find their audit results on the "
+            "Some demo races run their buyers in child processes, for example to pause or kill \
+             them. This page does not count purchases from child processes. You can find their \
+             audit results on the "
             a href="/products" { "Products" } " page."
         }
     };
@@ -84,7 +85,11 @@ const PICTURES: [(&str, &str, &str); 5] = [
     ("live-oversold", "Units oversold", "Running total, including expected oversells"),
     ("live-contention", "Contention", "Share of attempts that found the lock taken"),
     ("live-wait", "Lock wait", "Estimated p99"),
-    ("live-age", "TTL used at release", "Estimated p99. A lock expires at the dashed line"),
+    (
+        "live-age",
+        "TTL used at release",
+        "Estimated p99 of hold time, as a share of the TTL. The dashed line marks the full TTL",
+    ),
 ];
 
 /// The changing parts of the page, between their static headings.
@@ -102,7 +107,9 @@ fn whole(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
             figure.panel.events {
                 figcaption {
                     "Events "
-                    small { (MARK) " marks an event in the charts. A reset restocks a product" }
+                    small {
+                        (MARK) " marks these events in the charts. A reset restocks a product"
+                    }
                 }
                 div tabindex="0" role="group" aria-label="Events" { (happened(past)) }
             }
@@ -334,7 +341,7 @@ fn strategies(past: &Past) -> Markup {
                 p.note {
                     "Wait time is how long a request takes to get the lock. Hold time is how long \
                      the request keeps the lock. Means are exact. Each p99 is an estimate, rounded \
-                     up to the limit of its histogram bucket."
+                     up to the upper bound of its histogram bucket."
                 }
             }
         }

@@ -20,8 +20,9 @@ const SLOW: [&str; 2] =
 pub fn all(locks: &LockSnapshot, wants_token: bool) -> Page {
     let main = html! {
         p.lead {
-            "This page shows who holds the lock on each recently requested product. The list \
-             comes from the backends, so it includes locks held by other programs."
+            "This page shows who holds the lock on each recently requested product. Locklab reads \
+             the locks directly from the backends. The list therefore includes locks held by other \
+             programs."
         }
         div data-stream="/events?page=locks" { (table(locks)) }
         // Outside of the stream, so that it can be selected. It has a product of its own, because a
@@ -61,8 +62,8 @@ pub fn one(
                 h2 { "Revoke the lease" }
                 p {
                     "Order " (order_id.get(..8).unwrap_or_default()) "… holds a " code { (lock) }
-                    " lease. If you revoke the lease, the order is not notified and may keep \
-                     running. The next request then gets the lock too, which can cause an \
+                    " lease. If you revoke the lease, the holder is not notified and may keep \
+                     working. The next request then gets the lock too, which can cause an \
                      oversell. The revocation is recorded in the product's history."
                 }
                 input type="hidden" name="product" value=(product);

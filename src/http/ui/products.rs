@@ -296,11 +296,15 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
         h2 { "Evidence" }
         p {
             @match (verdict.ok, verdict.evidence.is_empty(), verdict.gaps.is_empty()) {
-                (true, true, true) => { (every) " is accounted for, and no leases overlapped." }
-                (true, true, false) => {
-                    (every) " is accounted for, and the recorded leases do not overlap."
+                (true, true, true) => {
+                    (every) " is accounted for, and no two requests held the lock at once."
                 }
-                (true, false, _) => { (every) " is accounted for, with these findings:" }
+                (true, true, false) => {
+                    (every) " is accounted for, and no two recorded requests held the lock at once."
+                }
+                (true, false, _) => {
+                    (every) " is accounted for, but the audit has these findings:"
+                }
                 (false, ..) => "The audit failed with these findings:",
             }
         }
@@ -354,7 +358,8 @@ fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
         _ if count == all => "The timeline shows all lock holders.".to_owned(),
         _ if count == of_clock => format!("The timeline shows {count} of {all} lock holders."),
         Some(_) => format!(
-            "The timeline shows the {count} of {all} lock holders closest to the first oversell."
+            "The timeline shows {count} of {all} lock holders, around the time of the first \
+             oversell."
         ),
         None => format!("The timeline shows the last {count} of {all} lock holders."),
     };

@@ -157,9 +157,9 @@ fn cost(measured: &Measured) -> Markup {
             div { dt { "Latency, p50" } dd { (measured.alone_ms) small { " ms" } } }
         }
         small.seen {
-            "Latency is for a single client. These figures exclude your application's own work. \
-             Measured "
-            (measured.place) ". "
+            "Latency is measured with a single client. These figures exclude your application's \
+             own work. They were measured on "
+            (measured.place.replacen(": ", ", with ", 1)) ". "
             a href="/docs/benchmarks.md" { "Benchmarks" }
         }
     }
@@ -196,8 +196,8 @@ fn workers(advice: &Advice) -> Markup {
             h2 { (title) }
             p {
                 a href="/docs/check.md" { "Check your own lock" } " with " code { "locklab check" }
-                ", or copy one of the examples below. Each example passes the tests for six common \
-                 locking mistakes. It makes two HTTP calls, to read and to write the stock. \
+                ", or copy one of the examples below. Each example is tested against six common \
+                 locking mistakes. The examples read and write the stock with two HTTP calls. \
                  Replace those calls with your own work."
             }
             @for (language, source) in EXAMPLES {

@@ -26,7 +26,7 @@ const SHORTLIST: [Pick; 5] = [
         id: StrategyId::PostgresAtomic,
         title: "Atomic update",
         use_if: "One statement can check and update the stock. You then need no lock.",
-        risk: "A failover can lose a confirmed sale, as with any strategy.",
+        risk: "A failover can lose a confirmed sale. Every strategy has this risk.",
         also: &[StrategyId::MysqlAtomic, StrategyId::Atomic],
     },
     Pick {
@@ -54,7 +54,7 @@ const SHORTLIST: [Pick; 5] = [
         id: StrategyId::Fenced,
         title: "Fencing tokens",
         use_if: "Running the work twice is harmful, and your data store can reject stale writes.",
-        risk: "A Redis failover can roll back the counter that issues the tokens.",
+        risk: "A Redis failover can roll back the counter that issues the fencing tokens.",
         also: &[StrategyId::Etcd, StrategyId::Zookeeper],
     },
 ];
@@ -75,16 +75,19 @@ pub fn page(backends: &Backends, wants_token: bool) -> Page {
         p.lead {
             "A strategy is a way to prevent overselling. Each request names its strategy, as in "
             code { "/purchase?lock=fenced" }
-            ". Most people need one of the five strategies below. Use the first one that fits, or "
+            ". Most people need one of the five strategies below. Use the first strategy that fits \
+             your case, or "
             a href="/which" { "answer a few questions" } "."
         }
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
         @if let Some(measured) = docs::measured(StrategyId::Safe.row().name) {
             p.note {
-                "Throughput is in purchases per second. With a hot key, all clients buy the same \
-                 product. Uncontended means that each client buys its own product. Latency is for \
-                 a single client. These figures exclude your application's own work. "
-                a href="/docs/benchmarks.md" { "Benchmarks" } " from " (measured.place) "."
+                "Throughput is in purchases per second. In the hot key test, all clients buy the \
+                 same product. In the uncontended test, each client buys a different product. \
+                 Latency is measured with a single client. These figures exclude your \
+                 application's own work. "
+                "The " a href="/docs/benchmarks.md" { "benchmarks" } " were run on "
+                (measured.place.replacen(": ", ", with ", 1)) "."
             }
         }
         @for name in GROUPS {
@@ -130,8 +133,8 @@ fn card(Pick { id, title, use_if, risk, also }: &Pick) -> Markup {
     html! {
         li.panel {
             div { h2 { (title) } (link(id)) }
-            p { small { "Use it if" } " " (use_if) }
-            p { small { "Main risk" } " " (risk) }
+            p { small { "Use it if:" } " " (use_if) }
+            p { small { "Main risk:" } " " (risk) }
             (cost_list(id.row()))
             p.also {
                 @for (index, id) in also.iter().enumerate() {

@@ -58,7 +58,7 @@ async fn race_page_shows_an_oversell() {
     };
     let moments = "return document.querySelector('.moments').textContent";
     let moments = browser.eval(moments).await;
-    assert!(moments.as_str().unwrap().contains(", while "), "others come in: {moments}");
+    assert!(moments.as_str().unwrap().contains(" while "), "others come in: {moments}");
     // It plays by itself, and counts what is sold.
     until("it has played", async || told().await.starts_with("The recording lasts ")).await;
     let counted = "return [...document.querySelectorAll('.count')].map(it => it.textContent)";
@@ -138,9 +138,12 @@ async fn first_page_shows_a_real_race_without_side_effects() {
     };
     let before = state().await;
     let page = first_page(&server).await;
-    for text in
-        [">Oversold by ", ">No oversell<", "This server recorded the race on ", ">Choose a lock<"]
-    {
+    for text in [
+        ">Oversold by ",
+        ">No oversell<",
+        "This server ran the race below, using ",
+        ">Choose a lock<",
+    ] {
         assert!(page.contains(text), "{text}: {page}");
     }
     assert_eq!(page.matches("<figure class=\"timeline\"").count(), 2, "{page}");
@@ -178,7 +181,7 @@ async fn every_lesson_fits_one_screen() {
         ("pause", "could not renew its lock"),
         ("crash", "never released its lock"),
         ("two-servers", "Each process has its own mutex"),
-        ("deadlock", "held one lock and waited for another"),
+        ("deadlock", "held one lock and waited for a second lock"),
     ] {
         let started = server.post(&format!("/races?lesson={lesson}")).await;
         let race = &format!("/{}", started.header("location"));

@@ -23,12 +23,16 @@ impl Timeline {
             moments.extend(begins.map(|span| {
                 let mut granted = lane.spans.iter().filter(|other| other.shade == Shade::Granted);
                 let has_lock = granted.any(|other| other.from_ns == span.from_ns);
-                let what = if has_lock { "acquires the lock" } else { "starts without a lock" };
+                let what = if has_lock {
+                    "acquires the lock"
+                } else {
+                    "starts its purchase without a lock"
+                };
                 let others = self.at_work(number, span.from_ns);
                 let others = match others {
                     0 => String::new(),
-                    1 => ", while another purchase is running".to_owned(),
-                    many => format!(", while {many} other purchases are running"),
+                    1 => " while another purchase is still running".to_owned(),
+                    many => format!(" while {many} other purchases are still running"),
                 };
                 (span.from_ns, sentence(&format!("{who} {what}{on}{others}")))
             }));
@@ -92,12 +96,12 @@ fn event(lane: &str, label: &str) -> String {
     let (name, item) = split(lane);
     let (who, on, of) = (noun_phrase(name), about("on", item), about("of", item));
     sentence(&match label {
-        "waiting" => format!("{who} starts to wait for the lock{on}"),
+        "waiting" => format!("{who} starts waiting for the lock{on}"),
         "TTL expires" => format!("{who}'s lock{on} expires"),
         "sold" => format!("{who} completes its purchase{of}"),
-        "oversold" => format!("{who} completes its purchase{of}, which is an oversell"),
+        "oversold" => format!("{who} completes its purchase{of} and oversells the product"),
         "write rejected" => format!("the data store rejects the stale write from {who}"),
-        "in the database" => format!("{who} starts its purchase{of} in the database"),
+        "in the database" => format!("{who} sends its purchase{of} to the database"),
         "killed" | "paused" | "partitioned" | "selling" => format!("{who} is {label}"),
         "resumes" | "resumed" => format!("{who} resumes"),
         "resigned" => format!("{who} resigns"),
@@ -131,7 +135,7 @@ mod tests {
         let timeline = Timeline { from_ns: 10, letters, lanes, ..Timeline::default() };
         let expected = [
             (0, "Buyer 1 acquires the lock."),
-            (10, "The next buyer acquires the lock, while another purchase is running."),
+            (10, "The next buyer acquires the lock while another purchase is still running."),
             (19, "Buyer 1 completes its purchase."),
             (29, "The next buyer completes its purchase."),
         ];

@@ -84,7 +84,7 @@ fn wrong(strategy: &Strategy, counts: &Counts) -> Vec<Alarm> {
         add("UnsafeStrategyOversold", counts.oversold, oversold, remedy, Severity::Expected);
     }
     let leases = counted(counts.violations as u64, "lease", "leases");
-    let found = format!("had {leases} expire before the work finished");
+    let found = format!("let {leases} expire before the work finished");
     let remedy = "Raise the TTL, or use a lock with renewal or fencing tokens.";
     add("TtlViolations", counts.violations, found, remedy, Severity::Warning);
     alarms
@@ -104,8 +104,8 @@ fn slow(id: StrategyId, counts: &Counts) -> Vec<Alarm> {
     let contention = counts.contended / counts.attempts;
     if counts.attempts > ATTEMPTS && contention > CONTENTION {
         let found = format!("{:.0}% contention", contention * 100.0);
-        let remedy = "Most attempts find the lock already taken. Use `retry=notify` to wait \
-            instead of polling, or use `atomic`, which needs no lock.";
+        let remedy = "Most attempts find the lock already taken. Use `retry=notify` to wait for \
+            the lock without polling. Or use `lock=atomic`, which needs no lock.";
         add("HighContention", found, remedy);
     }
     if let Some(wait) = above(&counts.wait, WAIT) {
@@ -159,7 +159,7 @@ mod tests {
             wrong(StrategyId::Safe.row(), &counts).into_iter().map(|it| it.what).collect::<Vec<_>>()
         };
         let expected = |unit: &str, lease: &str| {
-            let expired = format!("`lock=safe` had {lease} expire before the work finished");
+            let expired = format!("`lock=safe` let {lease} expire before the work finished");
             [format!("`lock=safe` oversold {unit}"), expired]
         };
         assert_eq!(told(1.0), expected("1 unit", "1 lease"));

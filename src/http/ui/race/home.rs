@@ -29,8 +29,9 @@ pub async fn page(app: &App) -> Page {
         div.hero {
             h1 { (TITLE) }
             p.lead {
-                "Locklab is a test bed for distributed locks. It sells limited stock using real \
-                 Redis, etcd, ZooKeeper and SQL locks, and shows when a lock fails."
+                "Locklab is a test bed for distributed locks. It sells limited stock under a lock, \
+                 and shows when that lock fails. The locks run on real Redis, etcd, ZooKeeper and \
+                 SQL servers."
             }
             div.ways {
                 (start.button(Lesson::NoLock, "main", "See how locks fail"))
@@ -55,8 +56,8 @@ fn example(state: &State) -> Markup {
                 Some(Ok(Recorded { cards, redis })) => {
                     p.caption {
                         strong { (Lesson::NoLock.about().story) }
-                        " This server recorded the race"
-                        @if let Some(redis) = redis { " on " (redis) }
+                        " This server ran the race below"
+                        @if let Some(redis) = redis { ", using " (redis) }
                         "."
                     }
                     (PreEscaped(cards))

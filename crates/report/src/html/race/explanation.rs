@@ -48,12 +48,12 @@ fn failure(raced: &Raced<'_>) -> Option<&'static str> {
              overwrote each other's writes."
         }
         _ if has(raced, PAUSED) && row.renews_leases => {
-            "The paused buyer could not renew its lock. The lock expired, and the second buyer \
-             took the unit. Nothing rejected the late write."
+            "The paused buyer could not renew its lock, so the second buyer took over. Nothing \
+             rejected the paused buyer's late write."
         }
         _ if has(raced, PAUSED) => {
-            "The lock expired during the pause, and the second buyer took the unit. Nothing \
-             rejected the first buyer's late write."
+            "The lock expired during the pause, and the second buyer bought the unit. Nothing \
+             rejected the paused buyer's late write."
         }
         _ if has(raced, EXPIRY) => {
             "The lock expired while its holder was still working. The next buyer got the lock and \
@@ -68,28 +68,28 @@ fn success(raced: &Raced<'_>) -> &'static str {
     let is_shared = row.has_lock() && raced.strategy != StrategyId::Mutex;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
     if row.steps.contains(&Step::Take) {
-        return "One atomic operation checks and decrements the stock. There is no gap between read \
-            and write, and no lock to wait for.";
+        return "One atomic operation checks and decrements the stock. No other buyer can write in \
+            between, so no lock is needed.";
     }
     if row.steps.contains(&Step::Enqueue) {
-        return "Only one consumer at a time takes orders from the queue. If that consumer is \
-            replaced, Redis rejects its late writes.";
+        return "Only one consumer at a time takes orders from the queue. If a new consumer takes \
+            over, Redis rejects writes from the old consumer.";
     }
     if has(raced, KILLED) {
         return if has(raced, EXPIRY) {
             "The first buyer was killed and never released its lock. The next buyer had to wait \
              for the TTL to expire."
         } else if is_shared || row.locks_rows() {
-            "The backend released the lock when the killed buyer's connection, session or lease \
-             ended. The next buyer waited until then."
+            "The next buyer waited until the killed buyer's connection, session or lease ended. \
+             The backend then released the lock."
         } else {
             "The killed process held no shared lock, so it blocked no other buyer."
         };
     }
     if raced.scenario == "deadlock" && has(raced, EXPIRY) {
-        return "Each buyer held one lock and waited for another, until a TTL expired. When a buyer \
-            loses its lock, it retries after a random delay of up to one TTL. To prevent the \
-            deadlock, always acquire locks in the same order.";
+        return "Each buyer held one lock and waited for a second lock. Finally, a lock expired. \
+            Its holder retried after a random delay of up to one TTL. To prevent the deadlock, \
+            always acquire locks in the same order.";
     }
     if raced.gave_up() > 0 {
         return "Buyers found the lock held and gave up, so some stock was left unsold.";
