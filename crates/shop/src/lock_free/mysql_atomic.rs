@@ -23,5 +23,5 @@
 //!   database rolls back. If the transaction was waiting for a row, the database notices only when
 //!   that wait ends. A COMMIT that has been sent is not recalled.
 //! - Commands sent: UPDATE, INSERT and SELECT in one message for each product, the first of which
-//!   begins with settings and START TRANSACTION; COMMIT. When nothing was sold: a SELECT that says
+//!   begins with START TRANSACTION; COMMIT. When nothing was sold: a SELECT that says
 //!   why, and ROLLBACK. With an idempotency key also SELECT and INSERT of its stored result.

@@ -20,7 +20,7 @@
 //! - Cancellation: nothing is held during the work, not even a connection. If the future is dropped
 //!   during the write, before the COMMIT, the connection is closed, and the database rolls back. A
 //!   COMMIT that has been sent is not recalled.
-//! - Commands sent: SELECT; settings, START TRANSACTION, UPDATE, INSERT and SELECT (there is no
+//! - Commands sent: SELECT; START TRANSACTION, UPDATE, INSERT and SELECT (there is no
 //!   UPDATE … RETURNING) in one message; COMMIT or ROLLBACK. A deadlock with a transaction that
 //!   locks rows in another order (error 1213) is rolled back and retried. With an idempotency key
 //!   also SELECT and INSERT of its stored result.
