@@ -212,7 +212,7 @@ fn check_sometimes(
         let has_come = phases.iter().any(|phase| phase.drawn.name == fault);
         match count {
             0 if has_come => {
-                part.unknown(claim, "this did not happen during the run. Increase --for")
+                part.unknown(claim, "this did not happen during the run. Increase --for");
             }
             0 => {
                 let name = fault.name();
