@@ -119,8 +119,8 @@ pub trait SessionLockSql: Send + Sync {
         wait: Duration,
     ) -> impl Future<Output = Result<Option<i64>, BackendError>> + Send;
 
-    /// Runs [`Self::TRY`], or with `wait` [`Self::queue`]. If the lock is granted, the same round
-    /// trip tags the session, and lets the server end it after a silence longer than `ttl`.
+    /// Runs [`Self::TRY`], or with `wait` [`Self::queue`]. The same round trip lets the server
+    /// end the session after a silence longer than `ttl`, and tags it if the lock is granted.
     #[doc(hidden)]
     fn acquire(
         session: &mut Session,

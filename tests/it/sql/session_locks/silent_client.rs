@@ -4,9 +4,14 @@
 use std::sync::Arc;
 
 use futures_util::future::join_all;
-use locklab_locks::clients::{
-    metrics::{BackendKind, BackendMetrics, Op},
-    sql::{Dialect, Isolation, Requirements, Session, SqlClient, SqlOptions},
+use locklab_locks::{
+    Locks,
+    clients::{
+        metrics::{BackendKind, BackendMetrics, Op},
+        sql::{Dialect, Isolation, Requirements, Session, SqlClient, SqlOptions},
+    },
+    lease::metrics::LeaseMetrics,
+    lock::{mysql_lock::MySqlNamedLock, sql_session::SessionLock},
 };
 use locklab_shop::strategy::{server::Store, table::STRATEGIES};
 use tokio::time::{self, Duration};
@@ -93,6 +98,22 @@ async fn every_transaction_has_its_own_timeouts() {
     let change = "SET SESSION wait_timeout = 99, innodb_lock_wait_timeout = 99";
     client.session_soon().await.unwrap().run(Op::Read, change).await.unwrap();
     assert_eq!(transaction(&client, 3).await, (id, 20, 3));
+}
+
+/// A session with a shorter timeout than its lease's TTL could lose the lock while the lease is
+/// valid.
+#[tokio::test]
+async fn a_reused_connection_gets_the_timeout_of_each_lease() {
+    let mysql = MySql::shared().await;
+    let client = single_connection_client(&mysql).await;
+    let lock = SessionLock::<MySqlNamedLock>::new(Arc::clone(&client));
+    let locks = Locks::new(lock, LeaseMetrics::noop());
+    for (ttl_s, expected) in [(60, 61), (60, 61), (15, 20), (60, 61)] {
+        let lease = locks.try_acquire("p", Duration::from_secs(ttl_s)).await.unwrap().unwrap();
+        lease.release().await;
+        let (_, wait_timeout, _) = timeouts(&mut client.session_soon().await.unwrap()).await;
+        assert_eq!(wait_timeout, expected, "after a lease of {ttl_s} s");
+    }
 }
 
 /// Otherwise the server would close idle connections of the pool.

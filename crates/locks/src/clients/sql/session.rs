@@ -56,7 +56,7 @@ enum Text {
 /// Dropping a future of a session leaves its state in doubt: what was sent may be carried out.
 pub struct Session {
     link: Arc<Mutex<SharedLink>>,
-    /// Runs once a MySQL session has a short `wait_timeout`.
+    /// Runs once a MySQL session may hold something, or has a short `wait_timeout`.
     heartbeat: Option<AbortOnDropHandle<()>>,
     /// Those of a MySQL session, once the deferred statements have run.
     timeouts: Timeouts,
@@ -87,7 +87,9 @@ impl Session {
             lock_wait: Duration::ZERO,
             deferred: String::new(),
         };
-        session.keep_alive();
+        if session.timeouts.may_expire() {
+            session.keep_alive();
+        }
         session
     }
 
@@ -103,9 +105,9 @@ impl Session {
         self.holds = holds;
     }
 
-    /// Keeps a MySQL session with a short `wait_timeout` alive until it is dropped.
+    /// Keeps a MySQL session alive until it is dropped.
     fn keep_alive(&mut self) {
-        if self.timeouts.may_expire() && self.heartbeat.is_none() {
+        if self.heartbeat.is_none() {
             self.heartbeat = Some(heartbeat::start(&self.link));
         }
     }
