@@ -10,7 +10,7 @@ use std::sync::{Arc, Weak};
 use sqlx::{AssertSqlSafe, Executor};
 use tokio::{
     sync::Mutex,
-    time::{self, Duration, Instant},
+    time::{self, Duration},
 };
 use tokio_util::task::AbortOnDropHandle;
 
@@ -72,7 +72,7 @@ pub(super) async fn restore(mut link: Link, timeout: Duration) {
     let Connection::MySql(connection) = &mut link.connection else { return };
     let sql = AssertSqlSafe(format!("SET SESSION wait_timeout = {SECONDS_DEFAULT}"));
     if let Ok(Ok(_)) = time::timeout(timeout, connection.execute(sql)).await {
-        (link.timeouts.wait_timeout, link.replied) = (Some(SECONDS_DEFAULT), Instant::now());
+        link.timeouts.wait_timeout = Some(SECONDS_DEFAULT);
         link.release();
     }
 }

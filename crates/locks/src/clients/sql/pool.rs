@@ -188,7 +188,11 @@ impl Shared {
             let mut state = self.state.lock();
             let waiter = match state.waiters.pop_front() {
                 Some(waiter) => waiter,
-                None if self.reuses => return state.idle.push(link),
+                None if self.reuses => {
+                    // Sorted by last use, so that a restored surplus connection still expires.
+                    let place = state.idle.iter().rposition(|it| it.replied <= link.replied);
+                    return state.idle.insert(place.map_or(0, |place| place + 1), link);
+                }
                 None => break,
             };
             drop(state);
