@@ -73,7 +73,7 @@ UPDATE stock SET units = units - 1
 WHERE product = :product AND units >= 1;  -- no row: ROLLBACK, sold out
 COMMIT;
 -- A worker makes the call, with :id as the idempotency key. Then:
-UPDATE outbox SET sent = TRUE WHERE id = :id;",
+UPDATE outbox SET sent = TRUE WHERE id = :id AND NOT sent;",
 );
 
 pub const SALE_OUTBOX_LUA: Snippet = (
@@ -97,7 +97,7 @@ INSERT INTO outbox (id, payload) VALUES (:id, :payload);  -- one per call
 COMMIT;
 SELECT id, payload FROM outbox WHERE NOT sent;
 -- For each row, call the API with its id as the idempotency key. Then:
-UPDATE outbox SET sent = TRUE WHERE id = :id;",
+UPDATE outbox SET sent = TRUE WHERE id = :id AND NOT sent;",
 );
 
 pub const UNIQUE_RUN: Snippet = (

@@ -59,5 +59,12 @@ async fn documented_job_pays_once() {
         assert!(database.connect().await.run(&record("payout:2026-03-02")).await);
         assert_eq!(send(database, false).await, ["payout:2026-03-02:account-42"]);
         assert_eq!(database.count("debit").await, 2);
+
+        // Without idempotency keys, only the worker whose UPDATE changes the row may call the API.
+        assert!(database.connect().await.run(&record("payout:2026-03-03")).await);
+        let id = [("id", "payout:2026-03-03:account-42")];
+        let mark = statements(&section(PAGE, "Send"), &id).remove(1).sql;
+        let marked = join_all(sessions.iter_mut().map(|session| session.query(&mark))).await;
+        assert_eq!(marked.into_iter().flat_map(Result::unwrap).count(), 1);
     }
 }
