@@ -39,8 +39,8 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 /// Locklab delays or drops your program's Redis commands. The runs are grouped into tests, which
 /// are called trials. Six trials look for bugs in your lock: `release`, `held`, `race`, `down`,
 /// `crash` and `late-release`. If any of these six trials finds a bug, the command fails. The
-/// remaining trials inject faults that usually break even a correct lock. A failure in one of the
-/// remaining trials affects the exit code only if you list that trial in --require.
+/// remaining trials inject faults that usually break even a correct lock. By default, they do not
+/// fail the command. If your lock must pass one of them, list it in --require.
 ///
 /// Warning: if your program ignores the Redis environment variables, it will connect to your real
 /// Redis. For example, a cached configuration can override those variables. Locklab cannot block a

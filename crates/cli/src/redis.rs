@@ -10,8 +10,8 @@ use locklab_shop::number;
 /// How commands reach Redis, and how many replicas are waited for.
 #[derive(Debug, Clone, Args)]
 pub struct RedisArgs {
-    /// How Locklab connects to Redis. The `pooled` mode is only for demonstrations. It shows that a
-    /// connection pool may not serve requests in arrival order
+    /// How Locklab connects to Redis. The `pooled` mode is only for demonstrations. It shows how a
+    /// connection pool serves requests out of order
     #[arg(long, env = "LOCKLAB_REDIS_MODE", default_value = "multiplexed", hide_short_help = true)]
     pub redis_mode: RedisMode,
 
