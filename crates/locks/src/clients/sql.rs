@@ -8,6 +8,7 @@ mod connection_url;
 mod error;
 mod heartbeat;
 mod literals;
+mod mysql_timeouts;
 mod pool;
 mod pooler_check;
 mod prepared;

@@ -16,7 +16,7 @@ use std::{
 
 use futures_util::future::{BoxFuture, select_ok};
 use parking_lot::Mutex;
-use sqlx::{Connection as _, Executor};
+use sqlx::{AssertSqlSafe, Connection as _, Executor};
 use tokio::{
     runtime::Handle,
     sync::oneshot,
@@ -28,7 +28,7 @@ use super::{
     Requirements,
     connection_url::Target,
     error::{FULL, has_code},
-    heartbeat::{self, Timeouts},
+    mysql_timeouts::Timeouts,
     probe::Connection,
     session_settings,
 };
@@ -37,6 +37,8 @@ use crate::clients::metrics::BackendMetrics;
 /// A connection whose last reply is older than this is pinged before use.
 const TRUSTED: Duration = Duration::from_secs(1);
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
+/// How long a MySQL connection may be idle with the short `wait_timeout` of its last user.
+const RESTORE_AFTER: Duration = Duration::from_secs(4);
 const LIFETIME: Duration = Duration::from_secs(30 * 60);
 /// How long an urgent checkout waits for the pool before it opens an extra connection.
 const SOON: Duration = Duration::from_millis(200);
@@ -144,7 +146,21 @@ impl Link {
         is_alive
     }
 
-    pub(super) fn release(self) {
+    fn needs_restore(&mut self) -> bool {
+        self.timeouts.may_expire() && self.replied.elapsed() > RESTORE_AFTER
+    }
+
+    /// Restores MySQL's long `wait_timeout`, and returns to the pool. A failure closes the
+    /// connection.
+    async fn restore(mut self, timeout: Duration) {
+        let Connection::MySql(connection) = &mut self.connection else { return };
+        let restored = connection.execute(AssertSqlSafe(self.timeouts.restore()));
+        if matches!(time::timeout(timeout, restored).await, Ok(Ok(_))) {
+            self.release();
+        }
+    }
+
+    fn release(self) {
         let Some(pool) = self.slot.0.upgrade() else { return };
         if pool.reuses && !self.is_expired() { pool.offer(self) } else { pool.close(self) }
     }
@@ -379,9 +395,9 @@ impl Pool {
     /// Keeps MySQL from closing the idle connections that still have a holder's short timeout.
     pub(super) fn restore_timeouts(&self) {
         let Shared { state, runtime, timeout, .. } = &*self.main;
-        let due: Vec<Link> = state.lock().idle.extract_if(.., heartbeat::needs_restore).collect();
+        let due: Vec<Link> = state.lock().idle.extract_if(.., Link::needs_restore).collect();
         for link in due {
-            runtime.spawn(heartbeat::restore(link, *timeout));
+            runtime.spawn(link.restore(*timeout));
         }
     }
 

@@ -15,8 +15,9 @@ use tokio_util::task::AbortOnDropHandle;
 use super::{
     Dialect, Isolation, Requirements, SqlClient,
     error::{self, OTHER_SESSION, has_code},
-    heartbeat::{self, SharedLink, Timeouts},
+    heartbeat::{self, SharedLink},
     literals::{self, Value},
+    mysql_timeouts::Timeouts,
     pool::Link,
     prepared::{arguments, numbered},
     probe::Connection,
