@@ -113,8 +113,9 @@ async fn concurrent_generation_reads_share_statements() {
         until("40 reads take fewer than 20 requests", async || {
             let before = proxy.requests();
             let mut reads: Vec<_> = products.iter().map(|it| stock.generation(it)).collect();
-            for read in &mut reads {
-                assert!(read.now_or_never().is_none());
+            // If this thread is preempted, a reply can arrive within the first poll.
+            if reads.iter_mut().any(|read| read.now_or_never().is_some()) {
+                return false;
             }
             let others = try_join_all(reads.drain(..).skip(2)).await.unwrap();
             assert_eq!(others, expected[2..], "{}", database.name());
