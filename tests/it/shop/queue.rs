@@ -108,7 +108,7 @@ async fn ticket_that_would_time_out_is_rejected() {
     let second = async {
         until("the first waits", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 1).await;
         let rejected = server.post(&format!("{buy}&wait=500ms")).await.with_status(429);
-        assert!(rejected.text.contains("The estimate is 1 × `delay`"), "{}", rejected.text);
+        assert!(rejected.text.contains("in the queue as 1 × `delay`"), "{}", rejected.text);
         // The estimate uses the purchase's own delay: a quick one is admitted, and times out.
         let quick = "/purchase?product=p&lock=queue&delay=1ms&wait=500ms";
         server.post(quick).await.with_status(200).ended("busy");

@@ -109,7 +109,7 @@ pub enum Failure {
     #[error(
         "the queue is too long ({0} ahead). Either the queue has reached --queue-max, or this \
          request would queue for longer than its `wait` parameter allows. Locklab estimates the \
-         time in the queue as {0} times the `delay` parameter. Retry later, or send a longer \
+         time in the queue as {0} × `delay`. Retry later, or send a longer \
          `wait`"
     )]
     QueueFull(u64),
