@@ -116,8 +116,13 @@ impl Browser {
         fs::write(format!("{}/docs/images/{name}.png", env!("CARGO_MANIFEST_DIR")), shot).unwrap();
     }
 
-    /// Evaluates a script on the page.
+    /// Evaluates a script on the page, at most once. ChromeDriver repeats a command that it takes
+    /// to be interrupted, and a script that clicks must not run twice.
     pub async fn eval(&self, script: &str) -> Value {
+        let id = rand::random::<u64>();
+        let script = format!(
+            "return ((window.evaluated ??= {{}})['{id}'] ??= [(() => {{ {script}\n}})()])[0];"
+        );
         self.driver.execute(script, Vec::new()).await.unwrap().json().clone()
     }
 
