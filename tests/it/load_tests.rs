@@ -12,12 +12,14 @@ mod variables_and_summaries;
 mod verdicts;
 mod your_endpoint;
 
+use std::pin::pin;
+
 use futures_util::future::join_all;
 use locklab_shop::strategy::table::STRATEGIES;
 
 use crate::support::{
     k6::{ABORTED, PATIENT, Running, THRESHOLD_CROSSED, k6, world},
-    locklab_server::{BRIEF, Server, until},
+    locklab_server::{BRIEF, Server},
     redis_server::Redis,
 };
 
@@ -217,12 +219,15 @@ async fn soak_watches_the_server() {
 async fn an_outage_crosses_thresholds() {
     let outage = async |script: &str, short: &[&str], expected: &[&str]| {
         let (redis, proxy, server) = Redis::behind_proxy(&BRIEF).await;
+        server.reset("warm-up", 1).await;
         // The outage begins with the second lock request, so the run cannot finish before it.
         proxy.hold_after(1, "\r\nPX\r\n");
-        let run = Running::start(&server.url, script, short);
-        until("purchases have begun", async || proxy.held_connections() > 0).await;
-        redis.hang();
-        let run = run.ended().await.ended_with(ABORTED);
+        let mut ended = pin!(Running::start(&server.url, script, short).ended());
+        tokio::select! {
+            () = proxy.held() => redis.hang(),
+            run = &mut ended => panic!("{script} made no purchases: {}", run.text),
+        }
+        let run = ended.await.ended_with(ABORTED);
         for threshold in expected {
             assert!(run.crossed().contains(threshold), "{script}, {threshold}: {}", run.text);
         }
@@ -236,8 +241,8 @@ async fn an_outage_crosses_thresholds() {
     let soak = ["http_req_failed"];
     tokio::join!(
         outage("deadlock-test.js", &["PAIRS=2", "TTL=15s"], &deadlock),
-        outage("high-load-test.js", &["DURATION=6s", "RATE=50", "VUS=300"], &all),
-        outage("soak-test.js", &["DURATION=6s", "RATE=50", "VUS=300"], &soak),
+        outage("high-load-test.js", &["DURATION=6s", "RATE=50", "VUS=100"], &all),
+        outage("soak-test.js", &["DURATION=6s", "RATE=50", "VUS=100"], &soak),
         outage("spike-test.js", &["DURATION=2s", "RATE=50", "SPIKE_RATE=60", "VUS=200"], &spike),
     );
 }
