@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use futures_util::future::join_all;
 use locklab_locks::{
-    Locks,
+    Locks, ReleaseOutcome,
     clients::{
         metrics::{BackendKind, BackendMetrics, Op},
         sql::{Dialect, Isolation, Requirements, Session, SqlClient, SqlOptions},
@@ -110,7 +110,7 @@ async fn a_reused_connection_gets_the_timeout_of_each_lease() {
     let locks = Locks::new(lock, LeaseMetrics::noop());
     for (ttl_s, expected) in [(60, 61), (60, 61), (15, 20), (60, 61)] {
         let lease = locks.try_acquire("p", Duration::from_secs(ttl_s)).await.unwrap().unwrap();
-        lease.release().await;
+        assert_eq!(lease.release().await, ReleaseOutcome::Released);
         let (_, wait_timeout, _) = timeouts(&mut client.session_soon().await.unwrap()).await;
         assert_eq!(wait_timeout, expected, "after a lease of {ttl_s} s");
     }
