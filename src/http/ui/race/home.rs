@@ -29,9 +29,8 @@ pub async fn page(app: &App) -> Page {
         div.hero {
             h1 { (TITLE) }
             p.lead {
-                "Locklab is a test bed for distributed locks. It sells limited stock under a lock, \
-                 and shows when that lock fails. The locks run on real Redis, etcd, ZooKeeper and \
-                 SQL servers."
+                "Locklab is a test bed for distributed locks. It sells limited stock under real \
+                 Redis, etcd, ZooKeeper and SQL locks, and shows when a lock fails."
             }
             div.ways {
                 (start.button(Lesson::NoLock, "main", "See how locks fail"))
