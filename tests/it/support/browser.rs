@@ -116,12 +116,15 @@ impl Browser {
         fs::write(format!("{}/docs/images/{name}.png", env!("CARGO_MANIFEST_DIR")), shot).unwrap();
     }
 
-    /// Evaluates a script on the page, at most once. ChromeDriver repeats a command that it takes
-    /// to be interrupted, and a script that clicks must not run twice.
+    /// Evaluates a script once the page has loaded, and at most once. ChromeDriver repeats a
+    /// command that it takes to be interrupted, and a script that clicks must not run twice.
     pub async fn eval(&self, script: &str) -> Value {
         let id = rand::random::<u64>();
         let script = format!(
-            "return ((window.evaluated ??= {{}})['{id}'] ??= [(() => {{ {script}\n}})()])[0];"
+            "const run = () => {{ {script}\n}};\
+             const loaded = () => new Promise(done => addEventListener('load', done));\
+             const result = () => document.readyState === 'complete' ? run() : loaded().then(run);\
+             return ((window.evaluated ??= {{}})['{id}'] ??= [result()])[0];"
         );
         self.driver.execute(script, Vec::new()).await.unwrap().json().clone()
     }

@@ -237,7 +237,11 @@ async fn a_race_is_started_by_keyboard() {
 #[tokio::test]
 async fn double_click_submits_once() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(&server.url).await.unwrap();
+    until("the page's script has run", async || {
+        browser.driver.goto(&server.url).await.unwrap();
+        browser.eval("return typeof roles").await == "object"
+    })
+    .await;
     // Nothing is really sent, so that the page stays.
     let press = "const stopped = [], button = document.querySelector('.ways button');\
                  document.addEventListener('submit', event => {\
