@@ -88,7 +88,7 @@ const PICTURES: [(&str, &str, &str); 5] = [
     (
         "live-age",
         "TTL used at release",
-        "Estimated p99 of hold time, as a share of the TTL. The dashed line marks the full TTL",
+        "Estimated p99 of lock age, as a share of the TTL. The dashed line marks the full TTL",
     ),
 ];
 

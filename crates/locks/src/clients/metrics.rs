@@ -50,8 +50,7 @@ definitions! {
         "Shows how many connections in a pool are idle, and how many are in use.";
     POOL_WAIT: "locklab_pool_wait_seconds", POOL_SECONDS,
         "Measures how long a request waited for a connection from a pool. Transactions and SQL \
-         statements use a pool. Other Redis commands share one connection, so they are not \
-         measured.";
+         statements use a pool. Other Redis commands use a pool only in the pooled mode.";
     POOL_TIMEOUTS: "locklab_pool_timeouts_total", Kind::Counter,
         "Counts requests that timed out while waiting for a connection from a pool.";
     REDIS_REPLICAS: "locklab_redis_replicas", Kind::Gauge,

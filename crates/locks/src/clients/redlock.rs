@@ -100,7 +100,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 definitions! {
     REDLOCK_VOTES: "locklab_redlock_votes_total", Kind::Counter,
-        "Counts the replies (votes) of Redlock nodes to lock and extension requests.";
+        "Counts the votes of Redlock nodes on lock and extension requests.";
     REDLOCK_VOTERS: "locklab_redlock_voters", Kind::Gauge,
         "Shows how many Redlock nodes could grant locks at the last health check.";
 }

@@ -138,7 +138,7 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
         for (record, recovery) in records.iter().zip(&phase.recoveries) {
             let row = record.lock.row();
             if recovery.is_none() && !may_stick(row) {
-                away.push(format!("`{}` made no sale after the fault `{name}`", row.name));
+                away.push(format!("`{}` did not recover from the fault `{name}`", row.name));
             }
         }
         if !phase.is_well {

@@ -80,11 +80,11 @@ definitions! {
         "Measures how long a request held a lock. This includes the time to release the lock or \
          hand it over.";
     LOCK_HOLD_TTL_RATIO: "locklab_lock_hold_ttl_ratio", RATIO,
-        "Measures how long a lock was held, as a fraction of its TTL. A value above 1 means that \
+        "Measures a lock's age at release, as a fraction of its TTL. A value above 1 means that \
          the lock had already expired. Renewed locks are not measured.";
     LOCK_TTL_VIOLATIONS: "locklab_lock_ttl_violations_total", Kind::Counter,
-        "Counts purchases that ran past their lock's TTL. The `stage` label gives the step at \
-         which Locklab noticed the expiry.";
+        "Counts purchases whose lock expired before its release. The `stage` label gives the step \
+         at which Locklab noticed the expiry.";
     LOCK_RELEASES: "locklab_lock_releases_total", Kind::Counter,
         "Counts attempts to release a lock. The `outcome` label gives the lock service's reply.";
     LOCK_HAND_OVERS: "locklab_lock_hand_overs_total", Kind::Counter,

@@ -18,7 +18,7 @@ pub struct Protocol {
 
 const SET: Command = ("SET lock:item <token> NX PX <ttl>", "acquire the lock, if it is free");
 const READ: Command = ("GET inventory:item", "read the stock, then do the work");
-const WRITE: Command = ("EVALSHA <write>", "subtract 1, and write the stock back");
+const WRITE: Command = ("EVALSHA <write>", "write the stock that was read, minus 1");
 const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it is still ours");
 const FENCE: Command = ("EVALSHA <fence>", "tell Redis to reject older tokens");
 const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless Redis has seen a newer token");
