@@ -69,7 +69,7 @@ impl Prometheus {
             .stderr(fs::File::create(path("log")).unwrap())
             .spawn()
             .expect("the tests need prometheus; `make test` installs it");
-        let client = Client::builder().timeout(Duration::from_secs(90)).build().unwrap();
+        let client = Client::builder().timeout(Duration::from_secs(30)).build().unwrap();
         let url = format!("http://{itself}");
         let mut prometheus = Self { child, url, folder, client, started: 0.0 };
         let mut ended = false;
