@@ -270,7 +270,7 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
         ("Lost updates", tally.lost_updates() as f64, true),
     ];
     html! {
-        p.lead.result {
+        p.lead.product-summary {
             (judged.did())
             @if verdict.ok { " Audit passed." } @else { " Audit failed." }
             " Data store: " code { (store.name()) } "."
