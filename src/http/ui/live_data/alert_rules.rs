@@ -104,9 +104,9 @@ fn slow(id: StrategyId, counts: &Counts) -> Vec<Alarm> {
     let contention = counts.contended / counts.attempts;
     if counts.attempts > ATTEMPTS && contention > CONTENTION {
         let found = format!("{:.0}% contention", contention * 100.0);
-        let remedy = "Most attempts find the lock already taken. Use `retry=notify` to wait for \
+        let advice = "Most attempts find the lock already taken. Use `retry=notify` to wait for \
             the lock without polling. Or use `lock=atomic`, which needs no lock.";
-        add("HighContention", found, remedy);
+        add("HighContention", found, advice);
     }
     if let Some(wait) = above(&counts.wait, WAIT) {
         let remedy = "Shorten the critical section, or reduce concurrency.";
