@@ -14,7 +14,7 @@ use thirtyfour::{
     WebDriver,
 };
 
-use crate::support::binary::text;
+use crate::support::{binary::text, locklab_server::until};
 
 /// A script that lists the legibility and usability defects of a page.
 const LOOK: &str = include_str!("browser/look.js");
@@ -89,6 +89,15 @@ impl Browser {
         Self { driver: WebDriver::new(&url, wanted).await.unwrap(), process, port }
     }
 
+    /// Opens a page, and waits until it has loaded. On a busy machine, ChromeDriver's own command
+    /// may return as soon as the response begins, and keys that are pressed then are lost.
+    pub async fn open(&self, url: &str) {
+        self.eval("window.isPreviousPage = true").await;
+        self.driver.goto(url).await.unwrap();
+        let is_new = "return !window.isPreviousPage";
+        until(&format!("{url} has loaded"), async || self.eval(is_new).await == true).await;
+    }
+
     /// Sets the viewport width, and the light or dark theme.
     pub async fn screen(&self, width: u32, is_dark: bool) {
         let tools = self.driver.cdp();
@@ -108,7 +117,7 @@ impl Browser {
     /// Takes a screenshot of this height for the documentation.
     pub async fn shoot(&self, url: &str, height: u32, name: &str) {
         self.screen(1280, false).await;
-        self.driver.goto(url).await.unwrap();
+        self.open(url).await;
         let clip = json!({"x": 0, "y": 0, "width": 1280, "height": height, "scale": 1});
         let how = json!({"clip": clip, "captureBeyondViewport": true});
         let shot = self.driver.cdp().send_raw("Page.captureScreenshot", how).await.unwrap();
@@ -116,15 +125,12 @@ impl Browser {
         fs::write(format!("{}/docs/images/{name}.png", env!("CARGO_MANIFEST_DIR")), shot).unwrap();
     }
 
-    /// Evaluates a script once the page has loaded, and at most once. ChromeDriver repeats a
-    /// command that it takes to be interrupted, and a script that clicks must not run twice.
+    /// Evaluates a script once the page has loaded. After a click, it may still be loading.
     pub async fn eval(&self, script: &str) -> Value {
-        let id = rand::random::<u64>();
         let script = format!(
             "const run = () => {{ {script}\n}};\
              const loaded = () => new Promise(done => addEventListener('load', done));\
-             const result = () => document.readyState === 'complete' ? run() : loaded().then(run);\
-             return ((window.evaluated ??= {{}})['{id}'] ??= [result()])[0];"
+             return document.readyState === 'complete' ? run() : loaded().then(run);"
         );
         self.driver.execute(script, Vec::new()).await.unwrap().json().clone()
     }
@@ -139,7 +145,7 @@ impl Browser {
 
     /// Opens a page, and checks its usability at desktop and phone width, in both themes.
     pub async fn assert_usable_at(&self, server: &str, path: &str) {
-        self.driver.goto(format!("{server}{path}")).await.unwrap();
+        self.open(&format!("{server}{path}")).await;
         for (width, is_dark) in [(1280, false), (1280, true), (390, false), (390, true)] {
             self.screen(width, is_dark).await;
             let night = if is_dark { " by night" } else { "" };

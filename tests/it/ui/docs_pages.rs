@@ -105,7 +105,7 @@ async fn search_and_copy_work_by_keyboard() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     let page = &browser.driver;
     browser.screen(1280, false).await;
-    page.goto(format!("{}/docs/http.md", server.url)).await.unwrap();
+    browser.open(&format!("{}/docs/http.md", server.url)).await;
     page.action_chain().send_keys("/fencing tokens").perform().await.unwrap();
     let best = "return document.querySelector('.popup a')?.hash ?? null";
     until("results appear", async || browser.eval(best).await == "#fencing-tokens").await;
@@ -116,7 +116,7 @@ async fn search_and_copy_work_by_keyboard() {
     .await;
 
     // Of a terminal session, only the command is copied.
-    page.goto(format!("{}/docs/failover.md", server.url)).await.unwrap();
+    browser.open(&format!("{}/docs/failover.md", server.url)).await;
     let permissions = json!({"permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"]});
     page.cdp().send_raw("Browser.grantPermissions", permissions).await.unwrap();
     let button = page.find(By::Css(".code:has(.hl-input) button.copy")).await.unwrap();

@@ -51,7 +51,7 @@ async fn live_pages_are_accessible() {
 #[ignore = "slow"]
 async fn charts_are_legible_on_a_phone() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
+    browser.open(&format!("{}/live", server.url)).await;
     let scales = "return [...document.querySelectorAll('.charts svg')]\
                   .filter(it => it.checkVisibility())\
                   .map(it => it.getBoundingClientRect().width / it.viewBox.baseVal.width)";
@@ -69,7 +69,7 @@ async fn charts_are_legible_on_a_phone() {
 async fn live_page_shows_sales_and_outages() {
     let (redis, server) = Redis::with_server(&BRIEF).await;
     let browser = Browser::start().await;
-    browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
+    browser.open(&format!("{}/live", server.url)).await;
     says(&browser, "no purchases in the last five minutes", true).await;
     let offers_help = "return document.querySelector('.no-traffic').checkVisibility()";
     assert_eq!(browser.eval(offers_help).await, true);
@@ -78,7 +78,7 @@ async fn live_page_shows_sales_and_outages() {
     says(&browser, "watchdog", true).await;
     assert_eq!(browser.eval(offers_help).await, false);
 
-    browser.driver.goto(format!("{}/locks", server.url)).await.unwrap();
+    browser.open(&format!("{}/locks", server.url)).await;
     says(&browser, "No locks are held", true).await;
     let client = redis_py(&redis.url(), "lock:p").await;
     says(&browser, "Another instance or program", true).await;
@@ -86,7 +86,7 @@ async fn live_page_shows_sales_and_outages() {
     redis.send::<()>(&["DEL", "lock:p"]).await;
     says(&browser, "Another instance or program", false).await;
 
-    browser.driver.goto(format!("{}/problems", server.url)).await.unwrap();
+    browser.open(&format!("{}/problems", server.url)).await;
     says(&browser, "No problems", true).await;
     redis.hang();
     says(&browser, "redis is not responding", true).await;
@@ -101,7 +101,7 @@ async fn live_page_shows_sales_and_outages() {
 #[ignore = "slow"]
 async fn paused_server_is_shown_as_stale() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
+    browser.open(&format!("{}/live", server.url)).await;
     says(&browser, "no purchases in the last five minutes", true).await;
     // Screen readers say what is new in an element that was there before.
     let is_there = "return document.getElementById('stream-state').checkVisibility()";
@@ -120,7 +120,7 @@ async fn race_status_is_announced_once() {
     // Buyers wait for ten seconds. With several strategies, the race outlasts a slow browser.
     let race = "/races?lock=safe&lock=fenced&lock=watchdog&buyers=20&stock=20&work=2s&ttl=10s";
     let race = server.post(race).await.with_status(303);
-    browser.driver.goto(format!("{}/{}", server.url, race.header("location"))).await.unwrap();
+    browser.open(&format!("{}/{}", server.url, race.header("location"))).await;
     let mark = "document.querySelectorAll('#race > *').forEach(it => { it.isOld = true; })";
     browser.eval(mark).await;
     let are_old = "return ['[role=status]', 'dl'].map(it => \
@@ -139,7 +139,7 @@ async fn race_status_is_announced_once() {
 #[ignore = "slow"]
 async fn running_load_test_is_shown() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(format!("{}/live", server.url)).await.unwrap();
+    browser.open(&format!("{}/live", server.url)).await;
     says(&browser, "no purchases in the last five minutes", true).await;
     let load = ["LOCK=atomic", "RATE=100", "DURATION=10m", "PRODUCTS=1"];
     let _k6 = Running::start(&server.url, "high-load-test.js", &load);
@@ -153,9 +153,9 @@ async fn lease_can_be_revoked_on_its_page() {
     let (server, browser) = (Server::start(&["--admin-token=s3cret"]), Browser::start().await);
     let page = &browser.driver;
     let end = async {
-        page.goto(format!("{}/locks", server.url)).await.unwrap();
+        browser.open(&format!("{}/locks", server.url)).await;
         says(&browser, "An order in this process", true).await;
-        page.goto(format!("{}/locks?product=default", server.url)).await.unwrap();
+        browser.open(&format!("{}/locks?product=default", server.url)).await;
         browser.assert_usable("the lock of a product").await;
         for (token, said) in
             [("wrong", "That is not the admin token"), ("s3cret", "No locks are held")]
@@ -180,7 +180,7 @@ async fn lease_can_be_revoked_on_its_page() {
 #[tokio::test]
 async fn a_missing_product_can_be_put_on_sale() {
     let (server, browser) = (Server::start(&["--admin-token=s3cret"]), Browser::start().await);
-    browser.driver.goto(format!("{}/purchase?product=new", server.url)).await.unwrap();
+    browser.open(&format!("{}/purchase?product=new", server.url)).await;
     browser.eval("return sessionStorage.setItem('admin_token', 's3cret')").await;
     server.get("/stock/new").await.with_status(404);
     browser.eval("return document.querySelector('button[data-sends]:not([hidden])').click()").await;

@@ -148,7 +148,7 @@ async fn browsers_get_html_error_pages() {
 #[ignore = "slow"]
 async fn navigation_fits_a_phone() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(format!("{}/strategies", server.url)).await.unwrap();
+    browser.open(&format!("{}/strategies", server.url)).await;
     browser.screen(340, false).await;
     let tabs = "document.getElementById('badge-live').textContent = 12;\
                 const tabs = [...document.querySelectorAll('.top nav a')]\

@@ -20,7 +20,7 @@ use crate::support::{
 async fn race_page_shows_an_oversell() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     let page = &browser.driver;
-    page.goto(&server.url).await.unwrap();
+    browser.open(&server.url).await;
     page.find(By::Css(".ways button")).await.unwrap().click().await.unwrap();
     until("the race has ended", async || {
         browser.eval("return document.querySelectorAll('.raced').length").await == 2
@@ -187,7 +187,7 @@ async fn every_lesson_fits_one_screen() {
         let race = &format!("/{}", started.header("location"));
         until("it has ended", async || server.get(race).await.json["ended"] == true).await;
         browser.screen(1280, false).await;
-        browser.driver.goto(format!("{}{race}", server.url)).await.unwrap();
+        browser.open(&format!("{}{race}", server.url)).await;
         let shown = browser.eval("return document.querySelector('.why').textContent").await;
         assert!(shown.as_str().unwrap().contains(why), "{lesson}: {shown}");
         assert_eq!(
@@ -213,7 +213,7 @@ async fn every_lesson_fits_one_screen() {
 #[ignore = "slow"]
 async fn a_race_is_started_by_keyboard() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(&server.url).await.unwrap();
+    browser.open(&server.url).await;
     let press = async |key: Key| {
         let keys = browser.driver.action_chain().send_keys(key);
         keys.perform().await.unwrap();
@@ -237,11 +237,7 @@ async fn a_race_is_started_by_keyboard() {
 #[tokio::test]
 async fn double_click_submits_once() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    until("the page's script has run", async || {
-        browser.driver.goto(&server.url).await.unwrap();
-        browser.eval("return typeof roles").await == "object"
-    })
-    .await;
+    browser.open(&server.url).await;
     // Nothing is really sent, so that the page stays.
     let press = "const stopped = [], button = document.querySelector('.ways button');\
                  document.addEventListener('submit', event => {\
@@ -258,7 +254,7 @@ async fn double_click_submits_once() {
 #[tokio::test]
 async fn a_race_without_a_strategy_is_not_started() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.driver.goto(format!("{}/races", server.url)).await.unwrap();
+    browser.open(&format!("{}/races", server.url)).await;
     let form = "return document.querySelector('form.race').checkValidity()";
     assert_eq!(browser.eval(form).await, true);
     browser.eval("document.querySelectorAll('.choices :checked').forEach(it => it.click())").await;
@@ -278,7 +274,7 @@ async fn timeline_respects_reduced_motion() {
     until("it has ended", async || server.get(race).await.json["ended"] == true).await;
     let calm = json!({"features": [{"name": "prefers-reduced-motion", "value": "reduce"}]});
     browser.driver.cdp().send_raw("Emulation.setEmulatedMedia", calm).await.unwrap();
-    browser.driver.goto(format!("{}{race}", server.url)).await.unwrap();
+    browser.open(&format!("{}{race}", server.url)).await;
     // Keeps all places at which the line was that moves over the picture, and plays the last fifth.
     let play = "window.places = new Set();\
                 const line = document.querySelector('.large path[stroke=\"var(--accent)\"]');\
@@ -362,6 +358,7 @@ async fn other_sites_cannot_start_a_race() {
          <script>document.forms[0].submit()</script>",
         server.url
     );
+    // Not `open`: this page leaves before it has loaded.
     browser.driver.goto(format!("http://{}/", site(page).await)).await.unwrap();
     until("it was refused", async || {
         let refused = "http_server_request_duration_seconds_count{http_request_method=\"POST\",\
