@@ -100,6 +100,21 @@ async fn every_transaction_has_its_own_timeouts() {
     assert_eq!(transaction(&client, 3).await, (id, 20, 3));
 }
 
+#[tokio::test]
+async fn an_autocommit_write_does_not_inherit_a_transactions_lock_wait() {
+    let mysql = MySql::shared().await;
+    let client = single_connection_client(&mysql).await;
+    let (id, _, initial) = timeouts(&mut client.session_soon().await.unwrap()).await;
+    for wait_s in [3, 600] {
+        assert_eq!(transaction(&client, wait_s).await, (id, 20, wait_s as i64));
+        let mut session = client.session_soon().await.unwrap();
+        let write = "SET @lock_wait = @@SESSION.innodb_lock_wait_timeout";
+        session.change(Duration::ZERO, Op::Write, write, &[]).await.unwrap();
+        let seen = session.rows::<(i64,)>(Op::Read, "SELECT CAST(@lock_wait AS SIGNED)", &[]).await;
+        assert_eq!(seen.unwrap(), [(initial,)], "after a transaction that waits {wait_s} s");
+    }
+}
+
 /// A session with a shorter timeout than its lease's TTL could lose the lock while the lease is
 /// valid.
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use tokio::time::Duration;
 
-use super::session_settings::whole_seconds;
+use super::session_settings::{autocommit_lock_wait, whole_seconds};
 
 /// How long a holder may be silent. Postgres's keepalive settings allow the same time.
 const SILENCE_MAX: Duration = Duration::from_secs(20);
@@ -20,8 +20,13 @@ pub(super) struct Timeouts {
 }
 
 impl Timeouts {
-    pub(super) const NEW: Self = Self { wait_timeout: Some(SECONDS_DEFAULT), lock_wait: None };
     pub(super) const UNKNOWN: Self = Self { wait_timeout: None, lock_wait: None };
+
+    /// The timeouts of a new connection of a client with this `timeout`.
+    pub(super) fn new(timeout: Duration) -> Self {
+        let lock_wait = whole_seconds(autocommit_lock_wait(timeout));
+        Self { wait_timeout: Some(SECONDS_DEFAULT), lock_wait: Some(lock_wait) }
+    }
 
     /// Whether the server may close the connection soon unless it is used.
     pub(super) fn may_expire(self) -> bool {

@@ -286,7 +286,7 @@ impl Shared {
                 self.offer(Link {
                     connection,
                     is_dedicated,
-                    timeouts: Timeouts::NEW,
+                    timeouts: Timeouts::new(self.timeout),
                     replied,
                     is_suspect,
                     opened,

@@ -274,6 +274,12 @@ impl Session {
         values: &'a [Value<'a>],
         text: Text,
     ) -> BoxFuture<'a, Result<u64, BackendError>> {
+        if self.dialect() == Dialect::MySql && !self.holds {
+            // The lock wait of the connection's last transaction may exceed the client's timeout.
+            let wait = session_settings::autocommit_lock_wait(self.client.timeout);
+            let statement = self.timeouts.set_lock_wait(wait);
+            self.defer(statement);
+        }
         let before = self.before(text);
         let is_prepared = text == Text::Recurring && self.is_dedicated && before.is_empty();
         Box::pin(self.observe(op, wait, async move |link| match link {

@@ -71,11 +71,17 @@ const MYSQL: &str = "SET SESSION autocommit = 1, completion_type = 0, \
 /// told why. InnoDB looks at its waiters only once a second.
 const TOLD_WITHIN: Duration = Duration::from_secs(2);
 
+/// How long a MySQL statement outside of a transaction waits for a lock. `timeout` is the
+/// client's.
+pub(super) fn autocommit_lock_wait(timeout: Duration) -> Duration {
+    timeout.saturating_sub(TOLD_WITHIN)
+}
+
 pub(super) async fn tell_mysql(
     connection: &mut MySqlConnection,
     timeout: Duration,
 ) -> Result<(), sqlx::Error> {
-    let seconds = whole_seconds(timeout.saturating_sub(TOLD_WITHIN));
+    let seconds = whole_seconds(autocommit_lock_wait(timeout));
     let patience =
         format!("SET SESSION lock_wait_timeout = {seconds}, innodb_lock_wait_timeout = {seconds}");
     connection.execute(AssertSqlSafe(format!("{MYSQL}; {patience}"))).await.map(|_| ())
