@@ -7,7 +7,7 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{random, ttl},
+    parsers::{random, seed, ttl},
 };
 use locklab_locks::duration;
 use locklab_shop::{number, strategy::server::Backend};
@@ -66,7 +66,8 @@ pub struct AdviseArgs {
 
     /// Random seed for testing strategies. The seed determines the order of the test clients and
     /// how long they wait [default: random]
-    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
+    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
+          value_parser = seed())]
     pub seed: u64,
 
     /// The flags of the report.

@@ -4,7 +4,7 @@ use clap::Args;
 
 use super::{
     output::OutputArgs,
-    parsers::{random, units},
+    parsers::{random, seed, units},
 };
 use locklab_shop::number;
 
@@ -23,7 +23,8 @@ pub struct ChargeArgs {
 
     /// Random seed for the order in which clients arrive. By default, Locklab picks a new seed and
     /// prints it
-    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
+    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
+          value_parser = seed())]
     pub seed: u64,
 
     /// The flags of the report.

@@ -10,7 +10,7 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{positive_duration, random},
+    parsers::{positive_duration, random, seed},
 };
 use locklab_shop::{
     number,
@@ -70,7 +70,8 @@ pub struct ChooseTtlArgs {
     pub purchases: u32,
 
     /// Random seed for the simulated work. By default, Locklab picks a new seed and prints it
-    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
+    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
+          value_parser = seed())]
     pub seed: u64,
 
     /// The flags of the report.

@@ -5,7 +5,7 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{policy, positive_duration, processes, random, strategy, ttl, work_in_micros},
+    parsers::{policy, positive_duration, processes, random, seed, strategy, ttl, work_in_micros},
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{number, strategy::StrategyId};
@@ -67,7 +67,8 @@ pub struct CompareArgs {
 
     /// Random seed that determines the order of the measurements and the retry jitter. By default,
     /// Locklab picks a new seed and prints it
-    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
+    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
+          value_parser = seed())]
     pub seed: u64,
 
     /// The flags of the report.

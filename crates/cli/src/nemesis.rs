@@ -5,7 +5,7 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{self, positive_duration, random, strategy},
+    parsers::{self, positive_duration, random, seed, strategy},
 };
 use locklab_shop::{number, strategy::StrategyId};
 
@@ -20,7 +20,8 @@ pub struct NemesisArgs {
 
     /// Random seed for the order, duration and targets of faults. By default, Locklab picks a new
     /// seed and prints it
-    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
+    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
+          value_parser = seed())]
     pub seed: u64,
 
     /// Number of clients per strategy. Each client keeps sending requests to two Locklab instances

@@ -97,6 +97,11 @@ pub(super) fn ratio(text: &str) -> Result<f64, &'static str> {
     ratio.ok_or("expected a number from 0 to 1")
 }
 
+/// Parses a seed.
+pub(super) fn seed() -> impl TypedValueParser<Value = u64> {
+    number::at_least::<u64>(0)
+}
+
 /// A random seed, for users who give none. It is short, because people type it to repeat a run.
 pub(super) fn random() -> u64 {
     rand::random::<u32>().into()

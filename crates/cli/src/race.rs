@@ -11,7 +11,9 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{each_once, policy, processes, random, strategy, ttl, units, work, work_in_micros},
+    parsers::{
+        each_once, policy, processes, random, seed, strategy, ttl, units, work, work_in_micros,
+    },
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{number, strategy::StrategyId};
@@ -27,7 +29,8 @@ pub struct RunArgs {
 
     /// Random seed that determines the order of the clients and the retry jitter. By default,
     /// Locklab picks a new seed and prints it
-    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true)]
+    #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
+          value_parser = seed())]
     pub seed: u64,
 
     /// The flags of the report.

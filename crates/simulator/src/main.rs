@@ -29,11 +29,13 @@ struct Arguments {
     #[arg(long, requires = "strategy")]
     hasty: bool,
     /// Replay this seed and print its trace
-    #[arg(long, conflicts_with = "seeds", requires = "strategy")]
+    #[arg(long, conflicts_with = "seeds", requires = "strategy",
+          value_parser = number::at_least::<u64>(0))]
     seed: Option<u64>,
     /// Steps to skip when replaying a seed. Copy the step numbers from the replay command in a
     /// trace
-    #[arg(long, value_delimiter = ',', requires = "seed")]
+    #[arg(long, value_delimiter = ',', requires = "seed",
+          value_parser = number::at_least::<usize>(0))]
     without: Vec<usize>,
     /// Number of seeds to run
     #[arg(long, default_value_t = 100_000, value_parser = number::at_least::<u64>(1))]

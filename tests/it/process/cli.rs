@@ -404,3 +404,21 @@ fn manual_pages_name_every_subcommand_and_every_flag() {
         assert!(words.contains("port to listen on"), "{words}");
     }
 }
+
+/// Rust's own parse errors, such as "invalid digit found in string", do not say what is valid.
+#[test]
+fn no_flag_reports_a_raw_parse_error() {
+    let root = locklab_cli::Cli::command_line();
+    let mut rejected = 0;
+    for command in root.get_subcommands().filter(|it| !it.is_hide_set()).chain([&root]) {
+        for flag in command.get_arguments() {
+            let value = clap::Arg::new("value").value_parser(flag.get_value_parser().clone());
+            let parsed = clap::Command::new("test").arg(value).try_get_matches_from(["test", "1x"]);
+            let Err(error) = parsed.map_err(|error| error.to_string()) else { continue };
+            let is_raw = error.contains("invalid digit") || error.contains("invalid float");
+            assert!(!is_raw, "{} {}: {error}", command.get_name(), flag.get_id());
+            rejected += 1;
+        }
+    }
+    assert!(rejected > 100, "{rejected}");
+}
