@@ -30,17 +30,17 @@ fn version(registry: &str, package: &str) -> String {
 /// The cells of a library's row that follow its version.
 async fn measure(worker: &[String], trials: &str) -> String {
     let results = results(trials, &[], worker).await;
-    let cell = |verdicts: &[&str]| {
+    let cell = |verdicts: &[&str], otherwise: &str| {
         let found = having(&results, verdicts);
         let found = trials.split(',').filter(|trial| found.iter().any(|it| it == trial));
         let found: Vec<String> = found.map(|trial| format!("`{trial}`")).collect();
-        if found.is_empty() { "none".to_owned() } else { found.join(", ") }
+        if found.is_empty() { otherwise.to_owned() } else { found.join(", ") }
     };
     // Rounded up, because a TTL is read a moment after it was set.
     let blocked = results["crash"]["blocks_for_ms"].as_u64();
     let blocked = blocked.map_or("forever".to_owned(), |ms| format!("{} s", ms.div_ceil(1_000)));
-    let withstands = cell(&["holds", "fenced", "recovers", "released"]);
-    format!("{} | {blocked} | {withstands} |", cell(&["fail"]))
+    let withstands = cell(&["holds", "fenced", "recovers", "released"], "none of the faults");
+    format!("{} | {blocked} | {withstands} |", cell(&["fail"], "none found"))
 }
 
 #[tokio::test]
