@@ -189,7 +189,7 @@ impl Inventory for Tables {
 
     async fn expired(&self) -> Result<Vec<String>, BackendError> {
         let mut session = self.session().await?;
-        let sql = self.statements("Expired").concat();
+        let sql = self.statements("Expire").concat();
         let rows: Vec<(String, String)> = session.rows(Op::Read, &sql, &[]).await?;
         Ok(rows.into_iter().map(|(id, _)| id).collect())
     }
@@ -265,7 +265,7 @@ impl Inventory for Keys {
     }
 
     async fn expired(&self) -> Result<Vec<String>, BackendError> {
-        self.run(&section(SCRIPTS, "Expired"), "").await
+        self.run(&section(SCRIPTS, "Expire"), "").await
     }
 
     async fn count(&self) -> Result<Count, BackendError> {

@@ -16,5 +16,5 @@ redis.call('ZREM', KEYS[2], ARGV[1])
 redis.call('INCR', KEYS[1])
 return 1
 
--- Expired
+-- Expire
 return redis.call('ZRANGEBYSCORE', KEYS[2], '-inf', redis.call('TIME')[1])

@@ -22,5 +22,5 @@ DELETE FROM reservation WHERE id = :id AND NOT paid;         -- no row: ROLLBACK
 UPDATE stock SET units = units + 1 WHERE product = :product;
 COMMIT;
 
--- Expired
+-- Expire
 SELECT id, product FROM reservation WHERE NOT paid AND ends < CURRENT_TIMESTAMP;
