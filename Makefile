@@ -135,10 +135,12 @@ test test-slow: export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 test-build: install-build
 	cargo test --quiet --locked --workspace --no-run
 
-test: install-test test-build ## check formatting and lints, and run unit tests and most integration tests on real servers
+# Only the command line sets this: a variable in the environment must not skip tests.
+ONLY :=
+test: install-test test-build ## check formatting and lints, and run unit tests and most integration tests on real servers. ONLY selects tests by name
 	cargo fmt --all --check
 	scripts/lint-scripts
-	@scripts/test
+	@scripts/test '$(ONLY)'
 
 test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
 
