@@ -144,10 +144,13 @@ test: install-test test-build ## check formatting and lints, and run unit tests 
 
 test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
 
+# This test needs a successful scrape every second, and the other tests saturate the CPU.
+ALONE := observability::dashboards_show_data::
 test-slow: install-test-all kubernetes-check ## run the slow tests, JavaScript lints, licence checks, and two minutes of nemesis
 	oxlint --quiet
 	cargo deny --locked check bans licenses sources
-	cargo test --quiet --locked --workspace --test it -- --ignored
+	cargo test --quiet --locked --workspace --test it -- --ignored --skip $(ALONE)
+	cargo test --quiet --locked --workspace --test it -- --ignored $(ALONE)
 	@echo 'locklab nemesis: one thing after the other breaks, for two minutes'
 	@# A busy machine may make a run inconclusive (exit code 2). It is retried at most twice.
 	@for try in 1 2 3; do \

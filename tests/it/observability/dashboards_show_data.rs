@@ -1,7 +1,7 @@
 //! Runs the commands of `docs/experiments.md` against a real lab, until every dashboard query has
 //! returned data from a real Prometheus.
 
-use std::{collections::BTreeSet, process::Stdio, time::Duration};
+use std::{collections::BTreeSet, mem, process::Stdio, time::Duration};
 
 use locklab_locks::{fault, wait::RetryPolicy};
 use strum::VariantArray;
@@ -28,8 +28,8 @@ const MAY_STAY_AT_ZERO: &[(&str, &str)] = &[
     ("locklab_redis_", "the Redis of the drill has no replicas: `replicas.rs` has some"),
 ];
 
-/// How often the commands are carried out at most. Once is enough on a machine that keeps up with
-/// being asked every second; one that does not misses what was over between two scrapes.
+/// How often the commands run at most. A scrape that takes over a second fails, and a few in a row
+/// hide a short event. A saturated CPU causes that, so `make test-slow` runs this test alone.
 const ROUNDS_MAX: usize = 5;
 
 /// A lab to watch: Locklab and its servers, and a Prometheus that asks it.
@@ -125,6 +125,8 @@ async fn every_panel_shows_data() {
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     let recipes = recipes();
     assert!(queries.len() > 100 && recipes.len() > 10);
+    // Range queries get slower as the data grows, so a round repeats only those without data.
+    let mut pending: Vec<&Query> = queries.iter().collect();
     let mut rounds = 0;
     loop {
         rounds += 1;
@@ -139,9 +141,10 @@ async fn every_panel_shows_data() {
         })
         .await;
         let mut faults = Vec::new();
-        for query in &queries {
+        for query in mem::take(&mut pending) {
             if let Some(fault) = lab.fault(query).await {
                 faults.push(format!("{} {fault}: {}", query.at, query.expr));
+                pending.push(query);
             }
         }
         let unseen = unseen_faults(&lab, &queries).await;
@@ -149,7 +152,7 @@ async fn every_panel_shows_data() {
         if faults.is_empty() {
             break;
         }
-        eprintln!("once more, for the sake of:\n{}", faults.join("\n"));
+        eprintln!("round {rounds} left these without data:\n{}", faults.join("\n"));
         assert!(rounds < ROUNDS_MAX, "some panels stay without data");
     }
 
