@@ -3,27 +3,15 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     fs,
-    process::Command,
 };
 
 use serde_json::Value;
 
 use crate::support::{
     locklab_server::Server,
-    promql::{collect_metrics, known, rules, yaml},
+    promql::{collect_metrics, known, promtool, rules, yaml},
     repository::{files, read},
 };
-
-/// Runs Prometheus' own tool in the project's folder.
-fn promtool(arguments: &[&str]) {
-    let output = Command::new("promtool")
-        .args(arguments)
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
-        .output()
-        .expect("the tests need promtool; `make test` installs it");
-    let said = [output.stdout, output.stderr].concat();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&said));
-}
 
 fn paths(folder: &str) -> Vec<String> {
     files(folder, "yml").into_iter().map(|(path, _)| path).collect()

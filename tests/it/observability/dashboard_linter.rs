@@ -30,8 +30,8 @@ use crate::support::{
 
 /// The units in use, of those that Grafana and its linter know.
 const UNITS: &[&str] = &["short", "locale", "percentunit", "s", "ops", "reqps", "bytes", "Bps"];
-/// Gives the exact total of a process that is younger than the range.
-const LAST: Option<&str> = Some("last_over_time");
+/// These give a counter's last and first value, whose difference is an exact total.
+const ENDS: [Option<&str>; 2] = [Some("last_over_time"), Some("min_over_time")];
 /// The panels that the linter holds to have data, a description and a unit.
 const WITH_DATA: &[&str] =
     &["stat", "gauge", "timeseries", "table", "bargauge", "heatmap", "state-timeline"];
@@ -153,7 +153,8 @@ impl Linter<'_> {
             let holds = windows.is_empty() || it.range.is_some_and(|it| windows.contains(&it));
             self.demand(holds, panel, "target-rate-interval-rule", &expr);
             let holds = !it.metric().ends_with("_total") || !windows.is_empty();
-            let what = format!("{}{}", if it.function == LAST { "last " } else { "" }, it.selector);
+            let prefix = if ENDS.contains(&it.function) { "end of " } else { "" };
+            let what = format!("{prefix}{}", it.selector);
             self.demand(holds, panel, "target-counter-agg-rule", &what);
         }
     }
@@ -192,7 +193,7 @@ fn dashboards_pass_the_linter() {
     let exceptions = exceptions();
     // An entry excepts a whole panel; what is the server's in it is held to the rules all the same.
     let excepts = |exception: &Exception, it: &Complaint| {
-        ["k6_", "ALERTS", "last locklab_"].iter().any(|prefix| it.what.starts_with(prefix))
+        ["k6_", "ALERTS", "end of locklab_"].iter().any(|prefix| it.what.starts_with(prefix))
             && (&exception.rule, &exception.dashboard, &exception.panel)
                 == (&it.rule, &it.dashboard, &it.panel)
     };

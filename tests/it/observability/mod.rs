@@ -4,6 +4,7 @@ mod alert_rules;
 mod dashboard_colours;
 mod dashboard_linter;
 mod dashboard_style;
+mod dashboard_totals;
 mod dashboards_show_data;
 mod experiment_commands;
 mod logs;

@@ -1,12 +1,23 @@
-//! Extracts the names that the PromQL queries of dashboards and rules refer to.
+//! Checks the PromQL of dashboards and rules, and extracts the names that it refers to.
 
 use locklab_locks::measure::Kind;
 use locklab_shop::measure::exporter;
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, process::Command};
 
 use serde_json::Value;
 
 use crate::support::repository::{files, read};
+
+/// Runs `promtool` in the repository root, and asserts that it succeeds.
+pub fn promtool(arguments: &[&str]) {
+    let output = Command::new("promtool")
+        .args(arguments)
+        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .output()
+        .expect("the tests need promtool; `make test` installs it");
+    let said = [output.stdout, output.stderr].concat();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&said));
+}
 
 /// A YAML file of the project.
 pub fn yaml(path: &str) -> Value {
