@@ -8,7 +8,7 @@ use strum::VariantArray;
 use tokio::process::Command;
 
 use crate::support::{
-    dashboards::{Dashboard, Query, SCRAPE, with_durations},
+    dashboards::{Dashboard, Query, SCRAPE, parse, selectors, with_durations},
     experiment_recipes::{Recipe, recipes},
     locklab_server::{BRIEF, Server, until},
     prometheus_server::{Prometheus, Series},
@@ -170,6 +170,7 @@ async fn every_panel_shows_data() {
             labels: vec!["lock".to_owned()],
             instant: true,
             scrape: SCRAPE,
+            points: 1,
         };
         lab.fault(&query).await
     };
@@ -182,6 +183,19 @@ async fn every_panel_shows_data() {
     every_run_is_shown(&lab, &queries).await;
     every_retry_policy_is_compared(&lab, &queries).await;
     alerts_were_right(&lab).await;
+    no_graph_overloads_prometheus(&lab, &queries).await;
+}
+
+/// A range query costs its series times its points, and dashboards refresh every five seconds.
+async fn no_graph_overloads_prometheus(lab: &Lab, queries: &[Query]) {
+    const SAMPLES_MAX: f64 = 2_500_000.0;
+    for query in queries.iter().filter(|it| !it.instant) {
+        for selected in selectors(&parse(&query.expr).unwrap()) {
+            let samples = format!("count({}) * {}", selected.metric(), query.points);
+            let excess = lab.prometheus.now(&format!("{samples} > {SAMPLES_MAX}")).await.unwrap();
+            assert!(excess.is_empty(), "{}: set maxDataPoints: {excess:?}", query.at);
+        }
+    }
 }
 
 /// The kinds of faults that their panel has not shown yet. It adds what has a gauge and what has

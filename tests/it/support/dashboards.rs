@@ -11,6 +11,9 @@ use crate::support::repository::files;
 /// The shortest scrape interval; `prometheus.yml` says why.
 pub const SCRAPE: Duration = Duration::from_secs(1);
 
+/// One point per second of the default time range, 15 minutes.
+const POINTS: u64 = 900;
+
 /// One file of `grafana/dashboards`.
 #[derive(Clone)]
 pub struct Dashboard {
@@ -62,7 +65,8 @@ impl Dashboard {
         for panel in self.panels() {
             for target in list(&panel["targets"]) {
                 let at = format!("{} ({})", text(panel, "title"), text(target, "refId"));
-                queries.push(Query::new(self, &at, target));
+                let points = panel["maxDataPoints"].as_u64().unwrap_or(POINTS);
+                queries.push(Query { points, ..Query::new(self, &at, target) });
             }
         }
         for annotation in self.annotations() {
@@ -77,6 +81,7 @@ impl Dashboard {
                 labels: vec![label.to_owned()],
                 instant: false,
                 scrape: SCRAPE,
+                points: 1,
             });
         }
         queries
@@ -101,6 +106,8 @@ pub struct Query {
     pub instant: bool,
     /// How often its series get a sample.
     pub scrape: Duration,
+    /// The most steps at which Grafana evaluates it, unless it is an instant query.
+    pub points: u64,
 }
 
 impl Query {
@@ -115,6 +122,7 @@ impl Query {
             labels: labels.map(|it| it.split("}}").next().unwrap().to_owned()).collect(),
             instant: query["instant"] == true,
             scrape,
+            points: POINTS,
         }
     }
 }
