@@ -205,8 +205,8 @@ pub fn in_words(reply: Response, asked: Asked) -> Response {
     let Some(problem) = reply.extensions().get::<Problem>() else { return reply };
     let main = html! {
         p.verdict.not-passed role="alert" { (problem.detail) }
-        @if let Some(remedy) = &problem.remedy {
-            p { (sends(&[remedy], "Put one unit on sale")) }
+        @if let Some(fix) = &problem.fix {
+            p { (sends(&[fix], "Put one unit on sale")) }
         } @else if reply.headers().contains_key(header::RETRY_AFTER) {
             p { a href="" { "Try again" } }
         }

@@ -304,7 +304,7 @@ pub use self::fake_clock as clock;
 mod tests {
     use super::*;
 
-    /// The remedies differ: one that takes too long may only need a machine with less to do.
+    /// The fixes differ: one that takes too long may only need a machine with less to do.
     #[tokio::test(start_paused = true)]
     async fn an_error_tells_slow_servers_from_those_that_fail() {
         for (command, fate) in [(["sleep", "0"], "exited"), (["sleep", "60"], "was not ready")] {

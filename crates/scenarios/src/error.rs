@@ -29,14 +29,14 @@ pub enum ScenarioError {
     #[error(transparent)]
     Embedded(#[from] EmbeddedError),
     /// A server failed while the scenario used it.
-    #[error("{0}. {remedy}", remedy = remedy(.0))]
+    #[error("{0}. {fix}", fix = fix(.0))]
     Backend(#[from] BackendError),
     /// A system call failed.
     #[error("{0}. Check the current user's permissions (`id`) and resource limits (`ulimit -a`)")]
     System(#[from] io::Error),
 }
 
-fn remedy(error: &BackendError) -> &'static str {
+fn fix(error: &BackendError) -> &'static str {
     match error {
         BackendError::Contended { .. } => "Run the command again when the machine is less busy",
         _ => {

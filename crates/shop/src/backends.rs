@@ -88,7 +88,7 @@ impl BackendStatus {
     /// The state of a server, which this process may have started itself.
     fn of(backend: Backend, health: &Health, is_private: bool) -> Self {
         let (status, circuit) = (health.status(), health.circuit());
-        let remedy = match backend {
+        let fix = match backend {
             _ if is_private => {
                 "This embedded server has exited or is stuck. Restart locklab to start it again"
             }
@@ -103,10 +103,10 @@ impl BackendStatus {
         let reason = match &status {
             // Whether a half-open circuit closes is known only after a reply.
             ServerStatus::Fit if circuit != circuit::State::Closed => {
-                Some(format!("{name} is not responding. {remedy}"))
+                Some(format!("{name} is not responding. {fix}"))
             }
             ServerStatus::Fit => None,
-            ServerStatus::Away(why) => Some(format!("{name} is not responding ({why}). {remedy}")),
+            ServerStatus::Away(why) => Some(format!("{name} is not responding ({why}). {fix}")),
             // The reason itself says what to do.
             ServerStatus::Unfit(why) | ServerStatus::Refusing(why) => {
                 Some(format!("{name}: {why}"))
@@ -149,12 +149,12 @@ impl Backends {
             Backend::Redis => found(self.redis.health()),
             Backend::Redlock => {
                 let nodes = self.redlock.as_ref()?;
-                let remedy = match self.private.contains(&backend) {
+                let fix = match self.private.contains(&backend) {
                     true => "Restart locklab to restart its embedded nodes",
                     false => "Start the nodes that are down, or change --redlock-urls",
                 };
                 let (quorum, seen) = (nodes.quorum(), nodes.describe());
-                let reason = format!("Redlock needs {quorum} votes, but only {seen}. {remedy}");
+                let reason = format!("Redlock needs {quorum} votes, but only {seen}. {fix}");
                 let reason = (!nodes.is_up()).then_some(reason);
                 let (name, circuit) = (backend.into(), circuit::State::Closed);
                 BackendStatus { backend, name, up: nodes.is_up(), circuit, reason, fullness: None }

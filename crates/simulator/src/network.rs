@@ -18,7 +18,7 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use self::sockets::Way;
+use self::sockets::Connector;
 use crate::fake_redis::{Connection, Server, resp};
 
 /// The TCP timeout for unacknowledged data, and the connect timeout, in ms.
@@ -161,7 +161,7 @@ impl Network {
     /// The connector from a process to a server.
     #[must_use]
     pub fn way(&self, host: usize, server: usize) -> Arc<dyn Connect> {
-        Arc::new(Way { network: self.clone(), host, server })
+        Arc::new(Connector { network: self.clone(), host, server })
     }
 
     /// Starts a temporary partition.

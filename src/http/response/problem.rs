@@ -90,7 +90,7 @@ pub struct Problem {
     outcome: Option<Outcome>,
     /// The request that creates the missing product.
     #[serde(skip)]
-    pub remedy: Option<String>,
+    pub fix: Option<String>,
     /// Whether the error is permanent for this server process.
     #[serde(skip)]
     is_lasting: bool,
@@ -195,7 +195,7 @@ impl Problem {
         let reset = format!("reset?product={product}&stock=1{lock}");
         let detail =
             format!("product {product} not found{scope}. To create it, send POST /{reset}");
-        Self { remedy: Some(reset), ..Self::unknown_product(detail) }
+        Self { fix: Some(reset), ..Self::unknown_product(detail) }
     }
 
     pub fn failed_purchase(strategy: StrategyId, receipt: &Receipt) -> Self {

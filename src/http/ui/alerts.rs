@@ -154,12 +154,12 @@ fn runbook(alert: &str) -> String {
     format!("/docs/alerts.md#{}", alert.to_lowercase())
 }
 
-fn item(Alarm { alert, what, remedy, severity }: &Alarm) -> Markup {
+fn item(Alarm { alert, what, fix, severity }: &Alarm) -> Markup {
     let (class, word) = label(*severity);
     html! {
         li.panel {
             span.pill.(class) { (word) } " " strong { (prose(what)) }
-            p { (prose(remedy)) " " a href=(runbook(alert)) { "Runbook: " (alert) } }
+            p { (prose(fix)) " " a href=(runbook(alert)) { "Runbook: " (alert) } }
         }
     }
 }
@@ -175,13 +175,13 @@ fn servers(backends: &Backends) -> Vec<Alarm> {
     let missing = missing.into_iter().map(|(reason, strategies)| Alarm {
         alert: "BackendDown",
         what: format!("{reason}. Unavailable strategies: `{}`", strategies.join("`, `")),
-        remedy: "Locklab reconnects automatically once the backend is available.",
+        fix: "Locklab reconnects automatically once the backend is available.",
         severity: Severity::Critical,
     });
     let full = full(backends).into_iter().map(|what| Alarm {
         alert: "BackendAlmostFull",
         what,
-        remedy: "Purchases fail once the backend is full. Add space, or delete old data.",
+        fix: "Purchases fail once the backend is full. Add space, or delete old data.",
         severity: Severity::Warning,
     });
     missing.chain(full).collect()
@@ -203,7 +203,7 @@ fn nodes(backends: &Backends) -> Vec<Alarm> {
         Some(Alarm {
             alert: "BackendDown",
             what,
-            remedy: "Restore the node. Redlock keeps working while a majority of its nodes is up.",
+            fix: "Restore the node. Redlock keeps working while a majority of its nodes is up.",
             severity: Severity::Warning,
         })
     });

@@ -149,8 +149,8 @@ async fn non_transactional_tables_are_rejected() {
     let server = locklab(&redis, &database, database.url());
     let reason = refused(&server, "mysql-row").await;
     assert!(reason.contains("is MyISAM"), "{reason}");
-    let (_, remedy) = reason.split_once("Run ").unwrap();
-    mysql.run(remedy.split_once(" and ").unwrap().0).await;
+    let (_, fix) = reason.split_once("Run ").unwrap();
+    mysql.run(fix.split_once(" and ").unwrap().0).await;
     assert_all_exact(&server, &database, "20ms").await;
     // What is changed while it runs is noticed as well.
     mysql.run("ALTER TABLE locklab_orders ENGINE=MyISAM").await;
@@ -213,8 +213,8 @@ async fn unlogged_tables_are_rejected() {
     postgres.run("ALTER TABLE locklab_orders SET UNLOGGED").await;
     let reason = refused(&server, "postgres-row").await;
     assert!(reason.contains("locklab_orders is unlogged"), "{reason}");
-    let (_, remedy) = reason.split_once("Run ").unwrap();
-    postgres.run(remedy.split_once(" and ").unwrap().0).await;
+    let (_, fix) = reason.split_once("Run ").unwrap();
+    postgres.run(fix.split_once(" and ").unwrap().0).await;
     assert_exact(&server, "postgres-row", "20ms").await;
 }
 

@@ -31,7 +31,7 @@ pub use self::{
 };
 use self::{
     supervisor::{Route, Supervisor},
-    tls::Door,
+    tls::MemberAddress,
     watches::Watches,
 };
 use crate::{
@@ -65,7 +65,7 @@ const QUIET_TEST: Duration = Duration::from_secs(2);
 /// Dropping the future of a command does not recall a command that has been sent.
 pub struct EtcdClient {
     members: Arc<[Client]>,
-    doors: Vec<Door>,
+    addresses: Vec<MemberAddress>,
     watches: Vec<Watches>,
     route: watch::Receiver<Route>,
     timeout: Duration,
@@ -85,7 +85,7 @@ impl EtcdClient {
     ) -> Result<Self, InvalidEndpoint> {
         let (endpoints, login) = options.split()?;
         let timeout = duration::timeout(options.timeout);
-        let (mut members, mut doors) = (Vec::new(), Vec::new());
+        let (mut members, mut addresses) = (Vec::new(), Vec::new());
         for endpoint in endpoints {
             let mut connect = ConnectOptions::new()
                 .with_connect_timeout(timeout)
@@ -93,7 +93,7 @@ impl EtcdClient {
                 // etcd closes a connection that is pinged while no request is in flight.
                 .with_keep_alive_while_idle(false)
                 .with_require_leader(true);
-            doors.push(Door::of(&endpoint, &options.tls)?);
+            addresses.push(MemberAddress::of(&endpoint, &options.tls)?);
             if endpoint.scheme() == "https" {
                 // The connect timeout does not cover the TLS handshake.
                 connect = connect.with_tls(tls::options(&options.tls)?.timeout(timeout));
@@ -110,7 +110,7 @@ impl EtcdClient {
         let (sender, route) = watch::channel(Route::unknown());
         let supervisor = Supervisor {
             members: Arc::clone(&members),
-            doors: doors.clone(),
+            addresses: addresses.clone(),
             login,
             route: sender,
             are_separate: AtomicBool::default(),
@@ -120,7 +120,7 @@ impl EtcdClient {
         supervisor.probe().await;
         tokio::spawn(supervisor.run());
         let watches = members.iter().map(Watches::of).collect();
-        Ok(Self { members, doors, watches, route, timeout, health, client_state })
+        Ok(Self { members, addresses, watches, route, timeout, health, client_state })
     }
 
     /// The health of the cluster.
@@ -141,12 +141,12 @@ impl EtcdClient {
     /// # Cancellation
     /// Safe: nothing is changed.
     pub async fn versions(&self, patience: Duration) -> Vec<Option<String>> {
-        let ask = self.members.iter().zip(&self.doors).map(|(member, door)| async move {
+        let ask = self.members.iter().zip(&self.addresses).map(|(member, address)| async move {
             let version = async {
                 match member.clone().status().await {
                     Ok(status) => Some(status.version().to_owned()),
                     // With authentication, etcd 3.5.28 and later restrict `Status`.
-                    Err(_) => door.version().await,
+                    Err(_) => address.version().await,
                 }
             };
             Some(format!("etcd {}", time::timeout(patience, version).await.ok()??))

@@ -16,10 +16,10 @@ use locklab_locks::step::Step;
 
 /// How long a lease lasts: longer than any buyer takes, unless the buyer sleeps.
 const TTL_NS: u64 = 1_000;
-/// How a buyer buys, by the name of a strategy.
+/// The strategies that the model covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "lowercase")]
-enum Way {
+enum LockStrategy {
     /// Under a lease that expires.
     Safe,
     /// Under a lease with a fencing token.
@@ -53,7 +53,7 @@ enum Fate {
 /// A buyer to be simulated.
 #[derive(Debug, Clone)]
 struct Buyer {
-    way: Way,
+    strategy: LockStrategy,
     fate: Fate,
     server: usize,
     quantity: u32,
@@ -95,12 +95,12 @@ pub struct SimulatedShop {
     fencing_token: u64,
     /// The time of the last sale, and the counts just before it.
     before: (u64, Counts),
-    /// The lease that was handed over last: the server and way of its holder, and its token.
-    handed_over: Option<(usize, Way, String)>,
+    /// The lease that was handed over last: the server and strategy of its holder, and its token.
+    handed_over: Option<(usize, LockStrategy, String)>,
 }
 
 fn buyer() -> impl Strategy<Value = Buyer> {
-    let way = prop::sample::select(Way::VARIANTS);
+    let strategy = prop::sample::select(LockStrategy::VARIANTS);
     let fate = prop_oneof![
         6 => Just(Fate::Served),
         1 => Just(Fate::Busy),
@@ -111,9 +111,9 @@ fn buyer() -> impl Strategy<Value = Buyer> {
         1 => Just(Fate::Slept),
     ];
     let numbers = (0..4_usize, 1..4_u32, 0..400_u64, 1..20_u64, any::<bool>());
-    (way, fate, numbers).prop_map(|(way, fate, numbers)| {
+    (strategy, fate, numbers).prop_map(|(strategy, fate, numbers)| {
         let (server, quantity, waited_ns, pace_ns, hands_over) = numbers;
-        Buyer { way, fate, server, quantity, waited_ns, pace_ns, hands_over }
+        Buyer { strategy, fate, server, quantity, waited_ns, pace_ns, hands_over }
     })
 }
 
@@ -145,13 +145,13 @@ impl SimulatedShop {
     }
 
     fn serve(&mut self, number: usize, buyer: &Buyer) {
-        let Buyer { way, fate, server, quantity, .. } = *buyer;
+        let Buyer { strategy, fate, server, quantity, .. } = *buyer;
         let (mut client, mut seller) = (Vec::new(), Vec::new());
         let invoked_ns = self.now_ns - buyer.waited_ns.min(self.now_ns);
         client.push(event(invoked_ns, EventKind::Invoke { quantity }));
-        let end = match (way, fate) {
-            (Way::Atomic, _) => self.take(buyer, &mut seller),
-            (Way::Optimistic, _) => self.exec(buyer, invoked_ns, &mut seller),
+        let end = match (strategy, fate) {
+            (LockStrategy::Atomic, _) => self.take(buyer, &mut seller),
+            (LockStrategy::Optimistic, _) => self.exec(buyer, invoked_ns, &mut seller),
             (_, Fate::Busy) => Some(EventKind::Fail { outcome: Outcome::Busy }),
             (_, Fate::AcquireLost) => {
                 // The buyer may have held the lock until the lease expired.
@@ -164,12 +164,12 @@ impl SimulatedShop {
         let last_ns = seller.iter().map(|event| event.at_ns).max().unwrap_or(invoked_ns);
         client.extend(end.map(|kind| event(self.now_ns.max(last_ns) + 1, kind)));
         self.now_ns += 2;
-        let lock = way.into();
+        let lock = strategy.into();
         let mut record = |server, mut events: Vec<Event>| {
             events.sort();
             self.lanes.push(Lane { order_id: format!("order-{number:04}"), server, lock, events });
         };
-        if way == Way::Queue {
+        if strategy == LockStrategy::Queue {
             record(server, client);
             record((server + 1) % 4, seller);
         } else {
@@ -194,20 +194,20 @@ impl SimulatedShop {
 
     /// Buys under a lease. Records what the selling server sees, and gives the end of the order.
     fn hold(&mut self, number: usize, buyer: &Buyer, seen: &mut Vec<Event>) -> Option<EventKind> {
-        let Buyer { way, fate, server, .. } = *buyer;
-        let handed = self.handed_over.take().filter(|it| (it.0, it.1) == (server, way));
+        let Buyer { strategy, fate, server, .. } = *buyer;
+        let handed = self.handed_over.take().filter(|it| (it.0, it.1) == (server, strategy));
         self.fencing_token += u64::from(handed.is_none());
         let token = handed.map_or_else(|| format!("t{number}"), |(.., token)| token);
         let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
-        let until_ns = (way != Way::Mutex).then_some(since_ns + TTL_NS);
-        let fencing_token = (way == Way::Fenced).then_some(self.fencing_token);
+        let until_ns = (strategy != LockStrategy::Mutex).then_some(since_ns + TTL_NS);
+        let fencing_token = (strategy == LockStrategy::Fenced).then_some(self.fencing_token);
         let (exclusive, held) = (true, token.clone());
         seen.push(event(
             at_ns,
             EventKind::Granted { since_ns, token, fencing_token, until_ns, exclusive },
         ));
         let enough = self.read(buyer, seen);
-        if fate == Fate::Slept && way == Way::Fenced {
+        if fate == Fate::Slept && strategy == LockStrategy::Fenced {
             self.slept = true;
             let (since_ns, how) = (at_ns + 5 * TTL_NS, "expired".to_owned());
             seen.push(event(since_ns + 1, EventKind::Released { since_ns, until_ns, how }));
@@ -228,7 +228,7 @@ impl SimulatedShop {
         let how = match (fate, hands_over) {
             (Fate::ReleaseLost, _) => "unknown",
             (_, true) => {
-                self.handed_over = Some((server, way, held));
+                self.handed_over = Some((server, strategy, held));
                 "handed_over"
             }
             _ => "released",
@@ -254,7 +254,7 @@ impl SimulatedShop {
         fencing_token: Option<u64>,
         seen: &mut Vec<Event>,
     ) -> Option<EventKind> {
-        let Buyer { way, fate, quantity, .. } = *buyer;
+        let Buyer { strategy, fate, quantity, .. } = *buyer;
         if !matches!(fate, Fate::WriteLost(false) | Fate::Died(false)) {
             self.sell(quantity);
         }
@@ -263,7 +263,7 @@ impl SimulatedShop {
         match fate {
             Fate::WriteLost(took_effect) | Fate::Died(took_effect) => {
                 self.untold += if took_effect { i64::from(quantity) } else { 0 };
-                let step = if way == Way::Atomic { Step::Take } else { Step::Write };
+                let step = if strategy == LockStrategy::Atomic { Step::Take } else { Step::Write };
                 matches!(fate, Fate::WriteLost(_)).then_some(EventKind::Unknown { step })
             }
             _ => {

@@ -40,14 +40,14 @@ pub struct Recorder(Arc<Parts>);
 
 struct Parts {
     /// One for each store; none if nothing is to be recorded.
-    ways: Vec<Way>,
+    queues: Vec<StoreQueue>,
     here: Here,
     owners: LeaseOwners,
     dropped: Counter,
 }
 
 /// The queue to the task of one store.
-struct Way {
+struct StoreQueue {
     store: Store,
     sender: mpsc::Sender<Message>,
     /// Whether the store has failed to take the last records.
@@ -94,17 +94,17 @@ impl Here {
 #[must_use]
 pub fn channel(recording: bool, registry: &Registry) -> (Recorder, Vec<RecorderTask>) {
     let dropped = HISTORY_DROPPED.counter(registry, &[]);
-    let way = |&store: &Store| {
+    let queue = |&store: &Store| {
         let (sender, receiver) = mpsc::channel(QUEUE_MAX);
         let (failing, is_failing) = watch::channel(false);
         let (dropped, refusals) = (dropped.clone(), LogRateLimit::per_minute());
         let task = RecorderTask { store, receiver, failing, dropped, refusals };
-        (Way { store, sender, failing: is_failing }, task)
+        (StoreQueue { store, sender, failing: is_failing }, task)
     };
     let stores = if recording { Store::VARIANTS } else { &[] };
-    let (ways, tasks) = stores.iter().map(way).unzip();
+    let (queues, tasks) = stores.iter().map(queue).unzip();
     let (here, owners) = (Here::new(), LeaseOwners::default());
-    (Recorder(Arc::new(Parts { ways, here, owners, dropped })), tasks)
+    (Recorder(Arc::new(Parts { queues, here, owners, dropped })), tasks)
 }
 
 impl Recorder {
@@ -135,8 +135,8 @@ impl Recorder {
             events: Vec::with_capacity(8),
             holds: false,
         };
-        // Nothing is recorded if there is no way to a store.
-        let paths = match self.0.ways.is_empty() {
+        // Nothing is recorded without a store.
+        let paths = match self.0.queues.is_empty() {
             true => Vec::new(),
             false => products.into_iter().map(path).collect(),
         };
@@ -175,20 +175,20 @@ impl Recorder {
     }
 
     fn send(&self, note: PendingRecord) {
-        let Some(way) = self.way(note.store) else { return };
-        if way.sender.try_send(Message::Note(note)).is_err() {
+        let Some(queue) = self.queue(note.store) else { return };
+        if queue.sender.try_send(Message::Note(note)).is_err() {
             self.0.dropped.increment(1);
         }
     }
 
-    fn way(&self, store: Store) -> Option<&Way> {
-        self.0.ways.iter().find(|way| way.store == store)
+    fn queue(&self, store: Store) -> Option<&StoreQueue> {
+        self.0.queues.iter().find(|queue| queue.store == store)
     }
 
     /// Waits until the store has everything that was recorded before this call. Returns early if
     /// the store fails, and then says false.
     pub async fn flush(&self, store: Store) -> bool {
-        let Some(Way { sender, failing, .. }) = self.way(store) else { return true };
+        let Some(StoreQueue { sender, failing, .. }) = self.queue(store) else { return true };
         let (done, flushed) = oneshot::channel();
         let flushed = async {
             if sender.send(Message::Flush(done)).await.is_ok() {
@@ -205,7 +205,7 @@ impl Recorder {
 
     /// Waits until every store that does not fail has what was recorded before this call.
     pub async fn flush_all(&self) {
-        join_all(self.0.ways.iter().map(|way| self.flush(way.store))).await;
+        join_all(self.0.queues.iter().map(|queue| self.flush(queue.store))).await;
     }
 }
 

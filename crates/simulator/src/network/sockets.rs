@@ -17,14 +17,14 @@ use super::{Link, Network, Parcel, SILENCE_MAX_MS};
 use crate::fake_redis::Connection;
 
 /// The connector from a process to a server.
-pub(super) struct Way {
+pub(super) struct Connector {
     pub(super) network: Network,
     pub(super) host: usize,
     pub(super) server: usize,
 }
 
 #[async_trait]
-impl Connect for Way {
+impl Connect for Connector {
     async fn connect(&self) -> io::Result<Box<dyn Stream>> {
         let Self { network, host, server } = self;
         let now_ms = network.now_ms();

@@ -28,9 +28,9 @@ const SAMPLES: f64 = 10.0;
 #[derive(Debug, Clone, PartialEq)]
 pub struct Alarm {
     pub alert: &'static str,
-    /// Backticks mark code, here and in `remedy`.
+    /// Backticks mark code, here and in `fix`.
     pub what: String,
-    pub remedy: &'static str,
+    pub fix: &'static str,
     pub severity: Severity,
 }
 
@@ -54,7 +54,7 @@ pub fn alarms(past: &Past) -> Vec<Alarm> {
     let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alarm {
         alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
         what: format!("`lock={}` oversold {} in a race", id.row().name, units(&counts)),
-        remedy: "Demo races fail on purpose, so this oversell is not a problem.",
+        fix: "Demo races fail on purpose, so this oversell is not a problem.",
         severity: Severity::Expected,
     });
     long.chain(short).chain(races).collect()
@@ -67,10 +67,10 @@ fn units(counts: &Counts) -> String {
 /// Finds oversells, lost updates and TTL violations.
 fn wrong(strategy: &Strategy, counts: &Counts) -> Vec<Alarm> {
     let mut alarms = Vec::new();
-    let mut add = |alert, count: f64, found: String, remedy, severity| {
+    let mut add = |alert, count: f64, found: String, fix, severity| {
         if count > 0.0 {
             let what = format!("`lock={}` {found}", strategy.name);
-            alarms.push(Alarm { alert, what, remedy, severity });
+            alarms.push(Alarm { alert, what, fix, severity });
         }
     };
     let oversold = format!("oversold {}", units(counts));
@@ -80,13 +80,13 @@ fn wrong(strategy: &Strategy, counts: &Counts) -> Vec<Alarm> {
         let lost = format!("lost {}", counted(counts.lost_updates as u64, "update", "updates"));
         add("LostUpdates", counts.lost_updates, lost, stop, Severity::Critical);
     } else {
-        let remedy = "This strategy is unsafe by design, so this does not count as a problem.";
-        add("UnsafeStrategyOversold", counts.oversold, oversold, remedy, Severity::Expected);
+        let fix = "This strategy is unsafe by design, so this does not count as a problem.";
+        add("UnsafeStrategyOversold", counts.oversold, oversold, fix, Severity::Expected);
     }
     let leases = counted(counts.violations as u64, "lease", "leases");
     let found = format!("let {leases} expire before the work finished");
-    let remedy = "Raise the TTL, or use a lock with renewal or fencing tokens.";
-    add("TtlViolations", counts.violations, found, remedy, Severity::Warning);
+    let fix = "Raise the TTL, or use a lock with renewal or fencing tokens.";
+    add("TtlViolations", counts.violations, found, fix, Severity::Warning);
     alarms
 }
 
@@ -97,9 +97,9 @@ fn slow(id: StrategyId, counts: &Counts) -> Vec<Alarm> {
         p99.filter(|p99| *p99 > limit)
     };
     let mut alarms = Vec::new();
-    let mut add = |alert, found: String, remedy| {
+    let mut add = |alert, found: String, fix| {
         let what = format!("`lock={}` has {found}", id.row().name);
-        alarms.push(Alarm { alert, what, remedy, severity: Severity::Warning });
+        alarms.push(Alarm { alert, what, fix, severity: Severity::Warning });
     };
     let contention = counts.contended / counts.attempts;
     if counts.attempts > ATTEMPTS && contention > CONTENTION {
@@ -109,8 +109,8 @@ fn slow(id: StrategyId, counts: &Counts) -> Vec<Alarm> {
         add("HighContention", found, advice);
     }
     if let Some(wait) = above(&counts.wait, WAIT) {
-        let remedy = "Shorten the critical section, or reduce concurrency.";
-        add("LockWaitHigh", format!("a p99 lock wait of about {wait:.1} s"), remedy);
+        let fix = "Shorten the critical section, or reduce concurrency.";
+        add("LockWaitHigh", format!("a p99 lock wait of about {wait:.1} s"), fix);
     }
     if let Some(age) = above(&counts.age, AGE) {
         let found = format!("a p99 hold time of about {:.0}% of the TTL", age * 100.0);

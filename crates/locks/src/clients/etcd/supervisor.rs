@@ -20,7 +20,7 @@ use super::{
     errors,
     options::Login,
     quota, same_cluster,
-    tls::{self, Door},
+    tls::{self, MemberAddress},
 };
 use crate::clients::{client_state::ClientState, status::ServerStatus};
 
@@ -67,7 +67,7 @@ enum Seen {
 
 pub(super) struct Supervisor {
     pub(super) members: Arc<[Client]>,
-    pub(super) doors: Vec<Door>,
+    pub(super) addresses: Vec<MemberAddress>,
     pub(super) login: Login,
     pub(super) route: watch::Sender<Route>,
     /// Whether the members were found to belong to different clusters.
@@ -167,7 +167,7 @@ impl Supervisor {
         let Some(said) = silence else {
             return Err(ServerStatus::Away("all members timed out".into()));
         };
-        Err(match tls::trouble(&self.doors).await {
+        Err(match tls::trouble(&self.addresses).await {
             Some(why) => ServerStatus::Unfit(why.into()),
             None => ServerStatus::Away(
                 format!("no reachable member has a leader. One member reported: {said}").into(),

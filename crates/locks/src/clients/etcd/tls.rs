@@ -26,14 +26,14 @@ const RESPONSE_MAX: u64 = 4096;
 
 /// The address and TLS settings of a member.
 #[derive(Clone)]
-pub(super) struct Door {
+pub(super) struct MemberAddress {
     host: String,
     port: u16,
     /// The configuration of TLS, if the member's URL asks for TLS.
     tls: Option<Arc<ClientConfig>>,
 }
 
-impl Door {
+impl MemberAddress {
     /// Where a member listens, by its URL, which has a host.
     ///
     /// # Errors
@@ -92,8 +92,8 @@ async fn get_version(mut stream: impl AsyncRead + AsyncWrite + Unpin) -> Option<
 }
 
 /// The TLS error, if that is why no member responds. etcd's client does not always report it.
-pub(super) async fn trouble(doors: &[Door]) -> Option<String> {
-    let looks = doors.iter().map(|door| time::timeout(LOOK, door.trouble()));
+pub(super) async fn trouble(addresses: &[MemberAddress]) -> Option<String> {
+    let looks = addresses.iter().map(|address| time::timeout(LOOK, address.trouble()));
     join_all(looks).await.into_iter().find_map(|found| found.ok().flatten())
 }
 

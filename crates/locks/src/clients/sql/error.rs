@@ -163,10 +163,10 @@ pub(super) fn login_failure(error: &sqlx::Error, target: &Target) -> ServerStatu
     // MySQL regards a socket as secure and expects the password in clear text there, while sqlx
     // asks for an RSA key. The server takes that request for a wrong password.
     if target.may_use_mysql_socket_without_tls() && has_code(error, &["1045"]) {
-        let remedy = "check the user and password in the URL. If they are correct, set \
+        let fix = "check the user and password in the URL. If they are correct, set \
             ssl-mode=REQUIRED, or remove socket= to use TCP. Over a Unix socket, the first login \
             with caching_sha2_password requires TLS";
-        return ServerStatus::Refusing(format!("{}: {remedy}", words(error)).into());
+        return ServerStatus::Refusing(format!("{}: {fix}", words(error)).into());
     }
     let is_tls = tls::explain(error).is_some() || matches!(error, sqlx::Error::Tls(_));
     match server_status(error, Phase::Login) {
@@ -187,19 +187,18 @@ pub(super) fn server_status(error: &sqlx::Error, phase: Phase) -> ServerStatus {
         return match (tls::explain(error), error) {
             (Some(why), _) => ServerStatus::Refusing(with_names_of_databases(&why).into()),
             (None, sqlx::Error::Tls(_)) => {
-                let remedy =
-                    "enable TLS on the server, or disable it in the URL (sslmode, ssl-mode)";
-                ServerStatus::Refusing(format!("{words}: {remedy}").into())
+                let fix = "enable TLS on the server, or disable it in the URL (sslmode, ssl-mode)";
+                ServerStatus::Refusing(format!("{words}: {fix}").into())
             }
             _ if words.contains("authentication plugin") => {
-                let remedy = "switch the user to a standard password authentication plugin";
-                ServerStatus::Refusing(format!("{words}: {remedy}").into())
+                let fix = "switch the user to a standard password authentication plugin";
+                ServerStatus::Refusing(format!("{words}: {fix}").into())
             }
             _ => ServerStatus::Away(words.into()),
         };
     };
     let is = |codes: &[&str]| codes.contains(&code.as_str());
-    let said = |remedy: &str| format!("{words}: {remedy}").into();
+    let said = |fix: &str| format!("{words}: {fix}").into();
     if is(FULL) {
         return ServerStatus::Refusing(said(
             "raise the server's connection limit, or use smaller pools",
@@ -243,9 +242,9 @@ pub(super) fn server_status(error: &sqlx::Error, phase: Phase) -> ServerStatus {
         // Only a pooler answers with this code.
         "08P01" if phase == Phase::Login => ServerStatus::Refusing(words.into()),
         "08P01" => {
-            let remedy = "check that the pooler can reach the server, and uses session or \
+            let fix = "check that the pooler can reach the server, and uses session or \
                 transaction pooling";
-            ServerStatus::Unfit(said(remedy))
+            ServerStatus::Unfit(said(fix))
         }
         _ if is(ENDING) || is(MISSING) || is(VICTIM) => ServerStatus::Away(words.into()),
         _ => ServerStatus::Refusing(words.into()),

@@ -146,13 +146,13 @@ impl Tables {
         let others = self.tables.iter().filter_map(|table| find(table.name));
         let others: Vec<&Row> = others.filter(|(_, kind, _)| !kind.is_empty()).collect();
         if let Some((name, kind, _)) = others.first() {
-            let (harm, _) = remedy(kind);
+            let (harm, _) = fix(kind);
             let each =
-                |(name, kind, _): &&Row| remedy(kind).1.replace("TABLE", &format!("TABLE {name}"));
-            let remedies: Vec<String> = others.iter().map(each).collect();
+                |(name, kind, _): &&Row| fix(kind).1.replace("TABLE", &format!("TABLE {name}"));
+            let fixes: Vec<String> = others.iter().map(each).collect();
             let reason = format!(
                 "table {name} is {kind}, and {harm}. Run {} and reset your products",
-                remedies.join(" ")
+                fixes.join(" ")
             );
             return Err(ServerStatus::Unfit(reason.into()));
         }
@@ -205,7 +205,7 @@ impl Tables {
 }
 
 /// What is wrong with a table of this kind, and the statement that alters it, without its name.
-fn remedy(kind: &str) -> (&'static str, &'static str) {
+fn fix(kind: &str) -> (&'static str, &'static str) {
     match kind {
         "unlogged" => ("would be empty after a crash", "ALTER TABLE SET LOGGED;"),
         "under row-level security" => {
