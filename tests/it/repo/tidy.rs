@@ -104,6 +104,17 @@ fn lines_stay_short() {
     }
 }
 
+/// A code block of the manual shows 80 columns. A reader would miss a comment beyond them.
+#[test]
+fn comments_in_code_blocks_are_visible() {
+    for (name, text) in files("docs", "md") {
+        for line in text.split("```").skip(1).step_by(2).flat_map(str::lines) {
+            let has_comment = line.contains(" -- ") || line.contains(" # ");
+            assert!(!has_comment || line.chars().count() <= 80, "{name}: {line}");
+        }
+    }
+}
+
 /// The image is built from a copy of this folder that lacks what `.dockerignore` names.
 #[test]
 fn the_image_has_what_the_program_embeds() {

@@ -11,7 +11,7 @@ return 1
 
 -- Release
 local ends = redis.call('ZSCORE', KEYS[2], ARGV[1])
-if not ends or ends == 'inf' then return 0 end               -- already released, or paid
+if not ends or ends == 'inf' then return 0 end  -- already released, or paid
 redis.call('ZREM', KEYS[2], ARGV[1])
 redis.call('INCR', KEYS[1])
 return 1
