@@ -2,7 +2,7 @@
 //! locks survive the loss of the leader.
 
 use serde_json::json;
-use tokio::join;
+use tokio::{join, time::Duration};
 
 use super::{
     Context,
@@ -16,10 +16,13 @@ use crate::{
         two_buyers::Meeting,
     },
 };
-use locklab_cli::How;
+use locklab_cli::{Config, How};
 use locklab_locks::step::Step;
 use locklab_report::Part;
 use locklab_shop::strategy::StrategyId;
+
+/// The longest that the embedded ZooKeeper grants. The session must outlive the election.
+const SESSION_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Kills the leader of etcd, and that of ZooKeeper.
 pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
@@ -42,7 +45,8 @@ pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
 async fn meet(context: &Context<'_>, lock: StrategyId) -> Result<Meeting, ScenarioError> {
     let backend = lock.row().backend;
     let (mut nodes, place) = ensemble(backend).await?;
-    let pair = Pair::open(context, (lock, 1), [&place; 2], &|_| ()).await?;
+    let session = |config: &mut Config| config.zookeeper_session_timeout = SESSION_TIMEOUT;
+    let pair = Pair::open(context, (lock, 1), [&place; 2], &session).await?;
     let first = pair.first(Step::Work).await?;
     let old = leader(&nodes, backend).await?;
     let names = [1, 2, 3].map(|number| format!("{} {number}", <&str>::from(backend)));
