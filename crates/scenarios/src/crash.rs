@@ -24,6 +24,7 @@ use locklab_report::{
 };
 use locklab_shop::{
     order::Order,
+    outcome::Outcome,
     strategy::{Expected, Family, StrategyId, server::Backend},
 };
 
@@ -189,41 +190,42 @@ impl Killed {
             outcome(next)
         );
         let (is_served, kept_out) = (next.success, !before.success);
-        match Frees::of(self.lock) {
+        let frees = Frees::of(self.lock);
+        // The lease was granted after the holder had begun, so it lasts at least this long.
+        let over_ns = self.began_ns + ttl.as_nanos() as u64;
+        let early = || [before, at_once].into_iter().filter(|entry| entry.success);
+        let were_blocked = early().count() == 0;
+        let (claim, is_met) = match frees {
             Frees::Nobody => {
-                let claim = "the killed process blocks no other buyer";
-                part.check(claim, seen, is_served && before.success && at_once.success);
+                ("the killed process blocks no other buyer", before.success && at_once.success)
             }
-            Frees::Connection => {
-                let claim = "the lock is released as soon as the killed buyer's connection closes, \
-                    before the TTL expires";
-                if is_served && kept_out && blocked_ms >= ttl.as_secs_f64() * 1e3 {
-                    let why = "The TTL may have expired before the connection closed. Raise --ttl";
-                    part.unknown(claim, format!("{seen}. {why}"));
-                } else {
-                    part.check(claim, seen, is_served && kept_out);
-                }
-            }
+            Frees::Connection => (
+                "the lock is released as soon as the killed buyer's connection closes, before the \
+                 TTL expires",
+                kept_out,
+            ),
             Frees::Session => {
-                let claim = "the next buyer is served once the killed buyer's session expires";
-                part.check(claim, seen, is_served && kept_out && !at_once.success);
+                ("the next buyer is served once the killed buyer's session expires", were_blocked)
             }
-            Frees::Ttl => {
-                // The lease was granted after the holder had begun, so it lasts at least this long.
-                let over_ns = self.began_ns + ttl.as_nanos() as u64;
-                let claim = "the next buyer is served only after the killed buyer's lock expires";
-                let early = [before, at_once].into_iter().filter(|entry| entry.success);
-                let count = early.clone().count();
-                if count > 0 && early.clone().all(|entry| entry.ended_ns > over_ns) {
-                    let why =
-                        "The lock may have expired before the other buyers arrived. Raise --ttl";
-                    part.unknown(claim, format!("{seen}. {why}"));
-                } else {
-                    let is_late = self.has_ns >= over_ns;
-                    part.check(claim, seen, is_served && count == 0 && is_late);
-                }
+            Frees::Ttl => (
+                "the next buyer is served only after the killed buyer's lock expires",
+                were_blocked && self.has_ns >= over_ns,
+            ),
+        };
+        let is_met = is_met && is_served;
+        let too_short = match frees {
+            Frees::Connection if is_met && blocked_ms >= ttl.as_secs_f64() * 1e3 => {
+                "The TTL may have expired before the connection closed"
             }
-        }
+            Frees::Session | Frees::Ttl
+                if !were_blocked && early().all(|entry| entry.ended_ns > over_ns) =>
+            {
+                "The lock may have expired before the other buyers arrived"
+            }
+            _ if next.outcome == Outcome::Lost => "The next buyer's own lease expired",
+            _ => return part.check(claim, seen, is_met),
+        };
+        part.unknown(claim, format!("{seen}. {too_short}. Raise --ttl"));
     }
 
     /// Checks that the units sold match the confirmed purchases.

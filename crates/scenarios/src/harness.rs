@@ -9,6 +9,7 @@ pub(crate) mod output;
 pub(crate) mod part_runner;
 pub(crate) mod progress;
 pub(crate) mod race;
+pub(crate) mod schedule;
 pub mod scratch_tables;
 pub(crate) mod two_buyers;
 pub(crate) mod web_races;

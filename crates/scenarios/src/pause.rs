@@ -15,6 +15,7 @@ use super::{
         final_state::ending,
         holder_process::{self, Holder},
         race::buyer_plan::Plan,
+        schedule::Purchases,
     },
 };
 use locklab_cli::{PauseArgs, each_once};
@@ -177,7 +178,9 @@ fn judge(
         }
         LateWrite::Harmless => recorded.is_exact(1) && stale.success != other.success,
     };
-    part.check(fate.claim(), seen, is_so);
+    let outcomes = [stale.outcome, other.outcome];
+    let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok };
+    purchases.check(part, fate.claim(), seen, is_so);
     if lock.row().has_lock() && fate != LateWrite::Harmless {
         let beliefs = recorded.verdict.overlaps.beliefs;
         let overlaps = counted(beliefs, "period", "periods");
@@ -186,6 +189,6 @@ fn judge(
         let seen = format!(
             "the audit found {overlaps} in which two buyers assumed that they held the lock"
         );
-        part.check(claim, seen, beliefs > 0);
+        purchases.check(part, claim, seen, beliefs > 0);
     }
 }

@@ -247,9 +247,9 @@ async fn server_crash_gives_partial_results() {
 /// A lease that is over too soon shows nothing of what it keeps others from.
 #[tokio::test]
 async fn too_short_lease_is_not_a_failure() {
-    for scenario in ["crash", "deadlock"] {
+    for scenario in [&["crash", "--lock=safe,watchdog"][..], &["deadlock"]] {
         // Who was too slow to be granted anything was kept out as well.
-        let (command, _servers) = prepared(&[scenario, "--ttl=1", "--json"]).await;
+        let (command, _servers) = prepared(&[scenario, &["--ttl=1", "--json"]].concat()).await;
         let (code, report) = read(&output(command).await);
         assert!([0, 2].contains(&code), "{:#?}", checks(&report).collect::<Vec<_>>());
         assert!(checks(&report).all(|check| check["met"] != "no"), "{report:#}");

@@ -9,6 +9,7 @@ use tokio::{
     time::{Duration, Instant},
 };
 
+use super::schedule::Purchases;
 use crate::{Recorded, ScenarioError, until};
 use locklab_lab::Lab;
 use locklab_locks::{
@@ -101,7 +102,9 @@ impl Meeting {
     pub fn check(&self, part: &mut Part, claim: impl Into<String>, is_met: bool) {
         let [first, second] = &self.told;
         let numbers = self.recorded.numbers();
-        part.check(
+        let outcomes = self.receipts.each_ref().map(|receipt| receipt.outcome);
+        Purchases { outcomes, audit_passed: self.recorded.verdict.ok }.check(
+            part,
             claim,
             format!(
                 "the first buyer's outcome was {first}. The second buyer's outcome was {second}. \

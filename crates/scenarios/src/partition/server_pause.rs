@@ -6,12 +6,15 @@ use std::io;
 use futures_util::future::join_all;
 use hyper::Method;
 use nix::sys::signal::Signal;
+use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{self, Duration};
 
 use super::{Context, fenced, testbed::Wanted};
 use crate::{
-    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, harness::holder_process::asking, poll,
+    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError,
+    harness::{holder_process::asking, schedule::Purchases},
+    poll,
 };
 use locklab_embedded::{Embedded, locklab};
 use locklab_lab::http_client::{self, ask};
@@ -72,18 +75,19 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         let audit = format!("/audit/{product}?lock={name}");
         ask(stale.address(), Method::GET, &audit).await.map_err(io::Error::other)?;
         let recorded = Recorded::of_all(&testbed.labs, &product, lock).await?;
-        let late = reply["outcome"].as_str().unwrap_or("no outcome");
-        let (other, numbers) = (<&str>::from(sale.outcome), recorded.numbers());
-        let is_as_expected = match late {
-            "fenced" => is_fenced(lock) && recorded.is_exact(1),
-            "sold" => !is_fenced(lock) && recorded.tally.oversold() == 1,
+        let outcomes = [Outcome::deserialize(&reply["outcome"]).unwrap_or_default(), sale.outcome];
+        let is_as_expected = match outcomes {
+            [Outcome::Fenced, Outcome::Sold] => is_fenced(lock) && recorded.is_exact(1),
+            [Outcome::Sold, Outcome::Sold] => !is_fenced(lock) && recorded.tally.oversold() == 1,
             _ => false,
         };
+        let ([late, other], numbers) = (outcomes.map(<&str>::from), recorded.numbers());
         let seen = format!(
             "the paused buyer's outcome was {late}. The other buyer's outcome was {other}. \
              {numbers}"
         );
-        part.check(claim(lock), seen, is_as_expected && sale.outcome == Outcome::Sold);
+        let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok };
+        purchases.check(part, claim(lock), seen, is_as_expected);
         if lock == StrategyId::Redlock {
             part.pictures.extend(recorded.timeline(|_| None).map(Picture::Timeline));
         }
