@@ -13,7 +13,7 @@ use locklab_simulator::{
 };
 
 use crate::support::{
-    binary::{command, command_of, measured},
+    binary::{allow_for_load, command, command_of, measured},
     browser::Browser,
     locklab_server::{Server, until},
     shared_servers,
@@ -46,10 +46,7 @@ async fn print(line: &str, binary: Option<&str>) -> String {
     if let Some(farm) = &servers {
         shared_servers::tell(&mut command, farm);
     }
-    // A busy machine is no fault.
-    for server in ["REDLOCK", "ETCD", "ZOOKEEPER", "SQL"] {
-        command.env(format!("LOCKLAB_{server}_TIMEOUT"), "5s");
-    }
+    allow_for_load(&mut command);
     let Output { status, stdout, stderr } = measured(command).await;
     let mut printed = String::from_utf8(stdout).unwrap();
     let code = status.code().unwrap();

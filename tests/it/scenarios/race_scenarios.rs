@@ -9,7 +9,7 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, list, measured, output, read, refused, text},
+    binary::{allow_for_load, command, list, measured, output, read, refused, text},
     locklab_server::until,
     redis_server::Farm,
     shared_servers,
@@ -21,10 +21,7 @@ async fn prepared(flags: &[&str]) -> (Command, Option<Farm>) {
     if let Some(farm) = &servers {
         shared_servers::tell(&mut command, farm);
     }
-    // A busy machine is no fault.
-    for server in ["ETCD", "ZOOKEEPER", "SQL"] {
-        command.env(format!("LOCKLAB_{server}_TIMEOUT"), "5s");
-    }
+    allow_for_load(&mut command);
     (command, servers)
 }
 

@@ -36,6 +36,13 @@ pub fn command_of(binary: &str, arguments: &[&str]) -> Command {
     command
 }
 
+/// Raises the timeout of every backend, so that a loaded machine does not look like a fault.
+pub fn allow_for_load(command: &mut Command) {
+    for backend in ["REDLOCK", "ETCD", "ZOOKEEPER", "SQL"] {
+        command.env(format!("LOCKLAB_{backend}_TIMEOUT"), "5s");
+    }
+}
+
 /// The binary under test, with `program` replaced by a wrapper script that can call the real one.
 /// Keep the returned folder while they run.
 pub fn command_instead(program: &str, script: &str, arguments: &[&str]) -> (Command, TempDir) {
@@ -74,9 +81,17 @@ pub fn measured_by(mut run: impl FnMut() -> Output) -> Output {
         if output.status.code() != Some(2) {
             break;
         }
+        eprintln!("inconclusive, retrying:\n{}{}", text(&output.stderr), inconclusive(&output));
         output = run();
     }
     output
+}
+
+/// The inconclusive checks of a JSON report, or all of a text report.
+fn inconclusive(output: &Output) -> String {
+    let Ok(report) = serde_json::from_slice(&output.stdout) else { return text(&output.stdout) };
+    let checks = list(&report, "parts").iter().flat_map(|part| list(part, "checks"));
+    checks.filter(|it| it["met"] == "unknown").map(|it| format!("{it}\n")).collect()
 }
 
 /// A command's output as text.
