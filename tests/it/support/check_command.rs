@@ -29,9 +29,16 @@ pub fn check(flags: &[&str], worker: &[String]) -> Command {
 /// The JSON result of each trial, by name. Repeats the trials that a busy machine left unmeasured.
 pub async fn results(trials: &str, flags: &[&str], worker: &[String]) -> BTreeMap<String, Value> {
     let (mut results, mut pending) = (BTreeMap::new(), trials.to_owned());
+    let mut error = String::new();
     for _ in 0..3 {
         let flags = [&["--json", "--only", &pending], flags].concat();
-        let (_, report) = binary::read(&binary::output(check(&flags, worker)).await);
+        let output = binary::output(check(&flags, worker)).await;
+        // There is no report if the worker's lease expired even while it ran alone.
+        if output.status.code() == Some(2) && output.stdout.is_empty() {
+            error = text(&output.stderr);
+            continue;
+        }
+        let (_, report) = binary::read(&output);
         for result in list(&report["parts"][0], "evidence") {
             results.insert(result["trial"].as_str().unwrap().to_owned(), result.clone());
         }
@@ -41,7 +48,7 @@ pub async fn results(trials: &str, flags: &[&str], worker: &[String]) -> BTreeMa
         }
         pending = unmeasured.join(",");
     }
-    panic!("{worker:?} was not measured: {results:#?}");
+    panic!("{worker:?} was not measured: {error}{results:#?}");
 }
 
 /// The trials with one of these verdicts.
