@@ -186,7 +186,8 @@ async fn spike_passes_with_safe_and_fails_without_a_lock() {
 #[ignore = "slow"]
 async fn soak_watches_the_server() {
     let server = Server::start(PATIENT);
-    let short = ["DURATION=6s", "RATE=20", "VUS=200", "GROWTH_MB=1000", "GROWTH_FDS=10000"];
+    // Growth needs a second sample before the run ends, and a loaded machine stalls for seconds.
+    let short = ["DURATION=15s", "RATE=8", "VUS=80", "GROWTH_MB=1000", "GROWTH_FDS=10000"];
     let hot = ["DURATION=6s", "LOCK=none", "PRODUCTS=1", "DELAY=50ms"];
     let growing = async {
         let mut answer = world(&[("safe", true)]);
@@ -194,7 +195,7 @@ async fn soak_watches_the_server() {
                              process_open_fds {request}\n"
             .into();
         let url = stub_servers::answering(answer).await;
-        let few = ["DURATION=6s", "RATE=1", "GROWTH_MB=1", "GROWTH_FDS=1"];
+        let few = ["DURATION=15s", "RATE=1", "GROWTH_MB=1", "GROWTH_FDS=1"];
         k6(&url, "soak-test.js", &few).await
     };
     let (safe, hot, growing) = tokio::join!(

@@ -36,7 +36,7 @@ const SCRIPTS: &[(&str, &[&str])] = &[
     ("spike-test.js", &["DURATION=4s", "RATE=5", "SPIKE_RATE=20", "VUS=90", "P95_MS=30000"]),
     ("ttl-violation-test.js", &["LOCKS=fenced", "VUS=3", "DELAY=8s"]),
     ("crash-test.js", &["TTL=4s", "SLACK=30s", "RATE=10", "VUS=40", "CRASHES=1"]),
-    ("soak-test.js", &["DURATION=6s", "RATE=10", "VUS=90", "GROWTH_MB=1000", "GROWTH_FDS=10000"]),
+    ("soak-test.js", &["DURATION=15s", "RATE=4", "VUS=40", "GROWTH_MB=1000", "GROWTH_FDS=10000"]),
     ("high-load-test.js", &["DURATION=4s", "RATE=20", "VUS=50", "P95_MS=30000", "P99_MS=30000"]),
     ("breakpoint-test.js", &["MAX_RATE=20", "DURATION=4s", "VUS=50", "SLOW_MS=60000"]),
     ("strategy-comparison-test.js", &["LOCKS=safe", "RATE=20", "DURATION=1s", "WAIT=2s"]),
