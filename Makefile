@@ -9,7 +9,10 @@
 export PATH := $(PATH):$(CURDIR)/.venv/bin:/usr/sbin
 
 # Test parallelism. Tests mostly wait for leases to expire and for servers to start.
-export RUST_TEST_THREADS ?= $(shell expr 3 '*' $$(getconf _NPROCESSORS_ONLN))
+TESTS_PER_CORE := 3
+export RUST_TEST_THREADS ?= $(shell expr $(TESTS_PER_CORE) '*' $$(getconf _NPROCESSORS_ONLN))
+# Slow tests run many processes each. More of them would saturate the CPU, and leases would expire early.
+test-slow test-current: TESTS_PER_CORE := 2
 
 # A failed test prints only its location. For a backtrace: make test RUST_BACKTRACE=1
 export RUST_BACKTRACE := 0
