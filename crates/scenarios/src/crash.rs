@@ -222,7 +222,9 @@ impl Killed {
             {
                 "The lock may have expired before the other buyers arrived"
             }
-            _ if next.outcome == Outcome::Lost => "The next buyer's own lease expired",
+            _ if were_blocked && next.outcome == Outcome::Lost => {
+                "The next buyer's own lease expired"
+            }
             _ => return part.check(claim, seen, is_met),
         };
         part.unknown(claim, format!("{seen}. {too_short}. Raise --ttl"));
