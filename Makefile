@@ -147,13 +147,14 @@ test: install-test test-build ## check formatting and lints, and run unit tests 
 
 test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
 
-# This test needs a successful scrape every second, and the other tests saturate the CPU.
-ALONE := observability::dashboards_show_data::
+# These tests run alone, because the others saturate the CPU. The first needs a successful scrape every second.
+# The second starts dozens of workers, whose libraries have their own timeouts.
+ALONE := observability::dashboards_show_data:: check::docs::the_table_of_libraries_is_current
 test-slow: install-test-all kubernetes-check ## run the slow tests, JavaScript lints, licence checks, and two minutes of nemesis
 	oxlint --quiet
 	cargo deny --locked check bans licenses sources
-	cargo test --quiet --locked --workspace --test it -- --ignored --skip $(ALONE)
-	cargo test --quiet --locked --workspace --test it -- --ignored $(ALONE)
+	cargo test --quiet --locked --workspace --test it -- --ignored $(addprefix --skip ,$(ALONE))
+	cargo test --quiet --locked --workspace --test it -- --ignored --test-threads 1 $(ALONE)
 	@echo 'locklab nemesis: one thing after the other breaks, for two minutes'
 	@# A busy machine may make a run inconclusive (exit code 2). It is retried at most twice.
 	@for try in 1 2 3; do \
