@@ -36,7 +36,8 @@ pub fn command_of(binary: &str, arguments: &[&str]) -> Command {
     command
 }
 
-/// Raises the timeout of every backend, so that a loaded machine does not look like a fault.
+/// Raises the backend timeouts, so that a loaded machine does not look like a fault. `command_of`
+/// has already raised that of Redis.
 pub fn allow_for_load(command: &mut Command) {
     for backend in ["REDLOCK", "ETCD", "ZOOKEEPER", "SQL"] {
         command.env(format!("LOCKLAB_{backend}_TIMEOUT"), "5s");
