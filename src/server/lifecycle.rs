@@ -29,7 +29,10 @@ impl Serving {
         let signals = Signals::listen()?;
         tokio::select! {
             lab = HttpLab::open(config, signals.first.clone()) => {
-                Ok(Some(Self { lab: lab?, signals }))
+                let lab = lab?;
+                #[cfg(debug_assertions)]
+                end_pauses_on_sigusr1(&lab)?;
+                Ok(Some(Self { lab, signals }))
             }
             () = signals.first.cancelled() => {
                 // No request was served yet, so there is nothing to finish.
@@ -65,6 +68,22 @@ impl Serving {
         let Some(lab) = Arc::into_inner(lab) else { return Err(ServerError::Abandoned) };
         if lab.close(deadline).await { Ok(()) } else { Err(ServerError::Abandoned) }
     }
+}
+
+/// Lets tests hold a purchase with a pause fault, and resume it when they choose. Release builds
+/// have no such signal.
+#[cfg(debug_assertions)]
+fn end_pauses_on_sigusr1(lab: &HttpLab) -> io::Result<()> {
+    use tokio::signal::unix::{SignalKind, signal};
+
+    let mut sigusr1 = signal(SignalKind::user_defined1())?;
+    let faults = Arc::clone(lab.faults());
+    tokio::spawn(async move {
+        while sigusr1.recv().await.is_some() {
+            faults.end_pauses();
+        }
+    });
+    Ok(())
 }
 
 /// Prints the address of the server, and those of all servers behind it, if there are several.
