@@ -13,6 +13,7 @@ use tokio::{
     runtime::{Builder, Runtime},
     time::{self, Duration},
 };
+use tokio_util::sync::CancellationToken;
 use tracing::Level;
 
 use crate::{
@@ -148,13 +149,16 @@ async fn show(
     telemetry::start_log(config).map_err(|error| (error.to_string(), EXIT_USAGE))?;
     let signals = Signals::listen().map_err(|error| (error.to_string(), EXIT_FAILURE))?;
     let mut config = config.clone();
-    config.stop = signals.first.clone();
+    config.stop = CancellationToken::new();
+    // The scenario learns of the signal only after the hint, so it cannot finish without it.
+    let stop = config.stop.clone();
     let is_late = async {
         signals.first.cancelled().await;
         // On a terminal, the cursor may be at the end of the progress line.
         let begin = if io::stderr().is_terminal() { "\n" } else { "" };
         let told = "stopping with partial results. To exit immediately, send the signal again";
         writeln!(io::stderr(), "{begin}locklab: {told}").ok();
+        stop.cancel();
         time::sleep(REPORT_TIMEOUT).await;
     };
     let shown = tokio::select! {
