@@ -19,8 +19,9 @@ use locklab_shop::strategy::table::STRATEGIES;
 
 use crate::support::{
     k6::{ABORTED, PATIENT, Running, THRESHOLD_CROSSED, k6, world},
-    locklab_server::{BRIEF, Server},
+    locklab_server::Server,
     redis_server::Redis,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 #[tokio::test]
@@ -219,7 +220,7 @@ async fn soak_watches_the_server() {
 #[ignore = "slow"]
 async fn an_outage_crosses_thresholds() {
     let outage = async |script: &str, short: &[&str], expected: &[&str]| {
-        let (redis, proxy, server) = Redis::behind_proxy(&BRIEF).await;
+        let (redis, proxy, server) = Redis::behind_proxy(&SHORT_REDIS_TIMEOUT).await;
         server.reset("warm-up", 1).await;
         // The outage begins with the second lock request, so the run cannot finish before it.
         proxy.hold_after(1, "\r\nPX\r\n");

@@ -22,12 +22,13 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
+    backends::Farm,
     binary::command,
     etcd_server::{Etcd, client_at, client_behind},
     lock_harness::claim,
     locklab_server::{Reply, assert_sold, count, until},
     proxy::{Port, Proxy},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
 };
 
 /// A cluster of three, which can lose one.

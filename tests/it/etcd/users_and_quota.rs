@@ -12,9 +12,10 @@ use tempfile::NamedTempFile;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
+    backends::Farm,
     etcd_server::Etcd,
     locklab_server::{Server, until},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
 };
 
 const BUY: &str = "/purchase?product=p&lock=etcd";

@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 use tokio::{io::AsyncWriteExt, net::TcpStream};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Server, count, until},
-    redis_server::Farm,
 };
 
 /// The PHP lab's requests and replies, to the letter.

@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 
 use crate::support::{
     foreign_holder::{held, redis_py, seen},
-    locklab_server::{BRIEF, Server, until},
+    locklab_server::{Server, until},
     redis_server::Redis,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Whatever the lock service is, it names the holder, and this server knows whose order it is.
@@ -88,7 +89,7 @@ async fn orphaned_locks_are_listed() {
 /// A lock service that does not answer is named, and the others are heard.
 #[tokio::test]
 async fn unresponsive_lock_service_is_reported() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     server.reset("p", 1).await;
     redis.hang();
     let unseen = server.get("/locks").await.json;

@@ -22,7 +22,6 @@ fn cramped() -> Server {
     let limit = ["--nofile=400:400", env!("CARGO_BIN_EXE_locklab")];
     let mut command = command_of("prlimit", &limit);
     // As all servers of tests do, it waits for a machine that stands still.
-    command.env("LOCKLAB_COMMAND_TIMEOUT", "10s");
     Server::run(command).unheard()
 }
 

@@ -7,7 +7,8 @@ use crate::{
     load_tests::stub_servers,
     support::{
         k6::{Run, Running, THRESHOLD_CROSSED, k6, world},
-        locklab_server::{BRIEF, Server, until},
+        locklab_server::{Server, until},
+        timeouts::SHORT_REDIS_TIMEOUT,
     },
 };
 
@@ -27,7 +28,8 @@ async fn run(flags: &[&str], code: i32) -> Run {
 
 /// The same, however it ends.
 async fn fail_over(flags: &[&str]) -> Run {
-    let server = Server::start(&[&["--embed", "sentinel"], &BRIEF[..], flags].concat());
+    let server =
+        Server::start(&[&["--embed", "sentinel"], &SHORT_REDIS_TIMEOUT[..], flags].concat());
     let has_replicas = async || server.metric("locklab_backend_up{backend=\"redis\"}").await == 1.0;
     until("it can sell", has_replicas).await;
     // With some work, buyers leave the processor to the servers that are to notice the failure.

@@ -26,8 +26,9 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Reply, assert_sold, until},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
     simulated_shops::{Simulated, after},
 };
 

@@ -8,11 +8,7 @@ use locklab_locks::lease::suspension::Suspension;
 use serde_json::Value;
 use tokio::process::Command;
 
-use crate::support::{
-    binary::text,
-    locklab_server::Server,
-    redis_server::{Farm, Redis},
-};
+use crate::support::{backends::Farm, binary::text, locklab_server::Server, redis_server::Redis};
 
 /// How often the foreign client holds the lock.
 const HOLDS: usize = 40;

@@ -90,11 +90,13 @@ use std::path::Path;
 use futures_util::future::join_all;
 
 use crate::support::{
-    locklab_server::{BRIEF, Reply, Server, assert_sold, until},
+    backends::Farm,
+    locklab_server::{Reply, Server, assert_sold, until},
     proxy::Proxy,
     redis_monitor::Monitor,
-    redis_server::{Farm, Redis, at_redis},
+    redis_server::{Redis, at_redis},
     simulated_shops::{REDIS, Simulated, after},
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 use locklab_shop::{
     outcome::Outcome::{Busy, Sold},
@@ -186,7 +188,7 @@ async fn nothing_is_renewed_after_the_release() {
 #[tokio::test]
 async fn waiter_gets_an_error_during_an_outage() {
     join_all(redis_locks().map(async |(lock, _)| {
-        let (redis, server) = Redis::with_server(&BRIEF).await;
+        let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
         server.reset(lock, 1).await;
         let () = redis.send(&["SET", &format!("lock:{lock}"), "a stranger"]).await;
         let wait = "retry=fixed&base=20ms&max_retries=1000&wait=60s";

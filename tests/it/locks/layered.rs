@@ -7,8 +7,8 @@ use serde_json::Value;
 use tokio::time::{self, Duration};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Reply, Server, count, until},
-    redis_server::Farm,
 };
 
 const BUYERS: usize = 20;

@@ -12,8 +12,9 @@ use strum::VariantArray;
 use tokio::task::JoinHandle;
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Reply, Server, count, until},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
     simulated_shops::{NODES, Simulated, ms, patience},
 };
 

@@ -7,9 +7,9 @@ use locklab_shop::product::Product;
 use nix::sys::signal::Signal;
 
 use crate::support::{
+    backends::Farm,
     lock_harness::Bench,
     locklab_server::{Reply, assert_sold, until},
-    redis_server::Farm,
     zookeeper_server::breakable,
 };
 

@@ -5,11 +5,12 @@ use futures_util::future::join_all;
 use locklab_shop::strategy::{Expected, Strategy, table::STRATEGIES};
 
 use crate::support::{
+    backends::Farm,
     contract_checks::{
         conserve_units, outlast_the_ttl, sell_one_unit, sell_one_unit_at_both, verdict,
     },
     locklab_server::{Server, until},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
 };
 
 fn all() -> Vec<&'static Strategy> {

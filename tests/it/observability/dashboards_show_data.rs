@@ -8,11 +8,12 @@ use strum::VariantArray;
 use tokio::process::Command;
 
 use crate::support::{
+    backends::Farm,
     dashboards::{Dashboard, Query, SCRAPE, parse, selectors, with_durations},
     experiment_recipes::{Recipe, recipes},
-    locklab_server::{BRIEF, Server, until},
+    locklab_server::{Server, until},
     prometheus_server::{Prometheus, Series},
-    redis_server::Farm,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Metrics that may show nothing but 0 in the drill, and why.
@@ -43,7 +44,7 @@ impl Lab {
     /// With the flags that the document says.
     async fn start() -> Self {
         let farm = Farm::start().await;
-        let server = farm.server(&[["--queue-max", "20"], BRIEF].concat());
+        let server = farm.server(&[["--queue-max", "20"], SHORT_REDIS_TIMEOUT].concat());
         let prometheus = Prometheus::start(server.url.trim_start_matches("http://")).await;
         until("it has been scraped", async || {
             let up = prometheus.now("up{job=\"locklab\"} == 1").await.unwrap();

@@ -6,10 +6,11 @@ use reqwest::Method;
 use serde_json::Value;
 
 use crate::support::{
+    backends::Farm,
     binary::{command, command_instead, output, read, text},
     locklab_server::{Server, count, until},
     log_reader::log,
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
 };
 
 /// The same, of what is said about purchases, parsed.

@@ -19,10 +19,11 @@ use strum::VariantArray;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
-    locklab_server::{BRIEF, Server, count, until},
+    locklab_server::{Server, count, until},
     log_reader::log,
     metrics::{total, value},
     redis_server::Redis,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Prometheus' own linter has nothing to say, before and after traffic.
@@ -126,7 +127,7 @@ async fn only_configured_backends_have_series() {
 async fn unavailable_strategy_is_reported() {
     let redis = Redis::start().await;
     let json = ["--redis-url", &redis.url(), "--log-format", "json"];
-    let server = Server::start_unread(&[&json, &BRIEF[..]].concat());
+    let server = Server::start_unread(&[&json, &SHORT_REDIS_TIMEOUT[..]].concat());
     let available = async |lock: &str| {
         server.metric(&format!("locklab_strategy_available{{lock=\"{lock}\"}}")).await == 1.0
     };

@@ -15,9 +15,9 @@ use tokio::{
 };
 
 use crate::support::{
+    backends::Farm,
     binary::{command, command_instead, output, text},
     locklab_server::{Server, until},
-    redis_server::Farm,
 };
 
 /// The versions that the servers of the tests must have, such as `MySQL 9.,Valkey 9.`.

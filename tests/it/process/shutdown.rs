@@ -15,8 +15,9 @@ use tokio::{
 };
 
 use crate::support::{
-    locklab_server::{BRIEF, Server, until},
+    locklab_server::{Server, until},
     redis_server::{self, Redis},
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// The process id of the embedded Redis, and its folder.
@@ -69,7 +70,8 @@ async fn exited_redis_leaves_nothing_behind() {
 #[ignore = "slow"]
 async fn a_closed_log_breaks_nothing() {
     let redis = Redis::start().await;
-    let mut server = Server::start_unread(&[&["--redis-url", &redis.url()], &BRIEF[..]].concat());
+    let mut server =
+        Server::start_unread(&[&["--redis-url", &redis.url()], &SHORT_REDIS_TIMEOUT[..]].concat());
     drop(server.log.take());
     redis.hang();
     let ready = async || server.get("/readyz").await.status;

@@ -15,10 +15,11 @@ use reqwest::StatusCode;
 use serde_json::{Value, json};
 
 use crate::support::{
+    backends::Farm,
     contract_checks,
-    locklab_server::{BRIEF, Reply, Server, until},
+    locklab_server::{Reply, Server, until},
     redis_cluster::{EMBED, Nodes, exact_at_redis, lock, sold},
-    redis_server::Farm,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// The strategies that have their lock or their stock at Redis. The others do beside a cluster what
@@ -80,7 +81,7 @@ async fn correct_strategies_survive_lease_expiry() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn sales_resume_after_a_primary_failover() {
-    let server = Server::start(&[EMBED, BRIEF].concat());
+    let server = Server::start(&[EMBED, SHORT_REDIS_TIMEOUT].concat());
     let nodes = Nodes::of(&server);
     let sells = async |product: &str| buy(&server, &[product], "safe").await.outcome() == "sold";
     let is_ready = async || server.get("/readyz").await.status == StatusCode::OK;
@@ -206,7 +207,7 @@ async fn a_foreign_holder_is_respected() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn holders_at_other_nodes_are_shown() {
-    let server = Server::start(&[EMBED, BRIEF].concat());
+    let server = Server::start(&[EMBED, SHORT_REDIS_TIMEOUT].concat());
     let nodes = Nodes::steady(&server).await;
     // These are at different nodes.
     for product in ["a", "b"] {

@@ -16,12 +16,14 @@ use tokio::{
 };
 
 use crate::support::{
-    locklab_server::{BRIEF, Server, count, until},
+    backends::Farm,
+    locklab_server::{Server, count, until},
     memory_redis::MemoryRedis,
     metrics::value,
     proxy::{Port, Proxy},
     redis_monitor::Monitor,
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// A Redis that hangs: 503 with Retry-After for every strategy that sells from it, then recovery
@@ -30,7 +32,7 @@ use crate::support::{
 #[ignore = "slow"]
 async fn hung_redis_gives_503_then_recovers() {
     let farm = Farm::start().await;
-    let server = farm.server(&BRIEF);
+    let server = farm.server(&SHORT_REDIS_TIMEOUT);
     server.reset("p", 10).await;
     farm.redis.hang();
     for strategy in STRATEGIES.iter().filter(|it| it.store == Store::Redis) {
@@ -58,7 +60,7 @@ async fn hung_redis_gives_503_then_recovers() {
 /// The pool is not blamed if Redis does not answer on a new connection.
 #[tokio::test]
 async fn hung_redis_is_not_reported_as_pool_exhaustion() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     server.reset("p", 1).await;
     redis.hang();
     let reply = server.post("/purchase?product=p&lock=optimistic").await.with_status(503);
@@ -70,7 +72,7 @@ async fn hung_redis_is_not_reported_as_pool_exhaustion() {
 /// the lock. Nor is anybody told to name a store, which does not help if there is only one.
 #[tokio::test]
 async fn fifo_waiters_see_a_hung_redis_as_an_outage() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     server.reset("p", 1).await;
     redis.hang();
     let replies = server.race(3, "product=p&lock=safe&retry=fifo&wait=200ms").await;
@@ -130,7 +132,7 @@ async fn circuit_breaker_opens_and_closes() {
 /// so that the next buyer need not wait for the ttl.
 #[tokio::test]
 async fn an_acquire_without_a_reply_leaves_no_lock() {
-    let (redis, proxy, server) = Redis::behind_proxy(&BRIEF).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&SHORT_REDIS_TIMEOUT).await;
     server.reset("p", 10).await;
     proxy.hold_at("lock:p");
     let reply = server.post("/purchase?product=p&lock=safe&ttl=600s").await.ended("unavailable");
@@ -148,7 +150,7 @@ async fn an_acquire_without_a_reply_leaves_no_lock() {
 /// connections, for on a shared one the undo stays behind the acquire.
 #[tokio::test]
 async fn an_acquire_that_lands_after_its_undo_leaves_no_lock() {
-    let pooled = [["--redis-mode", "pooled"], BRIEF].concat();
+    let pooled = [["--redis-mode", "pooled"], SHORT_REDIS_TIMEOUT].concat();
     let mut cases = Vec::new();
     for case in [("safe", "NX"), ("watchdog", "NX"), ("fenced", "fence:")] {
         // All servers are there before anything is held back.
@@ -181,7 +183,7 @@ async fn server_starts_before_redis_is_up() {
     let kept = Port::take();
     let port = kept.number();
     let url = format!("redis://127.0.0.1:{port}");
-    let server = Server::start(&[&["--redis-url", &url], &BRIEF[..]].concat());
+    let server = Server::start(&[&["--redis-url", &url], &SHORT_REDIS_TIMEOUT[..]].concat());
     server.post("/purchase").await.with_status(503).ended("unavailable");
     let start = || {
         let mut redis = Command::new("redis-server");
@@ -215,7 +217,8 @@ async fn default_product_is_created_after_a_lost_command() {
     let redis = Redis::start().await;
     let proxy = Proxy::start(&redis.url()).await;
     proxy.hold_at("inventory:default");
-    let server = Server::start(&[&["--redis-url", &proxy.url()], &BRIEF[..]].concat());
+    let server =
+        Server::start(&[&["--redis-url", &proxy.url()], &SHORT_REDIS_TIMEOUT[..]].concat());
     proxy.cut();
     server.sells("/purchase").await;
 }

@@ -6,12 +6,13 @@ use locklab_shop::strategy::table::STRATEGIES;
 use reqwest::StatusCode;
 
 use crate::support::{
+    backends::Farm,
     binary::refused,
     foreign_holder::held,
     locklab_server::{Server, until},
     redis_acl::{guarded, rights, use_up},
     redis_monitor::Monitor,
-    redis_server::{Farm, Redis, voters},
+    redis_server::{Redis, voters},
 };
 
 const PREFIX: &str = "shop:";

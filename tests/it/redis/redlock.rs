@@ -12,9 +12,10 @@ use locklab_shop::{order::Order, outcome::Outcome, strategy::StrategyId::Redlock
 use serde_json::{Value, json};
 
 use crate::support::{
+    backends::Farm,
     lock_harness::Bench,
     locklab_server::{Server, count, until},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
     redlock_nodes::{holding, votes},
     simulated_shops::{NODES, Simulated, after, patience},
 };

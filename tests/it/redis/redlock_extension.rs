@@ -12,7 +12,7 @@ use serde_json::json;
 use tokio::time::Duration;
 
 use crate::support::{
-    redis_server::Farm,
+    backends::Farm,
     redlock_nodes::{holding, votes},
     simulated_shops::{NODES, RESTART_DELAY, Simulated, after, ms, patience},
 };

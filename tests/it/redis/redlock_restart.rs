@@ -17,8 +17,9 @@ use locklab_simulator::network::Cut;
 use tokio::time::{self, Duration};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::until,
-    redis_server::{Farm, Redis, lent_voters},
+    redis_server::{Redis, lent_voters},
     simulated_shops::{NODES, RESTART_DELAY, Simulated, after},
 };
 

@@ -10,11 +10,12 @@ use redis::{FromRedisValue, RedisResult};
 
 use crate::support::{
     binary::{command_instead, output, text},
-    locklab_server::{BRIEF, Server, until},
+    locklab_server::{Server, until},
     proxy::Port,
     redis_cluster::lone_node,
     redis_server::connect,
     standalone_redis::{Own, is_unfit},
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// The private servers behind a `redis+sentinel://` URL.
@@ -72,7 +73,7 @@ impl Watched {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_new_primary_is_found() {
-    let server = Server::start(&[["--embed", "sentinel"], BRIEF].concat());
+    let server = Server::start(&[["--embed", "sentinel"], SHORT_REDIS_TIMEOUT].concat());
     let watched = Watched::of(&server);
     watched.until_complete("2").await;
     server.reset("p", 1_000).await;
@@ -107,7 +108,7 @@ async fn the_new_primary_is_found() {
 /// showing the old one, which still takes writes. What is sold there would vanish.
 #[tokio::test]
 async fn lagging_replica_does_not_pin_the_old_primary() {
-    let server = Server::start(&[["--embed", "sentinel"], BRIEF].concat());
+    let server = Server::start(&[["--embed", "sentinel"], SHORT_REDIS_TIMEOUT].concat());
     let watched = Watched::of(&server);
     watched.until_complete("2").await;
     server.reset("p", 1_000).await;

@@ -9,11 +9,12 @@ use locklab_shop::strategy::{
 
 use crate::support::{
     certificates::{Authority, Signed, troubles_are_named},
-    locklab_server::{BRIEF, Server, count},
+    locklab_server::{Server, count},
     proxy::Port,
     redis_server::{Redis, connect, refused, voters},
     repository,
     standalone_redis::is_unfit,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Has a Redis speak TLS as well, at a port of its own.
@@ -67,7 +68,7 @@ async fn every_certificate_error_is_explained() {
     let port = speak_tls(&redis, &ours, &good).await;
     let url = format!("rediss://127.0.0.1:{port}");
     let trusting = ["--redis-url", &url, "--redis-tls-ca", &ours.ca()];
-    let server = Server::start(&[&trusting, &BRIEF[..]].concat());
+    let server = Server::start(&[&trusting, &SHORT_REDIS_TIMEOUT[..]].concat());
     let show = async |signed: &Signed| {
         let files = ["tls-cert-file", &signed.cert, "tls-key-file", &signed.key];
         redis.send::<()>(&[["CONFIG", "SET"].as_slice(), &files].concat()).await;

@@ -6,12 +6,14 @@ use locklab_locks::clients::{redis::RedisOptions, status::ServerStatus};
 use reqwest::StatusCode;
 
 use crate::support::{
-    locklab_server::{BRIEF, Server, count, until},
+    backends::Farm,
+    locklab_server::{Server, count, until},
     memory_redis::MemoryRedis,
     proxy::{Port, Proxy},
-    redis_server::{Farm, Redis, at_redis, connect},
+    redis_server::{Redis, at_redis, connect},
     sql_servers::Postgres,
     standalone_redis::{Own, UP, is_sold, is_unfit},
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// A Redis that was demoted is not up, whether it refuses writes or would lose them; and it is up
@@ -137,7 +139,7 @@ async fn redis_that_rejects_writes_is_unhealthy() {
 /// A script that does not end keeps everybody out; when it is ended, all goes on.
 #[tokio::test]
 async fn redis_busy_with_a_script_is_unhealthy() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     server.reset("p", 10).await;
     let () = redis.send(&["CONFIG", "SET", "busy-reply-threshold", "10"]).await;
     let mut conn = redis.connect().await;
@@ -161,7 +163,7 @@ async fn loading_redis_is_unhealthy() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().to_str().unwrap();
     let redis = Own::start(&["--dir", path, "--enable-debug-command", "yes"]);
-    let server = Server::start(&[&["--redis-url", &redis.url], &BRIEF[..]].concat());
+    let server = Server::start(&[&["--redis-url", &redis.url], &SHORT_REDIS_TIMEOUT[..]].concat());
     server.ready().await;
     server.reset("p", 10).await;
     let mut conn = connect(&redis.url).await.unwrap();
@@ -189,7 +191,7 @@ async fn loading_redis_is_unhealthy() {
 #[tokio::test]
 async fn replica_without_its_primary_is_unhealthy() {
     let (redis, primary) = tokio::join!(Redis::start(), Redis::start());
-    let server = redis.server(&BRIEF);
+    let server = redis.server(&SHORT_REDIS_TIMEOUT);
     server.reset("p", 1_000).await;
     let () = redis.send(&["CONFIG", "SET", "replica-serve-stale-data", "no"]).await;
     let demote = async {
@@ -255,7 +257,9 @@ async fn wrong_kind_of_server_is_reported() {
         ),
     ];
     join_all(cases.map(async |(url, words)| {
-        let server = Server::begin_to_serve(&[&["--redis-url", &url], &BRIEF[..]].concat()).await;
+        let server =
+            Server::begin_to_serve(&[&["--redis-url", &url], &SHORT_REDIS_TIMEOUT[..]].concat())
+                .await;
         is_unfit(&server, words).await;
         server.post("/purchase").await.put_off();
         server.post("/reset?product=p").await.with_status(503);

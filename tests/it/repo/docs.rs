@@ -13,7 +13,7 @@ use locklab_simulator::{
 };
 
 use crate::support::{
-    binary::{allow_for_load, command, command_of, measured},
+    binary::{command, command_of, measured},
     browser::Browser,
     locklab_server::{Server, until},
     shared_servers,
@@ -46,7 +46,6 @@ async fn print(line: &str, binary: Option<&str>) -> String {
     if let Some(farm) = &servers {
         shared_servers::tell(&mut command, farm);
     }
-    allow_for_load(&mut command);
     let Output { status, stdout, stderr } = measured(command).await;
     let mut printed = String::from_utf8(stdout).unwrap();
     let code = status.code().unwrap();

@@ -13,7 +13,7 @@ use std::process::{Command, Output};
 use serde_json::Value;
 
 use crate::support::{
-    binary::{allow_for_load, command, found, list, measured, output, read, refused, text},
+    binary::{command, found, list, measured, output, read, refused, text},
     sql_servers::Postgres,
 };
 
@@ -22,7 +22,6 @@ const LOAD: [&str; 6] = ["--work", "2ms", "--worst", "500ms", "--buyers", "4"];
 
 fn patient(arguments: &[&str]) -> Command {
     let mut command = command(&[&["advise"], arguments].concat());
-    allow_for_load(&mut command);
     command.env("LOCKLAB_SQL_TIMEOUT", "10s");
     command
 }

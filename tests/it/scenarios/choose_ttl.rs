@@ -9,15 +9,13 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{allow_for_load, command, list, measured_by, read, text},
+    binary::{command, list, measured_by, read, text},
     locklab_server::{Server, until},
 };
 
 /// Runs it with these flags, and this as its standard input.
 fn run(flags: &[&str], input: &str) -> Output {
     let mut command = command(&[&["choose-ttl"], flags].concat());
-    allow_for_load(&mut command);
-    command.env("LOCKLAB_COMMAND_TIMEOUT", "5s");
     let pipes = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = pipes.spawn().unwrap();
     // Whoever refuses its flags does not read.

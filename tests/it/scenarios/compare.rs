@@ -8,7 +8,7 @@ use serde_json::Value;
 use strum::VariantArray;
 
 use crate::support::{
-    binary::{allow_for_load, command, found, list, output, read, refused},
+    binary::{command, found, list, output, read, refused},
     locklab_server::until,
     redis_server::Redis,
     sql_servers::Postgres,
@@ -16,8 +16,6 @@ use crate::support::{
 
 fn seeded(arguments: &[&str]) -> Command {
     let mut command = command(&[&["compare", "--seed", "7"], arguments].concat());
-    allow_for_load(&mut command);
-    command.env("LOCKLAB_COMMAND_TIMEOUT", "10s");
     command
 }
 

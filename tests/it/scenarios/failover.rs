@@ -3,12 +3,11 @@
 
 use serde_json::{Value, json};
 
-use crate::support::binary::{allow_for_load, command, found};
+use crate::support::binary::{command, found};
 
 /// Carries out one part, all of whose checks pass.
 async fn passed(part: &str) -> Value {
     let mut command = command(&["failover", "--json", "--part", part]);
-    allow_for_load(&mut command);
     command.env("LOCKLAB_SQL_TIMEOUT", "10s");
     found(command).await["parts"][0].clone()
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use tokio::time::{Duration, Instant};
 
 use crate::support::{
-    binary::{allow_for_load, command, list, measured, output, read},
+    binary::{command, list, measured, output, read},
     lock_harness::Bench,
     locklab_server::until,
     process_tree::{children, words},
@@ -23,7 +23,6 @@ async fn leader(flags: &[&str], strategies: &[&str]) -> (i32, Value) {
     if let Some(farm) = &servers {
         shared_servers::tell(&mut command, farm);
     }
-    allow_for_load(&mut command);
     // Without servers, nothing can be measured.
     let ended = if servers.is_some() { measured(command).await } else { output(command).await };
     read(&ended)

@@ -4,15 +4,11 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::support::binary::{
-    allow_for_load, command, found, list, measured, output, read, refused, text,
-};
+use crate::support::binary::{command, found, list, measured, output, read, refused, text};
 
 /// Shows a part under conditions.
 fn partition(flags: &[&str]) -> Command {
     let mut command = command(&[&["partition", "--json"], flags].concat());
-    allow_for_load(&mut command);
-    command.env("LOCKLAB_COMMAND_TIMEOUT", "5s");
     command
 }
 

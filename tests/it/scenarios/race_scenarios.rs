@@ -9,9 +9,9 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{allow_for_load, command, list, measured, output, read, refused, text},
+    backends::Farm,
+    binary::{command, list, measured, output, read, refused, text},
     locklab_server::until,
-    redis_server::Farm,
     shared_servers,
 };
 
@@ -21,7 +21,6 @@ async fn prepared(flags: &[&str]) -> (Command, Option<Farm>) {
     if let Some(farm) = &servers {
         shared_servers::tell(&mut command, farm);
     }
-    allow_for_load(&mut command);
     (command, servers)
 }
 

@@ -27,7 +27,6 @@ fn on_another_machine(redis: &Redis) -> (Server, NamedTempFile) {
     let mut command = Command::new("unshare");
     command.env_clear().envs(plain.get_envs().filter_map(|(name, value)| Some((name, value?))));
     // As all servers of tests do, it waits for a machine that stands still.
-    command.env("LOCKLAB_COMMAND_TIMEOUT", "10s");
     if !Uid::effective().is_root() {
         // A user is root in a namespace of his own.
         command.arg("--map-root-user");

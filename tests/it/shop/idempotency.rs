@@ -9,9 +9,10 @@ use serde_json::json;
 use sqlx::Executor;
 
 use crate::support::{
+    backends::Farm,
     idempotent_purchase::buy,
     locklab_server::{Reply, Server, until},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
 };
 
 /// What an answer consists of; times belong to each request.

@@ -20,11 +20,12 @@ use tokio::time::{self, Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
+    backends::Farm,
     idempotent_purchase::buy,
     in_process_lab::{open, paused, product, resume},
     lock_harness::{Bench, TTL},
     locklab_server::{Reply, Server, assert_sold, count, until},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
 };
 
 /// A purchase that read before a reset cannot sell from the stock that came after.

@@ -6,7 +6,7 @@ use locklab_shop::strategy::{StrategyId, server::Backend, table::STRATEGIES};
 use strum::EnumCount;
 use tokio::time::{self, Duration};
 
-use crate::support::{locklab_server::Server, proxy::Proxy, redis_server::Farm};
+use crate::support::{backends::Farm, locklab_server::Server, proxy::Proxy};
 
 /// The requests of one purchase to its lock service and its store, pings included. Under a lock, a
 /// purchase first reads the product's generation, so that a reset can reject its write.

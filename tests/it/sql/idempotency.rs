@@ -3,8 +3,8 @@
 use sqlx::Executor;
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Server, until},
-    redis_server::Farm,
 };
 
 const BUY: &str = "/purchase?product=p&lock=postgres-row";

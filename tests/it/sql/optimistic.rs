@@ -12,9 +12,9 @@ use sqlx::{Connection, Executor};
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Server, assert_sold, count, until},
     metrics::value,
-    redis_server::Farm,
     sql_servers::{MySql, Postgres, client, row_lockers, sellers},
 };
 

@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 use sqlx::{Executor, MySqlConnection, PgConnection};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Reply, Server, count, until},
     proxy::Proxy,
-    redis_server::Farm,
     sql_servers::{row_lockers, sellers},
     standalone_redis::is_sold,
 };

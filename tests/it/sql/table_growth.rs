@@ -8,8 +8,9 @@ use locklab_shop::{
 use serde_json::json;
 
 use crate::support::{
+    backends::Farm,
     metrics::value,
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
     sql_database::{Database, locklab},
     sql_servers::{MySql, Postgres},
     stock_driver::product,

@@ -13,6 +13,8 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::task;
 
+use crate::support::timeouts::timeout_variables;
+
 /// The binary under test, with an environment of its own.
 pub fn command(arguments: &[&str]) -> Command {
     command_of(env!("CARGO_BIN_EXE_locklab"), arguments)
@@ -31,17 +33,8 @@ pub fn command_of(binary: &str, arguments: &[&str]) -> Command {
     let mut command = Command::new(binary);
     let path = env::var_os("PATH").unwrap_or_default();
     command.env_clear().env("PATH", path).args(arguments).stdin(Stdio::null());
-    // Allow for a loaded machine. Tests that need a shorter timeout set the flag.
-    command.env("LOCKLAB_COMMAND_TIMEOUT", "2s");
+    command.envs(timeout_variables());
     command
-}
-
-/// Raises the backend timeouts, so that a loaded machine does not look like a fault. `command_of`
-/// has already raised that of Redis.
-pub fn allow_for_load(command: &mut Command) {
-    for backend in ["REDLOCK", "ETCD", "ZOOKEEPER", "SQL"] {
-        command.env(format!("LOCKLAB_{backend}_TIMEOUT"), "5s");
-    }
 }
 
 /// The binary under test, with `program` replaced by a wrapper script that can call the real one.

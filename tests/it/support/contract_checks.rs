@@ -8,9 +8,9 @@ use serde_json::json;
 use tokio::time::{self, Duration};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Reply, Server, count, until},
     metrics::{total, value},
-    redis_server::Farm,
 };
 
 const PAUSED: &str = "locklab_faults_active{fault=\"pause\"}";

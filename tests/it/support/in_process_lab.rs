@@ -15,7 +15,7 @@ use locklab_shop::{
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{locklab_server::until, redis_server::Farm};
+use crate::support::{backends::Farm, locklab_server::until, timeouts::timeout_flags};
 
 /// Pauses a purchase after its last check of the lease.
 pub const PAUSE: &str = "pause:60s@write";
@@ -31,9 +31,7 @@ pub async fn open(farm: &Farm) -> HttpLab {
         format!("--postgres-url={}", farm.postgres.url),
         format!("--mysql-url={}", farm.mysql.url),
     ];
-    // A busy machine is no fault.
-    let timeouts = ["command", "redlock", "etcd", "zookeeper", "zookeeper-session", "sql"];
-    arguments.extend(timeouts.map(|name| format!("--{name}-timeout=10s")));
+    arguments.extend(timeout_flags());
     let config = Cli::parse_from(arguments).config;
     let lab = HttpLab::open(&config, CancellationToken::new()).await.unwrap();
     let is_ready =
@@ -54,7 +52,7 @@ pub async fn product(lab: &HttpLab, strategy: StrategyId, stock: u64) -> Product
     product
 }
 
-/// An order with the default retry policy, and limits that a busy machine cannot reach.
+/// An order with the default retry policy, and a TTL and a wait that outlast the test.
 pub fn order(strategy: StrategyId, product: &Product) -> Order {
     let (order, long) = (Order::of(strategy, product.clone()), Duration::from_secs(50));
     let patience = RetryOptions { wait: long, ..order.patience.clone() };

@@ -38,8 +38,9 @@ use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
+    backends::Farm,
     etcd_server::Etcd,
-    redis_server::{Farm, Redis, voters},
+    redis_server::{Redis, voters},
     sql_servers::{MySql, Postgres},
     zookeeper_server::ZooKeeper,
 };

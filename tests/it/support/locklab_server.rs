@@ -23,10 +23,9 @@ use tokio::{
     task::{self, JoinHandle},
 };
 
-use crate::support::{binary::command, openapi_contract::Contract, redis_server::Farm};
-
-/// A short timeout, for tests in which Redis hangs repeatedly.
-pub const BRIEF: [&str; 2] = ["--command-timeout", "2s"];
+use crate::support::{
+    backends::Farm, binary::command, openapi_contract::Contract, timeouts::DEADLINE,
+};
 
 /// A running `locklab`; killed when dropped.
 pub struct Server {
@@ -71,10 +70,7 @@ impl Server {
 
     /// Like [`Self::start`], but leaves the log unread.
     pub fn start_unread(arguments: &[&str]) -> Self {
-        let mut command = command(arguments);
-        // A loaded machine may stall for seconds.
-        command.env("LOCKLAB_COMMAND_TIMEOUT", "10s");
-        Self::run(command)
+        Self::run(command(arguments))
     }
 
     /// Spawns a command that runs `locklab`, and waits until it listens. The log is left unread.
@@ -204,7 +200,7 @@ impl Server {
 
     async fn put_on_sale(&self, parameters: &str) {
         let path = format!("/reset?{parameters}");
-        // With a short timeout on a loaded machine, Redis may appear down at first.
+        // A backend that the test has just restored may not be connected yet.
         until("the product is on sale", async || self.post(&path).await.status == StatusCode::OK)
             .await;
     }
@@ -341,12 +337,10 @@ pub fn count(replies: &[Reply], outcome: &str) -> usize {
 
 /// Waits until a condition holds; a condition that never does fails the test.
 pub async fn until(what: &str, mut holds: impl AsyncFnMut() -> bool) {
-    // A generous deadline, not an assertion on speed. It is below the one-minute TTL of many
-    // leases, so an expiry cannot pass for a release.
-    let (began, patience) = (tokio::time::Instant::now(), Duration::from_secs(45));
+    let began = tokio::time::Instant::now();
     while !holds().await {
         let waited = began.elapsed();
-        assert!(waited < patience, "never came true: {what}");
+        assert!(waited < DEADLINE, "never came true: {what}");
         // Polling loads the server: `/metrics` alone takes longer than the shortest pause. Back off
         // to a twentieth of the time waited, at most 100 ms.
         let pause = (waited / 20).clamp(Duration::from_millis(10), Duration::from_millis(100));

@@ -1,14 +1,17 @@
 //! Fixtures that the tests share: servers, clients and assertions. No tests live here.
 
+pub mod backends;
 pub mod binary;
 pub mod browser;
 pub mod certificates;
 pub mod check_command;
 pub mod contract_checks;
+pub mod cpu_budget;
 pub mod dashboards;
 pub mod etcd_server;
 pub mod experiment_recipes;
 pub mod foreign_holder;
+pub mod held_purchase;
 pub mod idempotent_purchase;
 pub mod in_process_lab;
 pub mod k6;
@@ -42,4 +45,5 @@ pub mod standalone_redis;
 pub mod static_site;
 pub mod stock_driver;
 pub mod strategy_status;
+pub mod timeouts;
 pub mod zookeeper_server;

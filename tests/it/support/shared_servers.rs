@@ -7,8 +7,9 @@ use std::process::Command;
 use locklab_shop::strategy::{Strategy, server::Backend, table::STRATEGIES};
 
 use crate::support::{
+    backends::Farm,
     etcd_server::Etcd,
-    redis_server::{Farm, Redis, lent_voters},
+    redis_server::{Redis, lent_voters},
     sql_servers::{MySql, Postgres},
     zookeeper_server::ZooKeeper,
 };

@@ -2,7 +2,7 @@
 
 use sqlx::Executor;
 
-use crate::support::{locklab_server::until, redis_server::Farm};
+use crate::support::{backends::Farm, locklab_server::until};
 
 /// One of the two databases.
 pub struct Side {

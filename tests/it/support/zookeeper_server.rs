@@ -23,9 +23,7 @@ use tokio::{
 use zookeeper_client::{Acls, Client, CreateMode, Error};
 
 use crate::support::{
-    locklab_server::until,
-    redis_server::{Farm, Redis},
-    server_pool::keep,
+    backends::Farm, locklab_server::until, redis_server::Redis, server_pool::keep,
 };
 
 /// The one that is shared.

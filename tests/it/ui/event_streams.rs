@@ -6,8 +6,10 @@ use reqwest::{Method, Response, StatusCode};
 use tokio::time::Duration;
 
 use crate::support::{
-    locklab_server::{BRIEF, Server, until},
-    redis_server::{Farm, Redis},
+    backends::Farm,
+    locklab_server::{Server, until},
+    redis_server::Redis,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Somebody who looks at a page.
@@ -48,7 +50,7 @@ impl Viewer {
 #[tokio::test]
 #[ignore = "slow"]
 async fn charts_show_the_last_minutes() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     let mut viewer = Viewer::new(&server, "live").await;
     viewer.until("no purchases in the last five minutes").await;
     server.reset("p", 1).await;
@@ -71,7 +73,7 @@ async fn charts_show_the_last_minutes() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn problems_are_reported() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     let mut viewer = Viewer::new(&server, "problems").await;
     viewer.until("No problems").await;
     redis.hang();
@@ -97,7 +99,7 @@ async fn problems_are_reported() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn badge_counts_only_unexpected_problems() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     let badge = async || {
         let request = server.request(Method::GET, "/docs/").header("accept", "text/html");
         let page = server.exchange(request).await.text;

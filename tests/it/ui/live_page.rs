@@ -10,9 +10,10 @@ use crate::support::{
     browser::Browser,
     foreign_holder::redis_py,
     k6::Running,
-    locklab_server::{BRIEF, Server, until},
+    locklab_server::{Server, until},
     redis_server::Redis,
     standalone_redis::is_sold,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Waits until a page says something, or does no more, without being loaded again.
@@ -67,7 +68,7 @@ async fn charts_are_legible_on_a_phone() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn live_page_shows_sales_and_outages() {
-    let (redis, server) = Redis::with_server(&BRIEF).await;
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     let browser = Browser::start().await;
     browser.open(&format!("{}/live", server.url)).await;
     says(&browser, "no purchases in the last five minutes", true).await;

@@ -8,9 +8,9 @@ use locklab_shop::strategy::{
 };
 
 use crate::support::{
+    backends::Farm,
     locklab_server::until,
     redis_monitor::{Monitor, words},
-    redis_server::Farm,
 };
 
 /// A command as a race shows it, and its explanation.

@@ -17,9 +17,10 @@ use tokio::{
 use zookeeper_client::{Acl, Acls, Client, CreateMode, Error, Permission};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Server, until},
     proxy::{Port, listen},
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
     zookeeper_server::ZooKeeper,
 };
 

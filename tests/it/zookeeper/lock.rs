@@ -16,10 +16,10 @@ use tokio_util::sync::CancellationToken;
 use zookeeper_client::{Acl, Acls, Client, CreateMode, Permission};
 
 use crate::support::{
+    backends::Farm,
     lock_harness::Bench,
     locklab_server::{Server, count, until},
     proxy::Proxy,
-    redis_server::Farm,
     zookeeper_server::{ZooKeeper, breakable},
 };
 

@@ -9,9 +9,9 @@ use locklab_shop::{
 };
 
 use crate::support::{
+    backends::Farm,
     in_process_lab::{PAUSE, open, order, paused, product, resume, sell, selling_from},
     metrics::value,
-    redis_server::Farm,
 };
 
 /// The faults with which a strategy loses an update. `None`: it cannot lose one.

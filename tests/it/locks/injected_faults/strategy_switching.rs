@@ -11,8 +11,8 @@ use locklab_shop::{
 };
 
 use crate::support::{
+    backends::Farm,
     in_process_lab::{PAUSE, open, paused, product, resume, sell, selling_from},
-    redis_server::Farm,
 };
 
 fn is_fenced(row: &Strategy) -> bool {

@@ -10,10 +10,7 @@ use locklab_locks::{
 };
 use tokio::time::{Duration, timeout};
 
-use crate::support::{
-    locklab_server::until,
-    redis_server::{Farm, Redis},
-};
+use crate::support::{backends::Farm, locklab_server::until, redis_server::Redis};
 
 /// Longer than [`DEADLINE`], so that expiry cannot pass for the ending under test.
 const TTL: Duration = Duration::from_secs(60);

@@ -8,9 +8,9 @@ use tokio::time::{Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
+    backends::Farm,
     foreign_holder::held,
     locklab_server::{Reply, Server, assert_sold, until},
-    redis_server::Farm,
     sql_admin::Side,
 };
 

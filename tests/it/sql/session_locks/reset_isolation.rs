@@ -6,11 +6,12 @@ use serde_json::json;
 use sqlx::Executor;
 
 use crate::support::{
+    backends::Farm,
     foreign_holder::held,
     locklab_server::{Server, until},
     log_reader::log,
     proxy::Proxy,
-    redis_server::{Farm, Redis},
+    redis_server::Redis,
     sql_admin::Side,
 };
 

@@ -17,9 +17,9 @@ use locklab_shop::strategy::{server::Store, table::STRATEGIES};
 use tokio::time::{self, Duration};
 
 use crate::support::{
+    backends::Farm,
     locklab_server::{Server, until},
     proxy::Proxy,
-    redis_server::Farm,
     sql_servers::MySql,
 };
 

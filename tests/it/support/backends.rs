@@ -1,0 +1,112 @@
+//! The backends of all strategies, as one fixture.
+
+use futures_util::future::{join, join_all, join3};
+
+use crate::support::{
+    etcd_server::Etcd,
+    locklab_server::Server,
+    redis_server::{Redis, lent_voters, voters},
+    sql_servers::{MySql, Postgres},
+    zookeeper_server::ZooKeeper,
+};
+
+/// Every server that any strategy needs, for several locklabs to share.
+pub struct Farm {
+    pub redis: Redis,
+    /// The nodes of Redlock.
+    pub nodes: Vec<Redis>,
+    pub etcd: Etcd,
+    pub zookeeper: ZooKeeper,
+    pub postgres: Postgres,
+    pub mysql: MySql,
+}
+
+impl Farm {
+    /// Starts all backends. Only the Redis may be broken or reconfigured.
+    pub async fn start() -> Self {
+        let servers = join3(Redis::start(), lent_voters(), Etcd::lent());
+        let databases = join(Postgres::shared(), MySql::shared());
+        let ((redis, nodes, etcd), (postgres, mysql)) = join(servers, databases).await;
+        Self { redis, nodes, etcd, zookeeper: ZooKeeper::shared(), postgres, mysql }
+    }
+
+    /// A Redis, and the nodes of Redlock, which are not to be broken.
+    pub async fn voting() -> Self {
+        let (redis, nodes) = join(Redis::start(), lent_voters()).await;
+        Self { nodes, ..Self::bare(redis) }
+    }
+
+    /// A Redis, and dedicated Redlock nodes for fault injection.
+    pub async fn with_nodes_to_break() -> Self {
+        let (redis, nodes) = join(Redis::start(), voters()).await;
+        Self { nodes, ..Self::bare(redis) }
+    }
+
+    /// A Redis, and an etcd that is not to be broken.
+    pub async fn with_etcd() -> Self {
+        let (redis, etcd) = join(Redis::start(), Etcd::lent()).await;
+        Self { etcd, ..Self::bare(redis) }
+    }
+
+    /// A Redis, and a root of the ZooKeeper that tests share.
+    pub async fn with_zookeeper() -> Self {
+        Self { zookeeper: ZooKeeper::shared(), ..Self::bare(Redis::start().await) }
+    }
+
+    /// A Redis, and a new database.
+    pub async fn with_postgres() -> Self {
+        let (redis, postgres) = join(Redis::start(), Postgres::shared()).await;
+        Self { postgres, ..Self::bare(redis) }
+    }
+
+    pub async fn with_mysql() -> Self {
+        let (redis, mysql) = join(Redis::start(), MySql::shared()).await;
+        Self { mysql, ..Self::bare(redis) }
+    }
+
+    /// A Redis, and a new database of each kind.
+    pub async fn with_databases() -> Self {
+        let (farm, mysql) = join(Self::with_postgres(), MySql::shared()).await;
+        Self { mysql, ..farm }
+    }
+
+    /// Only a Redis.
+    pub fn bare(redis: Redis) -> Self {
+        let (etcd, zookeeper) = (Etcd::absent(), ZooKeeper::absent());
+        let (postgres, mysql) = (Postgres::absent(), MySql::absent());
+        Self { redis, nodes: Vec::new(), etcd, zookeeper, postgres, mysql }
+    }
+
+    /// Whether the product's lock exists, at any of them.
+    pub async fn is_locked(&self, product: &str) -> bool {
+        let servers = self.nodes.iter().chain([&self.redis]);
+        let in_redis = join_all(servers.map(|redis| redis.is_locked(product))).await;
+        in_redis.contains(&true)
+            || !self.etcd.keys(product).await.is_empty()
+            || !self.zookeeper.nodes(product).await.is_empty()
+            || self.postgres.is_locked(product).await
+            || self.mysql.is_locked(product).await
+    }
+
+    /// The nodes' URLs, as a flag value.
+    pub fn redlock_urls(&self) -> String {
+        self.nodes.iter().map(Redis::url).collect::<Vec<_>>().join(",")
+    }
+
+    /// A locklab that uses all of it.
+    pub fn server(&self, arguments: &[&str]) -> Server {
+        self.server_at(&self.redis.url(), arguments)
+    }
+
+    /// A Locklab that reaches its Redis through `redis_url`.
+    pub fn server_at(&self, redis_url: &str, arguments: &[&str]) -> Server {
+        let (nodes, members) = (self.redlock_urls(), self.etcd.endpoints());
+        let mut all = vec!["--redis-url", redis_url, "--etcd-endpoints", &members];
+        all.extend(["--zookeeper-hosts", &self.zookeeper.hosts]);
+        all.extend(["--postgres-url", &self.postgres.url, "--mysql-url", &self.mysql.url]);
+        if !arguments.contains(&"--redlock-urls") {
+            all.extend(["--redlock-urls", &nodes]);
+        }
+        Server::start(&[&all, arguments].concat())
+    }
+}
