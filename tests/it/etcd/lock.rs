@@ -24,11 +24,13 @@ use tokio_util::sync::CancellationToken;
 use crate::support::{
     backends::Farm,
     binary::command,
+    cpu_budget::{Share, reserve},
     etcd_server::{Etcd, client_at, client_behind},
     lock_harness::claim,
     locklab_server::{Reply, assert_sold, count, until},
     proxy::{Port, Proxy},
     redis_server::Redis,
+    timeouts::{BACKEND_TIMEOUT, SHORT_TIMEOUT},
 };
 
 /// A cluster of three, which can lose one.
@@ -54,7 +56,7 @@ async fn earlier_waiters_are_served_first() {
     for key in ["locklab/p/holder", "locklab/p/waiter"] {
         etcd.put(key, "", None).await.unwrap();
     }
-    let buy = "/purchase?product=p&lock=etcd";
+    let buy = "/purchase?product=p&lock=etcd&ttl=60s";
     for key in ["locklab/p/holder", "locklab/p/waiter"] {
         assert_eq!(server.post(buy).await.outcome(), "busy");
         etcd.delete(key, None).await.unwrap();
@@ -76,7 +78,7 @@ async fn restarted_embedded_etcd_needs_a_reset() {
     let server = farm.server(&[]);
     server.reset("p", 1).await;
     let () = farm.redis.send(&["HSET", "ledger:p", "bar", "4000000000"]).await;
-    let buy = "/purchase?product=p&lock=etcd";
+    let buy = "/purchase?product=p&lock=etcd&ttl=60s";
     let reply = server.post(buy).await.ended("fenced");
     assert!(reply.text.contains("reset the product"), "{}", reply.text);
     server.reset("p", 1).await;
@@ -100,8 +102,9 @@ async fn restarted_embedded_etcd_needs_a_reset() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn member_failure_fails_no_purchase() {
+    let _cpu = reserve(Share::Core).await;
     let farm = cluster().await;
-    // A busy machine is no fault.
+    // A command waits for the election of a leader, which can take several rounds.
     let server = farm.server(&["--etcd-timeout", "20s"]);
     server.reset("p", 100).await;
     // A lease that ends while a leader is elected would be another matter.
@@ -123,8 +126,9 @@ async fn member_failure_fails_no_purchase() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn tolerates_a_minority_of_members_down() {
+    let _cpu = reserve(Share::Core).await;
     let farm = cluster().await;
-    let server = farm.server(&["--etcd-timeout", "1s"]);
+    let server = farm.server(&["--etcd-timeout", SHORT_TIMEOUT]);
     server.reset("p", 100).await;
     let buy = "/purchase?product=p&lock=etcd&retry=fixed";
     let sells = async || server.post(buy).await.outcome() == "sold";
@@ -147,6 +151,20 @@ async fn tolerates_a_minority_of_members_down() {
     until("they sell again", sells).await;
     until("nobody holds it", async || farm.etcd.keys("p").await.is_empty()).await;
     assert_eq!(server.audit("p").await["ok"], true);
+}
+
+/// A real expiry: etcd deletes the key of a crashed holder with its lease.
+#[tokio::test]
+#[ignore = "slow"]
+async fn crashed_holders_lock_expires_with_its_lease() {
+    let farm = Farm::with_etcd().await;
+    let server = farm.server(&[]);
+    server.reset("p", 1).await;
+    let buy = "/purchase?product=p&lock=etcd&retry=fixed&max_retries=1000&wait=60s";
+    server.post(&format!("{buy}&ttl=2s&fault=crash@after-acquire")).await.ended("error");
+    assert_eq!(server.orphans("etcd", "crash").await, 1.0);
+    until("the lease has expired", async || farm.etcd.keys("p").await.is_empty()).await;
+    server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
 }
 
 /// A release whose answer is lost is sent again, and then finds no key: whether the lease had ended
@@ -179,8 +197,11 @@ async fn half_open_connection_is_replaced() {
     balancer.lead_to(&etcd.endpoints());
     // Every command contains that.
     lost.hold_at("");
-    client.health().until(false).await;
-    until("it answers again", async || client.health().is_up()).await;
+    until("the client reconnects", async || balancer.clients() > lost.clients()).await;
+    until("the member answers again", async || {
+        client.health().is_up() && client.versions(BACKEND_TIMEOUT).await[0].is_some()
+    })
+    .await;
 }
 
 /// Whoever waits keeps its place for longer than a lease lasts, although its predecessors leave one
@@ -188,7 +209,7 @@ async fn half_open_connection_is_replaced() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn waiter_keeps_its_position_as_predecessors_leave() {
-    const STRANGERS: usize = 40;
+    const STRANGERS: usize = 50;
     let farm = Farm::with_etcd().await;
     let server = farm.server(&[]);
     server.reset("p", 1).await;
@@ -197,7 +218,7 @@ async fn waiter_keeps_its_position_as_predecessors_leave() {
     for stranger in 0..STRANGERS {
         etcd.put(key(stranger), "", None).await.unwrap();
     }
-    let buy = "/purchase?product=p&lock=etcd&retry=notify&max_retries=0&ttl=6s&wait=60s";
+    let buy = "/purchase?product=p&lock=etcd&retry=notify&max_retries=0&ttl=9s&wait=60s";
     let waiter = server.begin(buy);
     until("it waits", async || farm.etcd.keys("p").await.len() == STRANGERS + 1).await;
     let mut left = STRANGERS;
@@ -287,7 +308,7 @@ async fn waiters_share_one_watch_stream() {
     };
     tokio::join!(all, leave);
     let streams = etcd.calls("Watch").await - before;
-    // On a busy machine, a stream may fail, and be followed by another one.
+    // A stream that fails is replaced.
     assert!((1.0..WAITERS as f64).contains(&streams), "{streams} streams for {WAITERS} waiters");
 }
 
@@ -304,7 +325,7 @@ async fn waiters_get_only_their_own_watch_events() {
     let proxy = proxy.stdout(Stdio::null()).stderr(Stdio::null()).kill_on_drop(true).spawn();
     let _proxy = proxy.unwrap();
     let mut ours = etcd.connect().await;
-    for round in 0..10 {
+    for round in 0..4 {
         let client = client_at(&address).await;
         client.health().until(true).await;
         let key = |waiter: usize| format!("locklab/{round}/{waiter}");

@@ -13,6 +13,7 @@ use crate::support::{
     certificates::{Authority, Signed, troubles_are_named},
     locklab_server::Server,
     proxy::{Port, Proxy, listen},
+    timeouts::SHORT_TIMEOUT,
 };
 
 /// An etcd of one member that takes only clients with a certificate; killed when dropped.
@@ -67,7 +68,6 @@ async fn etcd_with_tls() {
         ["--etcd-tls-ca", &ours.ca()],
         ["--etcd-tls-cert", &client.cert],
         ["--etcd-tls-key", &client.key],
-        ["--etcd-timeout", "5s"],
         ["--etcd-endpoints", &url],
     ];
     let server = Server::start(&known.concat());
@@ -104,7 +104,7 @@ async fn unanswered_tls_handshake_times_out() {
         ["--etcd-tls-ca", &ours.ca()],
         ["--etcd-tls-cert", &client.cert],
         ["--etcd-tls-key", &client.key],
-        ["--etcd-timeout", "3s"],
+        ["--etcd-timeout", SHORT_TIMEOUT],
         ["--etcd-endpoints", &url],
     ];
     // It has tried to connect when it has started.

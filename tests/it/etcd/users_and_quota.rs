@@ -7,18 +7,19 @@ use etcd_client::{
     AlarmAction, AlarmOptions, AlarmType, Client, ConnectOptions, Permission, PermissionType,
     RoleRevokePermissionOptions,
 };
-use reqwest::Method;
 use tempfile::NamedTempFile;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     backends::Farm,
     etcd_server::Etcd,
-    locklab_server::{Server, until},
+    locklab_server::{Reply, Server, until},
     redis_server::Redis,
 };
 
-const BUY: &str = "/purchase?product=p&lock=etcd";
+const BUY: &str = "/purchase?product=p&lock=etcd&ttl=60s";
+/// A purchase whose lease is renewed every four seconds.
+const RENEWED_BUY: &str = "/purchase?product=p&lock=etcd&ttl=12s";
 /// Each character of it means something in a URL.
 const PASSWORD: &str = "p@ss:w/rd";
 
@@ -52,6 +53,13 @@ async fn until_said(server: &Server, words: &[&str]) {
     let reply = server.post("/purchase?lock=etcd").await.with_status(503).ended("unavailable");
     assert!(!reply.header("retry-after").is_empty());
     assert!(reply.text.contains(words[0]), "{}", reply.text);
+}
+
+/// Waits for the next renewal of a lease.
+async fn until_renewed(server: &Server) {
+    let renewals = async || server.lock_total("etcd", "renewals", "renewed").await;
+    let before = renewals().await;
+    until("the lease is renewed", async || renewals().await > before).await;
 }
 
 /// Whoever names no user, or a wrong password, is told so, in the words of etcd; and is not asked
@@ -99,15 +107,17 @@ async fn documented_permissions_are_minimal_and_sufficient() {
     assert_eq!(server.post(BUY).await.outcome(), "sold");
     // One holds it until it has been renewed, one stands in the queue; then a reset takes it from a
     // holder.
-    let long = format!("{BUY}&ttl=9s&delay=4s&retry=notify&wait=60s");
-    let (one, other) = tokio::join!(server.post(&long), server.post(&long));
-    assert_eq!((one.outcome(), other.outcome()), ("sold", "sold"), "{} {}", one.text, other.text);
-    let holder =
-        tokio::spawn(server.request(Method::POST, &format!("{BUY}&delay=60s&retry=notify")).send());
-    until("it is held", async || server.post(BUY).await.outcome() == "busy").await;
+    let holder = server.hold(RENEWED_BUY, "work").await;
+    let waiter = server.begin(&format!("{BUY}&retry=notify&wait=60s"));
+    server.has_waiters("etcd", 1).await;
+    until_renewed(&server).await;
+    holder.resume().await.ended("sold");
+    Reply::to(waiter).await.ended("sold");
+    let holder = server.hold(BUY, "work").await;
+    server.post(BUY).await.ended("busy");
     server.reset("p", 100).await;
     assert_eq!(server.post(BUY).await.outcome(), "sold", "a reset forgets the holder");
-    holder.abort();
+    holder.resume().await;
 
     for _ in 0..3 {
         // That ends every token of the user.
@@ -135,18 +145,13 @@ async fn exceeded_space_quota_is_reported() {
     let mut etcd = farm.etcd.connect().await;
     let mut alarm = AlarmOptions::new();
     alarm.with_member(etcd.member_list().await.unwrap().members()[0].id());
-    let meanwhile = async {
-        until("it is held", async || !farm.etcd.keys("p").await.is_empty()).await;
-        let raise = AlarmAction::Activate;
-        etcd.alarm(raise, AlarmType::Nospace, Some(alarm.clone())).await.unwrap();
-        // Whoever finds the lock taken asks for no lease.
-        server.post("/purchase?lock=etcd").await;
-        until_said(&server, &["database space exceeded", "etcdctl alarm disarm"]).await;
-    };
-    server
-        .post_and("/purchase?product=p&lock=etcd&ttl=12s&delay=9s", meanwhile)
-        .await
-        .ended("sold");
+    let holder = server.hold(RENEWED_BUY, "work").await;
+    etcd.alarm(AlarmAction::Activate, AlarmType::Nospace, Some(alarm.clone())).await.unwrap();
+    // Another product: a purchase that finds the lock taken requests no lease.
+    server.post("/purchase?lock=etcd").await;
+    until_said(&server, &["database space exceeded", "etcdctl alarm disarm"]).await;
+    until_renewed(&server).await;
+    holder.resume().await.ended("sold");
     until("it was given back", async || farm.etcd.keys("p").await.is_empty()).await;
     etcd.alarm(AlarmAction::Deactivate, AlarmType::Nospace, Some(alarm)).await.unwrap();
     server.sells(BUY).await;

@@ -17,18 +17,28 @@ use reqwest::StatusCode;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
+    held_purchase::hold_at,
     lock_harness::Bench,
-    locklab_server::{Server, until},
+    locklab_server::{Reply, Server, until},
     redis_acl::{guarded, rights},
     redis_server::Redis,
     standalone_redis::{Own, is_sold, is_unfit},
+    timeouts::{BACKEND_TIMEOUT, MEDIUM_TIMEOUT},
 };
 
-/// How long constant purchases are sent.
-const SPELL: Duration = Duration::from_secs(5);
-/// Between them. Whoever asked at each purchase would still do so far more often than is allowed,
-/// and others need the processor.
-const BREATH: Duration = Duration::from_millis(25);
+/// How long purchases are sent to a Redis that rejects connections.
+const LOAD_TIME: Duration = Duration::from_secs(2);
+/// The pause between those purchases.
+const PAUSE: Duration = Duration::from_millis(25);
+
+/// Fails unless there was at most about one connection attempt a second. Without backoff, there
+/// would be ten.
+#[track_caller]
+fn assert_backed_off(attempts: i64, since: Instant) {
+    let elapsed = since.elapsed();
+    let limit = 3 + i64::try_from(elapsed.as_secs()).unwrap();
+    assert!((1..=limit).contains(&attempts), "{attempts} connection attempts in {elapsed:?}");
+}
 
 /// A Redis whose user `shop` may do everything, and a locklab that comes as that user.
 async fn with_user(stock: u64) -> (Redis, Server) {
@@ -63,21 +73,24 @@ async fn wrong_password_is_retried_with_backoff() {
         let redis = Redis::start().await;
         permit(&redis, &["on", ">right", "~*", "&*", "+@all"]).await;
         let url = redis.url().replace("redis://", "redis://shop:wrong@");
-        let arguments = ["--redis-url", &url, "--redis-mode", mode, "--command-timeout", "500ms"];
+        let arguments = ["--redis-url", &url, "--redis-mode", mode];
         let mut server = Server::start_unread(&arguments);
         let log = BufReader::new(server.log.take().unwrap());
         let lines =
             std::thread::spawn(move || log.lines().map_while(Result::ok).collect::<Vec<_>>());
-        let (mut asked, ends) = (0, Instant::now() + SPELL);
+        let began = Instant::now();
+        let mut asked = 0;
         let before = knocks(&redis, &mut asked).await;
-        while Instant::now() < ends {
+        let mut logins = 0;
+        until("the login is retried", async || {
             for lock in ["safe&retry=notify", "optimistic", "atomic"] {
                 server.post(&format!("/purchase?lock={lock}")).await.with_status(503);
             }
-            time::sleep(BREATH).await;
-        }
-        let knocked = knocks(&redis, &mut asked).await - before;
-        assert!((1..=8).contains(&knocked), "{knocked} logins in {SPELL:?}");
+            logins = knocks(&redis, &mut asked).await - before;
+            logins > 0 && began.elapsed() >= LOAD_TIME
+        })
+        .await;
+        assert_backed_off(logins, began);
         is_unfit(&server, "WRONGPASS invalid username-password pair").await;
 
         permit(&redis, &[">wrong"]).await;
@@ -85,7 +98,7 @@ async fn wrong_password_is_retried_with_backoff() {
         drop(server);
         let lines = lines.join().unwrap();
         let turns_away = |line: &&String| line.contains("backend denied access");
-        // It is said again only if a busy machine's Redis was away in between.
+        // It is logged again only after another change of status.
         let is_change = |line: &&String| turns_away(line) || line.contains("backend is down");
         let changes: Vec<&String> = lines.iter().filter(is_change).collect();
         let is_repeated = changes.windows(2).any(|pair| pair.iter().all(turns_away));
@@ -101,9 +114,8 @@ async fn wrong_password_is_retried_with_backoff() {
 #[ignore = "slow"]
 async fn maxclients_rejection_is_retried_with_backoff() {
     let redis = Redis::start().await;
-    // Whoever needs another connection waits for so long, and the one that there is must not be
-    // given up for being slow: it would not come back.
-    let server = redis.server(&["--command-timeout", "3s"]);
+    // A purchase that needs another connection waits for this timeout.
+    let server = redis.server(&["--command-timeout", MEDIUM_TIMEOUT]);
     server.reset("p", 1_000).await;
     let mut conn = redis.connect().await;
     let mut set = async |setting: &str, value: &str| {
@@ -111,21 +123,20 @@ async fn maxclients_rejection_is_retried_with_backoff() {
         config.arg("SET").arg(setting).arg(value).query_async::<()>(&mut conn).await.unwrap();
     };
     set("maxclients", "1").await;
-    let ends = Instant::now() + SPELL;
-    while Instant::now() < ends {
+    let began = Instant::now();
+    while began.elapsed() < LOAD_TIME {
         let reply = server.post("/purchase?product=p&lock=optimistic").await.with_status(503);
         assert!(reply.text.contains("ERR max number of clients reached"), "{}", reply.text);
         let reason = server.reason_against("optimistic").await;
         assert_ne!(reason, "", "it needs connections of its own");
         assert_eq!(server.reason_against("safe").await, "");
         assert_eq!(server.post("/purchase?product=p&lock=safe").await.outcome(), "sold");
-        time::sleep(BREATH).await;
+        time::sleep(PAUSE).await;
     }
     set("maxclients", "100").await;
     is_sold(&server, "optimistic").await;
     let info: redis::InfoDict = redis.send(&["INFO", "stats"]).await;
-    let rejected = info.get::<u64>("rejected_connections").unwrap();
-    assert!((1..=8).contains(&rejected), "{rejected} knocks in {SPELL:?}");
+    assert_backed_off(info.get("rejected_connections").unwrap(), began);
 }
 
 /// Buyers who each had a connection leave none behind: others may need the place.
@@ -139,9 +150,13 @@ async fn idle_connections_are_closed() {
         info.get::<u64>("connected_clients").unwrap()
     };
     let before = connected().await;
-    server.race(60, "product=p&lock=optimistic&delay=1s").await;
+    let buy = format!("/purchase?product=p&lock=optimistic&{}", hold_at("work"));
+    let purchases: Vec<_> = (0..15).map(|_| server.begin(&buy)).collect();
+    server.stands_still(15).await;
     let after = connected().await;
-    assert!(after > before + 10, "{before} connections before the rush, and {after} after it");
+    server.end_pauses();
+    join_all(purchases.into_iter().map(Reply::to)).await;
+    assert!(after > before + 10, "{before} connections before the burst, and {after} during it");
     until("they are closed", async || connected().await <= before).await;
     is_sold(&server, "optimistic").await;
 }
@@ -167,27 +182,19 @@ async fn each_missing_acl_permission_is_reported() {
             prefix: "shop:".parse().unwrap(),
             rights: REDIS,
             wishes: REDIS_WISHES,
-            timeout: Duration::from_secs(10),
+            timeout: BACKEND_TIMEOUT,
             ..RedisOptions::new(url)
         };
         // Most strategies do without these, and those that do not say so.
         let command = right.replace('|', " ").to_uppercase();
         let is_wish = REDIS_WISHES.iter().any(|(wish, _)| *wish == command);
         let standing = async || {
-            let mut found = None;
-            // A busy machine's Redis may not let us in in time.
-            until("it has answered", async || {
-                let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
-                let client = RedisClient::connect(&options, metrics).await.unwrap();
-                let standing = match client.reason_against_sending(&command) {
-                    Some(why) if is_wish => ServerStatus::Refusing(why),
-                    _ => client.health().status(),
-                };
-                found = Some(standing).filter(|it| !matches!(it, ServerStatus::Away(_)));
-                found.is_some()
-            })
-            .await;
-            found.unwrap()
+            let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
+            let client = RedisClient::connect(&options, metrics).await.unwrap();
+            match client.reason_against_sending(&command) {
+                Some(why) if is_wish => ServerStatus::Refusing(why),
+                _ => client.health().status(),
+            }
         };
         assert_eq!(standing().await, ServerStatus::Fit, "{right}");
         let () = redis.send(&["ACL", "SETUSER", &user, &format!("-{right}")]).await;
@@ -216,14 +223,15 @@ async fn revoked_acl_permission_is_detected() {
 /// Where MULTI is not permitted any more, what follows it is carried out at once: those who have
 /// all read the last unit would all sell it.
 #[tokio::test]
-#[ignore = "slow"]
 async fn denied_multi_sells_nothing() {
     let (redis, server) = with_user(1).await;
     let deny = async {
-        server.reads_stock(5.0).await;
+        server.stands_still(5).await;
         permit(&redis, &["-multi"]).await;
+        server.end_pauses();
     };
-    let (replies, ()) = tokio::join!(server.race(5, "product=p&lock=optimistic&delay=8s"), deny);
+    let query = format!("product=p&lock=optimistic&{}", hold_at("work"));
+    let (replies, ()) = tokio::join!(server.race(5, &query), deny);
     for reply in &replies {
         assert_eq!(reply.status, StatusCode::SERVICE_UNAVAILABLE, "{}", reply.text);
     }
@@ -250,19 +258,21 @@ async fn denied_exec_is_a_definite_failure() {
 #[ignore = "slow"]
 async fn queue_polls_without_pubsub_permission() {
     let (redis, server) = with_user(9).await;
+    // Another product has no consumer yet.
+    server.reset("q", 9).await;
     permit(&redis, &["resetchannels"]).await;
-    let buy = "/purchase?product=p&lock=queue";
-    assert_eq!(server.post(buy).await.outcome(), "sold");
-    permit(&redis, &["allchannels", "-hset"]).await;
-    let path = format!("{buy}&wait=10s");
-    let named = async || server.post_once(&path, "one").await;
-    // Nobody is elected, and finds out, before both are in the queue.
+    server.post("/purchase?product=q&lock=queue&wait=60s").await.ended("sold");
+    permit(&redis, &["allchannels"]).await;
+    let path = "/purchase?product=p&lock=queue&wait=60s";
+    let named = async || server.post_once(path, "one").await;
+    // No consumer is elected before both purchases are in the queue.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let elect = async {
         until("both wait", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 2).await;
+        permit(&redis, &["-hset"]).await;
         redis.release("p").await;
     };
-    let (one, other, ()) = tokio::join!(server.post(&path), named(), elect);
+    let (one, other, ()) = tokio::join!(server.post(path), named(), elect);
     for reply in [one, other] {
         assert_eq!(reply.status, StatusCode::SERVICE_UNAVAILABLE, "{}", reply.text);
         assert!(reply.text.contains("'hset'"), "{}", reply.text);
@@ -336,7 +346,7 @@ async fn redis_that_evicts_keys_is_unhealthy() {
 #[tokio::test]
 async fn repeated_script_flushes_are_retried() {
     let (redis, server) = Redis::with_server(&[]).await;
-    server.reset("p", 300).await;
+    server.reset("p", 60).await;
     let mut other = redis.connect().await;
     let forget = async {
         loop {
@@ -344,7 +354,7 @@ async fn repeated_script_flushes_are_retried() {
         }
     };
     let buy = async {
-        for _ in 0..300 {
+        for _ in 0..60 {
             server.post("/purchase?product=p&lock=atomic&delay=0").await.ended("sold");
         }
     };

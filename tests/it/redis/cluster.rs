@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 use crate::support::{
     backends::Farm,
     contract_checks,
+    cpu_budget::{Share, reserve},
     locklab_server::{Reply, Server, until},
     redis_cluster::{EMBED, Nodes, exact_at_redis, lock, sold},
     timeouts::SHORT_REDIS_TIMEOUT,
@@ -46,7 +47,8 @@ async fn start() -> (Server, Farm) {
 /// What holds at one Redis holds at a cluster.
 #[tokio::test]
 #[ignore = "slow"]
-async fn one_unit_on_one_server() {
+async fn exhaustive_one_unit_on_one_server() {
+    let _cpu = reserve(Share::Core).await;
     let (host, farm) = start().await;
     contract_checks::sell_one_unit(&farm.server_at(&host.redis, &[]), &partly_at_redis()).await;
 }
@@ -55,6 +57,7 @@ async fn one_unit_on_one_server() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn one_unit_on_two_servers() {
+    let _cpu = reserve(Share::Core).await;
     let (host, farm) = start().await;
     let servers = ["a", "b"].map(|_| farm.server_at(&host.redis, &[]));
     contract_checks::sell_one_unit_at_both(&servers, &partly_at_redis()).await;
@@ -63,7 +66,8 @@ async fn one_unit_on_two_servers() {
 /// More units than one buyer wants.
 #[tokio::test]
 #[ignore = "slow"]
-async fn units_are_conserved() {
+async fn exhaustive_units_are_conserved() {
+    let _cpu = reserve(Share::Core).await;
     let (host, farm) = start().await;
     contract_checks::conserve_units(&farm.server_at(&host.redis, &[]), &partly_at_redis()).await;
 }
@@ -71,7 +75,8 @@ async fn units_are_conserved() {
 /// Holders that come too late.
 #[tokio::test]
 #[ignore = "slow"]
-async fn correct_strategies_survive_lease_expiry() {
+async fn exhaustive_correct_strategies_survive_lease_expiry() {
+    let _cpu = reserve(Share::Core).await;
     let (host, farm) = start().await;
     contract_checks::outlast_the_ttl(&farm, &host.redis, &partly_at_redis()).await;
 }
@@ -81,44 +86,29 @@ async fn correct_strategies_survive_lease_expiry() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn sales_resume_after_a_primary_failover() {
-    let server = Server::start(&[EMBED, SHORT_REDIS_TIMEOUT].concat());
-    let nodes = Nodes::of(&server);
-    let sells = async |product: &str| buy(&server, &[product], "safe").await.outcome() == "sold";
+    let server = Server::start(&EMBED);
+    let nodes = Nodes::steady(&server).await;
     let is_ready = async || server.get("/readyz").await.status == StatusCode::OK;
-    let unknown = "locklab_lock_orphans_total{lock=\"safe\",cause=\"write_unknown\"}";
-    // The second one is at the node that tells of releases.
+    // Three products on three primaries. That of `c` carries the release notifications.
+    server.reset_each(&["p", "c", "b"], 99).await;
+    let mut failovers = Vec::new();
     for product in ["p", "c"] {
-        let (_, dying) = nodes.place(product).await;
-        let mut others = Vec::new();
-        for other in ["a", "b", "d", "e", "f"] {
-            if nodes.place(other).await.1 != dying {
-                server.reset(other, 9).await;
-                others.push(other);
-            }
-        }
-        assert!(!others.is_empty());
-        server.reset(product, 99).await;
-        let before = server.metric(unknown).await;
+        let (_, primary) = nodes.place(product).await;
+        failovers.push((product, nodes.replica(&primary).await, primary));
+    }
+    for (product, replica, primary) in failovers {
+        let path = format!("/purchase?product={product}&lock=safe");
         for _ in 0..5 {
-            // On a busy machine, its primary may answer too late.
-            until("it is sold", async || sells(product).await).await;
+            server.post(&path).await.ended("sold");
         }
-        let death = async {
-            nodes.kill(&dying).await;
-            // On a busy machine, its replica may have taken over by now.
-            let is_replaced = sells(product).await;
-            for &other in &others {
-                assert!(sells(other).await, "{other}");
-            }
-            usize::from(is_replaced)
-        };
-        let (early, ()) = tokio::join!(death, until("it is said", async || !is_ready().await));
-        until("its replica sells", async || sells(product).await).await;
-        let (told, (sold, is_ok)) = (6 + early, sold(&server, product).await);
-        // On a busy machine, a write may be answered too late: nobody knows whether it stands.
-        let may_be = told..=told + (server.metric(unknown).await - before) as usize;
-        assert!(is_ok && may_be.contains(&sold), "{sold} sold, not {may_be:?}; {is_ok}");
-        until("all is well", async || is_ready().await).await;
+        nodes.kill(&primary).await;
+        until("the failure is reported", async || !is_ready().await).await;
+        buy(&server, &["b"], "safe").await.ended("sold");
+        server.post(&path).await.put_off();
+        let () = nodes.send(&replica, &["CLUSTER", "FAILOVER", "TAKEOVER"]).await;
+        until("the cluster is ready", is_ready).await;
+        server.sells(&path).await;
+        assert_eq!(sold(&server, product).await, (6, true), "{product}");
     }
 }
 
@@ -136,19 +126,11 @@ async fn records_are_added_once() {
     let needs = async |replicas: &str| {
         let () = nodes.send(&ill, &["CONFIG", "SET", "min-replicas-to-write", replicas]).await;
     };
-    let buy = async |product: &str| {
-        server.post(&format!("/purchase?product={product}&lock=safe&ttl=60s&delay=4s")).await
-    };
-    let refuse = async {
-        for (host, product) in [(&well, "a"), (&ill, "b")] {
-            let key = lock(product);
-            let held = async || nodes.send::<Option<String>>(host, &["GET", &key]).await.is_some();
-            until("it is held", held).await;
-        }
-        needs("9").await;
-    };
-    let (sold, refused, ()) = tokio::join!(buy("a"), buy("b"), refuse);
-    assert_eq!((sold.outcome(), refused.outcome()), ("sold", "unavailable"));
+    let accepted = server.hold("/purchase?product=a&lock=safe&ttl=60s", "work").await;
+    let rejected = server.hold("/purchase?product=b&lock=safe&ttl=60s", "work").await;
+    needs("9").await;
+    accepted.resume().await.ended("sold");
+    rejected.reply().await.ended("unavailable");
     until("they are sent again", async || server.asked("redis", "record", "error").await >= 3.0)
         .await;
     let read = async |host: &str, product: &str| {
@@ -173,6 +155,7 @@ async fn records_are_added_once() {
 #[ignore = "slow"]
 async fn cross_slot_cart_is_rejected() {
     let server = Server::start(&EMBED);
+    Nodes::steady(&server).await;
     let [apart, together] = [["red", "blue"], ["shoes:red", "shoes:blue"]];
     for strategy in exact_at_redis().filter(|strategy| strategy.sells_carts) {
         let name = strategy.name;
@@ -198,7 +181,7 @@ async fn a_foreign_holder_is_respected() {
     for lock in ["safe", "watchdog", "fenced", "naive"] {
         assert_eq!(buy(&server, &["p"], lock).await.outcome(), "busy", "{lock}");
     }
-    // On a busy machine, the node may answer too late.
+    // `/locks` waits only a second for each node.
     let is_shown = async || server.get("/locks?product=p").await.text.contains("lock:{p}");
     until("the holder is shown", is_shown).await;
 }
@@ -219,7 +202,7 @@ async fn holders_at_other_nodes_are_shown() {
     let process = nodes.process(&ill).await;
     signal::kill(process, Signal::SIGSTOP).unwrap();
     let mut locks = Value::Null;
-    // On a busy machine, the other node may answer too late as well.
+    // `/locks` waits only a second for each node.
     until("the other holder is shown", async || {
         locks = server.get("/locks").await.json;
         locks["locks"][0]["name"] == "lock:{a}"
@@ -234,21 +217,18 @@ async fn holders_at_other_nodes_are_shown() {
 #[ignore = "slow"]
 async fn a_release_wakes_buyers_of_other_servers() {
     let server = Server::start(&EMBED);
-    let (nodes, other) =
-        (Nodes::steady(&server).await, Server::start(&["--redis-url", &server.redis]));
-    let each = ["a", "b", "c", "d"].map(async |product| {
+    let nodes = Nodes::steady(&server).await;
+    let other = Server::start(&["--redis-url", &server.redis]);
+    // One product on each primary.
+    for product in ["a", "b", "c"] {
         server.reset(product, 9).await;
-        let (_, host) = nodes.place(product).await;
-        let (buy, key) = (format!("/purchase?product={product}&lock=safe"), lock(product));
-        let held = async || nodes.send::<Option<String>>(&host, &["GET", &key]).await.is_some();
-        // Without a message, the next look would be after a minute.
-        let waiter = async {
-            until("it is held", held).await;
-            other.post(&format!("{buy}&retry=notify&cap=60s&wait=50s")).await
-        };
-        let slow = format!("{buy}&ttl=60s&delay=4s");
-        let (holder, waiter) = tokio::join!(server.post(&slow), waiter);
-        assert_eq!((holder.outcome(), waiter.outcome()), ("sold", "sold"), "{product}");
-    });
-    join_all(each).await;
+        let buy = format!("/purchase?product={product}&lock=safe&ttl=600s");
+        let holder = server.hold(&buy, "work").await;
+        // Without a notification, the wait would time out before the next attempt.
+        let waiter = other.begin(&format!("{buy}&retry=notify&cap=60s&wait=50s"));
+        let channel = format!("released:{{{product}}}");
+        until("the waiter has subscribed", async || nodes.listeners(&channel).await == 1).await;
+        holder.resume().await.ended("sold");
+        Reply::to(waiter).await.ended("sold");
+    }
 }

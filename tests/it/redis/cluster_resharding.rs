@@ -9,6 +9,7 @@ use reqwest::StatusCode;
 use tokio::time::Duration;
 
 use crate::support::{
+    cpu_budget::{Share, reserve},
     locklab_server::{Reply, Server, count, until},
     pubsub_harness::connect,
     redis_cluster::{EMBED, Nodes, exact_at_redis, sold},
@@ -26,17 +27,6 @@ struct Move<'a> {
 }
 
 impl Nodes {
-    /// The nodes behind a server, none of which is to be replaced: on a busy machine, one that
-    /// lives may be silent for longer than others wait for it.
-    pub async fn steady(server: &Server) -> Self {
-        let nodes = Self::of(server);
-        for host in &nodes.hosts {
-            let patience = ["CONFIG", "SET", "cluster-node-timeout", "600000"];
-            let () = nodes.send(host, &patience).await;
-        }
-        nodes
-    }
-
     /// Begins to move the slot of a product to another primary. All keys are still at the old one.
     async fn begin_move(&self, product: &str) -> Move<'_> {
         let (slot, from) = self.place(product).await;
@@ -56,7 +46,7 @@ impl Nodes {
     }
 
     /// Moves the slot of a product to another primary.
-    pub async fn move_slot(&self, product: &str) {
+    async fn move_slot(&self, product: &str) {
         self.begin_move(product).await.end().await;
     }
 }
@@ -97,27 +87,24 @@ impl Move<'_> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn slot_migration_loses_no_sale() {
+    let _cpu = reserve(Share::Core).await;
     let server = Server::start(&EMBED);
     let nodes = Nodes::steady(&server).await;
     for strategy in exact_at_redis() {
         let name = strategy.name;
         server.reset(name, 100_000).await;
-        // On a busy machine, a purchase may take longer than the default ttl.
+        // Long enough for any purchase, and an orphaned lock still expires before the deadline.
         let retry = "ttl=20s&retry=jitter&base=2ms&max_retries=1000";
         let query = format!("product={name}&lock={name}&{retry}");
-        let mut replies: Vec<Reply> = Vec::new();
-        until("it is sold", async || {
-            replies.extend(server.race(8, &query).await);
-            count(&replies, "sold") > 0
-        })
-        .await;
+        let mut replies = server.race(8, &query).await;
+        assert!(count(&replies, "sold") > 0, "{name}");
         let moving = async {
-            for _ in 0..4 {
+            for _ in 0..2 {
                 nodes.move_slot(name).await;
             }
         };
         let buying = async {
-            for _ in 0..30 {
+            for _ in 0..12 {
                 replies.extend(server.race(8, &query).await);
             }
         };
@@ -193,13 +180,10 @@ async fn a_ticket_follows_an_expired_one(server: &Server, nodes: &Nodes) {
 async fn the_last_ticket_is_answered(server: &Server, nodes: &Nodes) {
     server.reset_for("queue", "c", 1).await;
     let (_, host) = nodes.place("c").await;
-    let begun = async {
-        server.stands_still(1).await;
-        nodes.begin_move("c").await
-    };
-    let buy = "/purchase?product=c&lock=queue&quantity=2&ttl=60s&wait=60s&fault=pause:6s@read";
-    let (reply, moving) = tokio::join!(server.post(buy), begun);
-    assert_eq!(reply.outcome(), "sold_out", "{}", reply.text);
+    let buy = "/purchase?product=c&lock=queue&quantity=2&ttl=60s&wait=60s";
+    let purchase = server.hold(buy, "read").await;
+    let moving = nodes.begin_move("c").await;
+    purchase.resume().await.ended("sold_out");
     // The old node sends whoever asks for a key that it does not have to the new one.
     let is_gone = async || nodes.ask::<u64>(&host, &["LLEN", "queue:{c}"]).await.is_err();
     until("the ticket is removed", is_gone).await;

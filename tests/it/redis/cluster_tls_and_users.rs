@@ -7,6 +7,7 @@ use tempfile::TempDir;
 
 use crate::support::{
     certificates::{Authority, Signed},
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
     proxy::Port,
     redis_acl::{rights, use_up},
@@ -78,13 +79,7 @@ impl Encrypted {
         let (lock, channel) = (format!("lock:{{{product}}}"), format!("released:{{{product}}}"));
         let () = self.nodes.send(&host, &["SET", &lock, "a stranger"]).await;
         let release = async {
-            until("the buyer listens", async || {
-                let ask = ["PUBSUB", "NUMSUB", &channel];
-                let hosts = self.nodes.hosts.iter();
-                let told = hosts.map(|host| self.nodes.send::<(String, u64)>(host, &ask));
-                join_all(told).await.iter().any(|(_, listeners)| *listeners == 1)
-            })
-            .await;
+            until("the buyer listens", async || self.nodes.listeners(&channel).await == 1).await;
             let _: u64 = self.nodes.send(&host, &["DEL", &lock]).await;
             let _: u64 = self.nodes.send(&host, &["PUBLISH", &channel, ""]).await;
         };
@@ -188,6 +183,7 @@ fn more_rights() -> Vec<String> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn documented_acl_is_sufficient() {
+    let _cpu = reserve(Share::Core).await;
     let (host, more) = (Server::start(&EMBED), more_rights());
     assert_eq!(more.len(), 3, "{more:?}");
     let nodes = Nodes::steady(&host).await;

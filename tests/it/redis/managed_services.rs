@@ -59,18 +59,14 @@ async fn sale_rejected_halfway_is_rolled_back() {
 
 /// A Redis whose memory is full refuses every transaction, and still takes a lock back.
 #[tokio::test]
-#[ignore = "slow"]
 async fn locks_are_released_when_redis_is_out_of_memory() {
-    let (redis, server) = Redis::with_server(&["--command-timeout=10s"]).await;
+    let (redis, server) = Redis::with_server(&[]).await;
     for lock in ["naive", "safe"] {
         server.reset("p", 5).await;
-        let buy = format!("/purchase?product=p&lock={lock}&ttl=600s&fault=pause:2s@release");
-        let fill = async {
-            let left = async || redis.send::<String>(&["GET", "inventory:p"]).await;
-            until("it is sold", async || left().await == "4").await;
-            redis.send::<()>(&["CONFIG", "SET", "maxmemory", "1"]).await;
-        };
-        server.post_and(&buy, fill).await.ended("sold");
+        let buy = format!("/purchase?product=p&lock={lock}&ttl=600s");
+        let purchase = server.hold(&buy, "release").await;
+        redis.send::<()>(&["CONFIG", "SET", "maxmemory", "1"]).await;
+        purchase.resume().await.ended("sold");
         assert!(!redis.is_locked("p").await, "{lock}");
         redis.send::<()>(&["CONFIG", "SET", "maxmemory", "0"]).await;
         server.ready().await;
@@ -85,16 +81,14 @@ async fn nodes_that_hide_their_run_id_can_vote() {
     let nodes = [(); 3].map(|()| Own::start(&hidden));
     let urls = nodes.each_ref().map(|node| &*node.url).join(",");
     let redis = Redis::start().await;
-    let start = |delay: &str| {
-        let delay = ["--redlock-restart-delay", delay, "--redlock-timeout", "5s"];
-        redis.server(&[&["--redlock-urls", &urls][..], &delay].concat())
-    };
+    let start =
+        |delay: &str| redis.server(&["--redlock-urls", &urls, "--redlock-restart-delay", delay]);
     let (guarded, open) = (start("60s"), start("0"));
     until("it is said why they do not vote", async || {
         guarded.reason_against("redlock").await.contains("it hides its run_id")
     })
     .await;
-    open.offers("redlock").await;
+    open.has_voters(3).await;
     open.reset("p", 5).await;
     open.post("/purchase?product=p&lock=redlock").await.ended("sold");
 }

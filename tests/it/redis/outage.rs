@@ -21,9 +21,8 @@ use crate::support::{
     memory_redis::MemoryRedis,
     metrics::value,
     proxy::{Port, Proxy},
-    redis_monitor::Monitor,
     redis_server::Redis,
-    timeouts::SHORT_REDIS_TIMEOUT,
+    timeouts::{MEDIUM_TIMEOUT, SHORT_REDIS_TIMEOUT},
 };
 
 /// A Redis that hangs: 503 with Retry-After for every strategy that sells from it, then recovery
@@ -33,12 +32,16 @@ use crate::support::{
 async fn hung_redis_gives_503_then_recovers() {
     let farm = Farm::start().await;
     let server = farm.server(&SHORT_REDIS_TIMEOUT);
-    server.reset("p", 10).await;
-    farm.redis.hang();
-    for strategy in STRATEGIES.iter().filter(|it| it.store == Store::Redis) {
-        let path = format!("/purchase?product=p&lock={}", strategy.name);
-        server.post(&path).await.put_off();
+    server.reset_for("safe", "p", 10).await;
+    let at_redis = || STRATEGIES.iter().filter(|it| it.store == Store::Redis).map(|it| it.name);
+    for lock in at_redis() {
+        server.reset_for(lock, lock, 10).await;
     }
+    farm.redis.hang();
+    join_all(at_redis().map(async |lock| {
+        server.post(&format!("/purchase?product={lock}&lock={lock}")).await.put_off();
+    }))
+    .await;
     until("readiness says so", async || {
         server.get("/readyz").await.status == StatusCode::SERVICE_UNAVAILABLE
     })
@@ -85,9 +88,8 @@ async fn fifo_waiters_see_a_hung_redis_as_an_outage() {
 /// sent, and the first answer afterwards closes it again.
 #[tokio::test]
 async fn circuit_breaker_opens_and_closes() {
-    let (redis, server) = Redis::with_server(&["--command-timeout", "100ms"]).await;
+    let (redis, server) = Redis::with_server(&["--command-timeout", "250ms"]).await;
     server.reset("p", 10).await;
-    // With so little patience, it may open on a busy machine, and closes by itself.
     let is_closed = async || {
         let metrics = server.get("/metrics").await.text;
         let state = |state: &str| {
@@ -131,8 +133,9 @@ async fn circuit_breaker_opens_and_closes() {
 /// An acquire whose reply was lost may hold the lock, even long after: it is released by its token,
 /// so that the next buyer need not wait for the ttl.
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_acquire_without_a_reply_leaves_no_lock() {
-    let (redis, proxy, server) = Redis::behind_proxy(&SHORT_REDIS_TIMEOUT).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", MEDIUM_TIMEOUT]).await;
     server.reset("p", 10).await;
     proxy.hold_at("lock:p");
     let reply = server.post("/purchase?product=p&lock=safe&ttl=600s").await.ended("unavailable");
@@ -149,30 +152,31 @@ async fn an_acquire_without_a_reply_leaves_no_lock() {
 /// One that arrives only after Redis has said that nothing is held: it is asked again. Over pooled
 /// connections, for on a shared one the undo stays behind the acquire.
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_acquire_that_lands_after_its_undo_leaves_no_lock() {
-    let pooled = [["--redis-mode", "pooled"], SHORT_REDIS_TIMEOUT].concat();
-    let mut cases = Vec::new();
-    for case in [("safe", "NX"), ("watchdog", "NX"), ("fenced", "fence:")] {
-        // All servers are there before anything is held back.
-        cases.push((case, Redis::behind_proxy(&pooled).await));
-    }
-    let each = cases.into_iter().map(async |((lock, acquire), (redis, proxy, server))| {
-        server.reset(lock, 2).await;
-        let buy = format!("/purchase?product={lock}&lock={lock}&ttl=600s");
-        assert_eq!(server.post(&buy).await.outcome(), "sold", "and Redis knows the scripts");
-        let before = server.asked("redis", "release", "ok").await;
-        let mut monitor = Monitor::start(&redis).await;
-        proxy.hold_at(acquire);
-        assert_eq!(server.post(&buy).await.outcome(), "unavailable", "{lock}");
-        until("it is undone", async || server.asked("redis", "release", "ok").await > before).await;
-        proxy.pass();
-        until("it lands", async || {
-            let named = monitor.named(&redis, lock).await;
-            named.iter().any(|line| line.contains("\"SET\""))
-        })
-        .await;
-        until("no lock is left", async || !redis.is_locked(lock).await).await;
-    });
+    let each =
+        [("safe", "NX"), ("watchdog", "NX"), ("fenced", "fence:")].map(async |(lock, acquire)| {
+            let redis = Redis::start().await;
+            let acquires = Proxy::start(&redis.url()).await;
+            let undos = Proxy::start(&acquires.address).await;
+            let url = undos.url();
+            let flags =
+                ["--redis-url", &url, "--redis-mode=pooled", "--command-timeout", MEDIUM_TIMEOUT];
+            let server = Server::begin_to_serve(&flags).await;
+            server.reset("p", 2).await;
+            let buy = format!("/purchase?product=p&lock={lock}&ttl=600s");
+            // Loads the scripts.
+            server.post(&buy).await.ended("sold");
+            acquires.hold_at(acquire);
+            // The acquire and the first undo pass, and the second undo is held.
+            undos.hold_after(2, "lock:p");
+            server.post(&buy).await.ended("unavailable");
+            until("the undo is repeated", async || undos.held_connections() > 0).await;
+            acquires.pass();
+            until("the acquire lands", async || redis.is_locked("p").await).await;
+            undos.pass();
+            until("no lock is left", async || !redis.is_locked("p").await).await;
+        });
     join_all(each).await;
 }
 
@@ -183,7 +187,7 @@ async fn server_starts_before_redis_is_up() {
     let kept = Port::take();
     let port = kept.number();
     let url = format!("redis://127.0.0.1:{port}");
-    let server = Server::start(&[&["--redis-url", &url], &SHORT_REDIS_TIMEOUT[..]].concat());
+    let server = Server::start(&["--redis-url", &url]);
     server.post("/purchase").await.with_status(503).ended("unavailable");
     let start = || {
         let mut redis = Command::new("redis-server");
@@ -232,7 +236,7 @@ async fn flushed_scripts_are_reloaded() {
     for lock in STRATEGIES.iter().map(|row| row.name) {
         server.reset_for(lock, lock, 1).await;
         let () = farm.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
-        server.post(&format!("/purchase?product={lock}&lock={lock}")).await.ended("sold");
+        server.post(&format!("/purchase?product={lock}&lock={lock}&ttl=60s")).await.ended("sold");
     }
 }
 
@@ -255,18 +259,25 @@ async fn redis_error_reply_is_a_server_error() {
 /// A stock that stops being a number during the work: nothing is sold, and that is what is said.
 #[tokio::test]
 async fn rejected_write_sells_nothing() {
-    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "20s"]).await;
+    let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 10).await;
-    // The buyer reads the stock, works, and writes it.
-    proxy.hold_after(1, "inventory:p");
-    let spoil = async {
-        proxy.held().await;
-        let () = redis.send(&["SET", "inventory:p", "plenty"]).await;
-        proxy.pass();
-    };
-    server.post_and("/purchase?product=p", spoil).await.with_status(500).ended("error");
+    let purchase = server.hold("/purchase?product=p", "before-write").await;
+    let () = redis.send(&["SET", "inventory:p", "plenty"]).await;
+    purchase.resume().await.with_status(500).ended("error");
     let sold: i64 = redis.send(&["HGET", "ledger:p", "sold"]).await;
     assert_eq!(sold, 0);
+}
+
+/// A real expiry: Redis deletes the lock of a crashed holder after its TTL.
+#[tokio::test]
+async fn crashed_holders_lock_expires_with_its_ttl() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    server.reset("p", 1).await;
+    let buy = "/purchase?product=p&lock=safe&retry=fixed&max_retries=1000&wait=60s";
+    server.post(&format!("{buy}&ttl=500ms&fault=crash@after-acquire")).await.ended("error");
+    until("the lock has expired", async || !redis.is_locked("p").await).await;
+    assert_eq!(server.asked("redis", "release", "ok").await, 0.0, "it was not released");
+    server.post(buy).await.ended("sold");
 }
 
 /// Pooled connections sell as exactly as the multiplexed one.
@@ -274,7 +285,7 @@ async fn rejected_write_sells_nothing() {
 async fn the_pooled_mode_sells_too() {
     let server = Server::start(&["--redis-mode", "pooled", "--redis-pool-size", "3"]);
     server.reset("p", 1).await;
-    let replies = server.race(50, "product=p&lock=safe").await;
+    let replies = server.race(50, "product=p&lock=safe&ttl=60s").await;
     assert_eq!(count(&replies, "sold"), 1);
     let pool = "locklab_pool_wait_seconds_count{backend=\"redis\"}";
     assert!(server.metric(pool).await > 0.0, "connections were checked out");

@@ -8,7 +8,7 @@ use reqwest::StatusCode;
 use crate::support::{
     backends::Farm,
     binary::refused,
-    foreign_holder::held,
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
     redis_acl::{guarded, rights, use_up},
     redis_monitor::Monitor,
@@ -27,6 +27,7 @@ async fn refusals(redis: &Redis) -> Vec<redis::Value> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn nothing_is_outside_of_the_prefix() {
+    let _cpu = reserve(Share::Core).await;
     // Its nodes get users of their own.
     let farm = Farm { nodes: voters().await, ..Farm::start().await };
     let servers: Vec<&Redis> = farm.nodes.iter().chain([&farm.redis]).collect();
@@ -126,22 +127,15 @@ async fn shops_may_share_lock_services() {
     let farm = Farm::start().await;
     let start = |prefix| farm.server(&["--lock-prefix", prefix]);
     let [here, twin, elsewhere] = ["a:", "a:", "b:"].map(start);
-    join_all(["etcd", "zookeeper", "mysql-lock"].map(async |lock| {
+    for lock in ["etcd", "zookeeper", "mysql-lock"] {
         let product = format!("shared-{lock}");
         here.reset_for(lock, &product, 9).await;
-        let buy = format!("/purchase?product={product}&lock={lock}");
-        let hold = format!("{buy}&ttl=60s&fault=pause:30s@work");
-        let others = async {
-            until("it is held", async || !held(&here, &product).await.is_null()).await;
-            assert_eq!(twin.post(&buy).await.outcome(), "busy", "{lock}");
-            assert_eq!(elsewhere.post(&buy).await.outcome(), "sold", "{lock}");
-        };
-        tokio::select! {
-            held = here.post(&hold) => panic!("{lock}: {}", held.text),
-            () = others => {}
-        }
-    }))
-    .await;
+        let buy = format!("/purchase?product={product}&lock={lock}&ttl=60s");
+        let holder = here.hold(&buy, "after-acquire").await;
+        twin.post(&buy).await.ended("busy");
+        elsewhere.post(&buy).await.ended("sold");
+        holder.resume().await.ended("sold");
+    }
 }
 
 /// What a cluster or an ACL would read as something else is no prefix, and the reply says what is.

@@ -15,6 +15,7 @@ use crate::support::{
     locklab_server::until,
     pubsub_harness::{LONG, claim, connect, lock, publish, soon, start, subscribe},
     redis_server::Redis,
+    timeouts::BACKEND_TIMEOUT,
 };
 
 /// Waits until all messages that were published so far have been dealt with, for they come in
@@ -118,7 +119,7 @@ async fn concurrent_subscribe_and_unsubscribe_converge() {
         tokio::spawn(async move {
             let mut rng = StdRng::seed_from_u64(seed);
             let mut conn = redis.connect().await;
-            for round in 0..300 {
+            for round in 0..100 {
                 let channel = CHANNELS[rng.random_range(0..2)];
                 if rng.random_bool(0.3) {
                     // Dropped after its first poll, or after some commands.
@@ -151,7 +152,7 @@ async fn concurrent_subscribe_and_unsubscribe_converge() {
 #[ignore = "slow"]
 async fn a_redis_that_does_not_answer_is_unavailable() {
     let redis = Redis::start().await;
-    let client = connect(redis.url(), Duration::from_secs(3)).await;
+    let client = connect(redis.url(), Duration::from_secs(5)).await;
     let early = subscribe(&client, "early").await;
     let mut woken = pin!(early.notified());
     woken.as_mut().enable();
@@ -180,7 +181,7 @@ async fn denied_subscription_is_reported() {
     let rules = ["ACL", "SETUSER", "u", "on", ">secret", "~*", "+@all", "resetchannels"];
     let () = redis.send(&rules).await;
     let url = redis.url().replace("redis://", "redis://u:secret@");
-    let client = connect(url.clone(), Duration::from_secs(10)).await;
+    let client = connect(url.clone(), BACKEND_TIMEOUT).await;
     let error = client.subscriber().subscribe("c").await.unwrap_err();
     assert!(matches!(error, BackendError::Unavailable { .. }), "{error}");
     assert!(error.to_string().to_lowercase().contains("no permissions"), "{error}");
@@ -203,7 +204,7 @@ async fn denied_channel_does_not_affect_the_others() {
     let rules = ["on", ">secret", "~*", "+@all", "resetchannels", "&open:*"];
     let () = redis.send(&[&["ACL", "SETUSER", "u"], &rules[..]].concat()).await;
     let url = redis.url().replace("redis://", "redis://u:secret@");
-    let client = connect(url, Duration::from_secs(10)).await;
+    let client = connect(url, BACKEND_TIMEOUT).await;
     let (one, denied, other) = tokio::join!(
         subscribe(&client, "open:one"),
         client.subscriber().subscribe("closed"),

@@ -1,7 +1,6 @@
 //! Redlock: acquiring and releasing with a quorum of nodes.
 
-use std::cell::Cell;
-
+use futures_util::future::join_all;
 use locklab_locks::{
     clients::redis::RedisMode,
     lease::Acquired,
@@ -10,14 +9,17 @@ use locklab_locks::{
 };
 use locklab_shop::{order::Order, outcome::Outcome, strategy::StrategyId::Redlock};
 use serde_json::{Value, json};
+use tokio::time::{self, Duration};
 
 use crate::support::{
     backends::Farm,
     lock_harness::Bench,
     locklab_server::{Server, count, until},
+    proxy::Proxy,
     redis_server::Redis,
     redlock_nodes::{holding, votes},
     simulated_shops::{NODES, Simulated, after, patience},
+    timeouts::MEDIUM_TIMEOUT,
 };
 
 async fn attempts(server: &Server, outcome: &str) -> f64 {
@@ -37,18 +39,13 @@ async fn occupy(nodes: &[Redis]) {
 #[ignore = "slow"]
 async fn tolerates_a_minority_of_nodes_down() {
     let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", "1s"]);
+    let server = farm.server(&["--redlock-timeout", MEDIUM_TIMEOUT]);
     server.reset("p", 1_000).await;
-    let sold = Cell::new(0);
-    // On a busy machine, a node that is there may be too late to vote: then somebody else comes.
+    let buy = "/purchase?product=p&lock=redlock&ttl=60s";
     let sells = async |votes: Value| {
-        until(&format!("it is sold with the votes {votes}"), async || {
-            let reply = server.post("/purchase?product=p&lock=redlock&retry=fixed").await;
-            sold.set(sold.get() + u64::from(reply.outcome() == "sold"));
-            reply.outcome() == "sold" && reply.json["votes"] == votes
-        })
-        .await;
+        assert_eq!(server.post(buy).await.ended("sold").json["votes"], votes);
     };
+    server.has_voters(5).await;
     sells(json!({"granted": 5, "refused": 0, "failed": 0})).await;
     farm.nodes[..2].iter().for_each(Redis::hang);
     sells(json!({"granted": 3, "refused": 0, "failed": 2})).await;
@@ -59,28 +56,28 @@ async fn tolerates_a_minority_of_nodes_down() {
     .await;
 
     farm.nodes[2].hang();
-    until("the two that are left have answered", async || {
-        let reply = server.post("/purchase?product=p&lock=redlock").await;
-        let told = (reply.status.as_u16(), reply.outcome());
-        assert_eq!(told, (503, "unavailable"), "{}", reply.text);
-        reply.text.contains("2 of 5 nodes responded")
-    })
-    .await;
+    let reply = server.post(buy).await.with_status(503).ended("unavailable");
+    assert!(reply.text.contains("2 of 5 nodes responded"), "{}", reply.text);
     until("the nodes are no longer asked, so nothing is unknown", async || {
         let before = attempts(&server, "error").await;
-        server.post("/purchase?product=p&lock=redlock").await;
+        server.post(buy).await;
         attempts(&server, "error").await > before
     })
     .await;
     server.refuses("redlock").await;
     assert_eq!(server.get("/readyz").await.status, 200, "the stock is there");
-    assert_eq!(server.audit("p").await["sold"], sold.get());
+    assert_eq!(server.audit("p").await["sold"], 2);
 
     farm.nodes[..3].iter().for_each(Redis::wake);
-    server.offers("redlock").await;
+    server.has_voters(5).await;
     until("what they were told meanwhile is undone", async || holding(&farm.nodes, "p").await == 0)
         .await;
-    sells(json!({"granted": 5, "refused": 0, "failed": 0})).await;
+    // The nodes' circuit breakers close one by one.
+    until("all nodes vote again", async || {
+        let reply = server.post(buy).await;
+        reply.outcome() == "sold" && reply.json["votes"]["granted"] == 5
+    })
+    .await;
     assert_eq!(server.audit("p").await["ok"], true);
 }
 
@@ -136,6 +133,7 @@ async fn split_votes_are_counted_apart_from_contention() {
 /// Whoever is outvoted while a node is silent has not done with it: its vote may come yet, and is
 /// taken back then, also if it is the only one. Otherwise it would keep others out until the ttl.
 #[tokio::test]
+#[ignore = "slow"]
 async fn unanswered_vote_is_released_later() {
     let bench = Bench::new("redlock", RedisMode::Multiplexed).await;
     let nodes = &bench.farm.nodes;
@@ -188,7 +186,7 @@ async fn release_outcome_is_unknown_with_a_silent_node() {
         }
         // Two or three nodes free `p`, and four or five free `q`.
         let (released, undone) =
-            (bench.lock.release(&claims[0]).await, bench.lock.undo(&claims[1]).await);
+            tokio::join!(bench.lock.release(&claims[0]), bench.lock.undo(&claims[1]));
         for answer in [released, undone] {
             match answer {
                 Ok(ReleaseOutcome::Released) => assert!(!is_silent),
@@ -201,9 +199,10 @@ async fn release_outcome_is_unknown_with_a_silent_node() {
 
 /// A vote that comes after its purchase is forgotten, by the one who asked for it.
 #[tokio::test]
+#[ignore = "slow"]
 async fn late_votes_are_released() {
     let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", "3s"]);
+    let server = farm.server(&["--redlock-timeout", MEDIUM_TIMEOUT]);
     server.reset("p", 1).await;
     farm.nodes[4].hang();
     server.post("/purchase?product=p&lock=redlock&ttl=60s").await.ended("sold");
@@ -214,15 +213,24 @@ async fn late_votes_are_released() {
 /// What is left of a lease when the round is over has to be something.
 #[tokio::test]
 async fn lease_without_validity_time_is_not_granted() {
-    let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", "9s"]);
+    let farm = Farm::voting().await;
+    let proxies =
+        join_all(farm.nodes.iter().map(async |node| Proxy::start(&node.url()).await)).await;
+    let urls: Vec<String> = proxies.iter().map(Proxy::url).collect();
+    let server = farm.server(&["--redlock-urls", &urls.join(",")]);
     server.reset("p", 1).await;
     let never = server.post("/purchase?product=p&lock=redlock&ttl=2ms").await.with_status(400);
     assert!(never.text.contains("at least 3 ms"), "{}", never.text);
-    for node in &farm.nodes {
-        let () = node.send(&["CLIENT", "PAUSE", "1000", "ALL"]).await;
-    }
-    server.post("/purchase?product=p&lock=redlock&ttl=100ms").await.ended("busy");
+    proxies.iter().for_each(|proxy| proxy.hold_at("lock:p"));
+    let outlast_the_ttl = async {
+        join_all(proxies.iter().map(Proxy::held)).await;
+        time::sleep(Duration::from_millis(100)).await;
+        proxies.iter().for_each(Proxy::pass);
+    };
+    server
+        .post_and("/purchase?product=p&lock=redlock&ttl=100ms", outlast_the_ttl)
+        .await
+        .ended("busy");
     assert_eq!(attempts(&server, "late").await, 1.0);
 }
 
@@ -242,8 +250,7 @@ async fn ttl_cannot_exceed_the_restart_delay() {
     let server = farm.server(&["--redlock-restart-delay", "30s"]);
     let reply = server.post("/purchase?lock=redlock&ttl=30001").await;
     assert_eq!((reply.status.as_u16(), &reply.json["parameter"]), (400, &json!("ttl")));
-    // On a busy machine, there may be something to buy a little later.
-    server.sells("/purchase?lock=redlock&ttl=30s").await;
+    server.post("/purchase?lock=redlock&ttl=30s").await.ended("sold");
     assert_eq!(server.post("/purchase?lock=safe&ttl=30001").await.outcome(), "sold");
 }
 

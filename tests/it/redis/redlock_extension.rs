@@ -1,11 +1,10 @@
 //! Lease extension under `redlock`: limited in number, needs a majority, and never restores a lost
 //! key.
 
-use futures_util::future::join_all;
 use locklab_locks::{clients::redlock::VOTER_KEY, wait::RetryPolicy};
 use locklab_shop::{
     order::Order,
-    outcome::Outcome::{Lost, Sold},
+    outcome::Outcome::{Busy, Lost, Sold},
     strategy::StrategyId::Redlock,
 };
 use serde_json::json;
@@ -13,6 +12,7 @@ use tokio::time::Duration;
 
 use crate::support::{
     backends::Farm,
+    locklab_server::until,
     redlock_nodes::{holding, votes},
     simulated_shops::{NODES, RESTART_DELAY, Simulated, after, ms, patience},
 };
@@ -22,45 +22,55 @@ fn extended(shops: &Simulated, work_ms: u64, extensions: u32) -> Order {
     Order { extensions, ..shops.order(6_000, work_ms) }
 }
 
-/// Work of more than two ttls, while a buyer at another server wants the same unit: with
-/// extensions, it is sold once; without, twice.
+/// Extensions keep another process out during work of more than two TTLs.
+#[tokio::test(start_paused = true)]
+async fn extensions_cover_work_longer_than_the_ttl() {
+    let shops = Simulated::selling(Redlock, 1).await;
+    let other = after(12_500, async || shops.buy_from(1, shops.order(6_000, 1), Busy).await);
+    let (long, _) = tokio::join!(shops.buy(extended(&shops, 13_000, 5), Sold), other);
+    assert_eq!((long.renewals, long.violation), (5, None));
+    shops.has_sold("p", 1).await;
+    assert!(shops.locked_at().is_empty(), "released, and not extended after that");
+}
+
+/// Real nodes extend the lease, and the response and the metrics report it.
 #[tokio::test]
 #[ignore = "slow"]
-async fn extensions_cover_work_longer_than_the_ttl() {
-    // The last of five extensions is due three seconds before the end of the work, and lasts until
-    // three seconds after it. Without any, the next buyer has seven seconds before that.
-    let cases = [(5, "sold_out", 0), (0, "sold", 1)];
-    join_all(cases.map(async |(extensions, next_outcome, oversold)| {
-        let farm = Farm::voting().await;
-        let [first, second] = ["a", "b"].map(|_| farm.server(&[]));
-        first.reset("p", 1).await;
-        let buy = "/purchase?product=p&lock=redlock";
-        let long = format!("{buy}&ttl=6s&delay=13s&extensions={extensions}");
-        let wait = "retry=jitter&cap=200ms&max_retries=1000&wait=60s";
-        let next = format!("{buy}&{wait}");
-        let (long, next) = tokio::join!(first.post(&long), async {
-            first.reads_stock(1.0).await;
-            second.post(&next).await
-        });
-        assert_eq!((long.outcome(), next.outcome()), ("sold", next_outcome), "{}", long.text);
-        let audit = second.audit("p").await;
-        assert_eq!((&audit["sold"], &audit["oversold"]), (&json!(1 + oversold), &json!(oversold)));
-        assert_eq!(audit["ok"], oversold == 0, "{audit}");
-        assert_eq!(long.json["ttl_violated"], oversold > 0, "{}", long.text);
-        let asked = (extensions > 0).then_some(extensions);
-        assert_eq!(long.json.get("extensions"), asked.map(|most| json!(most)).as_ref());
-        assert!(next.json.get("extensions").is_none(), "nobody asked for it");
-        let renewals = async |outcome| first.lock_total("redlock", "renewals", outcome).await;
-        assert_eq!(renewals("renewed").await, f64::from(extensions));
-        // On a busy machine, nodes may answer too late. A majority is enough; without one, there is
-        // another round.
-        let cast = votes(&first, "granted").await + votes(&first, "failed").await;
-        let failed = renewals("unknown").await;
-        assert_eq!(cast, 5.0 * (f64::from(1 + extensions) + failed));
-        assert_eq!(votes(&first, "refused").await, 0.0);
-        assert_eq!(holding(&farm.nodes, "p").await, 0, "released, and not extended after that");
-    }))
-    .await;
+async fn extension_is_reported() {
+    let farm = Farm::voting().await;
+    let server = farm.server(&[]);
+    server.reset("p", 1).await;
+    // The extension is due after a third of the TTL.
+    let buy = "/purchase?product=p&lock=redlock&ttl=12s&extensions=1";
+    let purchase = server.hold(buy, "work").await;
+    let renewals = async || server.lock_total("redlock", "renewals", "renewed").await;
+    until("the lease is extended", async || renewals().await == 1.0).await;
+    let reply = purchase.resume().await.ended("sold");
+    assert_eq!(
+        (&reply.json["extensions"], &reply.json["ttl_violated"]),
+        (&json!(1), &json!(false))
+    );
+    let cast = votes(&server, "granted").await + votes(&server, "failed").await;
+    assert_eq!((cast, votes(&server, "refused").await), (10.0, 0.0));
+    until("the lock is released", async || holding(&farm.nodes, "p").await == 0).await;
+}
+
+/// A real expiry: without extensions, the nodes delete the lock, and the unit is sold twice.
+#[tokio::test]
+async fn lease_without_extensions_expires() {
+    let farm = Farm::voting().await;
+    let server = farm.server(&[]);
+    server.reset("p", 1).await;
+    // An attempt that takes longer than the TTL is not granted, so the purchase may need another.
+    let buy = "/purchase?product=p&lock=redlock&retry=fixed&max_retries=1000&wait=60s";
+    let late = server.hold(&format!("{buy}&ttl=1s"), "work").await;
+    until("the lock has expired", async || holding(&farm.nodes, "p").await == 0).await;
+    let next = server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
+    assert!(next.json.get("extensions").is_none(), "none were requested");
+    assert_eq!(late.resume().await.ended("sold").json["ttl_violated"], true);
+    let audit = server.audit("p").await;
+    assert_eq!((&audit["oversold"], &audit["ok"]), (&json!(1), &json!(false)), "{audit}");
+    assert_eq!(server.lock_total("redlock", "renewals", "renewed").await, 0.0);
 }
 
 /// What was asked for is the limit: work that goes on beyond it is stopped before it writes.

@@ -21,6 +21,7 @@ use crate::support::{
     locklab_server::until,
     redis_server::{Redis, lent_voters},
     simulated_shops::{NODES, RESTART_DELAY, Simulated, after},
+    timeouts::{BACKEND_TIMEOUT, SHORT_TIMEOUT},
 };
 
 /// A node has lost its memory, and then something happens when half of its time is over. It votes
@@ -61,7 +62,7 @@ async fn restart_delay_begins_again_after_data_loss() {
 #[ignore = "slow"]
 async fn delayed_nodes_are_reported_apart_from_down_nodes() {
     let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", "1s"]);
+    let server = farm.server(&["--redlock-timeout", SHORT_TIMEOUT]);
     server.has_voters(5).await;
     farm.nodes[0].hang();
     for node in &farm.nodes[1..3] {
@@ -83,8 +84,7 @@ async fn non_voting_node_does_not_count_as_free() {
     let options = RedlockOptions {
         urls: nodes.iter().map(Redis::url).collect(),
         tls: TlsFiles::default(),
-        // A busy machine is no fault.
-        timeout: Duration::from_secs(10),
+        timeout: BACKEND_TIMEOUT,
         restart_delay: Duration::from_secs(3_600),
         are_new: false,
         prefix: Prefix::default(),

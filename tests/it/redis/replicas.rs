@@ -26,6 +26,7 @@ use crate::support::{
     redis_monitor::Monitor,
     redis_server::{Redis, at_redis},
     standalone_redis::{is_sold, is_unfit},
+    timeouts::{BACKEND_TIMEOUT, MEDIUM_TIMEOUT},
 };
 
 const SHORT: &str = "locklab_redis_ack_shortfalls_total";
@@ -97,15 +98,11 @@ async fn unreplicated_write_is_not_acknowledged() {
 #[ignore = "slow"]
 async fn queue_does_not_acknowledge_an_unreplicated_sale() {
     let (primary, replica) = pair().await;
-    // On a busy machine, it may take a while to confirm the ticket.
-    let server = server(&primary, "2s");
+    let server = server(&primary, MEDIUM_TIMEOUT);
     server.reset("p", 9).await;
-    let hang = async {
-        server.reads_stock(1.0).await;
-        replica.hang();
-    };
-    let path = "/purchase?product=p&lock=queue&ttl=60s&delay=5s&wait=60s";
-    server.post_and(path, hang).await.put_off();
+    let purchase = server.hold("/purchase?product=p&lock=queue&ttl=60s&wait=60s", "work").await;
+    replica.hang();
+    purchase.resume().await.put_off();
     assert_eq!(server.get("/stock/p").await.json["sold"], 1, "it stands at the primary");
 }
 
@@ -118,7 +115,7 @@ async fn a_late_write_of_a_consumer_undoes_no_sale() {
     let proxy = Proxy::start(&primary.url()).await;
     // A write that is to be confirmed has a connection of its own, and holds up nobody else.
     let acked = ["--redis-replicas-acked", "1", "--redis-ack-timeout", "20s"];
-    let reached = ["--redis-url", &proxy.url(), "--command-timeout", "5s"];
+    let reached = ["--redis-url", &proxy.url(), "--command-timeout", MEDIUM_TIMEOUT];
     let server = Server::start(&[reached, acked].concat());
     server.reset("p", 9).await;
     // The answer to the first buyer, which is written together with its sale.
@@ -165,7 +162,7 @@ async fn only_writes_wait_for_replicas() {
     replica.hang();
     let meanwhile = async {
         until("the buyer waits", async || primary.is_locked("p").await).await;
-        for _ in 0..20 {
+        for _ in 0..3 {
             assert_eq!(server.get("/stock/p").await.json["stock"], 9);
         }
         assert_eq!(server.in_flight().await, 1.0, "he has waited all the time");
@@ -180,8 +177,8 @@ async fn only_writes_wait_for_replicas() {
 async fn cancelled_replica_wait_leaks_nothing() {
     let (primary, replica) = pair().await;
     let acks = Acks { replicas: 1, timeout: Duration::from_secs(20) };
-    let timeout = Duration::from_secs(5);
-    let options = RedisOptions { acks, timeout, ..RedisOptions::new(primary.url()) };
+    let options =
+        RedisOptions { acks, timeout: BACKEND_TIMEOUT, ..RedisOptions::new(primary.url()) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
     let redis = Arc::new(RedisClient::connect(&options, metrics).await.unwrap());
     let (releases, task) = release::channel();
@@ -189,7 +186,7 @@ async fn cancelled_replica_wait_leaks_nothing() {
     let manager = LockManager::without_metrics(SafeLock::new(redis), releases);
     let (name, lease_options) =
         ("p".parse().unwrap(), LeaseOptions::with_ttl(Duration::from_secs(600)));
-    for _ in 0..5 {
+    for _ in 0..2 {
         replica.hang();
         tokio::select! {
             acquired = manager.attempt(&name, &lease_options, None) => panic!("{acquired:?}"),

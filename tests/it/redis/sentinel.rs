@@ -7,15 +7,16 @@ use nix::{
     unistd::Pid,
 };
 use redis::{FromRedisValue, RedisResult};
+use tempfile::TempDir;
 
 use crate::support::{
     binary::{command_instead, output, text},
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
     proxy::Port,
     redis_cluster::lone_node,
     redis_server::connect,
     standalone_redis::{Own, is_unfit},
-    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// The private servers behind a `redis+sentinel://` URL.
@@ -25,7 +26,32 @@ struct Watched {
     sentinel: String,
 }
 
+/// Turns off the Sentinels' failure detection before they start.
+const NO_DETECTION: &str = r#"case "$*" in
+*--sentinel) sed -i 's/\(down-after-milliseconds locklab\) .*/\1 600000/' "$1" ;;
+esac
+exec redis-server "$@""#;
+
 impl Watched {
+    /// Starts a server whose Sentinels fail over only on command, never because of a stall.
+    async fn start() -> (Server, Self, TempDir) {
+        let (command, folder) =
+            command_instead("redis-server", NO_DETECTION, &["--embed", "sentinel"]);
+        let server = Server::run(command).unheard();
+        let watched = Self::of(&server);
+        // After a stall of two seconds, a Sentinel would suspend its work for thirty.
+        watched
+            .send::<()>(&watched.sentinel, &["SENTINEL", "DEBUG", "tilt-trigger", "600000"])
+            .await;
+        watched.until_complete("2").await;
+        (server, watched, folder)
+    }
+
+    /// Changes a setting of the first Sentinel.
+    async fn set(&self, setting: &str, value: &str) {
+        self.send(&self.sentinel, &["SENTINEL", "SET", "locklab", setting, value]).await
+    }
+
     fn of(server: &Server) -> Self {
         let (login, place) = server.redis.rsplit_once('@').unwrap();
         let login = login.strip_prefix("redis+sentinel://").unwrap().to_owned();
@@ -73,12 +99,10 @@ impl Watched {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_new_primary_is_found() {
-    let server = Server::start(&[["--embed", "sentinel"], SHORT_REDIS_TIMEOUT].concat());
-    let watched = Watched::of(&server);
-    watched.until_complete("2").await;
+    let (server, watched, _folder) = Watched::start().await;
     server.reset("p", 1_000).await;
     let sells = async || server.post("/purchase?product=p&lock=safe").await.outcome() == "sold";
-    until("somebody buys", async || sells().await).await;
+    assert!(sells().await);
     let first = watched.primary().await;
     let fail_over = ["SENTINEL", "FAILOVER", "locklab"];
     // It knows of the replicas before it has heard from them, and refuses until then.
@@ -99,6 +123,9 @@ async fn the_new_primary_is_found() {
     watched.until_complete("2").await;
     let info: redis::InfoDict = watched.send(&second, &["INFO", "server"]).await;
     signal::kill(Pid::from_raw(info.get("process_id").unwrap()), Signal::SIGKILL).unwrap();
+    // Only one Sentinel detects the failure, so the election cannot end in a split vote.
+    watched.set("quorum", "1").await;
+    watched.set("down-after-milliseconds", "5000").await;
     until("the next primary sells", async || sells().await).await;
     // Locklab asks all Sentinels, and this one may know it later.
     until("it is another one", async || watched.primary().await != second).await;
@@ -108,11 +135,10 @@ async fn the_new_primary_is_found() {
 /// showing the old one, which still takes writes. What is sold there would vanish.
 #[tokio::test]
 async fn lagging_replica_does_not_pin_the_old_primary() {
-    let server = Server::start(&[["--embed", "sentinel"], SHORT_REDIS_TIMEOUT].concat());
-    let watched = Watched::of(&server);
-    watched.until_complete("2").await;
+    let (server, watched, _folder) = Watched::start().await;
     server.reset("p", 1_000).await;
     let first = watched.primary().await;
+    watched.set("failover-timeout", "600000").await;
     let replicas: Vec<HashMap<String, String>> =
         watched.send(&watched.sentinel, &["SENTINEL", "REPLICAS", "locklab"]).await;
     for replica in &replicas {
@@ -179,6 +205,7 @@ async fn unreachable_announced_address_is_reported() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn port_conflict_is_retried() {
+    let _cpu = reserve(Share::Core).await;
     let script = "[ \"$1\" != --version ] && mkdir \"$0.tried\" && \
                   echo 'bind: Address already in use' && exit 1; exec redis-server \"$@\"";
     let (command, _folder) = command_instead("redis-server", script, &["--embed", "sentinel"]);

@@ -9,7 +9,7 @@ use locklab_shop::strategy::{
 
 use crate::support::{
     certificates::{Authority, Signed, troubles_are_named},
-    locklab_server::{Server, count},
+    locklab_server::{Reply, Server, count, until},
     proxy::Port,
     redis_server::{Redis, connect, refused, voters},
     repository,
@@ -46,17 +46,20 @@ async fn everything_sells(server: &Server, redis: &Redis, backends: &[Backend]) 
     for row in STRATEGIES.iter().filter(is_meant) {
         let name = row.name;
         server.reset(name, 5).await;
-        server.post(&format!("/purchase?product={name}&lock={name}")).await.ended("sold");
+        server.post(&format!("/purchase?product={name}&lock={name}&ttl=60s")).await.ended("sold");
         let audit = server.audit(name).await;
         assert_eq!(audit["sold"], 1, "{name}: {audit}");
     }
-    // Redis remembers that somebody listened for a release: to look meanwhile may be too late.
-    redis.send::<()>(&["CONFIG", "RESETSTAT"]).await;
-    let waiting = "product=safe&lock=safe&retry=notify&delay=500ms&wait=60s";
-    assert_eq!(count(&server.race(3, waiting).await, "sold"), 3);
-    let commands: String = redis.send(&["INFO", "commandstats"]).await;
-    let listened = |it: &str| it.starts_with("cmdstat_subscribe:") && !it.contains(":calls=0,");
-    assert!(commands.lines().any(listened), "nobody listened: {commands}");
+    let buy = "/purchase?product=safe&lock=safe&ttl=600s";
+    let holder = server.hold(buy, "work").await;
+    // Without a notification, the wait would time out before the next attempt.
+    let waiter = server.begin(&format!("{buy}&retry=notify&cap=60s&wait=50s"));
+    until("the waiter has subscribed", async || {
+        !redis.send::<Vec<String>>(&["PUBSUB", "CHANNELS", "*released:safe"]).await.is_empty()
+    })
+    .await;
+    holder.resume().await.ended("sold");
+    Reply::to(waiter).await.ended("sold");
 }
 
 /// Over TLS, whatever is wrong with a certificate is said, and what to do.
@@ -67,8 +70,7 @@ async fn every_certificate_error_is_explained() {
     let good = ours.sign("127.0.0.1");
     let port = speak_tls(&redis, &ours, &good).await;
     let url = format!("rediss://127.0.0.1:{port}");
-    let trusting = ["--redis-url", &url, "--redis-tls-ca", &ours.ca()];
-    let server = Server::start(&[&trusting, &SHORT_REDIS_TIMEOUT[..]].concat());
+    let server = Server::start(&["--redis-url", &url, "--redis-tls-ca", &ours.ca()]);
     let show = async |signed: &Signed| {
         let files = ["tls-cert-file", &signed.cert, "tls-key-file", &signed.key];
         redis.send::<()>(&[["CONFIG", "SET"].as_slice(), &files].concat()).await;
@@ -80,8 +82,7 @@ async fn every_certificate_error_is_explained() {
     end_connections(&redis).await;
     is_unfit(&server, "requires a client certificate").await;
 
-    // The system does not trust our CA, unless nobody is to be trusted. On a busy machine, a server
-    // may have found out no more at its start than that nobody answers in time.
+    // The system does not trust our CA, unless verification is off.
     redis.send::<()>(&["CONFIG", "SET", "tls-auth-clients", "no"]).await;
     let server = Server::start(&["--redis-url", &url]);
     server.says_against("safe", "signed by an unknown CA").await;
@@ -91,7 +92,8 @@ async fn every_certificate_error_is_explained() {
         (redis.url().replace("redis:", "rediss:"), "not use TLS"),
         (url.replace("rediss:", "redis:"), "the server requires TLS"),
     ] {
-        let server = Server::start(&["--redis-url", &url]);
+        // A server without TLS may never answer the handshake.
+        let server = Server::start(&[["--redis-url", &url], SHORT_REDIS_TIMEOUT].concat());
         server.says_against("safe", what).await;
     }
 }
@@ -122,7 +124,6 @@ async fn redis_and_redlock_work_over_tls() {
         &[
             ["--redis-url", &url],
             ["--redlock-urls", &urls],
-            ["--redlock-timeout", "5s"],
             ["--redis-prefix", "shop:"],
             ["--redis-tls-ca", &ca],
             ["--redis-tls-cert", &certificate.cert],
@@ -131,7 +132,7 @@ async fn redis_and_redlock_work_over_tls() {
         .concat(),
     );
     everything_sells(&server, &redis, &[Backend::Redis, Backend::Redlock]).await;
-    let waiting = "product=redlock&lock=redlock&retry=fifo&delay=5ms&wait=60s";
+    let waiting = "product=redlock&lock=redlock&ttl=60s&retry=fifo&delay=5ms&wait=60s";
     assert_eq!(count(&server.race(3, waiting).await, "sold"), 3);
     for node in &nodes {
         assert_eq!(refused(node.send(&["ACL", "LOG"]).await), []);
@@ -176,8 +177,7 @@ async fn unix_socket_urls_work() {
 #[tokio::test]
 async fn embedded_redis_is_reached_by_unix_socket() {
     let server = Server::start(&[]);
-    // On a busy machine, there may be something to buy a little later.
-    server.sells("/purchase").await;
+    server.post("/purchase").await.ended("sold");
     let mut conn = connect(&server.redis).await.unwrap();
     let list: String = redis::cmd("CLIENT").arg("LIST").query_async(&mut conn).await.unwrap();
     let (by_socket, by_port): (Vec<&str>, Vec<&str>) =

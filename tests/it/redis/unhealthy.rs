@@ -1,6 +1,8 @@
 //! A Redis that responds but is unusable: its reported status, and the errors that clients get.
 //! Rejected logins and commands are in `access_denied.rs`.
 
+use std::cell::Cell;
+
 use futures_util::future::join_all;
 use locklab_locks::clients::{redis::RedisOptions, status::ServerStatus};
 use reqwest::StatusCode;
@@ -139,7 +141,7 @@ async fn redis_that_rejects_writes_is_unhealthy() {
 /// A script that does not end keeps everybody out; when it is ended, all goes on.
 #[tokio::test]
 async fn redis_busy_with_a_script_is_unhealthy() {
-    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
+    let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 10).await;
     let () = redis.send(&["CONFIG", "SET", "busy-reply-threshold", "10"]).await;
     let mut conn = redis.connect().await;
@@ -163,12 +165,12 @@ async fn loading_redis_is_unhealthy() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().to_str().unwrap();
     let redis = Own::start(&["--dir", path, "--enable-debug-command", "yes"]);
-    let server = Server::start(&[&["--redis-url", &redis.url], &SHORT_REDIS_TIMEOUT[..]].concat());
+    let server = Server::start(&["--redis-url", &redis.url]);
     server.ready().await;
     server.reset("p", 10).await;
     let mut conn = connect(&redis.url).await.unwrap();
     for words in [
-        &["DEBUG", "POPULATE", "200", "key", "4096"][..],
+        &["DEBUG", "POPULATE", "600", "key", "4096"][..],
         // A tenth of a second for each, until it is told otherwise. Others are heard in between.
         &["CONFIG", "SET", "key-load-delay", "100000"],
         &["CONFIG", "SET", "loading-process-events-interval-bytes", "1024"],
@@ -191,9 +193,10 @@ async fn loading_redis_is_unhealthy() {
 #[tokio::test]
 async fn replica_without_its_primary_is_unhealthy() {
     let (redis, primary) = tokio::join!(Redis::start(), Redis::start());
-    let server = redis.server(&SHORT_REDIS_TIMEOUT);
+    let server = redis.server(&[]);
     server.reset("p", 1_000).await;
     let () = redis.send(&["CONFIG", "SET", "replica-serve-stale-data", "no"]).await;
+    let is_demoted = Cell::new(false);
     let demote = async {
         redis.follow(&primary).await;
         drop(primary);
@@ -203,14 +206,18 @@ async fn replica_without_its_primary_is_unhealthy() {
             reply.is_err_and(|error| error.code() == Some("MASTERDOWN"))
         })
         .await;
+        is_demoted.set(true);
     };
     // Whatever a buyer meets on the way, it is no fault of his.
     let buyers = async {
-        for _ in 0..50 {
+        until("the Redis is demoted", async || {
+            let is_last = is_demoted.get();
             for reply in server.race(8, "product=p&lock=safe&retry=jitter&wait=1s").await {
                 assert_ne!(reply.status, StatusCode::INTERNAL_SERVER_ERROR, "{}", reply.text);
             }
-        }
+            is_last
+        })
+        .await;
     };
     tokio::join!(demote, buyers);
     is_unfit(&server, "this is a read-only replica").await;

@@ -12,12 +12,12 @@ use std::sync::Arc;
 
 use etcd_client::{Client, DeleteOptions, GetOptions};
 use nix::sys::signal::Signal;
-use tokio::time::Duration;
 
 use crate::support::{
     locklab_server::until,
     proxy::Proxy,
     server_pool::{Idle, Lent},
+    timeouts::BACKEND_TIMEOUT,
 };
 
 type Members = Arc<Vec<Embedded>>;
@@ -35,8 +35,12 @@ pub struct Etcd {
 
 /// The client that Locklab's strategies use.
 async fn client(endpoints: Vec<String>, metrics: &Exporter) -> Arc<EtcdClient> {
-    let (user_file, tls, timeout) = (None, TlsFiles::default(), Duration::from_secs(5));
-    let options = EtcdOptions { endpoints, user_file, tls, timeout };
+    let options = EtcdOptions {
+        endpoints,
+        user_file: None,
+        tls: TlsFiles::default(),
+        timeout: BACKEND_TIMEOUT,
+    };
     Arc::new(
         EtcdClient::connect(&options, metrics.backend(BackendKind::Etcd, "etcd")).await.unwrap(),
     )
@@ -94,7 +98,7 @@ impl Etcd {
     /// The index of the leader.
     pub async fn leader(&self) -> usize {
         let mut leader = None;
-        // There is no leader during an election, which a loaded machine can trigger.
+        // There is no leader during an election.
         until("a member leads", async || {
             for (index, member) in self.members.iter().enumerate() {
                 if leader.is_none() && locklab_embedded::etcd::leads(member).await {

@@ -6,6 +6,7 @@ use std::sync::{
     atomic::{AtomicUsize, Ordering::Relaxed},
 };
 
+use futures_util::future::join;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::{
@@ -55,7 +56,7 @@ enum Rule {
     HoldAt(String, Arc<AtomicUsize>),
     /// Passes commands on, and holds back the replies to those that contain this text.
     HoldReplyTo(String),
-    /// Forwards everything, replacing the first text by the second, which has the same length.
+    /// Forwards everything, replacing the first text by the second.
     Replace(String, String),
     /// Ends every connection that is held, and passes everything else on.
     Cut,
@@ -76,6 +77,8 @@ pub struct Proxy {
     rule: watch::Sender<Rule>,
     /// How many connections are held.
     held: watch::Sender<usize>,
+    /// Closes the connections that exist when it changes.
+    disconnect: watch::Sender<()>,
     /// How many connections there were.
     clients: Arc<AtomicUsize>,
     requests: Arc<AtomicUsize>,
@@ -93,6 +96,8 @@ impl Proxy {
         let (rule, rules) = watch::channel(Rule::Pass);
         let held = watch::Sender::new(0);
         let count = held.clone();
+        let disconnect = watch::Sender::new(());
+        let disconnects = disconnect.clone();
         let requests = Arc::new(AtomicUsize::new(0));
         let total = Arc::clone(&requests);
         ASIDE.spawn(async move {
@@ -100,6 +105,7 @@ impl Proxy {
                 came.fetch_add(1, Relaxed);
                 let (rules, count) = (rules.clone(), count.clone());
                 let counter = RequestCounter { total: Arc::clone(&total), http2: None };
+                let mut disconnected = disconnects.subscribe();
                 let target = targets.borrow().clone();
                 tokio::spawn(async move {
                     let Ok(server) = TcpStream::connect(target).await else { return };
@@ -110,14 +116,15 @@ impl Proxy {
                     let mute = watch::Sender::new(false);
                     let back =
                         answer(from_server, to_client, rules.clone(), count.clone(), mute.clone());
-                    tokio::join!(
-                        forward(from_client, to_server, rules, count, mute, counter),
-                        back
-                    );
+                    let forth = forward(from_client, to_server, rules, count, mute, counter);
+                    tokio::select! {
+                        _ = join(forth, back) => {}
+                        Ok(()) = disconnected.changed() => {}
+                    }
                 });
             }
         });
-        Self { address, target, rule, held, clients, requests }
+        Self { address, target, rule, held, disconnect, clients, requests }
     }
 
     /// Where a client of Redis finds it.
@@ -128,6 +135,11 @@ impl Proxy {
     /// Routes new connections to that server, as after a failover behind one address.
     pub fn lead_to(&self, server: &str) {
         self.target.send_replace(address_of(server));
+    }
+
+    /// Closes all current connections. None of them may be held: [`Self::cut`] closes those.
+    pub fn disconnect(&self) {
+        self.disconnect.send_replace(());
     }
 
     /// How many connections there were.
@@ -159,6 +171,11 @@ impl Proxy {
     pub fn replace(&self, text: &str, by: &str) {
         assert_eq!(text.len(), by.len(), "messages have their length before them");
         self.rule.send_replace(Rule::Replace(text.to_owned(), by.to_owned()));
+    }
+
+    /// From now on, inserts `suffix` after `text`, for a protocol without length prefixes.
+    pub fn insert_after(&self, text: &str, suffix: &str) {
+        self.rule.send_replace(Rule::Replace(text.to_owned(), format!("{text}{suffix}")));
     }
 
     /// Waits until a connection is held.
@@ -244,7 +261,7 @@ async fn forward(
     let mut chunk = vec![0; 64 * 1024];
     loop {
         // A client that closes while it is held has sent what it sent: that is still delivered.
-        let Ok(length @ 1..) = from.read(&mut chunk).await else { return };
+        let Ok(mut length @ 1..) = from.read(&mut chunk).await else { return };
         counter.count(&chunk[..length]);
         let text = String::from_utf8_lossy(&chunk[..length]).into_owned();
         let is_held = match &*rules.borrow() {
@@ -261,7 +278,8 @@ async fn forward(
             Rule::Replace(text, by) => {
                 let mut places = chunk[..length].windows(text.len());
                 if let Some(at) = places.position(|place| place == text.as_bytes()) {
-                    chunk[at..at + by.len()].copy_from_slice(by.as_bytes());
+                    chunk.splice(at..at + text.len(), by.bytes());
+                    length += by.len() - text.len();
                 }
                 false
             }

@@ -16,7 +16,11 @@ use locklab_locks::{
 use locklab_shop::{backends::Backends, measure::exporter::Exporter, product::Product};
 use tokio::time::{self, Duration};
 
-use crate::support::{lock_harness::keeper, redis_server::Redis};
+use crate::support::{
+    lock_harness::keeper,
+    redis_server::Redis,
+    timeouts::{BACKEND_TIMEOUT, DEADLINE},
+};
 
 pub fn lock(name: &str, client: RedisClient) -> Arc<dyn Lock> {
     let backends = Backends {
@@ -51,7 +55,7 @@ pub async fn connect(url: String, timeout: Duration) -> RedisClient {
 
 pub async fn start() -> (Redis, RedisClient) {
     let redis = Redis::start().await;
-    let client = connect(redis.url(), Duration::from_secs(10)).await;
+    let client = connect(redis.url(), BACKEND_TIMEOUT).await;
     (redis, client)
 }
 
@@ -66,6 +70,5 @@ pub async fn publish(redis: &Redis, channel: &str) -> u64 {
 
 /// A wake-up that must come; one that never does fails the test.
 pub async fn soon(wakeup: impl Future<Output = ()>) {
-    // Far longer than anything takes: this is no assertion on speed.
-    time::timeout(Duration::from_secs(60), wakeup).await.expect("a wake-up was lost");
+    time::timeout(DEADLINE, wakeup).await.expect("a wake-up was lost");
 }

@@ -44,13 +44,13 @@ pub async fn use_up(server: &Server, strategy: &Strategy) {
         let replies = server.race(buyers, &query).await;
         replies.iter().for_each(fine);
     }
-    // Outlasts its lease, or has it renewed; somebody else gives up meanwhile.
+    // Outlasts its lease, or has it renewed; another purchase gives up meanwhile.
     let renewed = if strategy.extends_leases { "&extensions=3" } else { "" };
     let late = format!("{buy}&delay=400ms&ttl=300ms{renewed}");
     let impatient = format!("/purchase?product={name}&lock={name}&retry=notify&wait=20ms");
     let (late, impatient) = tokio::join!(server.post(&late), server.post(&impatient));
     [late, impatient].iter().for_each(fine);
-    let faulty = format!("{buy}&retry=notify&fault=pause:1ms@{}", strategy.steps[0].name());
+    let faulty = format!("{buy}&ttl=60s&retry=notify&fault=pause:1ms@{}", strategy.steps[0].name());
     for answered_before in ["", "true"] {
         let reply = server.post_once(&faulty, "k").await;
         fine(&reply);
@@ -58,7 +58,7 @@ pub async fn use_up(server: &Server, strategy: &Strategy) {
     }
     if strategy.sells_carts {
         let items = [name, &second].map(|product| json!({"product_id": product, "quantity": 1}));
-        let cart = format!("/purchase?lock={name}&retry=notify&wait=60s");
+        let cart = format!("/purchase?lock={name}&ttl=60s&retry=notify&wait=60s");
         fine(&server.post_json(&cart, &json!({ "items": items })).await);
     }
     for look in ["stock", "audit", "history"] {

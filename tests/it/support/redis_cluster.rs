@@ -36,6 +36,25 @@ impl Nodes {
         Self { password, hosts: hosts.split(',').map(str::to_owned).collect() }
     }
 
+    /// Like [`Self::of`], and turns failure detection off, so that a stall causes no failover.
+    pub async fn steady(server: &Server) -> Self {
+        let nodes = Self::of(server);
+        for host in &nodes.hosts {
+            let () = nodes.send(host, &["CONFIG", "SET", "cluster-node-timeout", "600000"]).await;
+        }
+        nodes
+    }
+
+    /// How many connections are subscribed to a channel, on all nodes.
+    pub async fn listeners(&self, channel: &str) -> u64 {
+        let mut total = 0;
+        for host in &self.hosts {
+            let (_, count): (String, u64) = self.send(host, &["PUBSUB", "NUMSUB", channel]).await;
+            total += count;
+        }
+        total
+    }
+
     pub async fn ask<T: FromRedisValue>(&self, host: &str, words: &[&str]) -> RedisResult<T> {
         let mut conn = connect(&format!("redis://:{}@{host}", self.password)).await?;
         redis::Cmd::new().arg(words).query_async(&mut conn).await

@@ -66,11 +66,8 @@ impl Redis {
     /// Disables authentication on a started Redis.
     async fn open(redis: Result<Embedded, EmbeddedError>) -> Self {
         let redis = redis.expect("the tests need a real redis-server; `make test` installs it");
-        let client = redis::Client::open(redis.url()).unwrap();
         until("it lets everybody in", async || {
-            let Ok(mut conn) = client.get_multiplexed_async_connection().await else {
-                return false;
-            };
+            let Ok(mut conn) = connect(&redis.url()).await else { return false };
             let mut open = redis::cmd("CONFIG");
             open.arg(&["SET", "requirepass", "", "masterauth", ""])
                 .query_async::<()>(&mut conn)

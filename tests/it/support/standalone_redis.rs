@@ -25,7 +25,6 @@ pub async fn is_unfit(server: &Server, words: &str) {
         let strategies = server.get("/strategies").await.json;
         let rows = strategies["strategies"].as_array().unwrap().iter();
         let mut at_redis = rows.filter(|row| row["store"] == "redis");
-        // On a loaded machine, Redis may time out, and that is then reported instead.
         at_redis.all(|row| row["available"] == false && says_so(&row["reason"]))
     })
     .await;

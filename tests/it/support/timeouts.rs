@@ -13,6 +13,9 @@ pub const DEADLINE: Duration = Duration::from_secs(45);
 /// The value of a timeout flag in a test that waits for that timeout.
 pub const SHORT_TIMEOUT: &str = "2s";
 
+/// Like [`SHORT_TIMEOUT`], on a server whose other commands must succeed at the first attempt.
+pub const MEDIUM_TIMEOUT: &str = "5s";
+
 /// The flag for tests in which Redis hangs.
 pub const SHORT_REDIS_TIMEOUT: [&str; 2] = ["--command-timeout", SHORT_TIMEOUT];
 

@@ -18,12 +18,17 @@ use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
     sync::OnceCell,
-    time::{Duration, timeout},
+    time::timeout,
 };
 use zookeeper_client::{Acls, Client, CreateMode, Error};
 
 use crate::support::{
-    backends::Farm, locklab_server::until, redis_server::Redis, server_pool::keep,
+    backends::Farm,
+    locklab_server::until,
+    proxy::ASIDE,
+    redis_server::Redis,
+    server_pool::keep,
+    timeouts::{BACKEND_TIMEOUT, DEADLINE},
 };
 
 /// The one that is shared.
@@ -33,6 +38,17 @@ static SHARED: LazyLock<Embedded> = LazyLock::new(|| keep(start));
 async fn start() -> Embedded {
     let servers = locklab_embedded::zookeeper::start(1).await;
     servers.expect("the tests need a real ZooKeeper; `make test` installs it").remove(0)
+}
+
+/// Opens a session, optionally as `user:password`. It runs on a separate runtime, so that its
+/// heartbeats continue while the test blocks.
+pub async fn session(address: &str, login: Option<&str>) -> Client {
+    let mut connector = Client::connector().with_session_timeout(BACKEND_TIMEOUT);
+    if let Some(login) = login {
+        connector = connector.with_auth("digest", login.as_bytes());
+    }
+    let address = address.to_owned();
+    ASIDE.spawn(async move { connector.connect(&address).await }).await.unwrap().unwrap()
 }
 
 /// A ZooKeeper, and a root in it.
@@ -80,22 +96,19 @@ impl ZooKeeper {
         let options = ZooKeeperOptions {
             hosts: self.hosts.parse().map_err(|_| "this test needs none")?,
             tls: TlsFiles::default(),
-            timeout: Duration::from_secs(5),
-            session_timeout: Duration::from_secs(10),
+            timeout: BACKEND_TIMEOUT,
+            session_timeout: BACKEND_TIMEOUT,
         };
         let client =
             ZooKeeperClient::connect(options, metrics.backend(BackendKind::ZooKeeper, "zookeeper"))
                 .await;
-        // Allow for a loaded machine.
-        let up = timeout(Duration::from_secs(60), client.health().until(true)).await;
+        let up = timeout(DEADLINE, client.health().until(true)).await;
         up.expect("ZooKeeper answers");
         Ok(Arc::new(client))
     }
 
     async fn connect(&self) -> Client {
-        // The longest timeout allowed: a test sends no heartbeats while it starts servers.
-        let connector = Client::connector().with_session_timeout(Duration::from_secs(10));
-        let client = connector.connect(self.address()).await.unwrap();
+        let client = session(self.address(), None).await;
         let Some((_, root)) = self.hosts.split_once('/') else { return client };
         let root = format!("/{root}");
         let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
@@ -106,11 +119,6 @@ impl ZooKeeper {
     /// A session of our own.
     pub async fn client(&self) -> &Client {
         self.client.get_or_init(|| self.connect()).await
-    }
-
-    /// The same server and root, and another session: the first may have ended while it hung.
-    pub fn anew(&self) -> Self {
-        Self { client: Arc::default(), ..self.clone() }
     }
 
     /// The nodes of those who hold or want the product's lock, the oldest first.

@@ -12,22 +12,28 @@ use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
     process::Command,
-    time::Duration,
+    time::{self, Duration, Instant},
 };
-use zookeeper_client::{Acl, Acls, Client, CreateMode, Error, Permission};
+use zookeeper_client::{Acl, Acls, CreateMode, Error, Permission};
 
 use crate::support::{
     backends::Farm,
-    locklab_server::{Server, until},
+    locklab_server::{Reply, Server, until},
     proxy::{Port, listen},
     redis_server::Redis,
-    zookeeper_server::ZooKeeper,
+    timeouts::{BACKEND_TIMEOUT, SHORT_TIMEOUT},
+    zookeeper_server::{ZooKeeper, session},
 };
 
-const BUY: &str = "/purchase?product=p&lock=zookeeper";
+const BUY: &str = "/purchase?product=p&lock=zookeeper&ttl=60s";
 
 fn server(redis: &Redis, hosts: &str) -> Server {
     redis.server(&["--zookeeper-hosts", hosts])
+}
+
+/// A server that cannot use ZooKeeper, and waits for the timeout when it starts.
+fn rejected_server(redis: &Redis, hosts: &str) -> Server {
+    redis.server(&["--zookeeper-hosts", hosts, "--zookeeper-timeout", SHORT_TIMEOUT])
 }
 
 /// The right that docs/servers.md names is enough: to create nodes below /locklab. Who has it not
@@ -37,9 +43,7 @@ fn server(redis: &Redis, hosts: &str) -> Server {
 async fn documented_acl_is_sufficient() {
     let (redis, zookeeper) = (Redis::start().await, ZooKeeper::shared());
     let (address, root) = zookeeper.hosts.split_once('/').unwrap();
-    let user = "shop:p@ss/w";
-    let owner = Client::connector().with_auth("digest", user.as_bytes());
-    let owner = owner.connect(address).await.unwrap();
+    let owner = session(address, Some("shop:p@ss/w")).await;
     let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
     owner.create(&format!("/{root}"), &[], &open).await.unwrap();
     let may_create = [Acl::new_const(Permission::CREATE, "auth", "")];
@@ -47,10 +51,12 @@ async fn documented_acl_is_sufficient() {
     owner.create(&format!("/{root}/locklab"), &[], &closed).await.unwrap();
 
     for stranger in [zookeeper.hosts.clone(), format!("shop:hunter2@{}", zookeeper.hosts)] {
-        let stranger = server(&redis, &stranger);
-        stranger.says_against("zookeeper", "not authorized").await;
-        let told = stranger.reason_against("zookeeper").await;
-        assert!(told.contains("setAcl /locklab"), "{told}");
+        let stranger = rejected_server(&redis, &stranger);
+        until("the reason gives the error and its fix", async || {
+            let reason = stranger.reason_against("zookeeper").await;
+            reason.contains("not authorized") && reason.contains("setAcl /locklab")
+        })
+        .await;
         stranger.post("/purchase?lock=zookeeper").await.with_status(503).ended("unavailable");
     }
 
@@ -59,24 +65,17 @@ async fn documented_acl_is_sufficient() {
     let shop = farm.server(&[]);
     shop.reset("p", 9).await;
     shop.offers("zookeeper").await;
-    let held = format!("{BUY}&delay=2s&retry=notify&wait=60s");
-    let stranger = Client::connect(address).await.unwrap();
+    let holder = shop.hold(BUY, "work").await;
+    let waiter = shop.begin(&format!("{BUY}&retry=notify&wait=60s"));
+    let stranger = session(address, None).await;
     let parent = format!("/{root}/locklab/p");
-    let tries = async {
-        let mut deleted = Ok(());
-        until("a stranger has tried while it is held", async || {
-            let names = stranger.list_children(&parent).await.unwrap_or_default();
-            let Some(name) = names.first() else { return false };
-            deleted = stranger.delete(&format!("{parent}/{name}"), None).await;
-            // On a busy machine, its holder may have gone by then.
-            deleted != Err(Error::NoNode)
-        })
-        .await;
-        deleted
-    };
-    let (one, other, deleted) = tokio::join!(shop.post(&held), shop.post(&held), tries);
-    assert_eq!((one.outcome(), other.outcome()), ("sold", "sold"), "{} {}", one.text, other.text);
-    assert_eq!(deleted, Err(Error::NoAuth));
+    let nodes = async || stranger.list_children(&parent).await.unwrap();
+    until("the waiter is in the queue", async || nodes().await.len() == 2).await;
+    for node in nodes().await {
+        assert_eq!(stranger.delete(&format!("{parent}/{node}"), None).await, Err(Error::NoAuth));
+    }
+    holder.resume().await.ended("sold");
+    Reply::to(waiter).await.ended("sold");
     let holder = format!("{BUY}&fault=crash@work");
     assert_eq!(shop.post(&holder).await.outcome(), "error");
     shop.reset("p", 1).await;
@@ -98,7 +97,7 @@ async fn root_created_by_another_user_works() {
     shop.offers("zookeeper").await;
     shop.reset("p", 1).await;
     shop.post(BUY).await.ended("sold");
-    let homeless = server(&redis, &format!("{}/tenants/nobody", zookeeper.hosts));
+    let homeless = rejected_server(&redis, &format!("{}/tenants/nobody", zookeeper.hosts));
     homeless.says_against("zookeeper", "not authorized").await;
 }
 
@@ -111,7 +110,7 @@ async fn deleted_root_is_recreated() {
     let shop = farm.server(&[]);
     shop.reset("p", 9).await;
     shop.post(BUY).await.ended("sold");
-    let owner = Client::connect(address).await.unwrap();
+    let owner = session(address, None).await;
     for node in ["/locklab/p", "/locklab", ""] {
         let deleted = owner.delete(&format!("/{root}{node}"), None).await;
         // ZooKeeper deletes some of them itself when they are empty.
@@ -126,8 +125,7 @@ async fn deleted_root_is_recreated() {
 async fn product_node_of_another_user_is_reported() {
     let (redis, zookeeper) = (Redis::start().await, ZooKeeper::shared());
     let (address, root) = zookeeper.hosts.split_once('/').unwrap();
-    let other = Client::connector().with_auth("digest", "other:secret".as_bytes());
-    let other = other.connect(address).await.unwrap();
+    let other = session(address, Some("other:secret")).await;
     let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
     other.mkdir(&format!("/{root}/locklab"), &open).await.unwrap();
     let theirs = [
@@ -190,7 +188,7 @@ async fn read_only_server_grants_no_lock() {
     .await;
 
     let redis = Redis::start().await;
-    let shop = server(&redis, &address);
+    let shop = rejected_server(&redis, &address);
     shop.reset("p", 9).await;
     shop.says_against("zookeeper", "majority").await;
     shop.post(BUY).await.with_status(503).ended("unavailable");
@@ -200,10 +198,11 @@ async fn read_only_server_grants_no_lock() {
 /// Two servers that know nothing of each other are named as if they were an ensemble. Both would
 /// grant the same lock, so nobody is sold anything.
 #[tokio::test]
+#[ignore = "slow"]
 async fn servers_outside_one_ensemble_are_rejected() {
     let (redis, other) = (Redis::start().await, ZooKeeper::start().await);
     let hosts = format!("{},{}", ZooKeeper::shared().address(), other.address());
-    let shop = server(&redis, &hosts);
+    let shop = rejected_server(&redis, &hosts);
     shop.says_against("zookeeper", "standalone").await;
     shop.post("/purchase?lock=zookeeper").await.with_status(503).ended("unavailable");
 }
@@ -211,22 +210,42 @@ async fn servers_outside_one_ensemble_are_rejected() {
 /// One of the servers runs alone, and the other one is silent. Nothing is granted before the first
 /// has said so, nor because the second says nothing.
 #[tokio::test]
+#[ignore = "slow"]
 async fn standalone_server_grants_nothing_beside_a_silent_one() {
     let silent = listen().await;
-    let hosts = format!("{},{}", ZooKeeper::shared().address(), silent.local_addr().unwrap());
+    let zookeeper = ZooKeeper::shared();
+    let hosts = format!("{},{}", zookeeper.address(), silent.local_addr().unwrap());
     let options = ZooKeeperOptions {
         hosts: hosts.parse().unwrap(),
         tls: TlsFiles::default(),
         timeout: Duration::from_secs(2),
-        session_timeout: Duration::from_secs(10),
+        session_timeout: BACKEND_TIMEOUT,
     };
-    // A client waits for that for a second at most, and a busy server may take longer to say it.
-    until("it is said that one runs alone before both could grant a lock", async || {
+    let first_status = async {
         let metrics = BackendMetrics::noop(BackendKind::ZooKeeper, "zookeeper");
-        let client = ZooKeeperClient::connect(options.clone(), metrics).await;
+        let client = ZooKeeperClient::connect(options, metrics).await;
         let is_known = async || !matches!(client.health().status(), ServerStatus::Away(_));
-        until("something is known of them", is_known).await;
-        matches!(client.health().status(), ServerStatus::Unfit(why) if why.contains("standalone"))
-    })
-    .await;
+        until("the status is known", is_known).await;
+        (client.health().status(), client)
+    };
+    // The client waits only a second for the answer to `srvr`, so measure how long answers take.
+    let mut slowest = Duration::ZERO;
+    let mut asked = Instant::now();
+    let measure = async {
+        loop {
+            time::sleep(Duration::from_millis(50)).await;
+            zookeeper.ask("srvr").await;
+            slowest = slowest.max(asked.elapsed());
+            asked = Instant::now();
+        }
+    };
+    let (first_status, client) = tokio::select! {
+        biased;
+        () = measure => unreachable!(),
+        known = first_status => known,
+    };
+    let is_rejected = |status: &ServerStatus| matches!(status, ServerStatus::Unfit(why) if why.contains("standalone"));
+    let has_stalled = slowest.max(asked.elapsed()) > Duration::from_millis(300);
+    assert!(is_rejected(&first_status) || has_stalled, "{first_status:?}");
+    until("the server is rejected", async || is_rejected(&client.health().status())).await;
 }

@@ -13,55 +13,51 @@ use nix::sys::signal::Signal;
 use procfs::process::{Process, all_processes};
 use tokio::time::{Duration, Instant};
 use tokio_util::sync::CancellationToken;
-use zookeeper_client::{Acl, Acls, Client, CreateMode, Permission};
+use zookeeper_client::{Acl, Acls, CreateMode, Permission, Stat};
 
 use crate::support::{
     backends::Farm,
+    cpu_budget::{Share, reserve},
+    held_purchase::hold_at,
     lock_harness::Bench,
-    locklab_server::{Server, count, until},
+    locklab_server::{Reply, Server, count, until},
     proxy::Proxy,
-    zookeeper_server::{ZooKeeper, breakable},
+    timeouts::{BACKEND_TIMEOUT, MEDIUM_TIMEOUT},
+    zookeeper_server::ZooKeeper,
 };
 
-/// Who made a product's first node, and with which transaction.
-async fn holder(client: &Client, zookeeper: &ZooKeeper) -> Option<(i64, i64)> {
-    let name = zookeeper.nodes("p").await.into_iter().next()?;
-    let stat = client.check_stat(&format!("/locklab/p/{name}")).await.unwrap()?;
-    Some((stat.ephemeral_owner, stat.czxid))
+const BUY: &str = "/purchase?product=p&lock=zookeeper&ttl=60s";
+
+/// The name and metadata of the only node of `p`.
+async fn only_node(zookeeper: &ZooKeeper) -> (String, Stat) {
+    let [name]: [String; 1] = zookeeper.nodes("p").await.try_into().unwrap();
+    let stat = zookeeper.client().await.check_stat(&format!("/locklab/p/{name}")).await;
+    (name, stat.unwrap().unwrap())
 }
 
-/// The same, once there is one.
-async fn until_held(client: &Client, zookeeper: &ZooKeeper) -> (i64, i64) {
-    let mut held = None;
-    until("somebody has the lock", async || {
-        held = holder(client, zookeeper).await;
-        held.is_some()
-    })
-    .await;
-    held.unwrap()
+/// A server that reaches ZooKeeper through a proxy.
+async fn behind_proxy(farm: &Farm, arguments: &[&str]) -> (Proxy, Server) {
+    let (address, root) = farm.zookeeper.hosts.split_once('/').unwrap();
+    let proxy = Proxy::start(address).await;
+    let hosts = format!("{}/{root}", proxy.address);
+    let server = farm.redis.server(&[&["--zookeeper-hosts", &hosts], arguments].concat());
+    (proxy, server)
 }
 
 /// A node as Curator makes it, whose transaction is the fencing token: it grows although the number
 /// in its name begins anew, since ZooKeeper deletes a parent that is empty.
 #[tokio::test]
-#[ignore = "slow"]
 async fn fencing_token_survives_parent_deletion() {
     let farm = Farm::with_zookeeper().await;
     let (server, client) = (farm.server(&[]), farm.zookeeper.client().await);
     server.reset("p", 9).await;
     let mut last = 0;
     for _ in 0..2 {
-        let held = async {
-            let held = until_held(client, &farm.zookeeper).await;
-            let names = farm.zookeeper.nodes("p").await;
-            let [name] = names.as_slice() else { panic!("one holds it, not {names:?}") };
-            let (guid, number) = name.strip_prefix("_c_").unwrap().split_once("-lock-").unwrap();
-            assert_eq!((guid.len(), number), (36, "0000000000"), "{name}");
-            held
-        };
-        let buy = server.post("/purchase?product=p&lock=zookeeper&delay=6s");
-        let (reply, (owner, czxid)) = tokio::join!(buy, held);
-        assert_eq!(reply.ended("sold").json["fencing_token"], czxid);
+        let purchase = server.hold(BUY, "work").await;
+        let (name, Stat { ephemeral_owner: owner, czxid, .. }) = only_node(&farm.zookeeper).await;
+        let (guid, number) = name.strip_prefix("_c_").unwrap().split_once("-lock-").unwrap();
+        assert_eq!((guid.len(), number), (36, "0000000000"), "{name}");
+        assert_eq!(purchase.resume().await.ended("sold").json["fencing_token"], czxid);
         assert!(czxid > last && owner != 0, "{czxid} after {last}, of session {owner}");
         assert!(farm.zookeeper.nodes("p").await.is_empty(), "it is released");
         last = czxid;
@@ -78,28 +74,27 @@ async fn earlier_waiters_are_served_first() {
     let server = farm.server(&[]);
     server.reset("p", 1).await;
     let client = farm.zookeeper.client().await;
-    let buy = "/purchase?product=p&lock=zookeeper";
     let mut nodes = Vec::new();
     for prefix in ["ffff__lock__", "_c_ffffffff-ffff-ffff-ffff-ffffffffffff-lock-", "lock-"] {
         nodes.push(farm.zookeeper.contend("p", prefix).await);
     }
     for node in nodes {
-        assert_eq!(server.post(buy).await.outcome(), "busy");
+        assert_eq!(server.post(BUY).await.outcome(), "busy");
         client.delete(&node, None).await.unwrap();
     }
-    assert_eq!(server.post(buy).await.outcome(), "sold");
+    assert_eq!(server.post(BUY).await.outcome(), "sold");
     // The lock of another product is another lock, and what has no number is no contender.
     farm.zookeeper.contend("pp", "x-lock-").await;
     farm.zookeeper.contend("p", "x-lock-").await;
     let foreign = zookeeper_client::Acls::anyone_all();
     let persistent = zookeeper_client::CreateMode::Persistent.with_acls(foreign);
     client.create("/locklab/p/leases", &[], &persistent).await.unwrap();
-    assert_eq!(server.post(buy).await.outcome(), "busy");
+    assert_eq!(server.post(BUY).await.outcome(), "busy");
     server.reset("p", 1).await;
     assert!(farm.zookeeper.nodes("p").await.is_empty(), "a reset forgets whoever holds it");
     assert_eq!(farm.zookeeper.nodes("pp").await.len(), 1, "and leaves the other alone");
     client.mkdir("/locklab/p/leases", &persistent).await.unwrap();
-    assert_eq!(server.post(buy).await.outcome(), "sold");
+    assert_eq!(server.post(BUY).await.outcome(), "sold");
     // These are products, and no names of nodes.
     for product in [".", ".."] {
         server.reset(product, 1).await;
@@ -107,91 +102,90 @@ async fn earlier_waiters_are_served_first() {
     }
 }
 
-/// It hangs while a lease is held: nobody can see the node, so the work ends with the lease.
-/// Nothing is sold until it wakes, and then the node is deleted, although its ttl is over and its
-/// session is not.
+/// ZooKeeper stops answering while a lease is held, so the work ends with the lease. Nothing is
+/// sold until it answers again.
 #[tokio::test]
 #[ignore = "slow"]
 async fn hung_zookeeper_ends_the_lease_then_recovers() {
-    let farm = breakable().await;
-    let server = farm.server(&["--zookeeper-timeout", "2s"]);
+    let farm = Farm::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&farm, &["--zookeeper-timeout", MEDIUM_TIMEOUT]).await;
     server.reset("p", 100).await;
-    let client = farm.zookeeper.client().await;
-    let buy = "/purchase?product=p&lock=zookeeper&retry=fixed";
-    let long = format!("{buy}&ttl=2s&delay=20s");
     let hang = async {
-        let (owner, _) = until_held(client, &farm.zookeeper).await;
-        let acquired = "locklab_lock_acquisitions_total{lock=\"zookeeper\",outcome=\"acquired\"}";
-        until("the holder knows", async || server.metric(acquired).await == 1.0).await;
-        farm.zookeeper.signal(Signal::SIGSTOP);
-        (owner, Instant::now())
+        server.reads_stock(1.0).await;
+        // Every request contains the empty text.
+        proxy.hold_at("");
     };
-    let (held, (owner, since)) = tokio::join!(server.post(&long), hang);
-    assert_eq!(held.outcome(), "lost", "{}", held.text);
+    server.post_and(&format!("{BUY}&delay=60s"), hang).await.ended("lost");
     server.refuses("zookeeper").await;
-    server.post(buy).await.with_status(503).ended("unavailable");
+    server.post(BUY).await.with_status(503).ended("unavailable");
     assert_eq!(server.get("/readyz").await.status, 200, "the stock is there");
     assert_eq!(count(&server.race(10, "product=p&lock=zookeeper").await, "unavailable"), 10);
     assert_eq!(server.audit("p").await["sold"], 0);
 
-    farm.zookeeper.signal(Signal::SIGCONT);
-    // It had heard of the session up to a third of ten seconds before.
-    let is_short = since.elapsed() < Duration::from_secs(6);
-    until("nobody holds it", async || farm.zookeeper.nodes("p").await.is_empty()).await;
-    server.sells(buy).await;
-    let (longer, zookeeper) = (format!("{buy}&delay=5s"), farm.zookeeper.anew());
-    let session = until_held(zookeeper.client().await, &zookeeper);
-    let (held, (session, _)) = tokio::join!(server.post(&longer), session);
-    assert_eq!(held.outcome(), "sold", "{}", held.text);
-    assert!(session == owner || !is_short, "the session has not outlived the hang");
+    proxy.pass();
+    until("the node is deleted", async || farm.zookeeper.nodes("p").await.is_empty()).await;
+    server.sells(BUY).await;
     assert_eq!(server.audit("p").await["ok"], true);
 }
 
 /// The connection is lost when the node has been created, and nobody has been told: it is found by
 /// its GUID, so there is one node, and its buyer gets the lock.
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "slow"]
+#[tokio::test]
 async fn create_without_a_reply_is_recovered_by_guid() {
     let farm = Farm::with_zookeeper().await;
-    let (address, root) = farm.zookeeper.hosts.split_once('/').unwrap();
-    let proxy = Proxy::start(address).await;
-    let hosts = format!("{}/{root}", proxy.address);
-    let patience = ["--zookeeper-timeout", "8s", "--zookeeper-session-timeout", "10s"];
-    let server = farm.redis.server(&[&["--zookeeper-hosts", &hosts], &patience[..]].concat());
+    let (proxy, server) = behind_proxy(&farm, &[]).await;
     server.reset("p", 2).await;
-    let buy = "/purchase?product=p&lock=zookeeper";
-    server.post(buy).await.ended("sold");
+    server.post(BUY).await.ended("sold");
     // Nothing else names a lock before the reply.
     proxy.hold_reply_to("-lock-");
-    let cut = async {
-        proxy.held().await;
-        until("the node is there", async || !farm.zookeeper.nodes("p").await.is_empty()).await;
-        assert_eq!(farm.zookeeper.nodes("p").await.len(), 1);
-        proxy.cut();
-        until("it is there once", async || farm.zookeeper.nodes("p").await.len() == 1).await;
-    };
-    server.post_and(&format!("{buy}&delay=6s"), cut).await.ended("sold");
-    until("nobody holds it", async || farm.zookeeper.nodes("p").await.is_empty()).await;
+    let purchase = server.begin(&format!("{BUY}&{}", hold_at("work")));
+    proxy.held().await;
+    until("the node is there", async || !farm.zookeeper.nodes("p").await.is_empty()).await;
+    let (created, _) = only_node(&farm.zookeeper).await;
+    proxy.cut();
+    server.stands_still(1).await;
+    assert_eq!(farm.zookeeper.nodes("p").await, [created]);
+    server.end_pauses();
+    Reply::to(purchase).await.ended("sold");
+    until("the node is deleted", async || farm.zookeeper.nodes("p").await.is_empty()).await;
 }
 
-/// A purchase that crashes keeps others out for the session timeout, whatever its ttl, and no
-/// longer; those of the same server are not concerned.
+/// The connection is lost together with a release. The session survives that, and would keep the
+/// node forever, so the release is sent again.
+#[tokio::test]
+async fn lost_release_is_repeated_in_the_same_session() {
+    let farm = Farm::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&farm, &[]).await;
+    server.reset("p", 2).await;
+    let purchase = server.hold(BUY, "release").await;
+    let (_, before) = only_node(&farm.zookeeper).await;
+    proxy.hold_at("-lock-");
+    server.end_pauses();
+    proxy.held().await;
+    proxy.cut();
+    purchase.reply().await.ended("sold");
+    until("the node is deleted", async || farm.zookeeper.nodes("p").await.is_empty()).await;
+    server.offers("zookeeper").await;
+    let _next = server.hold(BUY, "work").await;
+    let (_, after) = only_node(&farm.zookeeper).await;
+    assert_eq!(after.ephemeral_owner, before.ephemeral_owner);
+}
+
+/// A real expiry: a crashed purchase keeps others out for the session timeout, whatever its TTL.
+/// Other purchases of the same server keep their locks.
 #[tokio::test]
 #[ignore = "slow"]
 async fn crashed_holders_lock_expires_with_its_session() {
     let farm = Farm::with_zookeeper().await;
-    let server = farm.server(&["--zookeeper-session-timeout", "8s"]);
-    server.reset("p", 1).await;
-    let buy = "/purchase?product=p&lock=zookeeper";
-    let waits = format!("{buy}&retry=fixed&max_retries=1000&wait=60s");
-    // On a busy machine, a lease may be over before its buyer hears of it: then he asks again.
-    server.post(&format!("{waits}&ttl=100ms&fault=crash@work")).await.ended("error");
-    assert_eq!(farm.zookeeper.nodes("p").await.len(), 1);
-    assert_eq!(server.post(buy).await.outcome(), "busy");
-    server.reset("q", 1).await;
-    let other = server.post("/purchase?product=q&lock=zookeeper&delay=10s");
-    let (next, other) = tokio::join!(server.post(&waits), other);
-    assert_eq!((next.outcome(), other.outcome()), ("sold", "sold"), "{} {}", next.text, other.text);
+    let server = farm.server(&[]);
+    server.reset_each(&["p", "q"], 1).await;
+    let other = server.hold("/purchase?product=q&lock=zookeeper&ttl=60s", "work").await;
+    let buy = "/purchase?product=p&lock=zookeeper&retry=fixed&base=200ms&max_retries=1000&wait=60s";
+    let began = Instant::now();
+    server.post(&format!("{buy}&ttl=1s&fault=crash@after-acquire")).await.ended("error");
+    server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
+    assert!(began.elapsed() >= BACKEND_TIMEOUT, "the lock ended before its session");
+    other.resume().await.ended("sold");
     assert_eq!(server.orphans("zookeeper", "crash").await, 1.0);
 }
 
@@ -199,10 +193,10 @@ async fn crashed_holders_lock_expires_with_its_session() {
 #[tokio::test]
 async fn a_release_takes_one_command() {
     let farm = Farm::with_zookeeper().await;
-    let server = farm.server(&["--zookeeper-timeout", "30s"]);
+    let server = farm.server(&[]);
     server.reset("p", 2).await;
     for (policy, releases) in [("none", 1.0), ("notify", 2.0)] {
-        let buy = format!("/purchase?product=p&lock=zookeeper&retry={policy}&wait=60s");
+        let buy = format!("{BUY}&retry={policy}&wait=60s");
         server.post(&buy).await.ended("sold");
         assert_eq!(server.asked("zookeeper", "release", "ok").await, releases, "{policy}");
     }
@@ -216,10 +210,12 @@ fn parent(pid: i32) -> Option<i32> {
 /// The private ones are there without a flag more, and end with their server, even when that is
 /// killed.
 #[tokio::test]
+#[ignore = "slow"]
 async fn embedded_zookeeper_starts_and_stops_with_locklab() {
-    let server = Server::start(&["--embed", "zookeeper", "--zookeeper-timeout", "10s"]);
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&["--embed", "zookeeper"]);
     server.reset("p", 1).await;
-    server.post("/purchase?product=p&lock=zookeeper").await.ended("sold");
+    server.post(BUY).await.ended("sold");
     assert_eq!(server.strategy("zookeeper").await["available"], true);
     let is_java = |process: &Process| {
         process.cmdline().is_ok_and(|command| command.first().is_some_and(|it| it == "java"))

@@ -1,8 +1,7 @@
 //! ZooKeeper over TLS, including the common certificate errors.
 
-use std::{fs, net::SocketAddr, process::Stdio};
+use std::{cell::RefCell, fs, net::SocketAddr, process::Stdio};
 
-use parking_lot::Mutex;
 use tempfile::TempDir;
 use tokio::{
     net::TcpStream,
@@ -13,7 +12,9 @@ use crate::support::{
     binary::refused,
     certificates::{Authority, Signed, troubles_are_named},
     locklab_server::{Server, until},
-    proxy::Port,
+    proxy::{Port, Proxy},
+    standalone_redis::Own,
+    timeouts::{MEDIUM_TIMEOUT, SHORT_TIMEOUT},
 };
 
 /// The server, and what its own list of libraries leaves out of those that speak TLS. With all of
@@ -67,25 +68,39 @@ impl Secured {
 #[tokio::test]
 #[ignore = "slow"]
 async fn zookeeper_with_tls() {
-    // Each certificate is shown by a server of its own, one after the other, at the same port.
     let (ours, kept) = (Authority::new(), Port::take());
     let address = SocketAddr::from(([127, 0, 0, 1], kept.number()));
     let (good, client) = (ours.sign("127.0.0.1"), ours.sign("shop"));
-    let zookeeper = Mutex::new(Some(Secured::start(&ours, &good, address).await));
-    let hosts = format!("tls://{address}");
+    let _zookeeper = Secured::start(&ours, &good, address).await;
+    let proxy = Proxy::start(&address.to_string()).await;
+    let hosts = format!("tls://{}", proxy.address);
     let known = [
         ["--zookeeper-tls-ca", &ours.ca()],
         ["--zookeeper-tls-cert", &client.cert],
         ["--zookeeper-tls-key", &client.key],
-        ["--zookeeper-timeout", "5s"],
+        // A TLS error is reported once the session has expired.
+        ["--zookeeper-session-timeout", MEDIUM_TIMEOUT],
         ["--zookeeper-hosts", &hosts],
     ];
     let server = Server::start(&known.concat());
     server.offers("zookeeper").await;
+    // Any TLS server can fail the handshake, and Redis starts much faster than a JVM.
+    let stand_in = RefCell::new(None);
     let show = async |signed: &Signed| {
-        drop(zookeeper.lock().take());
-        let next = Secured::start(&ours, signed, address).await;
-        *zookeeper.lock() = Some(next);
+        let mut target = address.to_string();
+        if signed.cert != good.cert {
+            let port = Port::take();
+            target = format!("127.0.0.1:{}", port.number());
+            let settings = [
+                ["--tls-port", &port.number().to_string()],
+                ["--tls-cert-file", &signed.cert],
+                ["--tls-key-file", &signed.key],
+                ["--tls-auth-clients", "no"],
+            ];
+            stand_in.replace(Some((Own::start(settings.as_flattened()), port)));
+        }
+        proxy.lead_to(&target);
+        proxy.disconnect();
     };
     troubles_are_named(&server, "zookeeper", &ours, show).await;
 
@@ -101,6 +116,6 @@ async fn zookeeper_with_tls() {
     assert!(refused(&missing).contains("/nowhere.pem"));
 
     let flags = ["--zookeeper-tls-ca", &ours.ca(), "--zookeeper-hosts", &hosts];
-    let stranger = Server::start(&flags);
+    let stranger = Server::start(&[&flags[..], &["--zookeeper-timeout", SHORT_TIMEOUT]].concat());
     stranger.says_against("zookeeper", "requires a client certificate").await;
 }
