@@ -12,7 +12,7 @@ use tokio::{io::AsyncWriteExt, net::TcpStream};
 
 use crate::support::{
     backends::Farm,
-    locklab_server::{Server, count, until},
+    locklab_server::{Server, until},
 };
 
 /// The PHP lab's requests and replies, to the letter.
@@ -89,13 +89,11 @@ async fn query_parameters_override_the_body() {
 async fn strict_maps_outcomes_to_statuses() {
     let server = Server::start(&[]);
     server.reset("p", 1).await;
-    let mut replies = server.race(20, "product=p&lock=safe&delay=300ms&strict=true").await;
-    replies.push(server.post("/purchase?product=p&strict=true").await);
-    let statuses = |status: StatusCode| replies.iter().filter(|it| it.status == status).count();
-    assert_eq!(statuses(StatusCode::OK), count(&replies, "sold"));
-    assert_eq!(statuses(StatusCode::LOCKED), count(&replies, "busy"));
-    assert_eq!(statuses(StatusCode::CONFLICT), count(&replies, "sold_out"));
-    assert!(count(&replies, "busy") > 0 && count(&replies, "sold_out") > 0);
+    let buy = "/purchase?product=p&lock=safe&ttl=60s&strict=true";
+    let holder = server.hold(buy, "work").await;
+    server.post(buy).await.ended("busy").with_status(423);
+    holder.resume().await.ended("sold").with_status(200);
+    server.post(buy).await.ended("sold_out").with_status(409);
 }
 
 /// A body on GET would be ignored by half of the world's proxies: it is refused. Without any

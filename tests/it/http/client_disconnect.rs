@@ -6,15 +6,20 @@ use locklab_shop::strategy::{Expected, Family, Strategy};
 use tokio::time::{self, Duration};
 
 use crate::support::{
+    held_purchase::hold_at,
     idempotent_purchase::buy,
     locklab_server::{Server, assert_sold, until},
     proxy::Proxy,
     raw_client::Client,
     redis_server::{Redis, at_redis},
+    timeouts::MEDIUM_TIMEOUT,
 };
 
 /// More commands than any purchase sends.
 const COMMANDS_MAX: usize = 50;
+
+/// The command timeout of tests that hold a command, and need it to succeed afterwards.
+const HOLD_TIMEOUT: &str = "60s";
 
 fn locks() -> impl Iterator<Item = &'static Strategy> {
     at_redis().filter(|it| it.family == Family::Lock)
@@ -48,14 +53,15 @@ async fn disconnect_at_any_step_leaks_no_lock() {
     }
     let mut ghosts = Vec::new();
     for (lock, step, product) in &places {
-        let fault = format!("fault=pause:8s@{step}");
+        let fault = hold_at(step);
         let path = format!("/purchase?product={product}&lock={lock}&ttl=600s&{fault}");
         ghosts.push(Client::send(&server, &path).await);
     }
-    let many = ghosts.len() as f64;
-    until("each is at its step", async || server.pauses().await == many).await;
+    let many = u32::try_from(ghosts.len()).unwrap();
+    server.stands_still(many).await;
     join_all(ghosts.into_iter().map(Client::hang_up)).await;
-    assert_eq!(server.in_flight().await, many, "each goes on without its client");
+    assert_eq!(server.in_flight().await, f64::from(many), "each goes on without its client");
+    server.end_pauses();
     server.idle().await;
     for (lock, _, product) in &places {
         assert_eq!(server.audit(product).await["sold"], 1, "{product}");
@@ -67,7 +73,7 @@ async fn disconnect_at_any_step_leaks_no_lock() {
 /// with the same key.
 #[tokio::test]
 async fn disconnect_between_retries_stores_no_result() {
-    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "30s"]).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", HOLD_TIMEOUT]).await;
     server.reset("p", 5).await;
     let query = "product=p&lock=optimistic&retry=fixed&base=60s&cap=60s&wait=60s";
     // Every sale begins with it.
@@ -96,7 +102,11 @@ impl Delayed {
     async fn start(lock: &'static Strategy, command_timeout: &str) -> Self {
         // The history is recorded when the purchase is over: those commands are none of its own.
         let flags = ["--command-timeout", command_timeout, "--history", "0"];
-        let (redis, proxy, server) = Redis::behind_proxy(&flags).await;
+        let redis = Redis::start().await;
+        let proxy = Proxy::start(&redis.url()).await;
+        // Other locks are tested concurrently, so this must not block.
+        let server =
+            Server::begin_to_serve(&[&["--redis-url", &proxy.url()], &flags[..]].concat()).await;
         Self { lock, redis, proxy, server }
     }
 
@@ -136,7 +146,7 @@ impl Delayed {
 #[tokio::test(flavor = "multi_thread")]
 async fn disconnect_during_a_delayed_command_leaks_no_lock() {
     let each = locks().map(async |lock| {
-        let it = Delayed::start(lock, "30s").await;
+        let it = Delayed::start(lock, HOLD_TIMEOUT).await;
         let hang_up = async |product: &str, ghost: Client| {
             ghost.hang_up().await;
             assert_eq!(it.server.in_flight().await, 1.0, "{product} goes on");
@@ -159,12 +169,12 @@ async fn disconnect_during_a_delayed_command_leaks_no_lock() {
 async fn disconnect_during_a_timed_out_command_leaks_no_lock() {
     let each = real_locks().filter(|it| it.expected != Expected::OversellsOrSticks);
     let each = each.map(async |lock| {
-        let it = Delayed::start(lock, "3s").await;
-        let other = it.redis.server(&[]);
+        let it = Delayed::start(lock, MEDIUM_TIMEOUT).await;
+        let other = Server::begin_to_serve(&["--redis-url", &it.redis.url()]).await;
         let name = lock.name;
         let (mut writes, mut gone) = (0.0, 0);
         let hang_up = async |product: &str, ghost: Client| {
-            // On a busy machine, the loss may be told before that. It is the same loss.
+            // The timeout has the same effect if its reply comes before the disconnect.
             gone += usize::from(ghost.leave().await.is_empty());
             it.server.idle().await;
             if it.server.orphans(name, "write_unknown").await > writes {
@@ -176,8 +186,9 @@ async fn disconnect_during_a_timed_out_command_leaks_no_lock() {
                 return;
             }
             it.proxy.drain().await;
-            let ready = async || it.server.get("/readyz").await.status.is_success();
-            until("Redis is reached again", ready).await;
+            let succeeds = async |path: &str| it.server.get(path).await.status.is_success();
+            let is_connected = async || succeeds("/stock/first").await && succeeds("/readyz").await;
+            until("Redis is reached again", is_connected).await;
             it.is_unharmed(product).await;
         };
         it.at_every_command(hang_up).await;
@@ -192,13 +203,13 @@ async fn disconnect_during_a_timed_out_command_leaks_no_lock() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn naive_leaks_when_its_second_command_is_lost() {
-    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "6s"]).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", MEDIUM_TIMEOUT]).await;
     let other = redis.server(&[]);
     other.reset("p", 1).await;
     proxy.hold_at("PEXPIRE");
     let ghost = Client::send(&server, "/purchase?product=p&lock=naive&ttl=1s").await;
     proxy.held().await;
-    ghost.hang_up().await;
+    ghost.leave().await;
     server.idle().await;
     assert_eq!(server.orphans("naive", "unknown").await, 1.0);
     let ttl: i64 = redis.send(&["TTL", "lock:p"]).await;
@@ -234,7 +245,7 @@ async fn disconnect_while_waiting_cancels_the_purchase() {
 #[tokio::test(flavor = "multi_thread")]
 async fn disconnect_during_a_delayed_attempt_leaks_no_lock() {
     let each = real_locks().map(async |lock| {
-        let it = Delayed::start(lock, "30s").await;
+        let it = Delayed::start(lock, HOLD_TIMEOUT).await;
         // Two or three commands are a try, so that this comes to the third.
         for sent in 0..6 {
             let product = format!("p{sent}.");
@@ -269,10 +280,10 @@ async fn disconnect_during_a_delayed_attempt_leaks_no_lock() {
 #[tokio::test]
 async fn reset_completes_after_a_disconnect() {
     let server = Server::start(&[]);
-    for moment in 0..40 {
+    for moment in 0..20 {
         server.reset("p", 1).await;
         let client = Client::send(&server, "/reset?product=p&stock=9").await;
-        time::sleep(Duration::from_micros(250 * moment)).await;
+        time::sleep(Duration::from_micros(500 * moment)).await;
         drop(client);
         let buy = async || server.post("/purchase?product=p&delay=0").await.outcome() == "sold";
         until("it is on sale", buy).await;
@@ -283,8 +294,7 @@ async fn reset_completes_after_a_disconnect() {
 /// pile up, as many as somebody asks for.
 #[tokio::test]
 async fn queued_reset_is_cancelled_by_a_disconnect() {
-    // What is held back is no outage.
-    let (_redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "60s"]).await;
+    let (_redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", HOLD_TIMEOUT]).await;
     server.reset("p", 1).await;
     proxy.hold_at("ledger:p");
     let mut first = Client::send(&server, "/reset?product=p&stock=2").await;

@@ -1,15 +1,14 @@
 //! `/locks`: the current lock holders, as the lock services report them.
 
-use futures_util::{StreamExt, stream};
 use locklab_shop::strategy::{Expected, Family, table::STRATEGIES};
 use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::{Value, json};
 
 use crate::support::{
     foreign_holder::{held, redis_py, seen},
-    locklab_server::{Server, until},
+    held_purchase::hold_at,
+    locklab_server::{Reply, Server, until},
     redis_server::Redis,
-    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Whatever the lock service is, it names the holder, and this server knows whose order it is.
@@ -18,34 +17,23 @@ use crate::support::{
 async fn every_held_lock_is_listed() {
     let server = Server::full(&[]).await;
     let locks = STRATEGIES.iter().filter(|it| it.family == Family::Lock);
-    let locks = locks.filter(|it| it.expected != Expected::Oversells);
-    let each = locks.map(async |strategy| {
+    for strategy in locks.filter(|it| it.expected != Expected::Oversells) {
         let lock = strategy.name;
         server.reset_for(lock, lock, 1_000).await;
         assert_eq!(held(&server, lock).await, Value::Null, "{lock}: nobody wants it yet");
-        let buy = format!("/purchase?product={lock}&lock={lock}&delay=2s&ttl=50s&extensions=9");
-        let buy = if strategy.extends_leases { buy } else { buy.replace("&extensions=9", "") };
-        let mut seen = Value::Null;
-        tokio::select! {
-            () = async { while server.post(&buy).await.outcome() == "sold" {} } => {
-                panic!("{lock} sells one after the other")
-            }
-            () = until("the lock is seen", async || {
-                seen = held(&server, lock).await;
-                // At its lock service, it begins before this server knows of it, and may end later.
-                seen["holder"] == "order"
-            }) => {}
-        }
+        let extensions = if strategy.extends_leases { 9 } else { 0 };
+        let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&extensions={extensions}");
+        let purchase = server.hold(&buy, "work").await;
+        let seen = held(&server, lock).await;
         assert_eq!((&seen["holder"], &seen["lock"]), (&json!("order"), &json!(lock)), "{seen}");
         assert!(seen["strategies"].as_array().unwrap().contains(&json!(lock)), "{seen}");
         assert!(seen["token"].as_str().unwrap().len() < 24, "a token is not told whole: {seen}");
         let has_ttl = seen["ends"] == "ttl";
         assert_eq!(has_ttl, seen["left_ms"].as_u64().is_some_and(|it| it > 0), "{seen}");
         assert!(seen["held_ms"].is_u64() && seen["order_id"].is_string(), "{seen}");
+        purchase.resume().await.ended("sold");
         until("it is free", async || held(&server, lock).await == Value::Null).await;
-    });
-    // Each mostly waits for work to be done.
-    stream::iter(each).buffer_unordered(3).collect::<Vec<()>>().await;
+    }
 }
 
 /// A lock of another program is shown as what it is, and a reset makes its product known.
@@ -89,7 +77,7 @@ async fn orphaned_locks_are_listed() {
 /// A lock service that does not answer is named, and the others are heard.
 #[tokio::test]
 async fn unresponsive_lock_service_is_reported() {
-    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
+    let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 1).await;
     redis.hang();
     let unseen = server.get("/locks").await.json;
@@ -112,30 +100,26 @@ async fn holder(server: &Server, product: &str) -> String {
 /// A lease that an admin ends lets the next buyer in, and the history says why: it is not the fault
 /// of the lock service.
 #[tokio::test]
-#[ignore = "slow"]
 async fn admin_can_revoke_a_lease() {
     let server = Server::start(&["--admin-token", "s3cret"]);
     let admin =
         |path: &str| server.request(Method::POST, path).header("authorization", "Bearer s3cret");
     server.exchange(admin("/reset?product=p&stock=9")).await;
-    let buy = async |delay| {
-        server.post(&format!("/purchase?product=p&lock=safe&ttl=60s&delay={delay}")).await
-    };
-    let end = async {
-        until("it is among all, although nobody has bought it before", async || {
-            server.get("/locks").await.json["locks"][0]["product_id"] == "p"
-        })
-        .await;
-        let end = format!("/locks?product=p&order_id={}", holder(&server, "p").await);
-        assert_eq!(server.post(&end).await.status, StatusCode::UNAUTHORIZED);
-        let other = format!("/locks?product=p&order_id={}", "0".repeat(32));
-        assert_eq!(server.exchange(admin(&other)).await.status, StatusCode::NOT_FOUND, "not it");
-        assert_eq!(server.exchange(admin(&end)).await.json["status"], "ended");
-        assert_eq!(server.exchange(admin(&end)).await.status, StatusCode::NOT_FOUND, "twice");
-        assert_eq!(buy("1ms").await.outcome(), "sold", "the next one is in");
-    };
-    let (first, ()) = tokio::join!(buy("5s"), end);
-    assert_eq!(first.outcome(), "sold", "it was not told");
+    let buy = "/purchase?product=p&lock=safe&ttl=60s";
+    // A fault needs the admin token too.
+    let first = tokio::spawn(admin(&format!("{buy}&{}", hold_at("work"))).send());
+    server.stands_still(1).await;
+    let all = seen(&server, "/locks").await;
+    assert_eq!(all["locks"][0]["product_id"], "p", "it is listed before its first sale");
+    let end = format!("/locks?product=p&order_id={}", holder(&server, "p").await);
+    assert_eq!(server.post(&end).await.status, StatusCode::UNAUTHORIZED);
+    let other = format!("/locks?product=p&order_id={}", "0".repeat(32));
+    assert_eq!(server.exchange(admin(&other)).await.status, StatusCode::NOT_FOUND, "not it");
+    assert_eq!(server.exchange(admin(&end)).await.json["status"], "ended");
+    assert_eq!(server.exchange(admin(&end)).await.status, StatusCode::NOT_FOUND, "twice");
+    assert_eq!(server.post(buy).await.outcome(), "sold", "the next one is in");
+    server.end_pauses();
+    assert_eq!(Reply::to(first).await.outcome(), "sold", "it was not told");
     let audit = server.audit("p").await;
     let evidence = audit["evidence"].to_string();
     assert!(evidence.contains("lease revoked"), "{audit}");
@@ -145,24 +129,23 @@ async fn admin_can_revoke_a_lease() {
 
 /// The next in line does not get a lease that was ended: somebody else may have the lock by then.
 #[tokio::test]
-#[ignore = "slow"]
 async fn revoked_lease_is_not_handed_over() {
-    let server = Server::start(&[]);
+    let (_redis, [server, other_server]) = Redis::with_two_servers().await;
     server.reset("p", 9).await;
     let buy = "/purchase?product=p&lock=safe&ttl=60s";
-    let (first, next) =
-        (format!("{buy}&retry=fifo&delay=8s"), format!("{buy}&retry=fifo&wait=60s"));
-    let end = async {
-        let end = format!("/locks?product=p&order_id={}", holder(&server, "p").await);
-        let other = async {
-            server.has_in_flight(2).await;
-            assert_eq!(server.post(&end).await.json["status"], "ended");
-            server.post(&format!("{buy}&delay=12s")).await.ended("sold");
-        };
-        let (next, ()) = tokio::join!(server.post(&next), other);
-        next.ended("sold");
-    };
-    tokio::join!(server.post(&first), end);
+    let in_line = format!("{buy}&retry=fifo&wait=60s");
+    let first = server.hold(&in_line, "work").await;
+    let next = server.begin(&in_line);
+    server.has_waiters("safe", 1).await;
+    let end = format!("/locks?product=p&order_id={}", holder(&server, "p").await);
+    assert_eq!(server.post(&end).await.json["status"], "ended");
+    let other = other_server.hold(buy, "work").await;
+    first.resume().await;
+    let contended = async || server.lock_total("safe", "attempts", "contended").await;
+    until("the next in line finds the lock taken", async || contended().await > 0.0).await;
+    other.resume().await.ended("sold");
+    Reply::to(next).await.ended("sold");
+    assert_eq!(server.metric("locklab_lock_hand_overs_total{lock=\"safe\"}").await, 0.0);
     let audit = server.audit("p").await;
     assert_eq!(audit["overlaps"]["grants"], 0, "{audit}");
 }

@@ -8,7 +8,12 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::process::Command;
 
-use crate::support::{locklab_server::Server, openapi_contract::Contract, repository::read};
+use crate::support::{
+    cpu_budget::{Share, reserve},
+    locklab_server::Server,
+    openapi_contract::Contract,
+    repository::read,
+};
 
 /// The server serves the description that the tests check against.
 #[tokio::test]
@@ -173,13 +178,23 @@ fn brisk() -> Value {
     description
 }
 
-/// Some thousand requests that nobody of us has thought of: those that the description allows, and
-/// those that it does not. No answer is one that it does not know, and no purchase breaks but those
-/// that are to.
 #[tokio::test]
 #[ignore = "slow"]
 async fn fuzzed_requests_match_the_openapi_document() {
-    const ALL: [&str; 2] = ["--phases=coverage,fuzzing", "--max-time=30"];
+    fuzz(&["--phases=fuzzing", "--max-examples=5"]).await;
+}
+
+/// Some thousand requests, which include the boundary values of every parameter.
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_fuzzed_requests_match_the_openapi_document() {
+    fuzz(&["--phases=coverage,fuzzing", "--max-time=30"]).await;
+}
+
+/// Sends generated requests, valid and invalid ones. Every response must match the description, and
+/// only injected crashes may cause a server error.
+async fn fuzz(extent: &[&str]) {
+    let _cpu = reserve(Share::Core).await;
     let (server, folder) = (Server::start(&[]), TempDir::new().unwrap());
     let schemathesis = async |name: &str, description: &Value, more: &[&str]| {
         let folder = folder.path().join(name);
@@ -205,16 +220,11 @@ async fn fuzzed_requests_match_the_openapi_document() {
     );
     let (allowed, brisk) = (format!("--checks={described}"), brisk());
     let (refused, allowed) = ([refused.as_str()], ["--mode=positive", &allowed]);
-    // A busy machine may use up the time before it comes to purchases. These come first, and are
-    // bounded by their number.
+    // The other runs may contain no valid purchase.
     let some = ["--include-path=/purchase", "--phases=fuzzing", "--max-examples=20"];
     schemathesis("purchases", &brisk, &[&allowed[..], &some].concat()).await;
-    let (refused, allowed) = ([&refused[..], &ALL].concat(), [&allowed[..], &ALL].concat());
-    let lenient = lenient();
-    tokio::join!(
-        schemathesis("any", &lenient, &refused),
-        schemathesis("allowed", &brisk, &allowed),
-    );
+    schemathesis("any", &lenient(), &[&refused, extent].concat()).await;
+    schemathesis("allowed", &brisk, &[&allowed, extent].concat()).await;
     let metrics = server.get("/metrics").await.text;
     let sum = |part: &str| -> f64 {
         let series = metrics.lines().filter(|line| line.contains(part) && !line.starts_with('#'));

@@ -20,9 +20,7 @@ use crate::support::{
 /// A server that may have so few files open that some hundred clients are too many.
 fn cramped() -> Server {
     let limit = ["--nofile=400:400", env!("CARGO_BIN_EXE_locklab")];
-    let mut command = command_of("prlimit", &limit);
-    // As all servers of tests do, it waits for a machine that stands still.
-    Server::run(command).unheard()
+    Server::run(command_of("prlimit", &limit)).unheard()
 }
 
 /// Who may start no threads is told so at once, and by which limit.
@@ -90,7 +88,6 @@ async fn probes_are_answered_at_the_connection_limit() {
     })
     .await;
     assert_eq!(ask(&server, "/livez").await, StatusCode::OK);
-    // Its Redis has much to do as well, and may have answered late just now.
     until("it is ready", async || ask(&server, "/readyz").await == StatusCode::OK).await;
 }
 

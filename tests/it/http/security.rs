@@ -4,6 +4,7 @@ use tokio::task;
 
 use crate::support::{
     browser::chromium,
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
     static_site::site,
 };
@@ -27,6 +28,7 @@ async fn browse(url: String) -> (String, String) {
 /// A page on another port of the same host can neither buy nor reset; who types the URL can.
 #[tokio::test]
 async fn cross_site_requests_change_nothing() {
+    let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     server.reset("p", 10).await;
     let address = server.url.replace("http://", "");

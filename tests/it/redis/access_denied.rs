@@ -73,7 +73,8 @@ async fn wrong_password_is_retried_with_backoff() {
         let redis = Redis::start().await;
         permit(&redis, &["on", ">right", "~*", "&*", "+@all"]).await;
         let url = redis.url().replace("redis://", "redis://shop:wrong@");
-        let arguments = ["--redis-url", &url, "--redis-mode", mode];
+        // Each purchase waits this long for a connection.
+        let arguments = ["--redis-url", &url, "--redis-mode", mode, "--command-timeout", "500ms"];
         let mut server = Server::start_unread(&arguments);
         let log = BufReader::new(server.log.take().unwrap());
         let lines =
@@ -83,9 +84,10 @@ async fn wrong_password_is_retried_with_backoff() {
         let before = knocks(&redis, &mut asked).await;
         let mut logins = 0;
         until("the login is retried", async || {
-            for lock in ["safe&retry=notify", "optimistic", "atomic"] {
+            join_all(["safe&retry=notify", "optimistic", "atomic"].map(async |lock| {
                 server.post(&format!("/purchase?lock={lock}")).await.with_status(503);
-            }
+            }))
+            .await;
             logins = knocks(&redis, &mut asked).await - before;
             logins > 0 && began.elapsed() >= LOAD_TIME
         })
@@ -263,7 +265,8 @@ async fn queue_polls_without_pubsub_permission() {
     permit(&redis, &["resetchannels"]).await;
     server.post("/purchase?product=q&lock=queue&wait=60s").await.ended("sold");
     permit(&redis, &["allchannels"]).await;
-    let path = "/purchase?product=p&lock=queue&wait=60s";
+    // The error is returned when this wait is over.
+    let path = "/purchase?product=p&lock=queue&wait=15s";
     let named = async || server.post_once(path, "one").await;
     // No consumer is elected before both purchases are in the queue.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;

@@ -22,6 +22,7 @@ use crate::support::{
     metrics::value,
     proxy::{Port, Proxy},
     redis_server::Redis,
+    standalone_redis::UP,
     timeouts::{MEDIUM_TIMEOUT, SHORT_REDIS_TIMEOUT},
 };
 
@@ -51,8 +52,8 @@ async fn hung_redis_gives_503_then_recovers() {
         assert_eq!(reply.header("retry-after"), "1", "{path}");
     }
     assert_eq!(server.get("/livez").await.status, StatusCode::OK, "alive nevertheless");
-    assert_eq!(server.metric("locklab_backend_up{backend=\"redis\"}").await, 0.0);
-    assert_eq!(server.strategy("safe").await["available"], false);
+    until("the probe has failed", async || server.metric(UP).await == 0.0).await;
+    server.refuses("safe").await;
 
     farm.redis.wake();
     server.ready().await;
@@ -187,7 +188,7 @@ async fn server_starts_before_redis_is_up() {
     let kept = Port::take();
     let port = kept.number();
     let url = format!("redis://127.0.0.1:{port}");
-    let server = Server::start(&["--redis-url", &url]);
+    let server = Server::start(&[["--redis-url", &url], SHORT_REDIS_TIMEOUT].concat());
     server.post("/purchase").await.with_status(503).ended("unavailable");
     let start = || {
         let mut redis = Command::new("redis-server");

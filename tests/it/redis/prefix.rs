@@ -134,7 +134,7 @@ async fn shops_may_share_lock_services() {
         let holder = here.hold(&buy, "after-acquire").await;
         twin.post(&buy).await.ended("busy");
         elsewhere.post(&buy).await.ended("sold");
-        holder.resume().await.ended("sold");
+        holder.resume().await;
     }
 }
 

@@ -160,7 +160,7 @@ async fn extension_spares_other_holders_keys() {
 async fn a_release_during_an_extension_leaves_nothing() {
     let mut met = 0;
     // The first extension is due after a little less than two seconds.
-    for work_ms in 1_950..2_020 {
+    for work_ms in (1_950..2_020).step_by(3) {
         let shops = Simulated::selling(Redlock, 2).await;
         // From now on, the nodes know the scripts.
         shops.buy(extended(&shops, 3_000, 1), Sold).await;

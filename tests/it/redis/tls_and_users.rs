@@ -70,7 +70,8 @@ async fn every_certificate_error_is_explained() {
     let good = ours.sign("127.0.0.1");
     let port = speak_tls(&redis, &ours, &good).await;
     let url = format!("rediss://127.0.0.1:{port}");
-    let server = Server::start(&["--redis-url", &url, "--redis-tls-ca", &ours.ca()]);
+    let trusting = ["--redis-url", &url, "--redis-tls-ca", &ours.ca()];
+    let server = Server::start(&[&trusting, &SHORT_REDIS_TIMEOUT[..]].concat());
     let show = async |signed: &Signed| {
         let files = ["tls-cert-file", &signed.cert, "tls-key-file", &signed.key];
         redis.send::<()>(&[["CONFIG", "SET"].as_slice(), &files].concat()).await;
@@ -165,7 +166,7 @@ async fn unix_socket_urls_work() {
     let databases: String = redis.send(&["INFO", "keyspace"]).await;
     assert!(["db0:", "db3:", "db5:"].iter().all(|db| databases.contains(db)), "{databases}");
     let wrong = format!("{socket}?user=a%26b&pass=hunter2");
-    let server = Server::start(&["--redis-url", &wrong]);
+    let server = Server::start(&[["--redis-url", &wrong], SHORT_REDIS_TIMEOUT].concat());
     server.says_against("safe", "password").await;
     for told in [server.get("/readyz").await, server.post("/purchase").await] {
         let told = told.with_status(503).text;

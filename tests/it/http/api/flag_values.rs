@@ -78,7 +78,7 @@ fn every_list_and_numeric_variable_accepts_untidy_values() {
 /// The server checks addresses when it starts. Nothing listens on these ports.
 #[tokio::test]
 async fn untidy_values_keep_their_meaning() {
-    let mut serve = command(&["--stock", " +1e3"]);
+    let mut serve = command(&["--stock", " +1e3", "--zookeeper-timeout=1ms", "--etcd-timeout=1ms"]);
     serve.env("ZOOKEEPER_HOSTS", "127.0.0.1:1, 127.0.0.1:2,");
     serve.env("ETCD_ENDPOINTS", "http://127.0.0.1:1, http://127.0.0.1:2,");
     let server = Server::run(serve).unheard();

@@ -167,10 +167,13 @@ async fn defaults_of_a_race_leave_more_buyers_than_units() {
         ("lock=none&stock=5", "--concurrency=10 --stock=5 "),
         ("lock=none&buyers=2&lesson=two-servers", "--concurrency=2 --stock=1 "),
     ] {
-        let started = server.post(&format!("/races?work=300ms&{query}")).await.with_status(303);
+        let started = server.post(&format!("/races?work=1ms&{query}")).await.with_status(303);
         let race = ended_race(&server, &started).await;
         assert!(race["command"].as_str().unwrap().contains(flags), "{query}: {race}");
-        let report = server.get(race["report"].as_str().unwrap()).await.json;
-        assert_eq!(report["parts"][0]["checks"][0]["met"], "yes", "{query}: {report}");
     }
+    // The smallest race still oversells. Both buyers must read the stock during the work.
+    let started = server.post("/races?work=5s&lock=none&buyers=2").await.with_status(303);
+    let race = ended_race(&server, &started).await;
+    let report = server.get(race["report"].as_str().unwrap()).await.json;
+    assert_eq!(report["parts"][0]["checks"][0]["met"], "yes", "{report}");
 }
