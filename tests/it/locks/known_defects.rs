@@ -10,7 +10,7 @@
 //! | … or is followed by a release on every node | `redis::redlock_extension::extension_fails_with_a_majority_down` |
 //! | an extension gives a node back what it has forgotten | `redis::redlock_extension::extension_does_not_restore_a_lost_key` |
 //! | extensions have no limit | `redis::redlock_extension::extension_limit_is_enforced` |
-//! | renewing stops when the server has forgotten its scripts | `locks::renewal::renewal_covers_work_longer_than_the_ttl` |
+//! | renewing stops when the server has forgotten its scripts | `locks::strategy_contract::watchdog::renews_its_lease_during_long_work` |
 //! | renewing goes on after the release | `locks::known_defects::nothing_is_renewed_after_the_release` |
 //! | … after a crash | `locks::renewal::renewal_stops_after_a_crash` |
 //! | … after an interrupt | `locks::cancellation::a_purchase_dropped_during_a_renewal_leaves_no_lock` |
@@ -62,7 +62,7 @@
 //! | "not locked by you" instead of what has happened | `locks::cancellation::release_reports_how_the_lease_ended` |
 //! | a script that the server has forgotten fails the purchase | `redis::outage::flushed_scripts_are_reloaded` |
 //! | contention cannot be seen: no waits, holds, retries, losses | `observability::metrics::counters_match_what_happened`, `observability::metrics::every_series_starts_at_zero` |
-//! | a load test that never races | `locks::strategy_contract::one_unit_on_one_server` |
+//! | a load test that never races | `locks::strategy_contract::none::oversells_on_one_server` |
 //! | … or reads no answers where `K6_DISCARD_RESPONSE_BODIES` is set (k6-jslib-aws 45) | `load_tests::k6_invocation::k6_environment_variables_change_nothing` |
 //! | … or does something else because of `--iterations` or `--duration` (k6 3741) | `load_tests::k6_invocation::overriding_the_scenario_is_rejected` |
 //! | a holder cannot be removed | `locks::known_defects::failed_acquire_does_not_affect_the_holder` |
@@ -87,19 +87,18 @@
 
 use std::path::Path;
 
-use futures_util::future::join_all;
-
 use crate::support::{
     backends::Farm,
     locklab_server::{Reply, Server, assert_sold, until},
     proxy::Proxy,
     redis_monitor::Monitor,
     redis_server::{Redis, at_redis},
-    simulated_shops::{REDIS, Simulated, after},
-    timeouts::SHORT_REDIS_TIMEOUT,
+    simulated_shops::{REDIS, Simulated, after, ms, patience},
 };
+use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{
-    outcome::Outcome::{Busy, Sold},
+    order::Order,
+    outcome::Outcome::{Busy, Sold, Unavailable},
     strategy::{Expected, Family, StrategyId::Watchdog},
 };
 
@@ -127,6 +126,11 @@ fn every_defect_has_its_test() {
         assert!(!names.is_empty(), "no test prevents {row}");
         for name in names {
             let (module, function) = name.rsplit_once("::").unwrap();
+            if module.starts_with("locks::strategy_contract::") {
+                let contract = read("locks::strategy_contract");
+                assert!(contract.contains(&format!(" {function}: ")), "there is no {name}");
+                continue;
+            }
             let text = read(module);
             let at = text.find(&format!("fn {function}()"));
             let before = &text[..at.unwrap_or_else(|| panic!("there is no {name}"))];
@@ -183,31 +187,19 @@ async fn nothing_is_renewed_after_the_release() {
     after(600_000, async || assert!(heard.lock().is_empty(), "{heard:?}")).await;
 }
 
-/// Redis stops answering while somebody waits for a lock: that is no busy lock, and is not waited
-/// for any longer.
-#[tokio::test]
+/// Redis stops answering while a buyer waits for a lock. The wait ends at once, and does not count
+/// as contention.
+#[tokio::test(start_paused = true)]
 async fn waiter_gets_an_error_during_an_outage() {
-    join_all(redis_locks().map(async |(lock, _)| {
-        let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
-        server.reset(lock, 1).await;
-        let () = redis.send(&["SET", &format!("lock:{lock}"), "a stranger"]).await;
-        let wait = "retry=fixed&base=20ms&max_retries=1000&wait=60s";
-        let path = format!("/purchase?product={lock}&lock={lock}&{wait}");
-        let outage = async {
-            until("it waits", async || {
-                server.lock_total(lock, "attempts", "contended").await >= 2.0
-            })
-            .await;
-            redis.hang();
-        };
-        let reply = server.post_and(&path, outage).await.with_status(503);
-        assert_eq!(reply.outcome(), "unavailable", "{lock}");
-        let busy = server.lock_total(lock, "acquisitions", "contended").await;
-        assert_eq!(busy, 0.0, "{lock}");
-        redis.wake();
-        server.ready().await;
-    }))
-    .await;
+    for (lock, _) in redis_locks() {
+        let shops = Simulated::selling(lock.parse().unwrap(), 1).await;
+        shops.occupy(&[REDIS], "p", 600_000);
+        let order = Order { patience: patience(RetryPolicy::Fixed), ..shops.order(5_000, 1) };
+        let outage = after(1_000, async || shops.cut(&[REDIS], 60_000));
+        let (waiter, ()) = tokio::join!(shops.buy(order, Unavailable), outage);
+        assert!(waiter.retries >= 2 && waiter.duration < ms(2_000), "{lock}: {waiter:?}");
+        assert_eq!(shops.total("acquisitions", "contended"), 0.0, "{lock}");
+    }
 }
 
 /// A grant whose reply is on its way for longer than the ttl, while the next buyer is granted the
@@ -217,8 +209,7 @@ async fn waiter_gets_an_error_during_an_outage() {
 async fn grant_arriving_after_its_ttl_is_not_a_valid_lease() {
     let redis = Redis::start().await;
     let (late, early) = (Proxy::start(&redis.url()).await, Proxy::start(&redis.url()).await);
-    let [ghost, next] = [&late, &early]
-        .map(|proxy| Server::start(&["--redis-url", &proxy.url(), "--command-timeout", "30s"]));
+    let [ghost, next] = [&late, &early].map(|proxy| Server::start(&["--redis-url", &proxy.url()]));
     for (lock, _) in redis_locks() {
         let buy = format!("/purchase?product={lock}&lock={lock}");
         next.reset(lock, 1).await;
@@ -297,10 +288,15 @@ async fn requested_ttl_is_sent_unchanged() {
     let mut monitor = Monitor::start(&redis).await;
     for (lock, expected) in redis_locks() {
         server.reset(lock, 1).await;
-        let (grants, delay) =
-            if expected == Expected::ExactWhileRenewed { (2, "5s") } else { (1, "1ms") };
-        let path = format!("/purchase?product={lock}&lock={lock}&ttl=12345ms&delay={delay}");
-        assert_eq!(server.post(&path).await.outcome(), "sold", "{lock}");
+        let path = format!("/purchase?product={lock}&lock={lock}&ttl=12345ms");
+        let holder = server.hold(&path, "work").await;
+        let mut grants = 1;
+        if expected == Expected::ExactWhileRenewed {
+            let renewals = async || server.lock_total(lock, "renewals", "renewed").await;
+            until("the lease is renewed", async || renewals().await >= 1.0).await;
+            grants += 1;
+        }
+        holder.resume().await.ended("sold");
         let named = monitor.named(&redis, lock).await;
         let seconds = |line: &&String| line.contains("\"EX\"") || line.contains("\"EXPIRE\"");
         assert_eq!(named.iter().find(seconds), None, "{lock}");

@@ -1,86 +1,171 @@
 //! Checks every strategy against its expected behaviour in the registry, both ways: an unsafe one
 //! that is not caught fails the suite, as does a safe one that oversells.
+//!
+//! There is one test per strategy and guarantee, such as `safe::sells_exactly_the_stock`.
 
-use futures_util::future::join_all;
-use locklab_shop::strategy::{Expected, Strategy, table::STRATEGIES};
+use locklab_shop::{
+    outcome::Outcome::Sold,
+    strategy::{Expected, Strategy, StrategyId, table::STRATEGIES},
+};
 
 use crate::support::{
     backends::Farm,
     contract_checks::{
-        conserve_units, outlast_the_ttl, sell_one_unit, sell_one_unit_at_both, verdict,
+        conserve_units, lose_the_lease, renew_during_long_work, sell_one_unit,
+        sell_one_unit_at_both,
     },
     locklab_server::{Server, until},
     redis_server::Redis,
+    shared_servers,
+    simulated_shops::{Simulated, after},
 };
 
-fn all() -> Vec<&'static Strategy> {
-    STRATEGIES.iter().collect()
+/// Generates a module for each strategy, with a test for each guarantee of its group.
+macro_rules! contract {
+    ($($expected:ident: $($strategy:ident),+ => $guarantees:tt)+) => {
+        /// The module of each strategy, and the expected behaviour that it tests.
+        const TESTED: &[(&str, Expected)] = &[$($((stringify!($strategy), Expected::$expected),)+)+];
+        $($(contract!(@module $strategy $guarantees);)+)+
+    };
+    (@module $strategy:ident { $($(#[$attribute:meta])* $guarantee:ident: $check:ident,)+ }) => {
+        mod $strategy {
+            $(
+                #[tokio::test]
+                $(#[$attribute])*
+                async fn $guarantee() {
+                    super::$check(super::strategy(stringify!($strategy))).await;
+                }
+            )+
+        }
+    };
 }
 
-/// Many buyers, one unit, one server: `none` oversells every time, everything else sells one.
-#[tokio::test]
-async fn one_unit_on_one_server() {
-    sell_one_unit(&Server::full(&[]).await, &all()).await;
+contract! {
+    Oversells: none => {
+        oversells_on_one_server: on_one_server,
+        oversells_on_two_servers: on_two_servers,
+    }
+    ExactOnOneServer: mutex => {
+        sells_exactly_the_stock: on_one_server,
+        oversells_on_two_servers: on_two_servers,
+    }
+    OversellsOrSticks: naive => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        oversells_after_lease_expiry: after_lease_expiry,
+    }
+    ExactWithinTtl: safe, redlock => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        oversells_after_lease_expiry: after_lease_expiry,
+    }
+    ExactWhileRenewed: watchdog => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        oversells_after_lease_expiry: after_lease_expiry,
+        #[ignore = "slow"]
+        renews_its_lease_during_long_work: during_long_work,
+    }
+    ExactAlways: fenced => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        rejects_a_stale_write: after_lease_expiry,
+    }
+    ExactAlways: etcd, zookeeper => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        rejects_a_stale_write: after_lease_expiry,
+        #[ignore = "slow"]
+        renews_its_lease_during_long_work: during_long_work,
+    }
+    ExactWhileConnected: postgres_advisory, mysql_lock => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        aborts_after_losing_its_session: after_lease_expiry,
+    }
+    ExactInLayers: layered => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        is_exact_after_lease_expiry: after_lease_expiry,
+    }
+    Exact: queue => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+        rejects_a_stale_write: after_lease_expiry,
+    }
+    Exact: optimistic, atomic, postgres_row, mysql_row, postgres_optimistic, mysql_optimistic,
+        postgres_atomic, mysql_atomic => {
+        sells_exactly_the_stock: on_one_server,
+        is_exact_on_two_servers: on_two_servers,
+    }
 }
 
-/// Two server processes on one Redis: what lives inside a process does not exclude the other's
-/// buyers.
-#[tokio::test]
-#[ignore = "slow"]
-async fn one_unit_on_two_servers() {
-    let farm = Farm::start().await;
-    sell_one_unit_at_both(&[farm.server(&[]), farm.server(&[])], &all()).await;
+fn strategy(module: &str) -> &'static Strategy {
+    module.replace('_', "-").parse::<StrategyId>().unwrap().row()
 }
 
-/// More units than one buyer wants: nothing is lost, whoever wins.
-#[tokio::test]
-async fn units_are_conserved() {
-    conserve_units(&Server::full(&[]).await, &all()).await;
+/// Starts servers, and only the backends that the strategy needs.
+async fn deploy<const SERVERS: usize>(row: &Strategy) -> (Farm, [Server; SERVERS]) {
+    let farm = match shared_servers::servers(&[row.name]).await {
+        Some(farm) => farm,
+        None => Farm::bare(Redis::start().await),
+    };
+    let servers = [(); SERVERS].map(|()| farm.server(&[]));
+    for server in &servers {
+        server.offers(row.name).await;
+    }
+    (farm, servers)
 }
 
-/// Work longer than the ttl: the second buyer comes in, both sell the one unit, and both the reply
-/// and the metrics say that the lease was violated.
-#[tokio::test]
-#[ignore = "slow"]
+async fn on_one_server(row: &Strategy) {
+    let (_farm, [server]) = deploy(row).await;
+    sell_one_unit(&server, &[row]).await;
+    conserve_units(&server, &[row]).await;
+}
+
+async fn on_two_servers(row: &Strategy) {
+    let (_farm, servers) = deploy(row).await;
+    sell_one_unit_at_both(&servers, &[row]).await;
+}
+
+async fn after_lease_expiry(row: &Strategy) {
+    let (farm, servers) = deploy(row).await;
+    lose_the_lease(&farm, &servers, row).await;
+}
+
+async fn during_long_work(row: &Strategy) {
+    let (farm, servers) = deploy(row).await;
+    renew_during_long_work(&farm, &servers, row).await;
+}
+
+#[test]
+fn every_strategy_has_its_contract_tests() {
+    for row in STRATEGIES {
+        let module = row.name.replace('-', "_");
+        let entry = (module.as_str(), row.expected);
+        assert!(TESTED.contains(&entry), "add {entry:?} to `contract!`");
+    }
+    assert_eq!(TESTED.len(), STRATEGIES.len());
+}
+
+/// The next buyer acquires the lock during the work, and both sell the one unit. The receipt and the
+/// metrics report the violated lease.
+#[tokio::test(start_paused = true)]
 async fn work_longer_than_the_ttl_oversells() {
-    let farm = Farm::start().await;
-    let server = farm.server(&[]);
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    let those = STRATEGIES.iter().filter(|it| past_ttl.contains(&it.expected));
-    let each = those.map(async |strategy| {
-        let name = strategy.name;
-        server.reset(name, 1).await;
-        let buy = format!("/purchase?product={name}&lock={name}");
-        // On a busy machine, the lease may be granted late, and has to last for longer than that.
-        let first = format!("{buy}&ttl=4s&delay=12s");
-        let second = async {
-            until("the first buyer has the lock", async || server.attempts(name).await > 0.0).await;
-            until("its lease has run out", async || !farm.is_locked(name).await).await;
-            server.post(&format!("{buy}&ttl=60s")).await
-        };
-        let (first, second) = tokio::join!(server.post(&first), second);
-        assert_eq!((first.outcome(), second.outcome()), ("sold", "sold"), "{name}");
-        let (sold, oversold, _, ok) = verdict(&server, name).await;
-        assert_eq!((sold, oversold, ok), (2, 1, false), "{name} was not caught overselling");
-        assert!(first.json["ttl_violated"].as_bool().unwrap(), "{name}: {}", first.text);
-        assert!(!second.json["ttl_violated"].as_bool().unwrap(), "{name}: {}", second.text);
+    for row in STRATEGIES.iter().filter(|it| past_ttl.contains(&it.expected)) {
+        let name = row.name;
+        let shops = Simulated::selling(row.id, 1).await;
+        let second = after(5_000, async || shops.buy_from(1, shops.order(4_000, 1), Sold).await);
+        let (first, second) = tokio::join!(shops.buy(shops.order(4_000, 12_000), Sold), second);
+        assert!(first.violation.is_some() && second.violation.is_none(), "{first:?} {second:?}");
+        assert_eq!(shops.metric(&format!("locklab_units_oversold_total{{lock=\"{name}\"}}")), 1.0);
         let series = format!("locklab_lock_ttl_violations_total{{lock=\"{name}\",stage=\"work\"}}");
-        assert_eq!(server.metric(&series).await, 1.0);
-    });
-    join_all(each).await;
+        assert_eq!(shops.metric(&series), 1.0, "{name}");
+    }
 }
 
-/// Work longer than the ttl, a pause longer than the ttl, and a whole process that stands still for
-/// longer than the ttl, each while a buyer at another server wants the one unit: whatever claims to
-/// be exact then sells it once.
-#[tokio::test]
-#[ignore = "slow"]
-async fn correct_strategies_survive_lease_expiry() {
-    let farm = Farm::start().await;
-    outlast_the_ttl(&farm, &farm.redis.url(), &all()).await;
-}
-
-/// A late release frees nobody else's lock with `safe`, and does with `naive`.
+/// A late release frees another holder's lock with `naive`, but not with `safe`.
 #[tokio::test]
 async fn late_release_frees_another_holder_only_with_naive() {
     let (redis, proxy, server) = Redis::behind_proxy(&[]).await;
@@ -114,29 +199,30 @@ async fn naive_never_expires_after_a_crash_between_commands() {
     assert_eq!(other.post("/purchase?product=p&lock=naive").await.outcome(), "busy");
 }
 
-/// A write that is delayed past its reply's timeout must not land on the next holder: its lease is
-/// kept for its ttl, although the buyer has been told of the failure long before.
+/// A write that is delayed past its timeout must not land while the next holder works. Its lease is
+/// kept until the TTL, although the purchase has failed long before.
 #[tokio::test]
+#[ignore = "slow"]
 async fn delayed_write_does_not_overlap_the_next_holder() {
-    // Only the write is to be answered too late, and not what comes before it on a busy machine.
-    let (redis, proxy, delayed) = Redis::behind_proxy(&["--command-timeout", "5s"]).await;
+    // Only the write may time out, so the timeout stays long.
+    let (redis, proxy, delayed) = Redis::behind_proxy(&[]).await;
     let other = redis.server(&[]);
-    // Redis has to know the scripts, or the first one would only be answered with NOSCRIPT.
-    delayed.reset("p", 2).await;
-    assert_eq!(delayed.post("/purchase?product=p&lock=safe").await.outcome(), "sold");
-    delayed.reset("p", 789).await;
-    // The buyer reads the stock, works, and writes it. Tokens and times have any number in them.
-    proxy.hold_after(1, "inventory:p");
-    let reply = delayed.post("/purchase?product=p&lock=safe&ttl=60s&quantity=789").await.put_off();
+    let buy = "/purchase?product=p&lock=safe&ttl=60s";
+    // Loads the scripts, or the delayed write would fail with NOSCRIPT.
+    delayed.reset("p", 1).await;
+    delayed.post(buy).await.ended("sold");
+    delayed.reset("p", 1).await;
+    let holder = delayed.hold(buy, "write").await;
+    proxy.hold_at("inventory:p");
+    let reply = holder.resume().await.put_off();
     let detail = reply.json["detail"].as_str().unwrap();
     assert!(detail.starts_with("at the write step, "), "{}", reply.text);
     assert_eq!(delayed.orphans("safe", "write_unknown").await, 1.0);
-    assert_eq!(other.post("/purchase?product=p&lock=safe").await.outcome(), "busy");
+    other.post(buy).await.ended("busy");
     proxy.pass();
-    until("the late write lands", async || other.audit("p").await["sold"] == 789).await;
-    let () = redis.send(&["PEXPIRE", "lock:p", "1"]).await;
-    until("the lease ends", async || !redis.is_locked("p").await).await;
-    assert_eq!(other.post("/purchase?product=p&lock=safe").await.outcome(), "sold_out");
+    until("the late write lands", async || other.audit("p").await["sold"] == 1).await;
+    redis.release("p").await;
+    other.post(buy).await.ended("sold_out");
     assert_eq!(other.audit("p").await["ok"], true);
 }
 

@@ -1,29 +1,26 @@
 //! The guarantees that every strategy is checked against, on any deployment.
+//!
+//! A check holds purchases, and resumes all that a server holds, so checks that share a server must
+//! run one after the other.
 
 use futures_util::future::join_all;
 use locklab_locks::step::Step;
-use locklab_shop::strategy::{Expected, Strategy, server::Backend};
-use nix::sys::signal::Signal;
-use serde_json::json;
+use locklab_shop::strategy::{Expected, Family, Strategy, StrategyId, server::Backend};
 use tokio::time::{self, Duration};
 
 use crate::support::{
     backends::Farm,
-    locklab_server::{Reply, Server, count, until},
-    metrics::{total, value},
+    locklab_server::{Reply, Server, assert_sold, count, until},
+    redis_server::connect,
 };
-
-const PAUSED: &str = "locklab_faults_active{fault=\"pause\"}";
-
-/// Short enough to outlast, and long enough to renew in time on a loaded machine.
-pub const TTL: Duration = Duration::from_secs(1);
 
 /// A few suffice: buyers that arrive after the sale prove nothing.
 const BUYERS: usize = 12;
 
-const RACES: usize = 5;
+/// The TTL of a lease that is renewed in real time. Each renewal is due 6 s before the expiry.
+const RENEWED_TTL: Duration = Duration::from_secs(9);
 
-/// The ledger's view, apart from every reply.
+/// Units sold, units oversold, lost updates, and whether the audit passed.
 pub async fn verdict(server: &Server, product: &str) -> (i64, i64, i64, bool) {
     let audit = server.audit(product).await;
     let number = |name: &str| audit[name].as_i64().unwrap();
@@ -31,195 +28,231 @@ pub async fn verdict(server: &Server, product: &str) -> (i64, i64, i64, bool) {
     (number("sold"), number("oversold"), number("lost_updates"), ok)
 }
 
-/// Simultaneous attempts on a quorum lock can split the votes, so those need retries.
-pub fn retry(strategy: &Strategy) -> &'static str {
-    if strategy.backend == Backend::Redlock { "&retry=jitter&base=20ms" } else { "" }
+/// Puts a product on sale that only this check uses. Returns its name, and the query that buys it.
+async fn offer(server: &Server, row: &Strategy, check: &str, stock: u64) -> (String, String) {
+    let product = format!("{}-{check}", row.name);
+    server.reset_for(row.name, &product, stock).await;
+    let query = format!("product={product}&lock={}", row.name);
+    (product, query)
 }
 
-/// Partitions strategies by a predicate. Catching an unsafe one is slow, so the others can run
-/// meanwhile.
-pub fn apart<'a>(
-    rows: &[&'a Strategy],
-    is_so: impl Fn(&Strategy) -> bool,
-) -> [Vec<&'a Strategy>; 2] {
-    let (those, others) = rows.iter().copied().partition(|row| is_so(row));
-    [those, others]
-}
-
-fn sold_units(replies: &[Reply]) -> i64 {
-    count(replies, "sold").try_into().unwrap()
-}
-
-/// Units that a correct strategy sells in a race: one, or none if the holders timed out on a loaded
-/// machine.
-fn one_or_none(replies: &[Reply]) -> i64 {
-    let gave_up = |reply: &Reply| ["lost", "unavailable"].contains(&reply.outcome());
-    i64::from(sold_units(replies) > 0 || !replies.iter().any(gave_up))
-}
-
-pub async fn sell_one_unit(server: &Server, rows: &[&Strategy]) {
-    let is_caught = |row: &Strategy| row.expected == Expected::Oversells;
-    join_all(apart(rows, is_caught).map(async |rows| {
-        for strategy in rows {
-            // An oversell needs two overlapping purchases, even on a loaded machine.
-            let delay = if strategy.expected == Expected::Oversells { "1s" } else { "1ms" };
-            let mut sales = 0;
-            for race in 0..RACES {
-                let product = format!("{}-{race}", strategy.name);
-                server.reset_for(strategy.name, &product, 1).await;
-                let query =
-                    format!("product={product}&lock={}&delay={delay}&ttl=60s", strategy.name);
-                let replies = server.race(BUYERS, &(query + retry(strategy))).await;
-                let (sold, oversold, lost_updates, ok) = verdict(server, &product).await;
-                assert_eq!(sold, sold_units(&replies), "the ledger counts what buyers were told");
-                for reply in &replies {
-                    let (success, error) = (&reply.json["success"], &reply.json["error"]);
-                    assert_eq!(*success == true, error.is_null(), "{}", reply.text);
-                }
-                if strategy.expected == Expected::Oversells {
-                    assert!(oversold > 0, "{} was not caught overselling", strategy.name);
-                    assert_eq!((oversold, lost_updates, ok), (sold - 1, sold - 1, false));
-                } else {
-                    let one = one_or_none(&replies);
-                    assert_eq!((sold, oversold, lost_updates, ok), (one, 0, 0, true), "{product}");
-                }
-                sales += sold;
-            }
-            assert!(sales > 0, "{} has sold nothing", strategy.name);
-        }
-    }))
-    .await;
-}
-
-pub async fn sell_one_unit_at_both(servers: &[Server; 2], rows: &[&Strategy]) {
-    let is_unsafe =
-        |row: &Strategy| [Expected::Oversells, Expected::ExactOnOneServer].contains(&row.expected);
-    join_all(apart(rows, is_unsafe).map(async |rows| {
-        for strategy in rows {
-            let unsafe_here = is_unsafe(strategy);
-            // An oversell needs purchases of both servers to overlap. That takes long work, and
-            // maybe another race on a loaded machine. Correct strategies need neither.
-            let delay = if unsafe_here { "1s" } else { "20ms" };
-            let (mut sales, mut is_caught) = (0, false);
-            for race in 0..RACES {
-                let product = format!("{}-{race}", strategy.name);
-                servers[0].reset_for(strategy.name, &product, 1).await;
-                let query =
-                    format!("product={product}&lock={}&delay={delay}&ttl=60s", strategy.name);
-                let query = query + retry(strategy);
-                let races = servers.each_ref().map(|server| server.race(BUYERS / 2, &query));
-                let replies = join_all(races).await;
-                let replies: Vec<Reply> = replies.into_iter().flatten().collect();
-                let (sold, oversold, _, ok) = verdict(&servers[1], &product).await;
-                assert_eq!(sold, sold_units(&replies), "the ledger counts what buyers were told");
-                if !unsafe_here {
-                    assert_eq!((sold, oversold, ok), (one_or_none(&replies), 0, true), "{product}");
-                }
-                sales += sold;
-                is_caught = oversold > 0 && !ok;
-                if is_caught {
-                    break;
-                }
-            }
-            assert!(sales > 0, "{} has sold nothing", strategy.name);
-            assert_eq!(is_caught, unsafe_here, "{} was to be caught overselling", strategy.name);
-        }
-    }))
-    .await;
-}
-
-pub async fn conserve_units(server: &Server, rows: &[&Strategy]) {
-    for strategy in rows.iter().filter(|it| it.expected != Expected::Oversells) {
-        let product = strategy.name;
-        server.reset_for(product, product, 7).await;
-        let query = format!("product={product}&lock={product}&quantity=2&ttl=60s");
-        let query = query + retry(strategy);
-        // There are three pairs, and each race sells one at least.
-        for _ in 0..4 {
-            server.race(6, &query).await;
-        }
-        let audit = server.audit(product).await;
-        let (sold, stock) = (audit["sold"].as_i64().unwrap(), audit["stock"].as_i64().unwrap());
-        assert_eq!((sold + stock, &audit["ok"]), (7, &json!(true)), "{product}");
-        assert!(sold > 0 && sold % 2 == 0, "{product}: {sold} sold in pairs");
+/// The parameters of a race. Simultaneous attempts on a quorum lock can split the votes, so those
+/// need retries.
+fn race_parameters(row: &Strategy) -> &'static str {
+    match row.backend {
+        Backend::Redlock => "ttl=60s&wait=60s&retry=jitter&base=20ms&cap=100ms&max_retries=1000",
+        _ => "ttl=60s&wait=60s",
     }
 }
 
-/// Sends one concurrent purchase per strategy.
-async fn one_of_each(server: &Server, rows: &[&Strategy], how: &str) -> Vec<Reply> {
-    let path = |row: &&Strategy| format!("/purchase?product={0}&lock={0}&{how}", row.name);
-    let paths: Vec<String> = rows.iter().map(path).collect();
-    join_all(paths.iter().map(|path| server.post(path))).await
+/// Races buyers at each server for one unit, of which exactly one must be sold.
+async fn race_for_one_unit(servers: &[&Server], row: &Strategy) {
+    let (product, query) = offer(servers[0], row, "race", 1).await;
+    let query = format!("{query}&delay=20ms&{}", race_parameters(row));
+    let races = servers.iter().map(|server| server.race(BUYERS / servers.len(), &query));
+    let replies: Vec<Reply> = join_all(races).await.into_iter().flatten().collect();
+    for reply in &replies {
+        assert_eq!(reply.json["success"] == true, reply.json["error"].is_null(), "{}", reply.text);
+    }
+    assert_eq!(count(&replies, "sold"), 1, "{product}: {replies:#?}");
+    assert_eq!(verdict(servers[0], &product).await, (1, 0, 0, true), "{product}");
+}
+
+/// Holds two buyers after both have read the last unit. Both must then sell it.
+async fn oversell_one_unit(servers: [&Server; 2], row: &Strategy) {
+    let (product, query) = offer(servers[0], row, "oversell", 1).await;
+    let path = format!("/purchase?{query}&ttl=60s");
+    let first = servers[0].hold(&path, "before-write").await;
+    let second = servers[1].hold(&path, "before-write").await;
+    servers[0].end_pauses();
+    // A second signal to the same server could arrive late, and resume a later purchase.
+    if servers[1].pid() != servers[0].pid() {
+        servers[1].end_pauses();
+    }
+    first.reply().await.ended("sold");
+    second.reply().await.ended("sold");
+    assert_eq!(verdict(servers[0], &product).await, (2, 1, 1, false), "{product}");
+}
+
+/// Holds one buyer just before its sale, while another one tries to buy the last unit. Exactly one
+/// of them must get it.
+async fn interleave_two_buyers(servers: [&Server; 2], row: &Strategy) {
+    let (product, query) = offer(servers[0], row, "held", 1).await;
+    let has_lease = row.family == Family::Lock || row.id == StrategyId::Queue;
+    // Without a lease, even a TTL that has passed must change nothing.
+    let path = format!("/purchase?{query}&ttl={}", if has_lease { "60s" } else { "1ms" });
+    let step = if row.steps.contains(&Step::Take) { "take" } else { "before-write" };
+    let first = servers[0].hold(&format!("{path}&wait=60s"), step).await;
+    let is_excluded = has_lease || row.locks_rows();
+    let wait = if is_excluded && row.family == Family::LockFree { "100ms" } else { "60s" };
+    let second = servers[1].post(&format!("{path}&wait={wait}")).await;
+    second.ended(if is_excluded { "busy" } else { "sold" });
+    let first = first.resume().await;
+    assert_eq!(first.outcome() == "sold", is_excluded, "{product}: {}", first.text);
+    assert_eq!(verdict(servers[0], &product).await, (1, 0, 0, true), "{product}");
+}
+
+/// One unit at one server: a strategy that is expected to oversell does, and all others sell one.
+pub async fn sell_one_unit(server: &Server, rows: &[&Strategy]) {
+    for row in rows {
+        if row.expected == Expected::Oversells {
+            oversell_one_unit([server; 2], row).await;
+        } else {
+            interleave_two_buyers([server; 2], row).await;
+            race_for_one_unit(&[server], row).await;
+        }
+    }
+}
+
+/// The same at two servers, where a lock in process memory oversells too.
+pub async fn sell_one_unit_at_both(servers: &[Server; 2], rows: &[&Strategy]) {
+    for row in rows {
+        if matches!(row.expected, Expected::Oversells | Expected::ExactOnOneServer) {
+            oversell_one_unit(servers.each_ref(), row).await;
+        } else {
+            interleave_two_buyers(servers.each_ref(), row).await;
+            race_for_one_unit(&servers.each_ref(), row).await;
+        }
+    }
+}
+
+/// Buyers of two units each race for seven. Three pairs are sold, and one unit is left.
+pub async fn conserve_units(server: &Server, rows: &[&Strategy]) {
+    for row in rows.iter().filter(|it| it.expected != Expected::Oversells) {
+        let (product, query) = offer(server, row, "pairs", 7).await;
+        let query = format!("{query}&quantity=2&{}", race_parameters(row));
+        // Each race sells at least one pair, while there is one.
+        for _ in 0..3 {
+            server.race(4, &query).await;
+        }
+        let audit = server.audit(&product).await;
+        assert_sold(&audit, 6);
+        assert_eq!(audit["stock"], 1, "{audit}");
+    }
 }
 
 /// Checks the strategies against lease expiry, with the stock at this Redis.
 pub async fn outlast_the_ttl(farm: &Farm, redis_url: &str, rows: &[&Strategy]) {
-    const LATER: &str = "wait=60s&retry=jitter&base=20ms&max_retries=1000";
-    // The paused server's session has to expire as well.
-    let ghost = farm.server_at(redis_url, &["--zookeeper-session-timeout", "5s"]);
-    let next = farm.server_at(redis_url, &[]);
-    let promised = [
-        Expected::ExactWhileRenewed,
-        Expected::ExactWhileConnected,
-        Expected::Exact,
-        Expected::ExactAlways,
-        Expected::ExactInLayers,
-    ];
-    let exact: Vec<&Strategy> =
-        rows.iter().copied().filter(|it| promised.contains(&it.expected)).collect();
-    for (case, slow) in [
-        ("work", "delay=4s"),
-        ("pause", "fault=pause:4s@before-write"),
-        ("stop", "fault=pause:4s@work"),
-    ] {
-        let is_meant = |it: &&Strategy| match case {
-            "pause" => it.steps.contains(&Step::BeforeWrite),
-            // The watchdog is paused as well: `renewal.rs` covers that.
-            "stop" => it.expected != Expected::ExactWhileRenewed,
-            _ => true,
-        };
-        // A connection keeps its locks while its process is paused.
-        let has_no_end =
-            |it: &&Strategy| it.locks_rows() || it.expected == Expected::ExactWhileConnected;
-        let (held, passed): (Vec<&Strategy>, Vec<&Strategy>) =
-            exact.iter().copied().filter(is_meant).partition(has_no_end);
-        let all = [held.as_slice(), passed.as_slice()].concat();
-        for row in &all {
-            next.reset_for(row.name, row.name, 1).await;
+    let servers = [farm.server_at(redis_url, &[]), farm.server_at(redis_url, &[])];
+    for row in rows {
+        for server in &servers {
+            server.offers(row.name).await;
         }
-        let at_it = if case == "work" { "locklab_requests_in_flight" } else { PAUSED };
-        let came = async || {
-            let metrics = ghost.get("/metrics").await.text;
-            value(&metrics, at_it) + total(&metrics, "locklab_purchases_total{")
-        };
-        let before = came().await;
-        let others = async {
-            // On a busy machine, the first may be done before the last one is at it, and some
-            // get no lock in time.
-            let under_way = async || came().await - before >= all.len() as f64;
-            until("the first buyers are at it", under_way).await;
-            if case != "stop" {
-                return one_of_each(&next, &all, LATER).await;
+        match row.expected {
+            Expected::Oversells | Expected::ExactOnOneServer => {}
+            Expected::ExactWhileRenewed => renew_during_long_work(farm, &servers, row).await,
+            Expected::Exact if !row.renews_leases => {
+                interleave_two_buyers(servers.each_ref(), row).await;
             }
-            ghost.signal(Signal::SIGSTOP);
-            let overtake = async {
-                let overtake = one_of_each(&next, &passed, LATER);
-                let (replies, ()) = tokio::join!(overtake, time::sleep(5 * TTL));
-                ghost.signal(Signal::SIGCONT);
-                replies
-            };
-            let (kept_out, overtaken) = tokio::join!(one_of_each(&next, &held, LATER), overtake);
-            kept_out.into_iter().chain(overtaken).collect::<Vec<Reply>>()
-        };
-        let slow = format!("wait=60s&ttl={}ms&{slow}", TTL.as_millis());
-        let (firsts, seconds) = tokio::join!(one_of_each(&ghost, &all, &slow), others);
-        for (row, (first, second)) in all.iter().zip(firsts.into_iter().zip(seconds)) {
-            let name = row.name;
-            let told = [&first.text, &second.text].map(String::clone);
-            let sold = sold_units(&[first, second]);
-            let audit = next.audit_for(name, name).await;
-            assert_eq!((sold, &audit["sold"]), (1, &json!(1)), "{name}, {case}: {audit} {told:?}");
-            assert_eq!(audit["ok"], true, "{name}, {case}: {audit}");
+            _ => lose_the_lease(farm, &servers, row).await,
         }
     }
+}
+
+/// A holder keeps its lock for longer than the TTL, although Redis loses its scripts meanwhile.
+pub async fn renew_during_long_work(farm: &Farm, servers: &[Server; 2], row: &Strategy) {
+    let (product, query) = offer(&servers[0], row, "renewed", 1).await;
+    let path = format!("/purchase?{query}&ttl={RENEWED_TTL:?}");
+    let holder = servers[0].hold(&path, "before-write").await;
+    let () = farm.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
+    time::sleep(RENEWED_TTL).await;
+    servers[1].post(&path).await.ended("busy");
+    let holder = holder.resume().await.ended("sold");
+    assert_eq!(holder.json["ttl_violated"], false, "{}", holder.text);
+    assert_eq!(verdict(&servers[0], &product).await, (1, 0, 0, true), "{product}");
+    servers[1].post(&path).await.ended("sold_out");
+}
+
+/// A holder loses its lease after its read, and a buyer at the other server acquires the lock. The
+/// strategy's guarantee decides what becomes of the stale holder's write.
+pub async fn lose_the_lease(farm: &Farm, servers: &[Server; 2], row: &Strategy) {
+    let [stale, other] = servers;
+    let (product, query) = offer(stale, row, "expired", 1).await;
+    let path = format!("/purchase?{query}&ttl=60s&wait=60s&retry=notify");
+    // `write` comes after the holder's last check of its lease. A session lock relies on that check.
+    let step = if row.expected == Expected::ExactWhileConnected { "before-write" } else { "write" };
+    let first = stale.hold(&path, step).await;
+    expire_lease(farm, &stale.redis, row, &product).await;
+    let (first, second) = if row.locks_rows() {
+        let pauses = other.pauses().await;
+        let second = other.begin(&format!("{path}&fault=pause:1ms@lock-row"));
+        until("the next holder locks the row", async || other.pauses().await > pauses).await;
+        (first.resume().await, Reply::to(second).await)
+    } else {
+        let second = other.post(&path).await;
+        (first.resume().await, second)
+    };
+    let (outcomes, expected) = match row.expected {
+        Expected::ExactAlways => (["fenced", "sold"], (1, 0, 0, true)),
+        Expected::ExactWhileConnected => (["lost", "sold"], (1, 0, 0, true)),
+        Expected::ExactInLayers => (["sold", "sold_out"], (1, 0, 0, true)),
+        // The next consumer of the queue serves both tickets, in order.
+        Expected::Exact => (["sold", "sold_out"], (1, 0, 0, true)),
+        _ => (["sold", "sold"], (2, 1, 1, false)),
+    };
+    assert_eq!([first.outcome(), second.outcome()], outcomes, "{} {}", first.text, second.text);
+    if row.has_fencing_token() {
+        let token = |reply: &Reply| reply.json["fencing_token"].as_u64().unwrap();
+        assert!(token(&first) < token(&second), "{} before {}", first.text, second.text);
+    }
+    // A stale consumer writes after its buyer has the reply. The audit uses the same connection.
+    stale.stands_still(0).await;
+    assert_eq!(verdict(stale, &product).await, expected, "{product}");
+}
+
+/// Ends the lease on a product at its lock service, without notifying the holder.
+async fn expire_lease(farm: &Farm, redis_url: &str, row: &Strategy, product: &str) {
+    match row.backend {
+        Backend::Redis => delete_lock_key(redis_url, product).await,
+        Backend::Redlock => {
+            // The holder may have continued with the votes of a majority.
+            for node in &farm.nodes {
+                until("the node has voted", async || node.is_locked(product).await).await;
+                node.release(product).await;
+            }
+        }
+        Backend::Etcd => {
+            let key = farm.etcd.keys(product).await.remove(0);
+            let mut client = farm.etcd.connect().await;
+            let lease = client.get(key, None).await.unwrap().kvs()[0].lease();
+            client.lease_revoke(lease).await.unwrap();
+        }
+        Backend::ZooKeeper => {
+            let node = farm.zookeeper.nodes(product).await.remove(0);
+            let path = format!("/locklab/{product}/{node}");
+            farm.zookeeper.client().await.delete(&path, None).await.unwrap();
+        }
+        Backend::Postgres => {
+            let holder =
+                "pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND granted)";
+            assert_eq!(farm.postgres.end_sessions(holder).await, 1);
+        }
+        Backend::MySql => {
+            let holder = format!("id = IS_USED_LOCK('locklab:{product}')");
+            assert_eq!(farm.mysql.end_sessions(&holder).await, 1);
+        }
+    }
+}
+
+/// Deletes the lock of a product in one Redis, or on its primary in a cluster.
+async fn delete_lock_key(redis_url: &str, product: &str) {
+    let urls: Vec<String> = match redis_url.strip_prefix("redis+cluster://") {
+        Some(cluster) => {
+            let (login, hosts) = cluster.rsplit_once('@').unwrap();
+            hosts.split(',').map(|host| format!("redis://{login}@{host}")).collect()
+        }
+        None => vec![redis_url.to_owned()],
+    };
+    let mut deleted = 0;
+    for url in urls {
+        let mut connection = connect(&url).await.unwrap();
+        let mut keys = redis::cmd("KEYS");
+        keys.arg(format!("lock:*{product}*"));
+        for key in keys.query_async::<Vec<String>>(&mut connection).await.unwrap() {
+            // A replica redirects the command.
+            let reply = redis::cmd("DEL").arg(key).query_async::<u32>(&mut connection).await;
+            deleted += reply.unwrap_or_default();
+        }
+    }
+    assert_eq!(deleted, 1, "the lock of {product}");
 }
