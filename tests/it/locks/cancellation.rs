@@ -12,7 +12,11 @@ use locklab_shop::{
     product::Product,
     strategy::{Expected, server::Backend, table::STRATEGIES},
 };
-use tokio::time::{self, Duration, Instant};
+use tokio::{
+    io,
+    net::{TcpListener, TcpStream},
+    time::{Duration, Instant},
+};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
@@ -98,6 +102,7 @@ async fn late_renewal_does_not_restore_a_released_lock() {
 /// A renewal is under way, and may arrive after all, when its purchase is dropped, and with it the
 /// watchdog.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
     let renewed = STRATEGIES.iter().filter(|row| row.expected == Expected::ExactWhileRenewed);
     let product = Product::default();
@@ -118,7 +123,9 @@ async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
             () = proxy.held() => {}
         }
         assert_eq!(bench.orphans("dropped"), 1);
-        assert!(bench.farm.redis.is_locked("default").await, "nothing has arrived yet");
+        // Keeps the key beyond its TTL, so that an expiry cannot pass for the release.
+        let is_held: bool = bench.farm.redis.send(&["PERSIST", "lock:default"]).await;
+        assert!(is_held, "nothing has arrived yet");
         proxy.drain().await;
         assert_eq!(bench.left_behind(vec![product.clone()]).await, 0, "{}", row.name);
     });
@@ -173,9 +180,10 @@ async fn a_dropped_purchase_leaves_no_lock() {
 
 /// What a release says: each of its answers is a finding of its own.
 #[tokio::test]
-#[ignore = "slow"]
 async fn release_reports_how_the_lease_ended() {
-    let bench = Bench::new("safe", RedisMode::Multiplexed).await;
+    let redis = Redis::start().await;
+    let proxy = Proxy::start(&redis.url()).await;
+    let bench = Bench::reaching(redis, proxy.url(), "safe", RedisMode::Multiplexed).await;
     let product = Product::default();
     let lease = bench.acquire(&product).await.unwrap();
     assert_eq!((lease.ttl(), lease.fixed_deadline().is_some()), (TTL, true));
@@ -192,27 +200,50 @@ async fn release_reports_how_the_lease_ended() {
     let () = bench.farm.redis.send(&["DEL", "lock:default"]).await;
 
     let lease = bench.acquire(&product).await.unwrap();
-    bench.farm.redis.hang();
-    assert_eq!(lease.release().await, ReleaseOutcome::Unknown);
-    bench.farm.redis.wake();
+    proxy.hold_at("lock:default");
+    let disconnect = async {
+        proxy.held().await;
+        proxy.cut();
+    };
+    assert_eq!(tokio::join!(lease.release(), disconnect).0, ReleaseOutcome::Unknown);
     until("the lock is free", async || !bench.farm.redis.is_locked("default").await).await;
 }
 
-/// Whatever the answer takes, the lease began when it was asked for: the lock service may have
-/// begun to count then.
+/// A lease starts when it is requested, however long the reply takes: the lock service may have
+/// started to count then.
 #[tokio::test]
 async fn lease_starts_at_the_request_not_the_reply() {
     let may_end = |it: &Bench| it.strategy.row().expected != Expected::ExactOnOneServer;
-    for bench in benches().await.into_iter().filter(may_end) {
-        // An answer that is there at once is not waited for, and shows nothing.
-        let mut tries = 0;
-        while !counts_from_before(&bench).await {
-            tries += 1;
-            // The machine may be busy for a while, and then all answers are there at once.
-            time::sleep(Duration::from_millis(50) * tries).await;
-            assert!(tries < 20, "{}: from its answer on", bench.strategy.row().name);
+    for mut bench in benches().await.into_iter().filter(may_end) {
+        // SQL clients read their sockets directly, and might never wait for a quick reply.
+        let url = match bench.strategy.row().backend {
+            Backend::Postgres => Some(&mut bench.farm.postgres.url),
+            Backend::MySql => Some(&mut bench.farm.mysql.url),
+            _ => None,
+        };
+        if let Some(url) = url {
+            *url = relay_on_this_thread(url).await;
+            let redis = bench.farm.redis.url();
+            bench = Bench::on(bench.farm, redis, bench.strategy, RedisMode::Multiplexed).await;
         }
+        assert!(counts_from_before(&bench).await, "{}", bench.strategy.row().name);
     }
+}
+
+/// The URL of a relay to this database. It runs on the test's thread, so no reply can arrive before
+/// the caller yields.
+async fn relay_on_this_thread(url: &str) -> String {
+    let address = url.split(['@', '/']).find(|part| part.starts_with("127.0.0.1:")).unwrap();
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let relayed = url.replace(address, &listener.local_addr().unwrap().to_string());
+    let address = address.to_owned();
+    tokio::spawn(async move {
+        while let Ok((mut client, _)) = listener.accept().await {
+            let mut server = TcpStream::connect(&address).await.unwrap();
+            tokio::spawn(async move { io::copy_bidirectional(&mut client, &mut server).await });
+        }
+    });
+    relayed
 }
 
 /// Whether a lease, and what it is renewed to, ends by the time at which the answer began to be

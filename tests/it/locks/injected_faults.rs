@@ -6,7 +6,6 @@ mod strategy_switching;
 use std::sync::Arc;
 
 use clap::Parser;
-use futures_util::future::join_all;
 use locklab::lab::HttpLab;
 use locklab_cli::Cli;
 use locklab_locks::{
@@ -19,17 +18,15 @@ use locklab_shop::{
     product::Product,
     strategy::{StrategyId, server::Store, table::STRATEGIES},
 };
-use tokio::{
-    task::JoinHandle,
-    time::{self, Duration},
-};
+use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     backends::Farm,
-    locklab_server::{Reply, assert_sold, until},
+    locklab_server::{assert_sold, until},
     redis_server::Redis,
-    simulated_shops::{Simulated, after},
+    simulated_shops::{REDIS, Simulated, after},
+    timeouts::timeout_flags,
 };
 
 /// Every strategy takes a fault at each of its steps, and the server outlives them all.
@@ -43,11 +40,11 @@ async fn faults_can_be_injected_at_every_step() {
         let name = strategy.name;
         for step in strategy.steps.iter().map(|step| step.name()) {
             server.reset_for(name, name, 9).await;
-            let buy = format!("/purchase?product={name}&lock={name}&fault");
-            let paused = server.post(&format!("{buy}=pause:50ms@{step}")).await.ended("sold");
-            assert!(paused.json["duration_ms"].as_f64().unwrap() >= 50.0, "{}", paused.text);
+            let buy = format!("/purchase?product={name}&lock={name}&ttl=60s&wait=60s&fault");
+            let paused = server.post(&format!("{buy}=pause:10ms@{step}")).await.ended("sold");
+            assert!(paused.json["duration_ms"].as_f64().unwrap() >= 10.0, "{}", paused.text);
             crashes += 1.0;
-            let crash = format!("{buy}=crash@{step}&ttl=30s&wait=60s");
+            let crash = format!("{buy}=crash@{step}");
             if name == "queue" && step != "enqueue" {
                 // It is the consumer that dies there; the next one serves the ticket, once the
                 // lease has ended.
@@ -82,38 +79,24 @@ async fn crashed_holders_lock_expires_with_its_ttl() {
     assert_eq!(server.post(buy).await.outcome(), "sold");
 }
 
-/// Ghosts by work and by pause, before their write and before they have raised the bar: with
-/// fencing, they are refused, whoever came in between.
-#[tokio::test]
-#[ignore = "slow"]
+/// A holder outlasts its lease in its work, before its write, or before it registers its fencing
+/// token. The store rejects it after the next holder's sale.
+#[tokio::test(start_paused = true)]
 async fn fencing_rejects_a_stale_write() {
-    let (redis, server) = Redis::with_server(&[]).await;
-    let ghosts = [
-        ("working", "delay=10s"),
-        ("writing", "fault=pause:10s@before-write"),
-        ("raising", "fault=pause:10s@raise-bar"),
-    ];
-    for (product, _) in ghosts {
-        server.reset(product, 2).await;
-    }
-    let each = ghosts.map(async |(product, ghostly)| {
-        let buy = format!("/purchase?product={product}&lock=fenced");
-        let ghost = format!("{buy}&ttl=3s&{ghostly}");
-        let next = async {
-            let are_held = async || server.attempts("fenced").await >= 3.0;
-            until("all ghosts have their locks", are_held).await;
-            until("its lease has run out", async || !redis.is_locked(product).await).await;
-            server.post(&buy).await
+    for fault in [None, Some("pause:10s@before-write"), Some("pause:10s@raise-bar")] {
+        let shops = Simulated::selling(StrategyId::Fenced, 2).await;
+        let slow = match fault {
+            Some(fault) => Order { faults: shops.fault(fault), ..shops.order(3_000, 1) },
+            None => shops.order(3_000, 10_000),
         };
-        let (ghost, next) = tokio::join!(server.post(&ghost), next);
-        assert_eq!((ghost.outcome(), next.outcome()), ("fenced", "sold"), "{ghostly}");
-        let token = |reply: &Reply| reply.json["fencing_token"].as_u64().unwrap();
-        assert!(token(&ghost) < token(&next), "{} before {}", ghost.text, next.text);
-        assert_sold(&server.audit(product).await, 1);
-        server.post(&format!("{buy}&strict=true")).await.ended("sold");
-    });
-    join_all(each).await;
-    assert_eq!(server.metric("locklab_fencing_rejections_total{lock=\"fenced\"}").await, 3.0);
+        let next = async || shops.buy_from(1, shops.order(3_000, 1), Outcome::Sold).await;
+        let (stale, newer) = tokio::join!(shops.buy(slow, Outcome::Fenced), after(4_000, next));
+        let token = |receipt: &Receipt| receipt.lines[0].fencing_token.unwrap();
+        assert!(token(&stale) < token(&newer), "{stale:?} before {newer:?}");
+        shops.has_sold("p", 1).await;
+        assert_eq!(shops.metric("locklab_fencing_rejections_total{lock=\"fenced\"}"), 1.0);
+        next().await;
+    }
 }
 
 /// A purchase that stands still at a step until its lab ends all pauses.
@@ -136,9 +119,8 @@ async fn standing(lab: &HttpLab, product: &Product, step: Step) -> JoinHandle<Re
 #[tokio::test]
 async fn fencing_token_is_registered_before_the_read() {
     let (redis, product) = (Redis::start().await, "p".parse::<Product>().unwrap());
-    // A busy machine is no fault.
-    let arguments = ["locklab", "--command-timeout=10s", "--redis-url", &redis.url()];
-    let config = Cli::parse_from(arguments).config;
+    let arguments = ["locklab".to_owned(), format!("--redis-url={}", redis.url())];
+    let config = Cli::parse_from(arguments.into_iter().chain(timeout_flags())).config;
     let open = async || HttpLab::open(&config, CancellationToken::new()).await.unwrap();
     let (old, new) = (open().await, open().await);
     new.shop().reset(&product, 2, None).await.unwrap();
@@ -179,26 +161,18 @@ async fn lost_write_reply_has_unknown_outcome() {
     server.post("/purchase?product=p&lock=atomic&fault=drop-reply@take").await.ended("unavailable");
 }
 
-/// A release whose reply is dropped has ended the lease: nobody needs to wait, and nobody else's
-/// lock is freed by the second try.
-#[tokio::test]
+/// A release whose reply is lost has ended the lease. Its retries do not free the next holder's lock.
+#[tokio::test(start_paused = true)]
 async fn lost_release_reply_frees_no_other_lock() {
-    let (redis, server) = Redis::with_server(&[]).await;
-    server.reset("p", 100).await;
-    let mut purchases = 0.0;
-    until("it is tried again when a stranger has the lock", async || {
-        let () = redis.send(&["DEL", "lock:p"]).await;
-        server.post("/purchase?product=p&lock=safe&fault=drop-reply@release").await.ended("sold");
-        purchases += 1.0;
-        let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
-        let before = server.asked("redis", "release", "ok").await;
-        let again = async || server.asked("redis", "release", "ok").await > before;
-        // There are tries for three seconds: a busy machine may have come after the last.
-        time::timeout(Duration::from_secs(5), until("it is", again)).await.is_ok()
-    })
-    .await;
-    assert!(redis.is_locked("p").await);
-    assert_eq!(server.lock_total("safe", "releases", "unknown").await, purchases);
+    let shops = Simulated::selling(StrategyId::Safe, 1).await;
+    let order = Order { faults: shops.fault("drop-reply@release"), ..shops.order(60_000, 1) };
+    shops.buy(order, Outcome::Sold).await;
+    assert!(shops.locked_at().is_empty());
+    shops.occupy(&[REDIS], "p", 600_000);
+    let retries = shops.monitor(REDIS);
+    after(10_000, async || assert!(!retries.lock().is_empty(), "the release was retried")).await;
+    assert_eq!(shops.locked_at(), [REDIS]);
+    assert_eq!(shops.total("releases", "unknown"), 1.0);
 }
 
 /// A crash of somebody who does not hold the mutex frees nobody's.

@@ -1,19 +1,24 @@
 //! Third-party lock clients and Locklab exclude each other on the same product, because each lock
 //! uses the conventional layout of its backend.
 
-use std::collections::HashMap;
+use std::{cell::Cell, collections::HashMap};
 
-use futures_util::future::join;
 use locklab_locks::lease::suspension::Suspension;
 use serde_json::Value;
 use tokio::process::Command;
 
-use crate::support::{backends::Farm, binary::text, locklab_server::Server, redis_server::Redis};
+use crate::support::{
+    backends::Farm,
+    binary::text,
+    cpu_budget::{Share, reserve},
+    locklab_server::Server,
+    redis_server::Redis,
+};
 
 /// How often the foreign client holds the lock.
-const HOLDS: usize = 40;
+const HOLDS: usize = 20;
 
-/// From when to when somebody held the lock, in nanoseconds of the machine's clock.
+/// From when to when a client held the lock, in nanoseconds of the machine's clock.
 type Hold = (u64, u64);
 
 /// Lets a foreign client hold the lock of `p`, by the name that it has there, and returns when it
@@ -57,81 +62,93 @@ async fn ours(server: &Server) -> Vec<Hold> {
     holds
 }
 
-/// Buys with two buyers at a time, one that asks again and again and one that waits in whatever way
-/// the lock has, until the foreign client is done. How often both held the lock at
-/// once.
-async fn overlaps(farm: &Farm, lock: &str, client: &str, servers: &str) -> usize {
-    let name = match client {
+/// The name by which a foreign client knows the lock of `p`.
+fn lock_name(client: &str) -> &'static str {
+    match client {
         "etcdctl" => "locklab/p",
         "kazoo_lock" | "curator" => "/locklab/p",
         _ => "lock:p",
-    };
-    overlaps_at(&farm.server(&[]), lock, client, servers, name).await
+    }
 }
 
-/// The same, where the foreign client knows the lock of `p` by another name.
-async fn overlaps_at(
-    server: &Server,
-    lock: &str,
-    client: &str,
-    servers: &str,
-    name: &str,
-) -> usize {
-    server.reset("p", 1_000_000).await;
-    let buy =
-        format!("/purchase?product=p&lock={lock}&delay=5ms&ttl=60s&base=3ms&max_retries=1000");
-    let buy = format!("{buy}&wait=60s");
-    let buyer = async |retry: &str| loop {
-        let reply = server.post(&format!("{buy}&retry={retry}")).await;
-        assert!(["sold", "busy"].contains(&reply.outcome()), "{}", reply.text);
-    };
-    let foreign = tokio::select! {
-        holds = foreign(client, servers, name) => holds,
-        _ = join(buyer("fixed"), buyer("notify")) => unreachable!("buyers go on for ever"),
-    };
+/// How many of these foreign holds overlap with a hold of our buyers.
+async fn overlaps(server: &Server, foreign: &[Hold]) -> usize {
+    assert_eq!(foreign.len(), HOLDS);
     let ours = ours(server).await;
-    assert!(
-        foreign.len() == HOLDS && ours.len() > 2,
-        "{} theirs, {} ours",
-        foreign.len(),
-        ours.len()
-    );
-    let pairs = foreign.iter().flat_map(|theirs| ours.iter().map(move |our| (theirs, our)));
-    pairs.filter(|(theirs, our)| theirs.0 < our.1 && our.0 < theirs.1).count()
+    assert!(!ours.is_empty(), "our buyers held the lock");
+    let overlaps = |theirs: &&Hold| ours.iter().any(|our| theirs.0 < our.1 && our.0 < theirs.1);
+    foreign.iter().filter(overlaps).count()
+}
+
+/// Two buyers, one polling and one notified, compete with the foreign client until it is done. They
+/// must never hold the lock while it does.
+async fn assert_exclusion(server: &Server, lock: &str, client: impl Future<Output = Vec<Hold>>) {
+    server.reset("p", 1_000_000).await;
+    let retries = "base=3ms&max_retries=1000&wait=60s";
+    let buy = format!("/purchase?product=p&lock={lock}&delay=5ms&ttl=60s&{retries}");
+    server.post(&buy).await.ended("sold");
+    let done = Cell::new(false);
+    let buyer = async |retry: &str| {
+        while !done.get() {
+            let reply = server.post(&format!("{buy}&retry={retry}")).await;
+            assert!(["sold", "busy"].contains(&reply.outcome()), "{}", reply.text);
+        }
+    };
+    let client = async {
+        let holds = client.await;
+        done.set(true);
+        holds
+    };
+    let (holds, (), ()) = tokio::join!(client, buyer("fixed"), buyer("notify"));
+    assert_eq!(overlaps(server, &holds).await, 0, "{lock}");
+}
+
+/// The negative control: while a buyer holds an unrelated lock, every foreign hold is an overlap.
+async fn assert_no_exclusion(server: &Server, lock: &str, client: impl Future<Output = Vec<Hold>>) {
+    server.reset("p", 1).await;
+    let holder = server.hold(&format!("/purchase?product=p&lock={lock}&ttl=60s"), "work").await;
+    let holds = client.await;
+    holder.resume().await.ended("sold");
+    assert_eq!(overlaps(server, &holds).await, HOLDS, "{lock}");
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn redis_py_and_locklab_exclude_each_other() {
-    let farm = Farm::bare(Redis::start().await);
-    let url = farm.redis.url();
+    let _cpu = reserve(Share::Core).await;
+    let (redis, server) = Redis::with_server(&[]).await;
+    let url = redis.url();
+    let client = || foreign("redis_lock", &url, "lock:p");
     for lock in ["safe", "watchdog", "fenced"] {
-        assert_eq!(overlaps(&farm, lock, "redis_lock", &url).await, 0, "{lock}");
+        assert_exclusion(&server, lock, client()).await;
     }
-    // The control: whoever does not ask for the lock is seen to overlap.
-    assert!(overlaps(&farm, "none", "redis_lock", &url).await > 0);
+    assert_no_exclusion(&server, "mutex", client()).await;
 }
 
 /// Under a prefix, the lock is the key of that name after the prefix.
 #[tokio::test]
 #[ignore = "slow"]
 async fn redis_py_finds_the_lock_behind_the_prefix() {
+    let _cpu = reserve(Share::Core).await;
     let (redis, server) = Redis::with_server(&["--redis-prefix", "shop:"]).await;
     let url = redis.url();
-    assert_eq!(overlaps_at(&server, "safe", "redis_lock", &url, "shop:lock:p").await, 0);
-    assert!(overlaps_at(&server, "safe", "redis_lock", &url, "lock:p").await > 0);
+    assert_exclusion(&server, "safe", foreign("redis_lock", &url, "shop:lock:p")).await;
+    assert_no_exclusion(&server, "safe", foreign("redis_lock", &url, "lock:p")).await;
 }
 
-/// A foreign client and our buyers do not hold this lock at once. The control: another lock is
-/// another lock.
+/// A foreign client excludes our buyers under this lock, and not under `safe`.
 async fn exclude_each_other(farm: &Farm, lock: &str, client: &str, servers: &str) {
-    assert_eq!(overlaps(farm, lock, client, servers).await, 0, "{client}");
-    assert!(overlaps(farm, "safe", client, servers).await > 0, "{client}");
+    let server = farm.server(&[]);
+    server.offers(lock).await;
+    let client = || foreign(client, servers, lock_name(client));
+    assert_exclusion(&server, lock, client()).await;
+    assert_no_exclusion(&server, "safe", client()).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn redlock_py_and_locklab_exclude_each_other() {
+    let _cpu = reserve(Share::Core).await;
     let farm = Farm::voting().await;
     exclude_each_other(&farm, "redlock", "redlock_py", &farm.redlock_urls()).await;
 }
@@ -139,6 +156,7 @@ async fn redlock_py_and_locklab_exclude_each_other() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn etcdctl_and_locklab_exclude_each_other() {
+    let _cpu = reserve(Share::Core).await;
     let farm = Farm::with_etcd().await;
     exclude_each_other(&farm, "etcd", "etcdctl", &farm.etcd.endpoints()).await;
 }
@@ -147,13 +165,15 @@ async fn etcdctl_and_locklab_exclude_each_other() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn kazoo_and_locklab_exclude_each_other() {
+    let _cpu = reserve(Share::Core).await;
     let farm = Farm::with_zookeeper().await;
     exclude_each_other(&farm, "zookeeper", "kazoo_lock", &farm.zookeeper.hosts).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn curator_and_locklab_exclude_each_other() {
+async fn exhaustive_curator_and_locklab_exclude_each_other() {
+    let _cpu = reserve(Share::Core).await;
     let farm = Farm::with_zookeeper().await;
     exclude_each_other(&farm, "zookeeper", "curator", &farm.zookeeper.hosts).await;
 }

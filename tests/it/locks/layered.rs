@@ -8,12 +8,15 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     backends::Farm,
+    held_purchase::hold_at,
     locklab_server::{Reply, Server, count, until},
 };
 
 const BUYERS: usize = 20;
 /// Leaves the row lock out.
 const NO_ROW: &str = "fault=skip@lock-row";
+/// For tests in which Redis is down. They expect every command to time out, so none can do so early.
+const REDIS_DOWN: &str = "--command-timeout=300ms";
 
 fn buy(parameters: &str) -> String {
     format!("/purchase?product=p&lock=layered&{parameters}")
@@ -34,6 +37,12 @@ fn error(reply: &Reply) -> &str {
     reply.json["error"].as_str().unwrap_or_else(|| panic!("no error: {}", reply.text))
 }
 
+/// Resumes the held purchases, once there are this many.
+async fn resume_when_held(server: &Server, purchases: usize) {
+    server.stands_still(purchases.try_into().unwrap()).await;
+    server.end_pauses();
+}
+
 /// As many orders with that key, at the same instant.
 async fn orders(server: &Server, key: &str, path: &str) -> Vec<Reply> {
     join_all((0..BUYERS).map(|_| server.post_once(path, key))).await
@@ -42,19 +51,17 @@ async fn orders(server: &Server, key: &str, path: &str) -> Vec<Reply> {
 /// The lock expires during the work: the next buyer has it too, waits for the row, and finds it
 /// sold out.
 #[tokio::test]
-#[ignore = "slow"]
 async fn row_lock_covers_an_expired_redis_lock() {
     let farm = Farm::with_postgres().await;
-    let (server, other) = (farm.server(&[]), farm.server(&[]));
+    let server = farm.server(&[]);
     reset(&server, 1).await;
-    let slow = buy("ttl=3s&fault=pause:7s@work");
-    let next = async {
-        until("the first has the row", async || server.pauses().await == 1.0).await;
-        until("its lock is over", async || !farm.redis.is_locked("p").await).await;
-        other.post(&buy("ttl=60s&wait=60s")).await
-    };
-    let (first, second) = tokio::join!(server.post(&slow), next);
-    assert_eq!((first.outcome(), second.outcome()), ("sold", "sold_out"), "{}", second.text);
+    // With a retry policy, a grant that arrives after its TTL is requested again.
+    let first = server.hold(&buy("ttl=500ms&retry=fixed&wait=60s"), "work").await;
+    until("its lease has expired", async || !farm.redis.is_locked("p").await).await;
+    let second = server.begin(&buy("ttl=60s&wait=60s"));
+    until("the next buyer has the lock", async || farm.redis.is_locked("p").await).await;
+    let first = first.resume().await.ended("sold");
+    let second = Reply::to(second).await.ended("sold_out");
     assert_eq!(first.json["ttl_violated"], true, "{}", first.text);
     assert_eq!(second.json["lock_acquired"], true, "{}", second.text);
     assert_eq!(verdict(&server).await, (1, 0, 0, true));
@@ -66,7 +73,7 @@ async fn redis_lock_covers_a_missing_row_lock() {
     let farm = Farm::with_postgres().await;
     let server = farm.server(&[]);
     reset(&server, 5).await;
-    let wait = "retry=notify&wait=60s&ttl=20s&max_retries=1000";
+    let wait = "retry=notify&wait=60s&ttl=60s&max_retries=1000";
     let replies = server.race(BUYERS, &format!("product=p&lock=layered&{wait}&{NO_ROW}")).await;
     assert_eq!((count(&replies, "sold"), count(&replies, "sold_out")), (5, 15));
     assert_eq!(verdict(&server).await, (5, 0, 0, true));
@@ -92,7 +99,7 @@ async fn lock_is_released_after_a_lost_acquire_reply() {
 async fn row_lock_covers_a_redis_outage() {
     join_all(["hung", "gone"].map(async |how| {
         let farm = Farm::with_postgres().await;
-        let server = farm.server(&["--command-timeout", "300ms"]);
+        let server = farm.server(&[REDIS_DOWN]);
         reset(&server, 9).await;
         if how == "hung" {
             farm.redis.hang();
@@ -103,7 +110,7 @@ async fn row_lock_covers_a_redis_outage() {
             nix::sys::signal::kill(pid, Signal::SIGKILL).unwrap();
         }
         for retry in ["none", "fixed", "jitter", "notify", "fifo"] {
-            let reply = server.post(&buy(&format!("wait=5s&retry={retry}"))).await.ended("sold");
+            let reply = server.post(&buy(&format!("wait=60s&retry={retry}"))).await.ended("sold");
             assert_eq!(reply.json["lock_acquired"], false, "{how}, {retry}: {}", reply.text);
             let degraded = reply.json["degraded"].as_str().unwrap();
             assert!(degraded.contains("redis"), "{degraded}");
@@ -115,14 +122,13 @@ async fn row_lock_covers_a_redis_outage() {
         assert!(replies.iter().all(|reply| reply.json["lock_acquired"] == false), "{how}");
         assert_eq!(verdict(&server).await, (9, 0, 0, true), "{how}");
         reset(&server, 1).await;
-        assert_eq!(server.post(&buy("wait=5s")).await.outcome(), "sold", "{how}, after a reset");
+        assert_eq!(server.post(&buy("wait=60s")).await.outcome(), "sold", "{how}, after a reset");
         if how == "hung" {
             farm.redis.wake();
             server.ready().await;
             reset(&server, 1_000).await;
-            // On a busy machine, it may be late again.
             until("buyers have its lock again", async || {
-                let reply = server.post(&buy("wait=5s")).await.ended("sold");
+                let reply = server.post(&buy("wait=60s")).await.ended("sold");
                 let is_locked = reply.json["lock_acquired"] == true;
                 assert_eq!(reply.json["degraded"].is_null(), is_locked, "{}", reply.text);
                 is_locked
@@ -138,15 +144,13 @@ async fn row_lock_covers_a_redis_outage() {
 #[tokio::test]
 async fn constraint_rejects_oversell_without_both_locks() {
     let farm = Farm::with_postgres().await;
-    let server = farm.server(&["--command-timeout", "300ms", "--postgres-pool-size", "30"]);
+    let server = farm.server(&[REDIS_DOWN, "--postgres-pool-size", "30"]);
     reset(&server, 3).await;
     farm.redis.hang();
-    let buyers = format!("product=p&lock=layered&wait=60s&delay=1s&{NO_ROW}");
-    let replies = server.race(BUYERS, &buyers).await;
-    let (sold, refused) = (count(&replies, "sold"), count(&replies, "conflict"));
-    assert_eq!(sold, 3);
-    assert!(refused > 0, "nobody met anybody: this is no race");
-    assert_eq!(sold + refused + count(&replies, "sold_out"), BUYERS);
+    let buyers = format!("product=p&lock=layered&wait=60s&{NO_ROW}&{}", hold_at("before-write"));
+    let (replies, ()) =
+        tokio::join!(server.race(BUYERS, &buyers), resume_when_held(&server, BUYERS));
+    assert_eq!((count(&replies, "sold"), count(&replies, "conflict")), (3, BUYERS - 3));
     for reply in replies.iter().filter(|reply| reply.outcome() == "conflict") {
         assert!(error(reply).contains("locklab_stock_not_negative"), "{}", reply.text);
         assert_eq!(reply.status, StatusCode::OK);
@@ -166,7 +170,7 @@ async fn constraint_rejects_oversell_without_both_locks() {
 #[tokio::test]
 async fn idempotency_key_holds_without_both_locks() {
     let farm = Farm::with_postgres().await;
-    let server = farm.server(&["--command-timeout", "300ms", "--postgres-pool-size", "30"]);
+    let server = farm.server(&[REDIS_DOWN, "--postgres-pool-size", "30"]);
     reset(&server, 50).await;
     farm.redis.hang();
     for (key, faults) in [("one", NO_ROW), ("two", "")] {
@@ -183,17 +187,22 @@ async fn idempotency_key_holds_without_both_locks() {
         assert_eq!(replies.iter().filter(replayed).count(), BUYERS - 1, "{key}");
     }
     assert_eq!(verdict(&server).await.0, 2);
-    // Others changed the stock between read and write: who asks again is told what the first was.
-    let (mut tellings, path) = (Vec::new(), buy(&format!("wait=60s&delay=1s&{NO_ROW}")));
-    for round in ["first", "again"] {
-        let each = ["a", "b", "c", "d", "e"].map(|key| server.post_once(&path, key));
-        let tell = |reply: &Reply| {
-            assert_eq!(reply.outcome(), "sold", "{round}: {}", reply.text);
-            ["order_id", "stock_before", "stock_after"].map(|member| reply.json[member].clone())
+    // Others change the stock between read and write. A replay still equals the first response.
+    let path = buy(&format!("wait=60s&{NO_ROW}&{}", hold_at("before-write")));
+    let keys = ["a", "b", "c", "d", "e"];
+    let results = async || -> Vec<[Value; 3]> {
+        let result = |reply: Reply| {
+            let sale = reply.ended("sold").json;
+            ["order_id", "stock_before", "stock_after"].map(|member| sale[member].clone())
         };
-        tellings.push(join_all(each).await.iter().map(tell).collect::<Vec<[Value; 3]>>());
-    }
-    assert_eq!(tellings[0], tellings[1]);
+        join_all(keys.map(|key| server.post_once(&path, key)))
+            .await
+            .into_iter()
+            .map(result)
+            .collect()
+    };
+    let (first, ()) = tokio::join!(results(), resume_when_held(&server, keys.len()));
+    assert_eq!(first, results().await);
     assert_eq!(verdict(&server).await.0, 7);
 }
 
@@ -223,28 +232,20 @@ async fn lock_and_row_share_one_wait_timeout() {
 
 /// A product of that name in Redis is another one, and so is its lock.
 #[tokio::test]
-#[ignore = "slow"]
 async fn lock_key_differs_from_that_of_safe() {
     let farm = Farm::with_postgres().await;
-    join_all([("layered", "safe"), ("safe", "layered")].map(async |(held, free)| {
-        // Each has a server, which says of one purchase that it stands still; and a product.
-        let server = farm.server(&[]);
+    let server = farm.server(&[]);
+    for (held, free) in [("layered", "safe"), ("safe", "layered")] {
         server.reset(held, 2).await;
-        let buy = |lock: &str| format!("/purchase?product={held}&lock={lock}");
-        let holder = format!("{}&ttl=60s&fault=pause:8s@work", buy(held));
-        let meanwhile = async {
-            server.stands_still(1).await;
-            let exists = async |before: &str| {
-                farm.redis.send::<i64>(&["EXISTS", &format!("{before}{held}")]).await == 1
-            };
-            let keys = (exists("lock:").await, exists("lock:postgres/").await);
-            assert_eq!(keys, (held == "safe", held == "layered"));
-            let same = server.post(&buy(held)).await;
-            (server.post(&buy(free)).await, same)
+        let buy = |lock: &str| format!("/purchase?product={held}&lock={lock}&ttl=60s");
+        let holder = server.hold(&buy(held), "work").await;
+        let exists = async |prefix: &str| {
+            farm.redis.send::<bool>(&["EXISTS", &format!("{prefix}{held}")]).await
         };
-        let (first, (other, same)) = tokio::join!(server.post(&holder), meanwhile);
-        assert_eq!(first.outcome(), "sold", "{held}: {}", first.text);
-        assert_eq!((other.outcome(), same.outcome()), ("sold", "busy"), "{}", other.text);
-    }))
-    .await;
+        let keys = (exists("lock:").await, exists("lock:postgres/").await);
+        assert_eq!(keys, (held == "safe", held == "layered"));
+        server.post(&buy(held)).await.ended("busy");
+        server.post(&buy(free)).await.ended("sold");
+        holder.resume().await.ended("sold");
+    }
 }

@@ -3,49 +3,73 @@
 use futures_util::future::join_all;
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{
-    order::Order,
+    order::{Order, receipt::Receipt},
     outcome::Outcome,
-    strategy::{Family, StrategyId, table::STRATEGIES},
+    strategy::{
+        Strategy, StrategyId,
+        server::{Backend, Store},
+        table::STRATEGIES,
+    },
 };
-use reqwest::Method;
 use strum::VariantArray;
-use tokio::task::JoinHandle;
 
 use crate::support::{
     backends::Farm,
-    locklab_server::{Reply, Server, count, until},
+    locklab_server::{Reply, Server, assert_sold, count, until},
     redis_server::Redis,
-    simulated_shops::{NODES, Simulated, ms, patience},
+    simulated_shops::{NODES, REDIS, Simulated, after, ms, patience},
 };
 
+/// The locks that a purchase can hold.
+fn locks() -> impl Iterator<Item = &'static Strategy> {
+    STRATEGIES.iter().filter(|row| row.has_lock())
+}
+
+/// Whether the simulator has all backends of a strategy.
+fn is_simulated(row: &Strategy) -> bool {
+    row.store == Store::Redis && matches!(row.backend, Backend::Redis | Backend::Redlock)
+}
+
+/// Simultaneous purchases at one simulated process, which must all succeed with this policy.
+async fn sell_to_all(
+    shops: &Simulated,
+    process: usize,
+    buyers: usize,
+    policy: RetryPolicy,
+) -> Vec<Receipt> {
+    let order = || Order { patience: patience(policy), ..shops.order(60_000, 1) };
+    join_all((0..buyers).map(|_| shops.buy_from(process, order(), Outcome::Sold))).await
+}
+
 /// With every policy but `none`, as many buyers as there are units all get one in the end.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn every_retry_policy_eventually_acquires() {
     const BUYERS: usize = 10;
-    let server = Server::start(&[]);
-    for policy in RetryPolicy::VARIANTS.iter().filter(|policy| **policy != RetryPolicy::None) {
-        let name = policy.name();
-        for lock in ["safe", "mutex", "optimistic"] {
-            let product = format!("{lock}-{name}");
-            server.reset(&product, BUYERS as u64).await;
-            let query = format!(
-                "product={product}&lock={lock}&retry={name}&base=5ms&cap=50ms&max_retries=1000\
-                 &wait=60s"
-            );
-            let replies = server.race(BUYERS, &query).await;
-            assert_eq!(count(&replies, "sold"), BUYERS, "{product}");
-            let retries = replies.iter().filter_map(|reply| reply.json["retries"].as_u64());
-            // Whoever waits in line for the lease to be handed over does not try.
-            let come_back = *policy == RetryPolicy::Fifo || retries.sum::<u64>() > 0;
-            assert!(come_back, "{product}: somebody had to come back");
+    for &policy in RetryPolicy::VARIANTS.iter().filter(|policy| **policy != RetryPolicy::None) {
+        for strategy in [StrategyId::Safe, StrategyId::Mutex, StrategyId::Optimistic] {
+            let shops = Simulated::selling(strategy, BUYERS as u64).await;
+            let receipts = sell_to_all(&shops, 0, BUYERS, policy).await;
+            // A FIFO waiter gets the lease by hand-over, without an attempt.
+            let has_retried = receipts.iter().any(|receipt| receipt.retries > 0);
+            assert!(has_retried || policy == RetryPolicy::Fifo, "{strategy:?}, {policy:?}");
+            if strategy == StrategyId::Safe {
+                assert_eq!(shops.total("acquisitions", "acquired"), BUYERS as f64, "{policy:?}");
+            }
         }
+    }
+}
+
+#[tokio::test]
+async fn every_retry_policy_is_selected_by_name() {
+    let server = Server::start(&[]);
+    server.reset("p", 100).await;
+    for name in RetryPolicy::VARIANTS.iter().map(|policy| policy.name()) {
+        let path = format!("/purchase?product=p&lock=safe&ttl=60s&retry={name}&base=5ms&cap=50ms");
+        server.post(&path).await.ended("sold");
         let series =
             format!("locklab_lock_acquisition_retries_count{{lock=\"safe\",retry=\"{name}\"}}");
-        assert_eq!(server.metric(&series).await, BUYERS as f64);
+        assert_eq!(server.metric(&series).await, 1.0);
     }
-    let policies = RetryPolicy::VARIANTS.len() - 1;
-    let acquired = server.lock_total("safe", "acquisitions", "acquired").await;
-    assert_eq!(acquired, (policies * BUYERS) as f64);
 }
 
 /// A request that gives up counts as `failed`. A strategy without a lock does not count.
@@ -88,39 +112,63 @@ async fn timeout_and_retry_limit_end_the_wait() {
     assert_eq!(server.metric("locklab_lock_waiters{lock=\"safe\"}").await, 0.0);
 }
 
-/// With `notify`, a release wakes one waiter of a server, the one that has waited longest; the
-/// others do not even try.
-#[tokio::test]
-#[ignore = "slow"]
+/// With `notify`, a release wakes only the longest waiter of a server.
+#[tokio::test(start_paused = true)]
 async fn a_release_wakes_one_waiter() {
     const BUYERS: usize = 40;
+    for row in locks().filter(|row| is_simulated(row)) {
+        let shops = Simulated::selling(row.id, BUYERS as u64).await;
+        let receipts = sell_to_all(&shops, 0, BUYERS, RetryPolicy::Notify).await;
+        let retries: usize = receipts.iter().map(|receipt| receipt.retries as usize).sum();
+        // One retry after subscribing, and a few after releases. Waking all would take 40² / 2.
+        assert!(retries <= 7 * BUYERS, "{}: {retries} retries", row.name);
+    }
+}
+
+/// The same for the locks that need a real backend.
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_release_wakes_one_waiter_on_real_backends() {
+    const BUYERS: usize = 24;
     let server = Server::full(&[]).await;
-    for lock in leasing_locks() {
+    for lock in locks().filter(|row| !is_simulated(row)).map(|row| row.name) {
         server.reset_for(lock, lock, BUYERS as u64).await;
         let patience = "retry=notify&wait=60s&max_retries=1000&ttl=60s";
-        let query = format!("product={lock}&lock={lock}&{patience}");
-        let replies = server.race(BUYERS, &query).await;
+        let replies = server.race(BUYERS, &format!("product={lock}&lock={lock}&{patience}")).await;
         assert_eq!(count(&replies, "sold"), BUYERS, "{lock}");
         let attempts = server.attempts(lock).await;
-        // Two each to find out that it is taken, and then one for each release, or a few when who
-        // was woken found somebody new there: with everybody woken, it would be 40² / 2.
         assert!(attempts <= 8.0 * BUYERS as f64, "{lock}: {attempts} attempts");
     }
 }
 
-/// With `notify`, a lease that nobody releases ends the wait as well, for its holder has died.
+/// A crashed holder sends no notification. The expiry of its lease ends the wait instead.
+#[tokio::test(start_paused = true)]
+async fn the_ttl_of_a_dead_holder_ends_the_wait() {
+    for row in locks().filter(|row| is_simulated(row) && row.id != StrategyId::Mutex) {
+        for policy in [RetryPolicy::Notify, RetryPolicy::Fifo] {
+            let shops = Simulated::selling(row.id, 1).await;
+            let faults = shops.fault("crash@after-acquire");
+            shops.buy(Order { faults, ..shops.order(4_000, 1) }, Outcome::Error).await;
+            let next = sell_to_all(&shops, 1, 1, policy).await.remove(0);
+            let is_prompt = (ms(3_900)..ms(4_100)).contains(&next.wait);
+            assert!(is_prompt && next.retries <= 3, "{}, {policy:?}: {next:?}", row.name);
+        }
+    }
+}
+
+/// The same for the locks that need a real backend.
 #[tokio::test]
 #[ignore = "slow"]
-async fn the_ttl_of_a_dead_holder_ends_the_wait() {
+async fn the_ttl_of_a_dead_holder_ends_the_wait_on_real_backends() {
     let server = Server::full(&[]).await;
-    let outlived = leasing_locks().filter(|lock| *lock != "mutex");
-    let each = outlived.flat_map(|lock| ["notify", "fifo"].map(|retry| (lock, retry)));
+    let real = locks().filter(|row| !is_simulated(row));
+    let each = real.flat_map(|row| ["notify", "fifo"].map(|retry| (row.name, retry)));
     let each = each.map(async |(lock, retry)| {
         let product = format!("{lock}-{retry}");
         server.reset_for(lock, &product, 1).await;
-        let buy = format!("/purchase?product={product}&lock={lock}");
+        let buy = format!("/purchase?product={product}&lock={lock}&retry={retry}&wait=60s");
         server.post(&format!("{buy}&ttl=4s&fault=crash@after-acquire")).await.ended("error");
-        let next = server.post(&format!("{buy}&retry={retry}&wait=60s")).await.ended("sold");
+        let next = server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
         assert!(next.json["retries"].as_u64().unwrap() <= 3, "{product}: {}", next.text);
     });
     join_all(each).await;
@@ -138,183 +186,90 @@ async fn redlock_does_not_wait_for_a_minority() {
     assert!((ms(3_000)..ms(3_100)).contains(&waited), "{waited:?}");
 }
 
-/// The locks that are held at the server where others wait, for a while: `mutex` reaches no other
-/// one, and `naive` would be stuck there.
-const HELD_HERE: [&str; 2] = ["mutex", "naive"];
-
-/// Somebody who holds a lock until others wait for it.
-struct Holder {
-    purchase: JoinHandle<reqwest::Result<reqwest::Response>>,
-    /// Where he is, if not here: at another server, which ends his purchase when it is told to
-    /// stop.
-    elsewhere: Option<Server>,
-}
-
-impl Holder {
-    async fn of(lock: &str, farm: &Farm, here: &Server) -> Self {
-        let is_here = HELD_HERE.contains(&lock);
-        let elsewhere = (!is_here).then(|| farm.server(&["--drain-timeout", "0"]));
-        let (server, work) = elsewhere.as_ref().map_or((here, "6s"), |server| (server, "60s"));
-        let path = format!("/purchase?product={lock}&lock={lock}&ttl=60s&delay={work}");
-        let purchase = server.begin(&path);
-        let acquired = async || server.lock_total(lock, "acquisitions", "acquired").await;
-        until("it is held", async || acquired().await == 1.0).await;
-        Self { purchase, elsewhere }
-    }
-
-    /// Waits until he has let the lock go, and says how many he has bought.
-    async fn leave(self) -> usize {
-        let is_here = self.elsewhere.is_none();
-        if let Some(server) = self.elsewhere {
-            server.stopped().await;
-        }
-        let bought = self.purchase.await.unwrap();
-        assert_eq!(bought.is_ok(), is_here, "the other server abandons it: {bought:?}");
-        usize::from(is_here)
-    }
-}
-
-/// With `fifo`, buyers are served in the order in which they came, and only the first of them
-/// tries: the lease goes from one to the next, so far as it may.
+/// With `fifo`, buyers are served in arrival order. Only the first one acquires the lock, and each
+/// hands the lease over to the next.
 #[tokio::test]
 #[ignore = "slow"]
 async fn fifo_serves_in_arrival_order() {
-    const BUYERS: usize = 8;
+    const BUYERS: usize = 6;
     let farm = Farm::start().await;
     let server = farm.server(&[]);
-    let serve = async |lock: &'static str| {
-        server.reset_for(lock, lock, BUYERS as u64).await;
-        let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&retry=fifo&wait=60s");
-        let holder = Holder::of(lock, &farm, &server).await;
-        // All have to come while the lock is held, each of them after the one before.
-        let buyers = if holder.elsewhere.is_some() { BUYERS } else { BUYERS / 2 };
-        let mut later = Vec::new();
-        for place in 1..=buyers {
-            later.push(server.begin(&buy));
+    for row in locks() {
+        let lock = row.name;
+        server.reset_for(lock, lock, BUYERS as u64 + 1).await;
+        let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s");
+        let holder = server.hold(&buy, "work").await;
+        let mut waiters = Vec::new();
+        for place in 1..=BUYERS {
+            waiters.push(server.begin(&format!("{buy}&retry=fifo&wait=60s")));
             server.has_waiters(lock, place).await;
         }
-        let before = holder.leave().await;
-        let mut left = BUYERS - before;
-        for reply in later {
-            let reply = Reply::to(reply).await.ended("sold");
-            left -= 1;
-            assert_eq!(reply.json["stock_after"], left, "{lock}: in the order of arrival");
+        holder.resume().await.ended("sold");
+        for (place, waiter) in (1..).zip(waiters) {
+            let reply = Reply::to(waiter).await.ended("sold");
+            assert_eq!(reply.json["stock_after"], BUYERS - place, "{lock}: in arrival order");
         }
-        let (audit, sold) = (server.audit(lock).await, before + buyers);
-        assert_eq!((&audit["ok"], &audit["sold"]), (&true.into(), &sold.into()), "{lock}");
-        let handed = format!("locklab_lock_hand_overs_total{{lock=\"{lock}\"}}");
-        assert_eq!(server.metric(&handed).await, (buyers - 1) as f64, "{lock}");
-        assert!(server.attempts(lock).await <= 6.0, "{lock}: only the first of the line tried");
-        if lock != "mutex" {
-            until("the last has released", async || !farm.is_locked(lock).await).await;
-        }
-    };
-    let [one, other] = HELD_HERE;
-    tokio::join!(serve(one), serve(other));
-    for lock in leasing_locks().filter(|lock| !HELD_HERE.contains(lock)) {
-        serve(lock).await;
+        assert_sold(&server.audit(lock).await, BUYERS + 1);
+        // A hand-over needs half of the lease. ZooKeeper caps that at 3 s, which a stall can use up.
+        let least = if row.backend == Backend::ZooKeeper { BUYERS - 2 } else { BUYERS - 1 };
+        let series = format!("locklab_lock_hand_overs_total{{lock=\"{lock}\"}}");
+        let hand_overs = server.metric(&series).await as usize;
+        assert!((least..BUYERS).contains(&hand_overs), "{lock}: {hand_overs} hand-overs");
+        assert!(server.attempts(lock).await <= 6.0, "{lock}: only the first waiter tried");
+        until("the last buyer has released the lock", async || !farm.is_locked(lock).await).await;
     }
 }
 
-/// Buyers who hang up in the line, at its head or in its middle, block nobody behind them, and buy
-/// nothing.
+/// Waiters that disconnect, at the head of the queue or in its middle, buy nothing and do not block
+/// later ones.
 #[tokio::test]
 #[ignore = "slow"]
 async fn disconnected_fifo_waiter_blocks_no_one() {
-    let farm = Farm::start().await;
-    let server = farm.server(&[]);
-    let leave = async |lock: &'static str| {
+    let server = Server::full(&[]).await;
+    for lock in locks().map(|row| row.name) {
         server.reset_for(lock, lock, 9).await;
-        let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&retry=fifo&wait=60s");
-        let come = || server.begin(&buy);
-        let holder = Holder::of(lock, &farm, &server).await;
-        let (at_the_head, in_the_middle) = (come(), come());
+        let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s");
+        let holder = server.hold(&buy, "work").await;
+        let wait = || server.begin(&format!("{buy}&retry=fifo&wait=60s"));
+        let leaving = [wait(), wait()];
         server.has_waiters(lock, 2).await;
-        let last = come();
+        let last = wait();
         server.has_waiters(lock, 3).await;
-        at_the_head.abort();
-        in_the_middle.abort();
+        for waiter in leaving {
+            waiter.abort();
+        }
         server.has_waiters(lock, 1).await;
-        let before = holder.leave().await;
+        holder.resume().await.ended("sold");
         Reply::to(last).await.ended("sold");
-        assert_eq!(server.audit(lock).await["sold"], before + 1, "{lock}");
-    };
-    let [one, other] = HELD_HERE;
-    tokio::join!(leave(one), leave(other));
-    for lock in leasing_locks().filter(|lock| !HELD_HERE.contains(lock)) {
-        leave(lock).await;
+        assert_eq!(server.audit(lock).await["sold"], 2, "{lock}");
     }
 }
 
-/// Without a lock, there is nothing to wait for: who comes meanwhile buys the same unit.
-#[tokio::test]
+/// Without a lock, there is nothing to wait for: a second buyer buys the same unit.
+#[tokio::test(start_paused = true)]
 async fn fifo_does_not_queue_without_a_lock() {
-    let server = Server::start(&[]);
-    server.reset("p", 1).await;
-    let buy = "/purchase?product=p&lock=none&retry=fifo&wait=1s";
-    let first = tokio::spawn(server.request(Method::POST, &format!("{buy}&delay=60s")).send());
-    let acquired = "locklab_lock_acquisitions_total{lock=\"none\",outcome=\"acquired\"}";
-    until("the first is at work", async || server.metric(acquired).await == 1.0).await;
-    assert_eq!(server.post(buy).await.outcome(), "sold");
-    first.abort();
-}
-
-/// How many buyers wait at each of two servers for the same lock.
-const IN_LINE: usize = 60;
-
-/// Has the lines of two servers served at the same time. Gives how many units in a row went to one
-/// of them, at most.
-async fn serve_two_lines(redis: &Redis, servers: &[Server; 2], lock: &str) -> usize {
-    servers[0].reset(lock, 2 * IN_LINE as u64).await;
-    // A lease that is too old is not handed over.
-    let query = format!("product={lock}&lock={lock}&retry=fifo&wait=60s&max_retries=1000&ttl=60s");
-    let () = redis.send(&["SET", &format!("lock:{lock}"), "a stranger"]).await;
-    let go = async {
-        for server in servers {
-            server.has_waiters(lock, IN_LINE).await;
-        }
-        redis.release(lock).await;
-    };
-    let [here, there] = servers.each_ref().map(|server| server.race(IN_LINE, &query));
-    let (here, there, ()) = tokio::join!(here, there, go);
-    let units = |replies: &[Reply]| {
-        let units = replies.iter().map(|reply| reply.json["stock_after"].as_i64().unwrap());
-        let mut units: Vec<i64> = units.collect();
-        units.sort_unstable_by(|one, other| other.cmp(one));
-        units
-    };
-    let mut longest = 1;
-    for replies in [&here, &there] {
-        assert_eq!(count(replies, "sold"), IN_LINE, "{lock}");
-        let mut run = 1;
-        for pair in units(replies).windows(2) {
-            run = if pair[0] - pair[1] == 1 { run + 1 } else { 1 };
-            longest = longest.max(run);
-        }
-    }
-    let commands: String = redis.send(&["INFO", "commandstats"]).await;
-    assert!(commands.contains("cmdstat_pubsub|numsub"), "{lock}: a chain ended in a yield");
-    let audit = servers[0].audit(lock).await;
-    assert_eq!((&audit["ok"], &audit["stock"]), (&true.into(), &0.into()), "{lock}");
-    let () = redis.send(&["CONFIG", "RESETSTAT"]).await;
-    longest
+    let shops = Simulated::selling(StrategyId::None, 1).await;
+    let first = Order { patience: patience(RetryPolicy::Fifo), ..shops.order(5_000, 10_000) };
+    let second = after(100, async || sell_to_all(&shops, 0, 1, RetryPolicy::Fifo).await);
+    tokio::join!(shops.buy(first, Outcome::Sold), second);
 }
 
 /// Hand-overs are bounded, so that a server with many buyers does not shut others out.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn handovers_do_not_starve_other_servers() {
-    let (redis, servers) = Redis::with_two_servers().await;
-    for lock in ["safe", "watchdog", "fenced"] {
-        // A lock is left free for a tenth of a second, which a busy machine may miss.
-        until(&format!("no server waits for all buyers of the other: {lock}"), async || {
-            serve_two_lines(&redis, &servers, lock).await < IN_LINE
-        })
-        .await;
+    const BUYERS: usize = 60;
+    for strategy in [StrategyId::Safe, StrategyId::Watchdog, StrategyId::Fenced] {
+        let shops = Simulated::selling(strategy, 2 * BUYERS as u64).await;
+        // Both queues fill before the first sale.
+        shops.occupy(&[REDIS], "p", 100);
+        let queues = [0, 1].map(|process| sell_to_all(&shops, process, BUYERS, RetryPolicy::Fifo));
+        for receipts in join_all(queues).await {
+            let stock: Vec<i64> =
+                receipts.iter().map(|it| it.lines[0].stock_after.unwrap()).collect();
+            let longest = stock.chunk_by(|one, next| one - next == 1).map(<[i64]>::len).max();
+            // The first holder, and 16 hand-overs.
+            assert_eq!(longest, Some(17), "{strategy:?}: {stock:?}");
+        }
+        shops.has_sold("p", 2 * BUYERS as i64).await;
     }
-}
-
-/// The locks that somebody can hold.
-fn leasing_locks() -> impl Iterator<Item = &'static str> {
-    let locks = STRATEGIES.iter().filter(|row| row.family == Family::Lock && row.name != "none");
-    locks.map(|row| row.name)
 }

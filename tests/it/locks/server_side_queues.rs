@@ -125,77 +125,57 @@ async fn waiters_are_served_in_arrival_order() {
     .await;
 }
 
-/// Who gives up takes its place away, whether time is over or the client has gone; and who waits
-/// behind that place is not called by it.
+/// A waiter that times out or disconnects removes its entry, which does not give the lock to the
+/// waiter behind it.
 #[tokio::test]
 async fn cancelled_waiter_leaves_the_queue() {
     join_all(Line::both().await.map(async |line| {
         let server = line.farm.server(&[]);
         server.reset("p", 1).await;
         let stranger = line.stranger().await;
-        let come =
-            |wait: &str| server.begin(&line.buy(&format!("retry=notify&ttl=60s&wait={wait}")));
-        let impatient = come("3s");
-        // On a busy machine, it may have left before all others are there.
-        let came = async || line.places().await.len() + usize::from(impatient.is_finished());
-        until("the first one is in line", async || came().await == 2).await;
-        let gone = come("60s");
-        until("the next one is behind it", async || came().await == 3).await;
-        let patient = come("60s");
-        until("and another one", async || came().await == 4).await;
-        gone.abort();
-        Reply::to(impatient).await.ended("busy");
-        // The stranger, and the patient one.
+        let buy = |wait: &str| line.buy(&format!("retry=notify&ttl=60s&wait={wait}"));
+        let leaving = server.begin(&buy("60s"));
+        line.has(2).await;
+        let staying = server.begin(&buy("60s"));
+        line.has(3).await;
+        server.post(&buy("200ms")).await.ended("busy");
+        line.has(3).await;
+        leaving.abort();
         line.has(2).await;
         assert_eq!(server.audit("p").await["sold"], 0, "the stranger still holds it");
         line.remove(&stranger).await;
-        Reply::to(patient).await.ended("sold");
+        Reply::to(staying).await.ended("sold");
         line.empties().await;
     }))
     .await;
 }
 
-/// A server stands still while a buyer of its waits, for longer than its lease or session lasts:
-/// its place is gone when it wakes. It does not believe that it is first because nobody is before
-/// it, as others did.
+/// A server is paused while its buyer waits, until the lease or session expires. On resuming, the
+/// buyer has no predecessor, but must enqueue again instead of assuming that it holds the lock.
 #[tokio::test]
 #[ignore = "slow"]
 async fn lost_queue_entry_is_detected_while_waiting() {
     join_all(Line::both().await.map(async |line| {
-        let paused = line.farm.server(&["--zookeeper-session-timeout", "4s"]);
+        let paused = line.farm.server(&[]);
         let other = line.farm.server(&[]);
-        let mut ended = None;
-        // If it was stopped before it had heard of its place, nobody can know what became of that.
-        until("it was stopped while it waited", async || {
-            paused.reset("p", 2).await;
-            let stranger = line.stranger().await;
-            let meanwhile = async {
-                line.has(2).await;
-                paused.signal(Signal::SIGSTOP);
-                line.has(1).await;
-                line.remove(&stranger).await;
-                // Somebody works in the lock when it wakes.
-                let wake = async {
-                    line.has(1).await;
-                    paused.signal(Signal::SIGCONT);
-                };
-                let hold = line.buy("ttl=60s&delay=5s");
-                tokio::join!(other.post(&hold), wake).0
-            };
-            let wait = line.buy("wait=60s&ttl=4s&retry=notify");
-            let (waited, holder) = tokio::join!(paused.post(&wait), meanwhile);
-            let is_known = waited.outcome() != "unavailable";
-            ended = Some((waited, holder));
-            is_known
-        })
-        .await;
-        let (waited, holder) = ended.unwrap();
-        let (waited, holder) = (waited.ended("sold"), holder.ended("sold"));
-        assert_eq!(
-            (&holder.json["stock_after"], &waited.json["stock_after"]),
-            (&1.into(), &0.into())
-        );
-        assert!(waited.json["retries"].as_u64() >= Some(1), "it began again: {}", waited.text);
+        paused.reset("p", 2).await;
+        let stranger = line.stranger().await;
+        let waiter = paused.begin(&line.buy("wait=60s&ttl=6s&retry=notify"));
+        // After this many replies, the server knows that its entry exists.
+        let reads = if line.lock == "zookeeper" { 2.0 } else { 1.0 };
+        line.has(2).await;
+        let replies = async || paused.asked(line.lock, "acquire", "ok").await;
+        until("the buyer waits for its predecessor", async || replies().await >= reads).await;
+        paused.signal(Signal::SIGSTOP);
+        line.has(1).await;
+        line.remove(&stranger).await;
+        let holder = other.hold(&line.buy("ttl=60s"), "work").await;
+        paused.signal(Signal::SIGCONT);
+        line.has(2).await;
+        assert_eq!(holder.resume().await.ended("sold").json["stock_after"], 1);
+        let waiter = Reply::to(waiter).await.ended("sold");
+        assert_eq!(waiter.json["stock_after"], 0);
+        assert!(waiter.json["retries"].as_u64() >= Some(1), "{}", waiter.text);
         assert_sold(&other.audit("p").await, 2);
     }))
     .await;
@@ -203,6 +183,7 @@ async fn lost_queue_entry_is_detected_while_waiting() {
 
 /// The place of the holder is taken away by hand: the next renewal sees it, and nothing is written.
 #[tokio::test]
+#[ignore = "slow"]
 async fn deleted_holder_entry_is_a_lost_lease() {
     join_all(Line::both().await.map(async |line| {
         let server = line.farm.server(&[]);
@@ -212,7 +193,7 @@ async fn deleted_holder_entry_is_a_lost_lease() {
             until("it has the lock", async || server.attempts(line.lock).await > 0.0).await;
             line.remove(&line.places().await[0]).await;
         };
-        server.post_and(&line.buy("ttl=9s&delay=20s"), remove).await.ended("lost");
+        server.post_and(&line.buy("ttl=9s&delay=60s"), remove).await.ended("lost");
         assert_eq!(server.audit("p").await["sold"], 0);
         assert_eq!(server.lock_total(line.lock, "releases", "expired").await, 1.0);
         line.empties().await;
@@ -220,45 +201,44 @@ async fn deleted_holder_entry_is_a_lost_lease() {
     .await;
 }
 
-/// The whole server stands still for longer than its lease or session lasts: the next buyer comes
-/// in, and the late one is refused by the store. Then it has another lease, and sells.
+/// A server is paused until its lease or session expires. The next buyer acquires the lock, and the
+/// store rejects the stale write. With a new lease, the server sells again.
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_lease_lost_while_paused_is_fenced() {
     join_all(Line::both().await.map(async |line| {
-        let paused = line.farm.server(&["--zookeeper-session-timeout", "4s"]);
+        let paused = line.farm.server(&[]);
         let other = line.farm.server(&[]);
         paused.reset("p", 3).await;
-        // It stands still between its last look at the lease and the write.
-        let first = line.buy("ttl=5s&fault=pause:8s@write");
-        let second = async {
-            until("the first pauses", async || paused.pauses().await == 1.0).await;
-            paused.signal(Signal::SIGSTOP);
-            let reply = other.post(&line.buy("ttl=20s&retry=notify&wait=60s")).await;
-            paused.signal(Signal::SIGCONT);
-            reply
-        };
-        let (first, second) = tokio::join!(paused.post(&first), second);
-        let (first, second) = (first.ended("fenced"), second.ended("sold"));
+        // `write` comes after the last check of the lease.
+        let first = paused.hold(&line.buy("ttl=6s"), "write").await;
+        paused.signal(Signal::SIGSTOP);
+        let second = other.post(&line.buy("ttl=60s&retry=notify&wait=60s")).await.ended("sold");
+        paused.signal(Signal::SIGCONT);
+        let first = first.resume().await.ended("fenced");
         assert!(token(&first) < token(&second), "{} before {}", first.text, second.text);
         assert_sold(&other.audit("p").await, 1);
-        paused.sells(&line.buy("ttl=20s")).await;
+        paused.sells(&line.buy("ttl=60s")).await;
         line.empties().await;
     }))
     .await;
 }
 
-/// A server that is killed keeps others out until its lease or session ends, and no longer.
+/// The lock of a killed server stays held until its entry is gone, and then passes to the waiter.
 #[tokio::test]
-#[ignore = "slow"]
 async fn dead_holders_lock_passes_to_the_next_waiter() {
     join_all(Line::both().await.map(async |line| {
-        let dying = line.farm.server(&["--zookeeper-session-timeout", "8s"]);
+        let dying = line.farm.server(&[]);
         let other = line.farm.server(&[]);
         dying.reset("p", 1).await;
-        dying.killed_during(&line.buy("ttl=7s&delay=60s"), line.has(1)).await;
+        let _holder = dying.hold(&line.buy("ttl=60s"), "work").await;
+        let waiter = other.begin(&line.buy("ttl=60s&retry=notify&wait=60s"));
+        line.has(2).await;
+        let entry = line.places().await.remove(0);
+        dying.signal(Signal::SIGKILL);
         other.post(&line.buy("retry=none")).await.ended("busy");
-        other.post(&line.buy("ttl=60s&retry=notify&wait=60s")).await.ended("sold");
+        line.remove(&entry).await;
+        Reply::to(waiter).await.ended("sold");
     }))
     .await;
 }

@@ -14,7 +14,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{redis_monitor::Monitor, redis_server::Redis};
+use crate::support::{redis_monitor::Monitor, redis_server::Redis, timeouts::timeout_flags};
 
 const PRODUCT: &str = "counted";
 /// So many purchases are counted one by one. Their median leaves out those during which the server
@@ -33,7 +33,7 @@ fn judge(what: &str, is: u64, most: u64, cause: &str) -> Option<String> {
     if is > most {
         Some(format!(
             "{what}: {is} now, more than {most}. To find the change that did it: `git bisect run \
-             cargo test --test it counts::`. {cause}"
+             cargo test --test it allocation_budget::`. {cause}"
         ))
     } else if is < most - most / 10 {
         Some(format!("{what}: {is} now, far less than {most}. Lower the bound in {}.", file!()))
@@ -45,10 +45,8 @@ fn judge(what: &str, is: u64, most: u64, cause: &str) -> Option<String> {
 /// A lab that sells in this process.
 async fn open() -> (Redis, HttpLab) {
     let redis = Redis::start().await;
-    let url = redis.url();
-    // A busy machine is no fault.
-    let arguments = ["locklab", "--command-timeout=60s", "--redis-url", &url];
-    let config = Cli::parse_from(arguments).config;
+    let arguments = ["locklab".to_owned(), format!("--redis-url={}", redis.url())];
+    let config = Cli::parse_from(arguments.into_iter().chain(timeout_flags())).config;
     let lab = HttpLab::open(&config, CancellationToken::new()).await.unwrap();
     (redis, lab)
 }

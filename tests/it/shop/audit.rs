@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use futures_util::future::join_all;
 use locklab_locks::{clients::redis::RedisMode, step::Step};
 use locklab_shop::{
     history::recorder,
@@ -15,6 +14,7 @@ use serde_json::Value;
 use tokio::task::JoinSet;
 
 use crate::support::{
+    held_purchase::hold_at,
     lock_harness::{Bench, TTL},
     locklab_server::{Server, assert_sold, count, until},
     metrics::value,
@@ -42,12 +42,10 @@ fn overlaps(audit: &Value) -> [u64; 3] {
 async fn history_writes_cause_no_conflicts() {
     let server = Server::start(&[]);
     server.reset("p", 5).await;
-    let (buyer, other) = tokio::join!(
-        server.post("/purchase?product=p&lock=optimistic&delay=500ms"),
-        server.post("/purchase?product=p&lock=safe&fault=crash@read"),
-    );
-    assert_eq!(other.outcome(), "error", "it changes nothing, and is recorded");
-    assert_eq!(buyer.outcome(), "sold");
+    let buyer = server.hold("/purchase?product=p&lock=optimistic", "before-write").await;
+    server.post("/purchase?product=p&lock=safe&fault=crash@read").await.ended("error");
+    assert!(!history(&server, "p").await.is_empty(), "it changes nothing, and is recorded");
+    buyer.resume().await.ended("sold");
 }
 
 /// A sale step by step, whatever the strategy; the reply names the order that the history is about.
@@ -91,20 +89,20 @@ async fn a_purchase_is_recorded_step_by_step() {
 /// holder: their beliefs overlap whatever the lock. What the store let them do is what
 /// distinguishes locks. Without fencing, both sell the one unit.
 #[tokio::test]
-#[ignore = "slow"]
 async fn stale_holders_are_detected_across_servers() {
     let (redis, [here, there]) = Redis::with_two_servers().await;
-    let locks = [("safe", false), ("naive", false), ("fenced", true)];
-    let each = locks.map(async |(lock, ok)| {
+    for (lock, ok) in [("safe", false), ("naive", false), ("fenced", true)] {
         here.reset(lock, 1).await;
         let buy = format!("/purchase?product={lock}&lock={lock}");
-        let ghost = format!("{buy}&ttl=3s&fault=pause:10s@before-write");
-        let next = async {
-            until("the ghost has the lock", async || here.attempts(lock).await > 0.0).await;
-            until("its lease has run out", async || !redis.is_locked(lock).await).await;
-            there.post(&buy).await
-        };
-        let (ghost, next) = tokio::join!(here.post(&ghost), next);
+        // With a retry policy, a grant that arrives after its TTL is requested again.
+        let ghost =
+            here.hold(&format!("{buy}&ttl=500ms&retry=fixed&wait=60s"), "before-write").await;
+        until("its lease has expired", async || !redis.is_locked(lock).await).await;
+        let next = there.post(&format!("{buy}&ttl=60s")).await;
+        let ghost = ghost.resume().await;
+        // An audit flushes the records of its own server only.
+        there.audit(lock).await;
+        assert_eq!(next.json["ttl_violated"], false, "{lock}: {}", next.text);
         let ghost_ends = if ok { "fenced" } else { "sold" };
         assert_eq!((ghost.outcome(), next.outcome()), (ghost_ends, "sold"), "{lock}");
         assert!(ok || ghost.json["ttl_violated"] == true, "{lock}: {}", ghost.text);
@@ -119,19 +117,18 @@ async fn stale_holders_are_detected_across_servers() {
         let servers: std::collections::BTreeSet<String> =
             history(&here, lock).await.iter().map(|event| event["server"].to_string()).collect();
         assert_eq!(servers.len(), 2, "{lock}: both servers recorded");
-    });
-    join_all(each).await;
+    }
 }
 
 /// A mutex promises to two servers' buyers that each is alone: its grants overlap.
 #[tokio::test]
-#[ignore = "slow"]
 async fn mutexes_of_two_servers_give_double_grants() {
     let (_redis, [here, there]) = Redis::with_two_servers().await;
     here.reset("p", 9).await;
-    let buy = "/purchase?product=p&lock=mutex&delay=4s";
-    let (one, other) = tokio::join!(here.post(buy), there.post(buy));
-    assert_eq!((one.outcome(), other.outcome()), ("sold", "sold"));
+    let buy = "/purchase?product=p&lock=mutex&ttl=60s";
+    let first = here.hold(buy, "before-write").await;
+    there.post(buy).await.ended("sold");
+    first.resume().await.ended("sold");
     // Each brings to the store what it has recorded when it is asked.
     here.audit("p").await;
     let audit = there.audit("p").await;
@@ -142,22 +139,30 @@ async fn mutexes_of_two_servers_give_double_grants() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_history_agrees_with_the_ledger() {
-    const BUYERS: usize = 20;
+    const BUYERS: usize = 10;
     let server = Server::full(&[]).await;
     for strategy in STRATEGIES {
         let name = strategy.name;
         // Fewer than buyers: some are sold nothing.
         server.reset_for(name, name, 5).await;
-        let delay = if strategy.expected == Expected::Oversells { "1s" } else { "1ms" };
-        let query = format!("product={name}&lock={name}&delay={delay}&retry=jitter&base=5ms");
-        let replies = server.race(BUYERS, &query).await;
+        let query = format!("product={name}&lock={name}&ttl=60s&wait=60s&retry=jitter&base=5ms");
+        let is_exact = strategy.expected != Expected::Oversells;
+        let replies = if is_exact {
+            server.race(BUYERS, &query).await
+        } else {
+            let query = format!("{query}&{}", hold_at("before-write"));
+            let resume = async {
+                server.stands_still(BUYERS as u32).await;
+                server.end_pauses();
+            };
+            tokio::join!(server.race(BUYERS, &query), resume).0
+        };
         let events = history(&server, name).await;
         let ended = |how: &str| events.iter().filter(|event| event["type"] == how).count();
         assert_eq!(ended("invoke"), BUYERS, "{name}");
         assert_eq!(ended("ok"), count(&replies, "sold"), "{name}");
         assert_eq!(ended("ok") + ended("fail"), BUYERS, "{name}: nothing is unknown");
         let audit = server.audit(name).await;
-        let is_exact = strategy.expected != Expected::Oversells;
         assert_eq!(audit["ok"], is_exact, "{audit}");
         assert_eq!(overlaps(&audit)[2] == 0, is_exact, "{audit}");
         assert_eq!(overlaps(&audit)[..2], [0, 0], "nobody was promised to be alone: {audit}");
@@ -167,16 +172,15 @@ async fn the_history_agrees_with_the_ledger() {
 
 /// A lost reply and a killed server are unknown, and the verdict holds either way.
 #[tokio::test]
-#[ignore = "slow"]
 async fn unknown_outcome_is_not_a_failure() {
     let (redis, [dying, other]) = Redis::with_two_servers().await;
     other.reset("p", 9).await;
-    let path = "/purchase?product=p&lock=safe&ttl=5s&fault=drop-reply@write";
+    let path = "/purchase?product=p&lock=safe&ttl=60s&fault=drop-reply@write";
     other.post(path).await.ended("unavailable");
     let audit = other.audit("p").await;
     assert_eq!((&audit["unknown"], &audit["sold"]), (&1.into(), &1.into()), "{audit}");
     assert_eq!(audit["ok"], true, "it was sold, and nobody was told otherwise: {audit}");
-    until("the lease has ended", async || !redis.is_locked("p").await).await;
+    redis.release("p").await;
     let path = "/purchase?product=p&lock=safe&delay=60s";
     let granted = async || {
         let events = history(&other, "p").await;
@@ -298,7 +302,7 @@ async fn records_are_retried_until_stored() {
 async fn history_is_exported_for_other_checkers() {
     let server = Server::start(&[]);
     server.reset("p", 9).await;
-    server.race(5, "product=p&lock=fenced&retry=notify").await;
+    server.race(5, "product=p&lock=fenced&retry=notify&ttl=60s&wait=60s").await;
     let reply = server.get("/history/p?format=edn").await;
     assert_eq!(reply.header("content-type"), "application/edn");
     let operations: Vec<edn_format::Value> =

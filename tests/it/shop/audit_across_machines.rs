@@ -2,7 +2,6 @@
 
 use std::{collections::BTreeSet, fs, process::Command, time::Duration};
 
-use futures_util::future::join;
 use locklab_embedded::fake_clock::Clock;
 use nix::unistd::Uid;
 use serde_json::Value;
@@ -10,7 +9,7 @@ use tempfile::NamedTempFile;
 
 use crate::support::{
     binary::command,
-    locklab_server::{Server, count, until},
+    locklab_server::{Reply, Server, until},
     redis_server::Redis,
 };
 
@@ -26,7 +25,6 @@ fn on_another_machine(redis: &Redis) -> (Server, NamedTempFile) {
     let plain = command(&["--redis-url", &redis.url()]);
     let mut command = Command::new("unshare");
     command.env_clear().envs(plain.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    // As all servers of tests do, it waits for a machine that stands still.
     if !Uid::effective().is_root() {
         // A user is root in a namespace of his own.
         command.arg("--map-root-user");
@@ -51,14 +49,23 @@ async fn leases_of_two_machines_are_compared() {
     let here = redis.server(&[]);
     let (there, _boot_id) = on_another_machine(&redis);
     for (lock, is_exclusive) in [("mutex", false), ("safe", true)] {
-        let query = format!("product={lock}&lock={lock}&delay=300ms&ttl=60s&retry=notify&wait=60s");
+        let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&retry=notify&wait=60s");
         let mut audit = Value::Null;
-        // On a busy machine, the buyers of one may be done before those of the other come, or the
-        // first reading of the store's clock may be a bad one.
-        until("it is seen what the lock does", async || {
+        // Each server measures the store's clock in the background, every 2 s. The audit compares
+        // only leases from after a measurement, and only to its precision.
+        until("both servers have measured the store's clock", async || {
             here.reset(lock, 1_000).await;
-            let (one, other) = join(here.race(3, &query), there.race(3, &query)).await;
-            assert_eq!((count(&one, "sold"), count(&other, "sold")), (3, 3));
+            let first = here.hold(&buy, "work").await;
+            let second = format!("{buy}&delay=300ms");
+            if is_exclusive {
+                let second = there.begin(&second);
+                there.has_waiters(lock, 1).await;
+                first.resume().await.ended("sold");
+                Reply::to(second).await.ended("sold");
+            } else {
+                there.post(&second).await.ended("sold");
+                first.resume().await.ended("sold");
+            }
             // Each server brings its own records when it is asked.
             there.audit(lock).await;
             audit = here.audit(lock).await;

@@ -1,18 +1,16 @@
 //! Carts are atomic under every strategy. Also covers lock ordering and deadlocks.
 
 use futures_util::future::join_all;
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
     strategy::{Expected, Strategy, StrategyId, table::STRATEGIES},
 };
-use nix::sys::signal::Signal;
 use serde_json::{Value, json};
 
 use crate::support::{
-    locklab_server::{Reply, Server, until},
-    redis_server::Redis,
+    locklab_server::{Reply, Server},
     simulated_shops::{REDIS, Simulated, after, ms, patience},
 };
 
@@ -182,43 +180,30 @@ async fn a_cart_that_has_lost_a_lock_is_not_sold() {
     shops.has_sold("b", 0).await;
 }
 
-/// From when a cart reads the stock, the store refuses older holders of each of its products.
-#[tokio::test]
-#[ignore = "slow"]
+/// From when a cart reads the stock, the store rejects older holders of each of its products.
+#[tokio::test(start_paused = true)]
 async fn every_product_of_a_cart_is_fenced() {
-    let (redis, [ghost, server]) = Redis::with_two_servers().await;
-    server.reset_each(&["a", "b"], 9).await;
-    let cart = async {
-        until("the ghost has the lock", async || redis.is_locked("b").await).await;
-        ghost.signal(Signal::SIGSTOP);
-        // As if its lease had run out.
-        let () = redis.send(&["DEL", "lock:b"]).await;
-        tokio::select! {
-            reply = buy(&server, &["a", "b"], "lock=fenced&fault=pause:60s@work") => {
-                panic!("too soon: {reply:?}")
-            }
-            () = server.stands_still(1) => {}
-        }
-        ghost.signal(Signal::SIGCONT);
-    };
-    ghost.post_and("/purchase?product=b&lock=fenced&ttl=60s&delay=10s", cart).await.ended("fenced");
+    let shops = Simulated::selling(StrategyId::Fenced, 1).await;
+    shops.reset(&["a", "b"], 9).await;
+    // The stale holder writes while the cart still works.
+    let stale = shops.buy(shops.cart(&["b"], 1_000, 5_000), Outcome::Fenced);
+    let cart = shops.cart(&["a", "b"], 60_000, 10_000);
+    tokio::join!(stale, after(2_000, async || shops.buy_from(1, cart, Outcome::Sold).await));
 }
 
 /// One deadline over all locks of a cart, not one for each.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn one_deadline_over_all_locks() {
-    let server = Server::start(&[]);
-    server.reset_each(&["a", "b", "c"], 1).await;
+    let shops = Simulated::selling(StrategyId::Safe, 1).await;
+    shops.reset(&["a", "b", "c"], 1).await;
+    shops.occupy(&[REDIS], "c", 60_000);
     // Three locks, each behind a pause of 400 ms, within 600 ms: the last is only tried once.
-    let query = "lock=safe&fault=pause:400ms@acquire&retry=fixed&base=1ms&wait=600ms";
-    let holder = server.post("/purchase?product=c&lock=safe&fault=crash@after-acquire&ttl=60s");
-    assert_eq!(holder.await.outcome(), "error");
-    let reply = buy(&server, &["a", "b", "c"], query).await;
-    assert_eq!((reply.outcome(), &reply.json["retries"]), ("busy", &json!(0)), "{}", reply.text);
-    for product in ["a", "b"] {
-        let path = format!("/purchase?product={product}&lock=safe");
-        assert_eq!(server.post(&path).await.outcome(), "sold", "{product} was released");
-    }
+    let faults = shops.fault("pause:400ms@acquire");
+    let patience = RetryOptions { wait: ms(600), base: ms(1), ..patience(RetryPolicy::Fixed) };
+    let cart = Order { faults, patience, ..shops.cart(&["a", "b", "c"], 60_000, 1) };
+    assert_eq!(shops.buy(cart, Outcome::Busy).await.retries, 0);
+    // The other locks were released.
+    shops.buy_from(1, shops.cart(&["a", "b"], 60_000, 1), Outcome::Sold).await;
 }
 
 /// A cart names each product once; given twice, its quantities are added, for to lock a product

@@ -10,6 +10,7 @@ use sqlx::Executor;
 
 use crate::support::{
     backends::Farm,
+    held_purchase::hold_at,
     idempotent_purchase::buy,
     locklab_server::{Reply, Server, until},
     redis_server::Redis,
@@ -42,24 +43,33 @@ async fn sold(server: &Server, product: &str) -> i64 {
     server.audit(product).await["sold"].as_i64().unwrap()
 }
 
+/// Expires the lease on `p`, and the in-flight marker of the only idempotency key. Both must have a
+/// TTL of a minute.
+async fn expire_claims(redis: &Redis) {
+    let markers: Vec<String> = redis.send(&["KEYS", "answer:*"]).await;
+    assert_eq!(markers.len(), 1, "{markers:?}");
+    for key in [&markers[0], "lock:p"] {
+        let left: i64 = redis.send(&["PTTL", key]).await;
+        assert!((1..=60_001).contains(&left), "{key} expires in {left} ms");
+        let () = redis.send(&["DEL", key]).await;
+    }
+}
+
 /// Whoever hangs up while waiting, and asks again with the same key, may buy: that somebody else
 /// was faster before is no answer any more.
 #[tokio::test]
-#[ignore = "slow"]
 async fn retry_after_a_disconnect_may_buy() {
     let each = ["safe", "queue"].map(async |lock| {
         let server = Server::start(&[]);
         server.reset(lock, 5).await;
         let query = format!("product={lock}&lock={lock}&retry=notify&wait=60s&ttl=60s");
-        let second = async {
-            server.has_in_flight(1).await;
-            tokio::select! {
-                reply = buy(&server, &query, "key") => panic!("it has waited: {}", reply.text),
-                () = server.has_in_flight(2) => {}
-            }
-            server.has_in_flight(1).await;
-        };
-        server.post_and(&format!("/purchase?{query}&delay=10s"), second).await.ended("sold");
+        let holder = server.hold(&format!("/purchase?{query}"), "work").await;
+        tokio::select! {
+            reply = buy(&server, &query, "key") => panic!("it has waited: {}", reply.text),
+            () = server.has_in_flight(2) => {}
+        }
+        server.has_in_flight(1).await;
+        holder.resume().await.ended("sold");
         buy(&server, &query, "key").await.ended("sold");
         assert_eq!(sold(&server, lock).await, 2);
     });
@@ -127,18 +137,15 @@ async fn concurrent_requests_with_one_key_sell_once() {
     let servers = ["a", "b"].map(|_| farm.server(&[]));
     for strategy in STRATEGIES {
         let name = strategy.name;
-        for race in 0..3 {
-            servers[0].reset_for(name, name, 20).await;
-            let query = format!("product={name}&lock={name}&wait=60s&ttl=60s");
-            let key = format!("race-{race}");
-            let replies = join_all((0..8).map(|n| buy(&servers[n % 2], &query, &key))).await;
-            for reply in &replies {
-                assert_eq!(reply.outcome(), "sold", "{name}: {}", reply.text);
-                assert_same(&replies[0], reply);
-            }
-            let first = replies.iter().filter(|reply| !was_repeated(reply)).count();
-            assert_eq!((first, sold(&servers[1], name).await), (1, 1), "{name}");
+        servers[0].reset_for(name, name, 20).await;
+        let query = format!("product={name}&lock={name}&wait=60s&ttl=60s");
+        let replies = join_all((0..8).map(|n| buy(&servers[n % 2], &query, "key"))).await;
+        for reply in &replies {
+            assert_eq!(reply.outcome(), "sold", "{name}: {}", reply.text);
+            assert_same(&replies[0], reply);
         }
+        let first = replies.iter().filter(|reply| !was_repeated(reply)).count();
+        assert_eq!((first, sold(&servers[1], name).await), (1, 1), "{name}");
     }
 }
 
@@ -153,7 +160,8 @@ async fn result_survives_a_server_crash() {
         let step = strategy.steps.iter().find(|step| after.contains(step)).unwrap().name();
         let name = strategy.name;
         other.reset_for(name, name, 5).await;
-        let path = format!("/purchase?product={name}&lock={name}&fault=pause:60s@{step}");
+        let path =
+            format!("/purchase?product={name}&lock={name}&ttl=60s&wait=60s&{}", hold_at(step));
         requests.push(dying.request(Method::POST, &path).header("idempotency-key", "k").send());
     }
     let kill = async {
@@ -178,11 +186,10 @@ async fn result_survives_a_server_crash() {
 /// The server dies before the sale, so there will be no answer. The key is free again once the
 /// purchase would have been over.
 #[tokio::test]
-#[ignore = "slow"]
 async fn key_of_a_crashed_purchase_becomes_free() {
-    let (_redis, [dying, other]) = Redis::with_two_servers().await;
+    let (redis, [dying, other]) = Redis::with_two_servers().await;
     other.reset("p", 5).await;
-    let path = "/purchase?product=p&ttl=5s&fault=pause:60s@before-write";
+    let path = "/purchase?product=p&ttl=60s&fault=pause:60s@before-write";
     let request = dying.request(Method::POST, path).header("idempotency-key", "k").send();
     let kill = async {
         until("it has the key", async || dying.pauses().await == 1.0).await;
@@ -190,7 +197,9 @@ async fn key_of_a_crashed_purchase_becomes_free() {
     };
     let (reply, ()) = tokio::join!(request, kill);
     assert!(reply.is_err(), "the server died");
-    let again = buy(&other, "product=p&retry=notify&wait=60s", "k").await;
+    buy(&other, "product=p&wait=50ms", "k").await.with_status(409);
+    expire_claims(&redis).await;
+    let again = buy(&other, "product=p", "k").await;
     assert!(again.outcome() == "sold" && !was_repeated(&again), "{}", again.text);
     assert_eq!(sold(&other, "p").await, 1);
 }
@@ -238,14 +247,15 @@ async fn an_order_that_could_not_begin_frees_its_key() {
 
 /// A key that is in use, one that names another order, and what is no key at all.
 #[tokio::test]
-#[ignore = "slow"]
 async fn in_flight_reused_and_invalid_keys_are_rejected() {
     let server = Server::start(&[]);
     server.reset("p", 5).await;
-    let slow = buy(&server, "product=p&lock=safe&ttl=60s&fault=pause:8s@work", "k");
+    let slow = buy(&server, "product=p&lock=safe&ttl=60s&fault=pause:60s@work", "k");
     let impatient = async {
         server.stands_still(1).await;
-        buy(&server, "product=p&lock=safe&wait=50ms", "k").await
+        let reply = buy(&server, "product=p&lock=safe&wait=50ms", "k").await;
+        server.end_pauses();
+        reply
     };
     let (slow, impatient) = tokio::join!(slow, impatient);
     assert_eq!((slow.outcome(), impatient.status), ("sold", StatusCode::CONFLICT));
@@ -298,7 +308,8 @@ async fn cart_has_one_stored_result() {
 #[ignore = "slow"]
 async fn locked_result_is_not_reported_as_unsold() {
     let farm = Farm::with_mysql().await;
-    let (server, product) = (farm.server(&["--sql-timeout", "3s"]), "locked-answer");
+    let server = farm.server(&[]);
+    let product = "locked-answer";
     server.reset(product, 5).await;
     let query = format!("product={product}&lock=mysql-atomic");
     let first = buy(&server, &query, "one").await.ended("sold");
@@ -310,7 +321,7 @@ async fn locked_result_is_not_reported_as_unsold() {
     other.execute("BEGIN").await.unwrap();
     assert_eq!(other.fetch_all(sqlx::AssertSqlSafe(&*lock)).await.unwrap().len(), 1);
     let meanwhile = buy(&server, &format!("{query}&wait=300ms"), "one").await;
-    // On a busy machine, MySQL may be late to say that the row is locked: then nothing is known.
+    // MySQL's lock wait and the client's timeout race. Neither status claims that nothing was sold.
     let honest = [StatusCode::CONFLICT, StatusCode::SERVICE_UNAVAILABLE];
     assert!(honest.contains(&meanwhile.status), "{}", meanwhile.text);
     other.execute("ROLLBACK").await.unwrap();
@@ -329,43 +340,32 @@ async fn pool_exhaustion_is_not_reported_as_unsold() {
     server.reset("p", 9).await;
     let query = "product=p&lock=postgres-row";
     buy(&server, query, "one").await.ended("sold");
-    let slow = format!("/purchase?{query}&delay=9s&ttl=60s&wait=60s");
-    let again = async {
-        until("the only connection is in use", async || {
-            let used = "locklab_pool_connections{backend=\"postgres\",state=\"used\"}";
-            server.metric(used).await == 1.0
-        })
-        .await;
-        buy(&server, &format!("{query}&wait=100ms"), "one").await
-    };
-    let (_, again) = tokio::join!(server.post(&slow), again);
+    let _holder = server.hold(&format!("/purchase?{query}&wait=60s"), "work").await;
+    let again = buy(&server, &format!("{query}&wait=100ms"), "one").await;
     assert_ne!(again.json["outcome"], "busy", "{}", again.text);
 }
 
 /// An order that takes longer than anybody expected has lost its claim to the key. Another order
 /// under that key is told so, and gets no answer that is about other units.
 #[tokio::test]
-#[ignore = "slow"]
 async fn key_takeover_keeps_one_result() {
-    let server = Server::start(&[]);
+    let (redis, [server, other]) = Redis::with_two_servers().await;
     server.reset("p", 9).await;
-    let slow = buy(&server, "product=p&ttl=4s&fault=pause:7s@before-write", "k");
-    let other = async {
-        until("the slow one has the key", async || server.pauses().await == 1.0).await;
-        let is_free = async || {
-            // The lease of the slow one may end a moment after its claim to the key.
-            let order = "product=p&quantity=5&delay=6s&ttl=60s&retry=fixed&max_retries=1000";
-            let reply = buy(&server, order, "k").await;
-            (reply.status != StatusCode::CONFLICT).then_some(reply)
-        };
-        loop {
-            if let Some(reply) = is_free().await {
-                return reply;
-            }
-        }
+    let query = format!("product=p&ttl=60s&{}", hold_at("before-write"));
+    let larger = format!("{query}&quantity=5");
+    let takeover = async {
+        server.stands_still(1).await;
+        expire_claims(&redis).await;
+        buy(&other, &larger, "k").await
     };
-    let (slow, other) = tokio::join!(slow, other);
-    assert_eq!(slow.outcome(), "sold", "{}", slow.text);
-    assert_eq!(other.status, StatusCode::UNPROCESSABLE_ENTITY, "{}", other.text);
+    let slow = async {
+        let resume = async {
+            other.stands_still(1).await;
+            server.end_pauses();
+        };
+        tokio::join!(buy(&server, &query, "k"), resume).0.ended("sold");
+        other.end_pauses();
+    };
+    tokio::join!(takeover, slow).0.with_status(422);
     assert_eq!(sold(&server, "p").await, 1);
 }

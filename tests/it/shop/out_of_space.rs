@@ -7,6 +7,7 @@ use reqwest::StatusCode;
 
 use crate::support::{
     binary::command,
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, assert_sold, until},
     redis_server::{Redis, at_redis},
 };
@@ -21,6 +22,7 @@ async fn limit(redis: &Redis, spare: u64) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn reset_frees_memory_in_a_full_redis() {
+    let _cpu = reserve(Share::Core).await;
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 1_000_000).await;
     let buy = "/purchase?product=p&lock=atomic";
@@ -113,11 +115,11 @@ async fn idle_products_expire() {
 #[tokio::test]
 async fn expired_default_product_is_recreated() {
     let (redis, server) = Redis::with_server(&[]).await;
-    // On a busy machine, it may be put on sale for the first time a little later.
+    // It is put on sale in the background.
     server.sells("/purchase").await;
     let () = redis.send(&["DEL", "inventory:default", "ledger:default"]).await;
-    assert_ne!(server.post("/purchase").await.json["outcome"], "sold");
-    server.sells("/purchase").await;
+    let is_restocked = async || server.post("/purchase").await.json["stock_before"] == 100;
+    until("it sells from the initial stock again", is_restocked).await;
 }
 
 /// Runs the command in its arguments with a small disk of its own, which `$0` names.
@@ -126,8 +128,7 @@ const WITH_A_DISK: &str =
 
 /// Starts `locklab` with private databases on a small disk. The path leads to that disk.
 fn on_a_small_disk(folder: &str) -> (Server, PathBuf) {
-    // A busy machine is no fault.
-    let plain = command(&["--embed", "postgres,mysql", "--sql-timeout", "5s"]);
+    let plain = command(&["--embed", "postgres,mysql"]);
     let (user, group) =
         (format!("--map-user={}", Uid::current()), format!("--map-group={}", Gid::current()));
     let mut command = Command::new("unshare");
@@ -152,6 +153,7 @@ fn on_a_small_disk(folder: &str) -> (Server, PathBuf) {
 #[ignore = "slow"]
 async fn full_disk_is_reported() {
     const LOCKS: [&str; 2] = ["postgres-row", "mysql-row"];
+    let _cpu = reserve(Share::Core).await;
     let folder = tempfile::tempdir().unwrap();
     let (server, disk) = on_a_small_disk(folder.path().to_str().unwrap());
     until("both databases answer", async || {

@@ -60,20 +60,27 @@ async fn consumer_skips_tickets_that_would_time_out() {
 /// in are served.
 #[tokio::test]
 async fn a_full_queue_sheds_early() {
-    let server = Server::start(&["--queue-max", "3"]);
+    let (redis, server) = Redis::with_server(&["--queue-max", "3"]).await;
     server.reset("p", 100).await;
-    let replies = server.race(20, "product=p&lock=queue&delay=200ms").await;
+    // No ticket is served until all requests have arrived.
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
+    let series = "locklab_requests_shed_total{reason=\"queue_full\"}";
+    let serve = async {
+        until("all but three are rejected", async || server.metric(series).await == 17.0).await;
+        redis.release("p").await;
+    };
+    let (replies, ()) =
+        tokio::join!(server.race(20, "product=p&lock=queue&ttl=60s&wait=60s"), serve);
     let (served, shed): (Vec<_>, Vec<_>) =
         replies.into_iter().partition(|reply| reply.status == StatusCode::OK);
     assert!(served.iter().all(|reply| reply.outcome() == "sold"));
-    assert!(!shed.is_empty(), "{} were served", served.len());
+    assert_eq!(served.len(), 3);
     for reply in &shed {
         assert_eq!(reply.status, StatusCode::TOO_MANY_REQUESTS, "{}", reply.text);
         assert!(!reply.header("retry-after").is_empty(), "{}", reply.text);
         assert!(reply.json["detail"].as_str().unwrap().contains("--queue-max"), "{}", reply.text);
     }
     assert_sold(&server.audit("p").await, served.len());
-    let series = "locklab_requests_shed_total{reason=\"queue_full\"}";
     assert_eq!(server.metric(series).await, shed.len() as f64);
     // What was turned away is no purchase, whatever it was turned away for.
     for (outcome, purchases) in [("sold", served.len()), ("busy", 0)] {
@@ -87,13 +94,11 @@ async fn a_full_queue_sheds_early() {
 async fn queue_length_limit_is_exact() {
     let (redis, server) = Redis::with_server(&["--queue-max", "2"]).await;
     server.reset("p", 9).await;
-    let slow = "/purchase?product=p&lock=queue&delay=20s&wait=60s";
-    for place in 1..=2_i64 {
-        server.begin(slow);
-        let length = async || redis.send::<i64>(&["LLEN", "queue:p"]).await;
-        until("it is in the queue", async || length().await == place).await;
-    }
-    let reply = server.post(slow).await.with_status(429);
+    let buy = "/purchase?product=p&lock=queue&ttl=60s&wait=60s";
+    let _served = server.hold(buy, "work").await;
+    server.begin(buy);
+    until("both are queued", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 2).await;
+    let reply = server.post(buy).await.with_status(429);
     assert!(reply.text.contains("(2 ahead)"), "{}", reply.text);
 }
 
@@ -141,7 +146,7 @@ async fn one_consumer_serves_two_servers() {
     const BUYERS: usize = 30;
     let (redis, servers) = Redis::with_two_servers().await;
     servers[0].reset("p", 100).await;
-    let query = "product=p&lock=queue&delay=5ms&wait=60s";
+    let query = "product=p&lock=queue&delay=5ms&ttl=60s&wait=60s";
     let races = [&servers[0], &servers[1]].map(|server| server.race(BUYERS, query));
     let replies: Vec<_> = join_all(races).await.into_iter().flatten().collect();
     assert_eq!(count(&replies, "sold"), 2 * BUYERS);
@@ -156,100 +161,69 @@ async fn one_consumer_serves_two_servers() {
     until("the consumer has resigned", async || !redis.is_locked("p").await).await;
 }
 
-/// The consumer is killed during the work: the other server's buyers lose the rest of its lease,
-/// and no more. The killed one's own ticket is served as well, once.
-#[tokio::test]
-#[ignore = "slow"]
+/// The consumer dies during the work. The other server's buyers wait for the rest of its lease, and
+/// no longer. The dead server's ticket is served too, once.
+#[tokio::test(start_paused = true)]
 async fn a_killed_consumer_costs_one_lease() {
-    let (redis, [dying, other]) = Redis::with_two_servers().await;
-    other.reset("p", 5).await;
-    let request =
-        dying.request(Method::POST, "/purchase?product=p&lock=queue&delay=20s&ttl=1s&wait=60s");
-    let buy = async {
-        // It may be elected before it has enqueued the ticket.
-        let has_ticket = async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 1;
-        let consumes = async || has_ticket().await && dying.metric(ELECTIONS).await >= 1.0;
-        until("it consumes", consumes).await;
-        let reply = other.post("/purchase?product=p&lock=queue&ttl=1s&wait=60s");
-        let kill = async {
-            until("another waits", async || other.metric(WAITING).await == 1.0).await;
-            // Its ticket would be worked on for long: its buyer will be gone, and so will its
-            // answer. Nobody else may begin to work on it.
-            let tickets: Vec<String> = redis.send(&["LRANGE", "queue:p", "0", "0"]).await;
-            let () = redis.send(&["LREM", "queue:p", "1", &tickets[0]]).await;
-            dying.signal(Signal::SIGKILL);
-        };
-        tokio::join!(reply, kill).0
-    };
-    let (dead, reply) = tokio::join!(request.send(), buy);
-    assert!(dead.is_err(), "the server died");
-    assert_eq!(reply.outcome(), "sold", "{}", reply.text);
-    assert_sold(&other.audit("p").await, 1);
+    let shops = Simulated::selling(Queue, 5).await;
+    let order = || waiting(&shops, 60_000, 5_000, 1);
+    let dying = Order { faults: shops.fault("pause:20s@work"), ..order() };
+    let other = after(500, async || {
+        // To all others, a process that is cut off for ever is dead.
+        shops.cut(&[REDIS], 600_000);
+        shops.buy_from(1, order(), Outcome::Sold).await
+    });
+    let (_, other) = tokio::join!(shops.purchase(0, dying), other);
+    assert!((ms(4_400)..ms(4_700)).contains(&other.wait), "{other:?}");
+    shops.has_sold("p", 2).await;
 }
 
-/// The server of a buyer is killed, and another one works for its ticket until the buyer's time is
-/// over. Nobody is left to say that the buyer gave up, and still nothing is sold to it.
-#[tokio::test]
-#[ignore = "slow"]
+/// A buyer's server dies, and another one works on its ticket past the buyer's deadline. The dead
+/// server cannot cancel the ticket, and still nothing is sold for it.
+#[tokio::test(start_paused = true)]
 async fn dead_servers_ticket_expires_during_the_work() {
-    let (redis, [dying, other]) = Redis::with_two_servers().await;
-    other.reset("p", 5).await;
-    let length = async || redis.send::<i64>(&["LLEN", "queue:p"]).await;
-    // Nobody is elected before that server is dead.
-    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
-    // The work begins later than the wait and takes as long, so it also ends later.
-    let dead = dying.begin("/purchase?product=p&lock=queue&wait=5s&fault=pause:5s@work");
-    until("its buyer waits", async || length().await == 1).await;
-    let kill = async {
-        until("another waits behind it", async || length().await == 2).await;
-        dying.signal(Signal::SIGKILL);
-        assert!(dead.await.unwrap().is_err(), "the server died");
-        redis.release("p").await;
-    };
-    other.post_and("/purchase?product=p&lock=queue&ttl=60s&wait=60s", kill).await.ended("sold");
-    assert_eq!(other.pauses().await, 1.0, "the work was begun in time");
-    assert_sold(&other.audit("p").await, 1);
+    let shops = Simulated::selling(Queue, 5).await;
+    // No consumer is elected before that server is dead.
+    shops.occupy(&[REDIS], "p", 1_000);
+    let dying = Order { faults: shops.fault("pause:5s@work"), ..waiting(&shops, 5_000, 60_000, 1) };
+    let other = after(500, async || {
+        shops.cut(&[REDIS], 600_000);
+        shops.buy_from(1, waiting(&shops, 60_000, 60_000, 1), Outcome::Sold).await
+    });
+    tokio::join!(shops.purchase(0, dying), other);
+    let pauses = shops.metric("locklab_faults_injected_total{fault=\"pause\"}");
+    assert_eq!(pauses, 1.0, "the work started in time");
+    shops.has_sold("p", 1).await;
 }
 
-/// The consumer stands still for longer than its lease and then goes on: the store refuses it, for
-/// the next one's epoch is newer, and every ticket is sold once.
-#[tokio::test]
-#[ignore = "slow"]
+/// The consumer is partitioned past its lease, just before its write. The next consumer serves the
+/// ticket with a newer fencing token, and the stale write changes nothing.
+#[tokio::test(start_paused = true)]
 async fn paused_consumer_is_fenced() {
-    let (redis, [ghost, next]) = Redis::with_two_servers().await;
-    next.reset("p", 5).await;
-    let buy = "/purchase?product=p&lock=queue&ttl=2s&wait=60s";
-    let stop = async {
-        // Redis tells sooner than /metrics.
-        let has_ticket = async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 1;
-        until("the ghost consumes", async || has_ticket().await && redis.is_locked("p").await)
-            .await;
-        ghost.signal(Signal::SIGSTOP);
-        let reply = next.post(buy).await;
-        ghost.signal(Signal::SIGCONT);
-        reply
-    };
-    let slow = format!("{buy}&delay=5s");
-    let (first, second) = tokio::join!(ghost.post(&slow), stop);
-    assert_eq!((first.outcome(), second.outcome()), ("sold", "sold"), "{}", first.text);
-    assert!(next.metric(ELECTIONS).await >= 1.0, "another took over");
-    assert!(first.json["fencing_token"].as_u64().unwrap() >= 2, "{}", first.text);
-    assert_sold(&next.audit("p").await, 2);
+    let shops = Simulated::selling(Queue, 5).await;
+    let order = || waiting(&shops, 60_000, 600, 1);
+    let stale = Order { faults: shops.fault("pause:5s@write"), ..order() };
+    let next = after(100, async || {
+        // It ends before the buyer polls for its result, which would fail.
+        shops.cut(&[REDIS], 700);
+        shops.buy_from(1, order(), Outcome::Sold).await
+    });
+    let (first, _) = tokio::join!(shops.buy(stale, Outcome::Sold), next);
+    assert!(first.lines[0].fencing_token >= Some(2), "{first:?}");
+    after(10_000, async || shops.has_sold("p", 2).await).await;
 }
 
 /// A fault strikes the consumer at the first delivery of a ticket: the ticket is delivered again,
 /// and sold once.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn redelivered_ticket_is_sold_once() {
-    let server = Server::start(&[]);
     for fault in
         ["crash@before-write", "crash@after-write", "drop-reply@write", "drop-reply@enqueue"]
     {
-        server.reset("p", 5).await;
-        let path = format!("/purchase?product=p&lock=queue&ttl=300ms&wait=60s&fault={fault}");
-        server.post(&path).await.ended("sold");
-        let audit = server.audit("p").await;
-        assert_eq!((&audit["sold"], &audit["stock"]), (&1.into(), &4.into()), "{fault}: {audit}");
+        let shops = Simulated::selling(Queue, 5).await;
+        let order = Order { faults: shops.fault(fault), ..waiting(&shops, 60_000, 300, 1) };
+        shops.buy(order, Outcome::Sold).await;
+        after(10_000, async || shops.has_sold("p", 1).await).await;
     }
 }
 
@@ -281,10 +255,17 @@ async fn cancelled_ticket_is_not_sold() {
 /// told that it was turned away, for it was not.
 #[tokio::test]
 async fn lost_enqueue_reply_is_not_reported_as_rejected() {
-    let server = Server::start(&["--queue-max", "1"]);
+    let (redis, server) = Redis::with_server(&["--queue-max", "1"]).await;
     server.reset("p", 5).await;
-    let path = "/purchase?product=p&lock=queue&delay=500ms&fault=drop-reply@enqueue";
-    server.post(path).await.with_status(200).ended("sold");
+    // The ticket stays queued until the enqueue has been retried.
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
+    let serve = async {
+        let lost = "locklab_faults_injected_total{fault=\"drop_reply\"}";
+        until("both replies are lost", async || server.metric(lost).await == 2.0).await;
+        redis.release("p").await;
+    };
+    let path = "/purchase?product=p&lock=queue&ttl=60s&wait=60s&fault=drop-reply@enqueue";
+    server.post_and(path, serve).await.with_status(200).ended("sold");
     assert_sold(&server.audit("p").await, 1);
 }
 

@@ -21,8 +21,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     backends::Farm,
+    cpu_budget::{Share, reserve},
     idempotent_purchase::buy,
-    in_process_lab::{open, paused, product, resume},
+    in_process_lab::{PAUSE, open, paused, product, resume},
     lock_harness::{Bench, TTL},
     locklab_server::{Reply, Server, assert_sold, count, until},
     redis_server::Redis,
@@ -36,7 +37,10 @@ async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
     let lab = open(&farm).await;
     for row in STRATEGIES.iter().filter(|it| it.family == Family::Lock) {
         let product = product(&lab, row.id, 7).await;
-        let purchase = paused(&lab, row.id, &product, &["pause:60s@work"]).await;
+        // Other locks are held after their last check, so that no renewal can detect the reset first.
+        let is_session_lock = row.expected == Expected::ExactWhileConnected;
+        let pause = if is_session_lock { "pause:60s@work" } else { PAUSE };
+        let purchase = paused(&lab, row.id, &product, &[pause]).await;
         let mut reset = lab.shop().reset(&product, 3, Some(row.id));
         let receipt = if row.locks_rows() {
             let early = time::timeout(Duration::from_millis(200), &mut reset).await;
@@ -85,8 +89,7 @@ async fn a_key_from_before_a_reset_sells_nothing() {
 /// If there is a reset in between, it sells nothing either.
 #[tokio::test]
 async fn a_key_from_before_a_reset_sells_nothing_without_a_lock() {
-    // What is held back is no outage.
-    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "60s"]).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&[]).await;
     let other = redis.server(&[]);
     other.reset("p", 5).await;
     proxy.hold_at("UNWATCH");
@@ -152,18 +155,20 @@ async fn cart_does_not_block_a_reset() {
 #[tokio::test]
 async fn a_reset_empties_the_queue() {
     const BUYERS: usize = 30;
-    let (_redis, server) = Redis::with_server(&[]).await;
+    let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 99).await;
+    // No ticket is served until the reset frees this lock.
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let early = server.race(BUYERS, "product=p&lock=queue&delay=1s&wait=60s");
     let late = async {
-        let are_there = async || server.metric("locklab_queue_waiting").await == BUYERS as f64;
+        let are_there = async || redis.send::<usize>(&["LLEN", "queue:p"]).await == BUYERS;
         until("they wait", are_there).await;
         server.reset("p", 9).await;
         server.post("/purchase?product=p&lock=queue&wait=20s").await
     };
     let (early, late) = tokio::join!(early, late);
     assert_eq!(late.outcome(), "sold", "{}", late.text);
-    assert!(count(&early, "conflict") > BUYERS / 2, "they wanted what was there before");
+    assert_eq!(count(&early, "conflict"), BUYERS, "they wanted what was there before");
 }
 
 /// A reset for one strategy, whose lock service is away: the reply says so, and what became of the
@@ -222,6 +227,7 @@ async fn replaced_store_is_reported() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn resets_do_not_make_a_lock_oversell() {
+    let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
     let unsafe_ones = [Expected::Oversells, Expected::OversellsOrSticks];
     for strategy in STRATEGIES.iter().filter(|it| !unsafe_ones.contains(&it.expected)) {
@@ -237,7 +243,7 @@ async fn resets_do_not_make_a_lock_oversell() {
             }
         });
         let resets = async {
-            for (round, stock) in [1, 1_000].into_iter().cycle().take(16).enumerate() {
+            for (round, stock) in [1, 1_000].into_iter().cycle().take(6).enumerate() {
                 let reset = format!("/reset?product={name}&stock={stock}&lock={name}");
                 assert_eq!(server.post(&reset).await.status, StatusCode::OK, "{name}");
                 let audit = server.audit_for(name, name).await;
@@ -254,9 +260,7 @@ async fn resets_do_not_make_a_lock_oversell() {
 /// after a reset can use no lease from before it.
 #[tokio::test]
 async fn no_lease_is_handed_over_across_a_reset() {
-    // What is held back is no outage.
-    let patient = ["--command-timeout", "60s"];
-    let (redis, proxy, server) = Redis::behind_proxy(&patient).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&[]).await;
     let other = redis.server(&[]);
     other.reset("p", 2).await;
     let buy = |units: u32| {

@@ -1,6 +1,6 @@
 //! Round trips per uncontended purchase, counted by a proxy in front of each backend.
 
-use std::collections::HashMap;
+use std::{collections::BTreeMap, ops::RangeInclusive};
 
 use locklab_shop::strategy::{StrategyId, server::Backend, table::STRATEGIES};
 use strum::EnumCount;
@@ -49,10 +49,9 @@ const ROUND_TRIPS: [(&str, usize); StrategyId::COUNT] = [
     ("mysql-atomic", 2),
 ];
 
-/// A measurement ends when this many purchases have had the same count.
-const AGREEING: usize = 7;
-const PURCHASES_MAX: usize = 100;
-const MEASUREMENTS_MAX: usize = 5;
+/// How many purchases must have the expected count.
+const AGREEING: usize = 5;
+const PURCHASES_MAX: usize = 300;
 /// A purchase is over when nothing has been sent for this long: some requests follow the response.
 const QUIET: Duration = Duration::from_millis(15);
 
@@ -73,18 +72,22 @@ async fn server_behind_proxies(farm: &Farm) -> (Server, Vec<(Backend, Proxy)>) {
         arguments.push(format!("--{flag}={}", url.replacen(address, &proxy.address, 1)));
         proxies.push((backend, proxy));
     }
-    let timeouts = ["redlock", "etcd", "zookeeper", "zookeeper-session", "sql"];
-    arguments.extend(timeouts.map(|name| format!("--{name}-timeout=10s")));
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     (Server::start(&arguments), proxies)
 }
 
-/// The most frequent number of requests of a purchase. Health probes and new connections add to
-/// some purchases, but by varying amounts.
-async fn measure(server: &Server, lock: &str, proxies: &[&Proxy]) -> Option<usize> {
+/// Samples purchases until an expected number of requests is the most frequent one. Health probes
+/// and new connections add to some purchases, but by varying amounts.
+async fn assert_mode(
+    server: &Server,
+    lock: &str,
+    proxies: &[&Proxy],
+    expected: RangeInclusive<usize>,
+) {
     let requests = || proxies.iter().map(|proxy| proxy.requests()).sum::<usize>();
     let path = format!("/purchase?product={lock}&lock={lock}&delay=0&ttl=60s&wait=60s");
-    let mut frequencies: HashMap<usize, usize> = HashMap::new();
+    let mut agreeing = 0;
+    let mut others: BTreeMap<usize, usize> = BTreeMap::new();
     for _ in 0..PURCHASES_MAX {
         let before = requests();
         server.post(&path).await.ended("sold");
@@ -93,13 +96,18 @@ async fn measure(server: &Server, lock: &str, proxies: &[&Proxy]) -> Option<usiz
             after = requests();
             time::sleep(QUIET).await;
         }
-        let frequency = frequencies.entry(after - before).or_default();
-        *frequency += 1;
-        if *frequency == AGREEING {
-            return Some(after - before);
+        if expected.contains(&(after - before)) {
+            agreeing += 1;
+        } else {
+            *others.entry(after - before).or_default() += 1;
+        }
+        if agreeing >= AGREEING && others.values().all(|frequency| *frequency < agreeing) {
+            return;
         }
     }
-    None
+    panic!(
+        "`{lock}`: {agreeing} purchases took {expected:?} round trips, and the others {others:?}"
+    );
 }
 
 #[tokio::test]
@@ -107,26 +115,15 @@ async fn measure(server: &Server, lock: &str, proxies: &[&Proxy]) -> Option<usiz
 async fn every_strategy_takes_its_exact_number_of_round_trips() {
     let farm = Farm::start().await;
     let (server, proxies) = server_behind_proxies(&farm).await;
-    let mut wrong = Vec::new();
     for (row, (lock, expected)) in STRATEGIES.iter().zip(ROUND_TRIPS) {
         assert_eq!(row.name, lock);
         server.offers(lock).await;
-        server.reset_for(lock, lock, (PURCHASES_MAX * MEASUREMENTS_MAX) as u64).await;
+        server.reset_for(lock, lock, PURCHASES_MAX as u64).await;
         let used = [row.backend, Backend::from(row.store)];
         let used = proxies.iter().filter(|(backend, _)| used.contains(backend));
         let used: Vec<&Proxy> = used.map(|(_, proxy)| proxy).collect();
         // The last requests of a queue's client and consumer race, and may share a pipeline.
         let tolerance = usize::from(row.id == StrategyId::Queue);
-        let is_expected = |count: &usize| count.abs_diff(expected) <= tolerance;
-        // On an overloaded machine, most purchases of a measurement may overlap with a probe.
-        let mut measured: Vec<Option<usize>> = Vec::new();
-        while !measured.iter().flatten().any(is_expected) {
-            if measured.len() == MEASUREMENTS_MAX {
-                wrong.push(format!("`{lock}` takes {measured:?} round trips, not {expected}"));
-                break;
-            }
-            measured.push(measure(&server, lock, &used).await);
-        }
+        assert_mode(&server, lock, &used, expected - tolerance..=expected + tolerance).await;
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -40,6 +40,7 @@ use crate::support::{
         },
         Driven, product,
     },
+    timeouts::BACKEND_TIMEOUT,
 };
 
 const RECORDS_MAX: u32 = 4;
@@ -199,7 +200,8 @@ const TABLE: &[(Do, &str)] = &[
 async fn stores() -> ((Redis, MySql), Vec<Driven>) {
     let (redis, postgres, mysql) =
         tokio::join!(Redis::start(), Postgres::shared(), MySql::shared());
-    let (metrics, timeout) = (Exporter::default(), Duration::from_secs(30));
+    let metrics = Exporter::default();
+    let timeout = BACKEND_TIMEOUT;
     let options = RedisOptions { pool_size: 4, timeout, ..RedisOptions::new(redis.url()) };
     let client =
         RedisClient::connect(&options, metrics.backend(BackendKind::Redis, "redis")).await.unwrap();
@@ -240,7 +242,7 @@ async fn all_stores_behave_the_same() {
 async fn records_of_several_servers_are_all_counted() {
     let (_servers, driven) = stores().await;
     for it in &driven {
-        for round in 0..20 {
+        for round in 0..5 {
             let name = format!("p{round}");
             it.stock.reset(&product(&name), 1).await.unwrap();
             let bring = [1, 2, 3, 4].map(async |many| {

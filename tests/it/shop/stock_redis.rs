@@ -14,11 +14,11 @@ use crate::support::{
     proxy::Proxy,
     redis_server::Redis,
     stock_driver::{Driven, product},
+    timeouts::BACKEND_TIMEOUT,
 };
 
 async fn driven(url: String) -> Driven {
-    // A busy machine is no fault.
-    let options = RedisOptions { timeout: Duration::from_secs(30), ..RedisOptions::new(url) };
+    let options = RedisOptions { timeout: BACKEND_TIMEOUT, ..RedisOptions::new(url) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
     let client = RedisClient::connect(&options, metrics).await.unwrap();
     Driven::new(Box::new(RedisStock::new(Arc::new(client), 1_000)), Store::Redis)

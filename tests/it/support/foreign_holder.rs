@@ -10,7 +10,7 @@ use tokio::{
 
 use crate::support::locklab_server::{Server, until};
 
-/// The listed locks, once every lock service has answered. On a loaded machine, one may time out.
+/// The listed locks, once the listing is complete. It omits a lock service that takes over a second.
 pub async fn seen(server: &Server, path: &str) -> Value {
     let mut seen = Value::Null;
     until("every lock service answers", async || {

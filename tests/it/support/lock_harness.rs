@@ -42,6 +42,7 @@ use crate::support::{
     etcd_server::Etcd,
     redis_server::{Redis, voters},
     sql_servers::{MySql, Postgres},
+    timeouts::BACKEND_TIMEOUT,
     zookeeper_server::ZooKeeper,
 };
 
@@ -113,13 +114,6 @@ impl Bench {
 
     /// A harness that reaches this Redis through `url`.
     pub async fn reaching(redis: Redis, url: String, name: &str, mode: RedisMode) -> Self {
-        // Allow for a loaded machine.
-        let timeout = Duration::from_secs(10);
-        let options = RedisOptions { mode, pool_size: 4, timeout, ..RedisOptions::new(url) };
-        let metrics = Exporter::default();
-        let client = RedisClient::connect(&options, metrics.backend(BackendKind::Redis, "redis"))
-            .await
-            .unwrap();
         let strategy: StrategyId = name.parse().unwrap();
         let row = strategy.row();
         let mut farm = match row.backend {
@@ -133,11 +127,21 @@ impl Bench {
             Store::Postgres => farm.postgres = Postgres::shared().await,
             Store::MySql => farm.mysql = MySql::shared().await,
         }
+        Self::on(farm, url, strategy, mode).await
+    }
+
+    /// A harness on these backends, which reaches their Redis through `url`.
+    pub async fn on(farm: Farm, url: String, strategy: StrategyId, mode: RedisMode) -> Self {
+        let timeout = BACKEND_TIMEOUT;
+        let options = RedisOptions { mode, pool_size: 4, timeout, ..RedisOptions::new(url) };
+        let metrics = Exporter::default();
+        let client = RedisClient::connect(&options, metrics.backend(BackendKind::Redis, "redis"))
+            .await
+            .unwrap();
         let options = RedlockOptions {
             urls: farm.nodes.iter().map(Redis::url).collect(),
             tls: TlsFiles::default(),
-            // Tests wait this long for unresponsive nodes, but it must allow for a loaded machine.
-            timeout: Duration::from_secs(3),
+            timeout,
             restart_delay: Duration::ZERO,
             are_new: false,
             prefix: Prefix::default(),

@@ -3,18 +3,22 @@
 use futures_util::{FutureExt, future::join_all};
 use locklab_locks::{
     Lease, Locks,
-    clients::redlock::RedlockOptions,
+    clients::{redis::RedisOptions, redlock::RedlockOptions},
     lease::{metrics::LeaseMetrics, release::OrphanCause},
     lock::{mutex::ProcessMutex, none::NoLock},
     token::OwnerToken,
 };
 use tokio::time::{Duration, timeout};
 
-use crate::support::{backends::Farm, locklab_server::until, redis_server::Redis};
+use crate::support::{
+    backends::Farm,
+    locklab_server::until,
+    redis_server::Redis,
+    timeouts::{BACKEND_TIMEOUT, DEADLINE},
+};
 
 /// Longer than [`DEADLINE`], so that expiry cannot pass for the ending under test.
 const TTL: Duration = Duration::from_secs(60);
-const DEADLINE: Duration = Duration::from_secs(20);
 
 #[derive(Debug, Clone, Copy)]
 enum Ending {
@@ -26,15 +30,15 @@ enum Ending {
 }
 
 async fn constructors(farm: &Farm) -> Vec<(&'static str, Locks)> {
-    let redis = farm.redis.url();
+    let redis = || RedisOptions { timeout: BACKEND_TIMEOUT, ..RedisOptions::new(farm.redis.url()) };
     let nodes = RedlockOptions {
-        timeout: Duration::from_secs(5),
+        timeout: BACKEND_TIMEOUT,
         ..RedlockOptions::new(farm.nodes.iter().map(Redis::url))
     };
     vec![
-        ("safe", Locks::safe(redis.as_str()).await.unwrap()),
-        ("watchdog", Locks::watchdog(redis.as_str()).await.unwrap()),
-        ("fenced", Locks::fenced(redis.as_str()).await.unwrap()),
+        ("safe", Locks::safe(redis()).await.unwrap()),
+        ("watchdog", Locks::watchdog(redis()).await.unwrap()),
+        ("fenced", Locks::fenced(redis()).await.unwrap()),
         ("redlock", Locks::redlock(nodes).await.unwrap()),
         ("etcd", Locks::etcd(farm.etcd.endpoints().split(',')).await.unwrap()),
         ("zookeeper", Locks::zookeeper(&farm.zookeeper.hosts).await.unwrap()),
@@ -45,7 +49,8 @@ async fn constructors(farm: &Farm) -> Vec<(&'static str, Locks)> {
     ]
 }
 
-/// A lease of a new name. Retries, because the constructors' timeouts are short for a busy machine.
+/// A lease of a new name, once the backend is available. The constructors for etcd, ZooKeeper and
+/// SQL have fixed timeouts of 2 s, after which they report the backend as down.
 async fn acquire(locks: &Locks) -> Lease {
     let mut lease = None;
     until("the lock is granted", async || {

@@ -1,11 +1,12 @@
 //! The reply to a ticket is deleted once delivered, unless it still prevents a second sale.
 
 use nix::sys::signal::Signal;
-use tokio::time::{self, Duration};
+use tokio::time;
 
 use crate::support::{
     locklab_server::{Reply, assert_sold, until},
     redis_server::Redis,
+    timeouts::DEADLINE,
 };
 
 const BUY: &str = "/purchase?product=p&lock=queue&wait=60s";
@@ -56,12 +57,13 @@ async fn a_reply_stays_while_its_ticket_can_be_delivered_again() {
 
 #[tokio::test]
 async fn a_purchase_does_not_wait_for_its_acknowledgement() {
+    // Longer than the test waits, so that a purchase that waits for the acknowledgement fails it.
     let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "60s"]).await;
     server.reset("p", 1).await;
     // Only the acknowledgement has these two keys in a row.
     proxy.hold_at("fence:p\r\n$7\r\nqueue:p");
     let both = async { tokio::join!(server.post(BUY), proxy.held()).0 };
-    time::timeout(Duration::from_secs(30), both).await.unwrap().ended("sold");
+    time::timeout(DEADLINE, both).await.unwrap().ended("sold");
     proxy.pass();
     until("the reply is deleted", async || keys(&redis, "answer:*").await == 0).await;
 }
@@ -70,7 +72,7 @@ async fn a_purchase_does_not_wait_for_its_acknowledgement() {
 /// reply, and would then sell it twice.
 #[tokio::test]
 async fn a_consumer_that_cannot_remove_a_ticket_resigns() {
-    let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "60s"]).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&[]).await;
     server.reset("p", 9).await;
     let () = redis.send(&["MSET", "lock:p", "a stranger", "queue:x", "not a list"]).await;
     let mut buyers = Vec::new();
