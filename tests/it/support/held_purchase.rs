@@ -29,6 +29,38 @@ impl Server {
         HeldPurchase { server: self, response }
     }
 
+    /// Runs `requests`, which are `buyers` purchases with a `hold_at` fault. For the first `rounds`
+    /// pauses, each waits until all have paused. Later pauses, as on a retry, end without waiting.
+    pub async fn in_lockstep<T>(
+        &self,
+        buyers: u32,
+        rounds: u32,
+        requests: impl Future<Output = T>,
+    ) -> T {
+        let earlier = self.pauses().await;
+        let mut requests = std::pin::pin!(requests);
+        let barriers = async {
+            for round in 1..=rounds {
+                if round > 1 {
+                    self.end_pauses();
+                }
+                let expected = earlier + f64::from(buyers * round);
+                until("all purchases are held", async || self.pauses().await >= expected).await;
+            }
+        };
+        tokio::select! {
+            _ = &mut requests => panic!("the purchases ended before all were held"),
+            () = barriers => {}
+        }
+        loop {
+            self.end_pauses();
+            tokio::select! {
+                replies = &mut requests => return replies,
+                () = tokio::time::sleep(std::time::Duration::from_millis(20)) => {}
+            }
+        }
+    }
+
     /// Resumes every purchase that a pause fault holds in this process. One that reaches the step
     /// again, as on a retry, is held again.
     pub fn end_pauses(&self) {

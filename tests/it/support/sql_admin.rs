@@ -27,8 +27,10 @@ impl Side {
         self.lock == "postgres-advisory"
     }
 
+    /// A purchase of `p`, with a long TTL unless `parameters` has one.
     pub fn buy(&self, parameters: &str) -> String {
-        format!("/purchase?product=p&lock={}&{parameters}", self.lock)
+        let ttl = if parameters.contains("ttl=") { "" } else { "&ttl=60s" };
+        format!("/purchase?product=p&lock={}{ttl}&{parameters}", self.lock)
     }
 
     pub async fn is_locked(&self) -> bool {
@@ -36,7 +38,7 @@ impl Side {
     }
 
     pub async fn held(&self) {
-        until("somebody has the lock", async || self.is_locked().await).await;
+        until("the lock is held", async || self.is_locked().await).await;
     }
 
     /// Ends the connection that holds the lock, and says how many did.

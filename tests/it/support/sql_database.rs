@@ -6,7 +6,7 @@ use nix::sys::signal::Signal;
 use reqwest::StatusCode;
 
 use crate::support::{
-    locklab_server::{Server, count, until},
+    locklab_server::{Server, count},
     proxy::Proxy,
     redis_server::Redis,
     sql_servers::{MySql, Postgres},
@@ -73,16 +73,19 @@ impl Database {
 
     /// Opens the client that Locklab's strategies use, through this proxy.
     pub async fn open(&self, proxy: &Proxy) -> backends::Database {
+        self.open_with_metrics(proxy, &Exporter::default()).await
+    }
+
+    pub async fn open_with_metrics(&self, proxy: &Proxy, metrics: &Exporter) -> backends::Database {
         let url = self.url().replace(self.address(), &proxy.address);
-        let metrics = Exporter::default();
         let opened = match self.clone() {
             Self::Postgres(mut postgres) => {
                 postgres.url = url;
-                postgres.open(&metrics).await
+                postgres.open(metrics).await
             }
             Self::MySql(mut mysql) => {
                 mysql.url = url;
-                mysql.open(&metrics).await
+                mysql.open(metrics).await
             }
         };
         opened.unwrap()
@@ -103,14 +106,14 @@ impl Database {
 
 /// A locklab that reaches a database by that URL.
 pub fn locklab(redis: &Redis, database: &Database, url: &str) -> Server {
-    redis.server(&[database.flag(), url, "--sql-timeout", "10s"])
+    redis.server(&[database.flag(), url])
 }
 
 /// Races slow buyers for one unit, and asserts that exactly one buys and no other changes anything.
 pub async fn assert_exact(server: &Server, lock: &str, delay: &str) {
     server.offers(lock).await;
     server.post(&format!("/reset?product={lock}&stock=1&lock={lock}")).await.with_status(200);
-    let buy = format!("/purchase?product={lock}&lock={lock}&delay={delay}&wait=60s&ttl=20s");
+    let buy = format!("/purchase?product={lock}&lock={lock}&delay={delay}&wait=60s&ttl=60s");
     let replies = join_all((0..4).map(|_| server.post(&buy))).await;
     let texts: Vec<_> = replies.iter().map(|reply| &reply.text).collect();
     assert_eq!(count(&replies, "sold"), 1, "{lock}: {texts:?}");
@@ -142,7 +145,7 @@ pub async fn refused(server: &Server, lock: &str) -> String {
 /// A Locklab with these flags sells under this strategy.
 pub async fn sells(flags: &[&str], lock: &str) {
     let server = Server::start(flags);
-    until("the database can be used", async || server.reason_against(lock).await.is_empty()).await;
+    server.offers(lock).await;
     server.post(&format!("/reset?stock=1&lock={lock}")).await;
     assert_eq!(server.post(&format!("/purchase?lock={lock}")).await.outcome(), "sold");
 }

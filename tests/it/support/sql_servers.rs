@@ -22,7 +22,11 @@ use nix::sys::signal::Signal;
 use sqlx::{Connection, MySqlConnection, PgConnection, mysql::MySql as InMySql};
 use tokio::time::{self, Duration};
 
-use crate::support::server_pool::{Idle, Lent, keep};
+use crate::support::{
+    locklab_server::until,
+    server_pool::{Idle, Lent, keep},
+    timeouts::{BACKEND_TIMEOUT, DEADLINE},
+};
 
 /// Shared servers need no durability across a machine crash, and no vacuuming of finished tests'
 /// databases. Killing the process still loses nothing.
@@ -84,13 +88,12 @@ async fn open(dialect: Dialect, url: &str, metrics: &Exporter) -> Result<Databas
         Dialect::MySql => ["mysql", "mysql-locks"],
     };
     let client = async |wire, name, needs| {
-        let timeout = Duration::from_secs(5);
+        let timeout = BACKEND_TIMEOUT;
         // Some tests leave locks to their end, each with its connection.
         let options = SqlOptions { url: url.to_owned(), pool_size: 100, timeout, needs };
         let client =
             SqlClient::connect(dialect, &options, metrics.backend(wire, name)).await.unwrap();
-        // Allow for a loaded machine.
-        time::timeout(Duration::from_secs(60), client.health().until(true)).await.ok();
+        time::timeout(DEADLINE, client.health().until(true)).await.ok();
         assert!(client.health().is_up(), "{:?}", client.health());
         Arc::new(client)
     };
@@ -155,7 +158,7 @@ impl Postgres {
         open(Dialect::Postgres, &self.url, metrics).await
     }
 
-    /// Whether somebody has the product's advisory lock.
+    /// Whether the product's advisory lock is held.
     pub async fn is_locked(&self, product: &str) -> bool {
         let held = format!(
             "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND granted \
@@ -256,7 +259,7 @@ impl MySql {
         open(Dialect::MySql, &self.url, metrics).await
     }
 
-    /// Whether somebody has the product's lock.
+    /// Whether the product's lock is held.
     pub async fn is_locked(&self, product: &str) -> bool {
         let held = format!("SELECT CAST(IS_FREE_LOCK('locklab:{product}') = 0 AS SIGNED)");
         !self.url.is_empty() && self.fetch::<i64>(&held).await == 1
@@ -324,10 +327,7 @@ impl MySql {
         for id in &ids {
             let is_there =
                 format!("SELECT COUNT(*) FROM information_schema.processlist WHERE id = {id}");
-            crate::support::locklab_server::until("the session is gone", async || {
-                self.fetch::<i64>(&is_there).await == 0
-            })
-            .await;
+            until("the session is gone", async || self.fetch::<i64>(&is_there).await == 0).await;
         }
         ids.len()
     }
