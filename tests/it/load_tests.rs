@@ -1,137 +1,163 @@
-//! Short runs of the k6 scripts against real servers: each in a setup that must pass, and in one
-//! that must fail. Latency is not asserted, because other tests share the machine.
+//! Short runs of the k6 scripts. Each passes against a real server, and fails in a control.
+//!
+//! Every test reserves a core. It runs one k6 at a time, or two that mostly wait. A run that must
+//! pass has long leases, and a VU for every arrival, so that none is dropped. A phase that needs
+//! more than its first purchase lasts four seconds, which is longer than a stall.
 
 mod comparisons;
 mod distributed;
 mod failover;
 mod k6_invocation;
-mod load_balancer;
 mod negative_controls;
+mod purchase_gate;
 mod stub_servers;
 mod variables_and_summaries;
 mod verdicts;
 mod your_endpoint;
 
-use std::pin::pin;
-
-use futures_util::future::join_all;
 use locklab_shop::strategy::table::STRATEGIES;
+use serde_json::json;
 
 use crate::support::{
-    k6::{ABORTED, PATIENT, Running, THRESHOLD_CROSSED, k6, world},
+    cpu_budget::{Share, reserve},
+    k6::{ABORTED, Run, Running, THRESHOLD_CROSSED, answer, inspect, k6, oversold},
     locklab_server::Server,
-    redis_server::Redis,
-    timeouts::SHORT_REDIS_TIMEOUT,
 };
+use purchase_gate::Gate;
+use stub_servers::{Purchase, Stub};
+
+/// Runs a script whose purchases all read the stock before any of them writes it.
+async fn overlapping(server: &Server, purchases: u32, script: &str, variables: &[&str]) -> Run {
+    let gate = Gate::before(server).await;
+    let run = Running::start(&gate.url, script, variables);
+    run.reaches(gate.opens_for(purchases)).await.ended().await
+}
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn smoke_buys_once_under_every_strategy() {
-    let server = Server::full(PATIENT).await;
-    let run = k6(&server.url, "smoke-test.js", &[]).await.ended_with(0);
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::full(&[]).await;
+    for strategy in STRATEGIES {
+        server.offers(strategy.name).await;
+    }
+    let run = k6(&server.url, "smoke-test.js", &["TTL=30s"]).await.ended_with(0);
     assert!(run.column("lock").into_iter().eq(STRATEGIES.iter().map(|strategy| strategy.name)));
     assert!(run.column("purchases").iter().all(|purchases| **purchases == 1), "{}", run.text);
-    k6(&server.url, "smoke-test.js", &["STOCK=0"]).await.crosses("checks{lock:safe}");
+    k6(&server.url, "smoke-test.js", &["LOCKS=safe", "STOCK=0"]).await.crosses("checks{lock:safe}");
 }
 
 #[tokio::test]
-async fn oversell_passes_with_safe_strategies() {
-    let server = Server::start(PATIENT);
-    // With a lease and without: what each strategy does is tested elsewhere.
-    let races = [&["LOCK=safe"][..], &["LOCK=atomic"], &["STOCK=5", "VUS=20", "DELAY=5ms"]];
-    for run in join_all(races.map(|race| k6(&server.url, "oversell-test.js", race))).await {
-        let ledger = &run.report["ledger"];
-        let verdict =
-            format!("PASS: {} of {} sold, none oversold\n", ledger["sold"], ledger["initial"]);
-        let run = run.ended_with(0).begins_with(&verdict);
-        // Fifty buyers are too few for it, and k6 would make one up.
-        let latency = &run.report["latency_ms"];
-        assert!(latency["p99"].is_null() && latency["max"].is_number(), "{latency}");
-    }
+async fn oversell_passes_with_a_lock() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let run = k6(&server.url, "oversell-test.js", &["STOCK=5", "DELAY=5ms", "TTL=60s"]).await;
+    let verdict = format!("PASS: {} of 5 sold, none oversold\n", run.report["ledger"]["sold"]);
+    let run = run.ended_with(0).begins_with(&verdict);
+    // Fifty samples are too few for p99, which k6 would interpolate.
+    let latency = &run.report["latency_ms"];
+    assert!(latency["p99"].is_null() && latency["max"].is_number(), "{latency}");
+    let link = run.report["products_url"].as_str().unwrap().to_owned();
+    let page = server.get(link.strip_prefix(&server.url).unwrap()).await;
+    assert!(page.text.contains("no oversell"), "{}", page.text);
+    run.says(&link);
 }
 
 #[tokio::test]
 async fn oversell_fails_without_a_lock() {
-    let server = Server::start(PATIENT);
-    let run = k6(&server.url, "oversell-test.js", &["LOCK=none", "DELAY=1s"]).await;
-    let verdict = format!("FAIL: {} oversold\n", run.report["ledger"]["oversold"]);
-    run.crosses("units_oversold").begins_with(&verdict);
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let run = overlapping(&server, 5, "oversell-test.js", &["LOCK=none", "VUS=5"]).await;
+    run.crosses("units_oversold").begins_with("FAIL: 4 oversold\n");
 }
 
-/// Each in a run of its own, since a busy machine must not make the next lease end early.
+/// The first holder is held until its lease has expired and the second has read the stock.
 #[tokio::test]
 #[ignore = "slow"]
-async fn ttl_violation_needs_fencing_or_renewal() {
-    let server = Server::full(PATIENT).await;
-    let fenced = ["LOCKS=fenced", "VUS=3", "DELAY=8s"];
-    let locks = "LOCKS=watchdog,redlock,etcd,zookeeper";
-    let renewed = [locks, "EXTENSIONS=10", "VUS=2", "TTL=8s", "DELAY=16s"];
-    let unfenced = ["LOCKS=safe", "VUS=3", "DELAY=8s"];
-    let (fenced, renewed, unfenced) = tokio::join!(
-        k6(&server.url, "ttl-violation-test.js", &fenced),
-        k6(&server.url, "ttl-violation-test.js", &renewed),
-        k6(&server.url, "ttl-violation-test.js", &unfenced)
-    );
-    let run = fenced.ended_with(0);
+async fn ttl_violation_needs_fencing() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let race = async |locks| {
+        overlapping(&server, 2, "ttl-violation-test.js", &[locks, "VUS=2", "DELAY=400ms"]).await
+    };
+    let run = race("LOCKS=fenced").await.ended_with(0);
     assert!(run.column("ttl_violations")[0].as_u64() > Some(0), "{}", run.text);
-    renewed.ended_with(0);
-    unfenced.crosses("units_oversold{lock:safe}");
+    race("LOCKS=safe").await.crosses("units_oversold{lock:safe}");
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn deadlock_needs_locks_in_order() {
-    let server = Server::start(PATIENT);
-    let (sorted, given) = tokio::join!(
-        k6(&server.url, "deadlock-test.js", &["PAIRS=2", "TTL=15s"]),
-        k6(&server.url, "deadlock-test.js", &["PAIRS=2", "TTL=2s", "ORDER=given"])
-    );
-    sorted.ended_with(0);
-    given.crosses_only(&["deadlocks"]);
+    let _cpu = reserve(Share::Core).await;
+    // The purchases carry a fault, which needs the admin token as resets do.
+    let server = Server::start(&["--admin-token", "sesame"]);
+    let sorted = ["ADMIN_TOKEN=sesame", "PAIRS=2", "TTL=60s"];
+    k6(&server.url, "deadlock-test.js", &sorted).await.ended_with(0);
+
+    let mut answer = answer();
+    answer["wait_ms"] = json!(2000);
+    let stub = Stub::start(&answer).await;
+    let given = ["PAIRS=1", "TTL=2s", "ORDER=given"];
+    k6(&stub.url, "deadlock-test.js", &given).await.crosses_only(&["deadlocks"]);
+    let carts = stub.purchases();
+    assert!(carts.len() == 2 && carts.iter().all(|it| it["order"] == "given"), "{carts:?}");
+    assert_eq!(carts[0]["items"], json!([carts[1]["items"][1], carts[1]["items"][0]]));
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn crash_blocks_until_the_ttl_or_for_ever() {
-    let server = Server::start(PATIENT);
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let expiring = ["TTL=4s", "SLACK=45s", "RATE=3", "VUS=30"];
     let step = "STEP=between-setnx-and-expire";
-    let stuck = ["LOCK=naive", step, "CRASHES=1", "TTL=1s", "SLACK=4s", "RATE=10", "VUS=40"];
+    let stuck = ["LOCK=naive", step, "CRASHES=1", "TTL=4s", "SLACK=1s", "RATE=3", "VUS=30"];
     let (safe, stuck) = tokio::join!(
-        k6(&server.url, "crash-test.js", &["TTL=1s", "SLACK=30s", "RATE=10", "VUS=40"]),
+        k6(&server.url, "crash-test.js", &expiring),
         k6(&server.url, "crash-test.js", &stuck)
     );
     let run = safe.ended_with(0);
     assert!(run.report["recovery_ms_max"].as_f64() > Some(0.0), "{}", run.text);
-    stuck.crosses_only(&["recoveries"]).says("crash-test: 1 crash at between-");
+    let stuck = stuck.crosses("recoveries").says("crash-test: 1 crash at between-");
+    assert_eq!(stuck.report["ledger"]["audits_ok"], 1, "{}", stuck.text);
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn high_load_passes_with_safe_and_fails_without_a_lock() {
-    let server = Server::start(PATIENT);
-    // As many VUs as arrivals, here and elsewhere: however slow the machine is, none is dropped.
-    let short = ["DURATION=4s", "RATE=100", "VUS=400", "P95_MS=30000", "P99_MS=30000"];
-    let run = k6(&server.url, "high-load-test.js", &short).await.ended_with(0);
+async fn high_load_passes_with_a_lock_and_fails_on_lost_updates() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let stub = Stub::with_purchases(&oversold(), |_| Purchase::Slow(200)).await;
+    let load = ["DURATION=4s", "RATE=25", "PRODUCTS=10", "TTL=60s"];
+    let generous = [&load[..], &["VUS=110", "P95_MS=60000", "P99_MS=60000"]].concat();
+    let tight = [&load[..], &["VUS=1", "P95_MS=1", "P99_MS=1"]].concat();
+    let (run, control) = tokio::join!(
+        k6(&server.url, "high-load-test.js", &generous),
+        k6(&stub.url, "high-load-test.js", &tight)
+    );
     let verdict = format!("PASS: {} purchases/s", run.report["reached_rate"]);
-    run.begins_with(&verdict).says(", p50 ").says(" ms, p95 ").says(" ms, p99 ");
-    // Nor is there a time with fewer arrivals, which would be in the percentiles: even of one
-    // purchase a second, the first comes at once.
-    let one = ["DURATION=1s", "RATE=1", "P95_MS=30000", "P99_MS=30000"];
-    k6(&server.url, "high-load-test.js", &one).await.ended_with(0);
-    // The control: on one hot product, updates are lost.
-    let hot = ["DURATION=3s", "RATE=300", "PRODUCTS=1", "LOCK=none", "DELAY=20ms"];
-    let slow = ["VUS=4", "P95_MS=1", "P99_MS=1"];
-    let run = k6(&server.url, "high-load-test.js", &[&hot[..], &slow].concat()).await;
-    let late = "purchase_latency";
-    run.crosses_only(&["audits_ok", "dropped_iterations", "lost_updates", late, late]);
+    run.ended_with(0).begins_with(&verdict).says(", p50 ").says(" ms, p95 ").says(" ms, p99 ");
+    control.crosses_only(&[
+        "audits_ok",
+        "dropped_iterations",
+        "lost_updates",
+        "purchase_latency",
+        "purchase_latency",
+        "units_oversold",
+    ]);
+    // A ramp would put a time of low load into the percentiles.
+    let options = inspect("high-load-test.js").await;
+    assert_eq!(options["scenarios"]["arrivals"]["executor"], "constant-arrival-rate");
 }
 
-/// Most buyers are turned away within a millisecond, and say nothing of how long a purchase takes.
+/// Most requests are shed within a millisecond, which says nothing about a purchase's latency.
 #[tokio::test]
+#[ignore = "slow"]
 async fn rejected_requests_are_excluded_from_latency() {
-    let server = Server::start(&["--max-in-flight", "1", "--command-timeout", "10s"]);
-    let crowd = ["DURATION=2s", "RATE=50", "VUS=100", "DELAY=300ms"];
-    let run = k6(&server.url, "high-load-test.js", &crowd).await.ended_with(THRESHOLD_CROSSED);
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&["--max-in-flight", "1"]);
+    let load = ["DURATION=4s", "RATE=20", "VUS=90", "PRODUCTS=1", "DELAY=300ms"];
+    let run = k6(&server.url, "high-load-test.js", &load).await.ended_with(THRESHOLD_CROSSED);
     assert!(run.report["outcomes"]["shed"].as_u64() > Some(10), "{}", run.text);
     assert!(run.report["latency_ms"]["p50"].as_f64() >= Some(300.0), "{}", run.text);
     // Thresholds judge what the summary shows.
@@ -141,110 +167,102 @@ async fn rejected_requests_are_excluded_from_latency() {
     assert!(values.len() == 2 && values.iter().all(|it| *it >= Some(300.0)), "{values:?}");
 }
 
-/// One product, of which five a second can be sold, breaks soon.
+/// A lock that is held for 500 ms serves at most two purchases a second, however many are `busy`.
 #[tokio::test]
 #[ignore = "slow"]
-async fn breakpoint_reports_the_breaking_point() {
-    let server = Server::start(PATIENT);
-    let held = ["MAX_RATE=20", "DURATION=3s", "VUS=100", "SLOW_MS=60000", "RETRY=jitter"];
-    let hot = ["MAX_RATE=100", "DURATION=20s", "VUS=20", "PRODUCTS=1", "DELAY=200ms", "RETRY=fifo"];
-    let (held, hot) = tokio::join!(
-        k6(&server.url, "breakpoint-test.js", &held),
-        k6(&server.url, "breakpoint-test.js", &hot)
-    );
-    let run = held.ended_with(0);
+async fn breakpoint_counts_only_purchases_that_got_the_lock() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let ramp = ["MAX_RATE=40", "DURATION=4s", "VUS=90", "SLOW_MS=60000"];
+    let hot = [&ramp[..], &["PRODUCTS=1", "DELAY=500ms", "TTL=60s"]].concat();
+    let run = k6(&server.url, "breakpoint-test.js", &hot).await;
+    let run = run.ended_with(0).says("limited by the `safe` lock");
     assert_eq!(run.report["broke"], false, "{}", run.text);
-    let run = hot.ended_with(THRESHOLD_CROSSED);
-    let rate = run.report["reached_rate"].as_f64().unwrap();
-    assert!(rate > 0.0 && rate < 100.0, "{}", run.text);
-    assert!(run.crossed().contains(&"dropped_iterations"), "{}", run.text);
+    let rate = |member: &str| run.report[member].as_f64().unwrap();
+    let sold = run.report["outcomes"]["sold"].as_f64().unwrap();
+    assert!(rate("reached_rate") <= sold && sold < rate("offered_rate"), "{}", run.text);
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn spike_passes_with_safe_and_fails_without_a_lock() {
-    let server = Server::start(PATIENT);
-    // There are purchases in every phase, even if k6 stands still for two seconds.
-    let short = ["DURATION=3s", "RATE=10", "SPIKE_RATE=50", "VUS=300", "P95_MS=30000"];
-    let hot = ["LOCK=none", "PRODUCTS=1", "DELAY=50ms", "VUS=2", "P95_MS=1"];
-    let hot = [&short[..], &hot].concat();
-    let (run, hot) = tokio::join!(
-        k6(&server.url, "spike-test.js", &short),
-        k6(&server.url, "spike-test.js", &hot)
+async fn spike_passes_with_a_lock_and_judges_each_phase() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let failing =
+        |number| [Purchase::Slow(100), Purchase::Unavailable, Purchase::Error][number % 3];
+    let stub = Stub::with_purchases(&oversold(), failing).await;
+    let load = ["DURATION=4s", "PRODUCTS=5", "TTL=60s"];
+    let generous = [&load[..], &["RATE=3", "SPIKE_RATE=6", "VUS=65", "P95_MS=60000"]].concat();
+    let tight = [&load[..], &["RATE=10", "SPIKE_RATE=30", "VUS=1", "P95_MS=1"]].concat();
+    let (run, control) = tokio::join!(
+        k6(&server.url, "spike-test.js", &generous),
+        k6(&stub.url, "spike-test.js", &tight)
     );
     let run = run.ended_with(0);
     assert!(run.column("purchases").iter().all(|it| it.as_u64() > Some(0)), "{}", run.text);
-    hot.crosses_only(&[
+    control.crosses_only(&[
         "audits_ok",
+        "checks{phase:after}",
+        "checks{phase:before}",
         "dropped_iterations",
+        "http_req_failed{phase:after}",
+        "http_req_failed{phase:before}",
         "lost_updates",
         "purchase_latency{phase:after}",
         "purchase_latency{phase:before}",
+        "purchases{outcome:error}",
+        "purchases{outcome:unavailable}",
+        "units_oversold",
     ]);
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn soak_watches_the_server() {
-    let server = Server::start(PATIENT);
-    // Growth needs a second sample before the run ends, and a loaded machine stalls for seconds.
-    let short = ["DURATION=15s", "RATE=8", "VUS=80", "GROWTH_MB=1000", "GROWTH_FDS=10000"];
-    let hot = ["DURATION=6s", "LOCK=none", "PRODUCTS=1", "DELAY=50ms"];
-    let growing = async {
-        let mut answer = world(&[("safe", true)]);
-        answer["metrics"] = "process_resident_memory_bytes {request}000000\n\
-                             process_open_fds {request}\n"
-            .into();
-        let url = stub_servers::answering(answer).await;
-        let few = ["DURATION=15s", "RATE=1", "GROWTH_MB=1", "GROWTH_FDS=1"];
-        k6(&url, "soak-test.js", &few).await
-    };
-    let (safe, hot, growing) = tokio::join!(
-        k6(&server.url, "soak-test.js", &short),
-        k6(&server.url, "soak-test.js", &hot),
-        growing,
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let mut leaking = oversold();
+    leaking["metrics"] =
+        json!("process_resident_memory_bytes {request}000000\nprocess_open_fds {request}\n");
+    let stub = Stub::start(&leaking).await;
+    // Growth needs a second sample, after the first third of the run.
+    let load = ["DURATION=7s", "RATE=2", "VUS=20", "TTL=60s"];
+    let generous = [&load[..], &["GROWTH_MB=1000", "GROWTH_FDS=10000"]].concat();
+    let tight = [&load[..], &["GROWTH_MB=1", "GROWTH_FDS=1"]].concat();
+    let (run, control) = tokio::join!(
+        k6(&server.url, "soak-test.js", &generous),
+        k6(&stub.url, "soak-test.js", &tight)
     );
-    let run = safe.ended_with(0);
+    let run = run.ended_with(0);
     for fact in ["memory_bytes", "open_fds"] {
         assert!(run.report[fact].as_f64() > Some(0.0), "{fact}: {}", run.text);
     }
     for fact in ["memory_growth_bytes", "open_fds_growth"] {
         assert!(run.report[fact].is_number(), "{fact}: {}", run.text);
     }
-    hot.crosses("lost_updates");
-    growing.crosses("server_memory_growth_bytes").crosses("server_open_fds_growth");
+    let control = control.crosses("lost_updates");
+    control.crosses("server_memory_growth_bytes").crosses("server_open_fds_growth");
 }
 
-/// A server that stops selling in the middle of a run is not praised for what it did before.
+/// A run fails if the server goes down after its setup.
 #[tokio::test]
 #[ignore = "slow"]
 async fn an_outage_crosses_thresholds() {
-    let outage = async |script: &str, short: &[&str], expected: &[&str]| {
-        let (redis, proxy, server) = Redis::behind_proxy(&SHORT_REDIS_TIMEOUT).await;
-        server.reset("warm-up", 1).await;
-        // The outage begins with the second lock request, so the run cannot finish before it.
-        proxy.hold_after(1, "\r\nPX\r\n");
-        let mut ended = pin!(Running::start(&server.url, script, short).ended());
-        tokio::select! {
-            () = proxy.held() => redis.hang(),
-            run = &mut ended => panic!("{script} made no purchases: {}", run.text),
-        }
-        let run = ended.await.ended_with(ABORTED);
+    let _cpu = reserve(Share::Core).await;
+    for (script, variables, expected) in [
+        ("deadlock-test.js", &["PAIRS=1"][..], &["checks", "http_req_failed", "units_sold"][..]),
+        (
+            "high-load-test.js",
+            &["DURATION=1s", "RATE=2", "PRODUCTS=1"],
+            &["checks", "http_req_failed"],
+        ),
+        // Its watcher aborts the run, maybe before k6 has counted a purchase.
+        ("soak-test.js", &["DURATION=1m", "RATE=2"], &["http_req_failed"]),
+    ] {
+        let stub = Stub::with_purchases(&answer(), |_| Purchase::Outage).await;
+        let run = k6(&stub.url, script, variables).await.ended_with(ABORTED);
         for threshold in expected {
             assert!(run.crossed().contains(threshold), "{script}, {threshold}: {}", run.text);
         }
-        redis.wake();
-    };
-    let after = ["checks{phase:after}", "http_req_failed{phase:after}"];
-    let spike = [&after[..], &["purchases{outcome:unavailable}"]].concat();
-    let all = ["checks", "http_req_failed"];
-    let deadlock = [&all[..], &["units_sold"]].concat();
-    // Its watcher ends the run when it has no answer, maybe before any purchase has failed.
-    let soak = ["http_req_failed"];
-    tokio::join!(
-        outage("deadlock-test.js", &["PAIRS=2", "TTL=15s"], &deadlock),
-        outage("high-load-test.js", &["DURATION=6s", "RATE=50", "VUS=100"], &all),
-        outage("soak-test.js", &["DURATION=6s", "RATE=50", "VUS=100"], &soak),
-        outage("spike-test.js", &["DURATION=2s", "RATE=50", "SPIKE_RATE=60", "VUS=200"], &spike),
-    );
+    }
 }

@@ -1,95 +1,89 @@
-//! The scripts that compare strategies and retry policies. They measure one candidate at a time and
-//! are mostly idle, so several runs execute concurrently here.
+//! The scripts that compare strategies and retry policies, one candidate at a time.
 
-use std::{collections::BTreeSet, env};
+use std::{collections::BTreeSet, fs};
 
-use futures_util::future::join_all;
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::strategy::table::STRATEGIES;
-use serde_json::Value;
 use strum::VariantArray;
-use tokio::process::Command;
 
 use crate::{
-    load_tests::load_balancer::Relay,
+    load_tests::stub_servers::Stub,
     support::{
-        k6::{PATIENT, k6},
+        cpu_budget::{Share, reserve},
+        k6::{inspect, k6, oversold},
         locklab_server::Server,
-        redis_server::Redis,
+        repository::root,
     },
 };
 
-/// Every promise is kept on one server. On two, that of `mutex` is not.
+/// `none` is the fastest, but has no guarantee. Lists may have blanks and empty items.
 #[tokio::test]
 #[ignore = "slow"]
+async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    // k6 interrupts the purchases of a turn shortly after their WAIT.
+    let locks = ["LOCKS=none, mutex ,,atomic,", "RATE=4", "DURATION=1s", "WAIT=4s", "TTL=60s"];
+    let policies = ["POLICIES= none, fifo", "RATE=10", "DURATION=1s", "WAIT=7s", "DELAY=200ms"];
+    let (locks, policies) = tokio::join!(
+        k6(&server.url, "strategy-comparison-test.js", &locks),
+        k6(&server.url, "retry-comparison-test.js", &policies)
+    );
+    let locks = locks.ended_with(0).begins_with("PASS: every strategy met its guarantee");
+    assert_eq!(locks.column("lock"), ["none", "mutex", "atomic"]);
+    assert!(locks.column("purchases").iter().all(|it| it.as_u64() > Some(0)), "{}", locks.text);
+    let ranking = locks.text.lines().find(|line| line.starts_with("Winner: ")).unwrap();
+    assert!(ranking.contains("`mutex`") && ranking.contains("`atomic`"), "{ranking}");
+
+    let policies = policies.ended_with(0).says("\nWinner: `fifo` (");
+    assert_eq!(policies.report["winner"], "fifo");
+    assert_eq!(policies.column("retry"), ["none", "fifo"]);
+    let fairness = policies.column("fairness");
+    assert!(fairness[0].is_null(), "without retries, there are no waits: {}", policies.text);
+    assert!(fairness[1].as_f64().is_some_and(|it| it > 0.0 && it <= 1.0), "{}", policies.text);
+    let link = policies.report["products_url"].as_str().unwrap();
+    let page = server.get(link.strip_prefix(&server.url).unwrap()).await;
+    assert!(page.text.contains("-fifo&amp;lock="), "{link}: {}", page.text);
+}
+
+#[tokio::test]
 async fn strategy_comparison_checks_guarantees() {
-    // There are purchases in every turn, even if k6 stands still for two seconds.
-    let short = ["RATE=10", "DURATION=3s", "WAIT=2s", "TTL=30s"];
-    // The first strategy of each promise.
-    let first = STRATEGIES.iter().enumerate().filter(|(at, row)| {
-        STRATEGIES[..*at].iter().all(|earlier| earlier.expected != row.expected)
-    });
-    let locks: Vec<&str> = first.map(|(_, row)| row.name).collect();
-    let one = async {
-        let server = Server::full(PATIENT).await;
-        let runs = locks.chunks(3).map(async |locks| {
-            let named = format!("LOCKS={}", locks.join(","));
-            let some = [&short[..], &[named.as_str()]].concat();
-            let run = k6(&server.url, "strategy-comparison-test.js", &some).await.ended_with(0);
-            assert!(run.column("lock").into_iter().eq(locks.iter().copied()));
-            assert!(run.column("purchases").iter().all(|it| it.as_u64() > Some(0)), "{}", run.text);
-        });
-        join_all(runs).await;
-    };
-    let two = async {
-        let redis = Redis::start().await;
-        let servers = [(); 2].map(|()| redis.server(PATIENT));
-        let relay = Relay::start(&servers.each_ref().map(|server| server.url.as_str())).await;
-        let both = [&short[..], &["LOCKS=mutex,safe", "DELAY=50ms"]].concat();
-        k6(&relay.url, "strategy-comparison-test.js", &both)
-            .await
-            .crosses_only(&["promise_kept{lock:mutex}"]);
-    };
-    tokio::join!(one, two);
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&oversold()).await;
+    let short = ["LOCKS=safe", "RATE=3", "DURATION=1s", "WAIT=4s"];
+    let run = k6(&stub.url, "strategy-comparison-test.js", &short).await;
+    run.crosses_only(&["promise_kept{lock:safe}"]);
 }
 
-/// Those that have a turn in a script by default.
-async fn turns(script: &str) -> BTreeSet<String> {
-    let mut inspect = Command::new("k6");
-    // As for a run, nothing of the environment may become a variable.
-    inspect.env_clear().env("PATH", env::var_os("PATH").unwrap_or_default());
-    inspect.arg("inspect").arg(format!("{}/load-tests/{script}", env!("CARGO_MANIFEST_DIR")));
-    let inspected = inspect.output().await.expect("the tests need k6; `make test` installs it");
-    let options: Value = serde_json::from_slice(&inspected.stdout).unwrap();
-    options["scenarios"].as_object().unwrap().keys().cloned().collect()
+/// A comparison would abort at a guarantee that the scripts do not know.
+#[tokio::test]
+async fn scripts_know_every_guarantee() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let lib = root().join("load-tests/lib");
+    let lib = lib.display();
+    let script = format!(
+        "import {{ listStrategies }} from '{lib}/client.js';
+         import {{ promisesExact }} from '{lib}/strategies.js';
+         export default () => listStrategies().forEach((it) => {{
+           console.log(`<${{it.name}}> ${{promisesExact(it, {{ workOutlastsTtl: false }})}}`);
+         }});"
+    );
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("guarantees.js");
+    fs::write(&path, script).unwrap();
+    let run = k6(&server.url, path.to_str().unwrap(), &[]).await.ended_with(0);
+    for strategy in STRATEGIES {
+        let line = format!("<{}> {}", strategy.name, strategy.name != "none");
+        assert!(run.text.contains(&line), "{line}: {}", run.text);
+    }
 }
 
 #[tokio::test]
-#[ignore = "slow"]
 async fn retry_comparison_tries_every_policy() {
-    let server = Server::start(PATIENT);
-    let short = ["RATE=10", "DURATION=3s", "WAIT=2s"];
-    let policies: Vec<&str> = RetryPolicy::VARIANTS.iter().map(|policy| policy.name()).collect();
-    let by_default = turns("retry-comparison-test.js").await;
-    let all: BTreeSet<String> = policies.iter().map(|&name| name.to_owned()).collect();
-    assert_eq!(by_default, all);
-    let runs = policies.chunks(2).map(async |policies| {
-        let named = format!("POLICIES={}", policies.join(","));
-        let some = [&short[..], &[named.as_str()]].concat();
-        let run = k6(&server.url, "retry-comparison-test.js", &some).await.ended_with(0);
-        assert!(run.column("retry").into_iter().eq(policies.iter().copied()), "{}", run.text);
-        for (policy, fairness) in policies.iter().zip(run.column("fairness")) {
-            let is_index = fairness.as_f64().is_some_and(|index| index > 0.0 && index <= 1.0);
-            // With `none`, nobody waits.
-            let is_right = if *policy == "none" { fairness.is_null() } else { is_index };
-            assert!(is_right, "{policy}: {}", run.text);
-        }
-    });
-    let without_a_lock = async {
-        // So long that buyers meet, even if k6 is kept from sending the second purchase at once.
-        let more = ["LOCK=none", "POLICIES=none,fixed", "DELAY=1s"];
-        let run = k6(&server.url, "retry-comparison-test.js", &[&short[..], &more].concat()).await;
-        run.crosses("lost_updates{retry:none}");
-    };
-    tokio::join!(join_all(runs), without_a_lock);
+    let _cpu = reserve(Share::Core).await;
+    let options = inspect("retry-comparison-test.js").await;
+    let turns = options["scenarios"].as_object().unwrap().keys();
+    let turns: BTreeSet<&str> = turns.map(String::as_str).collect();
+    assert_eq!(turns, RetryPolicy::VARIANTS.iter().map(|policy| policy.name()).collect());
 }

@@ -1,81 +1,94 @@
-//! `failover-test.js`, while `scripts/fail-over` triggers the documented failover.
+//! `failover-test.js`, and `scripts/fail-over`, which triggers the documented failover.
+
+use std::process::Stdio;
 
 use serde_json::json;
-use tokio::process::Command;
+use tokio::{
+    io::{AsyncBufReadExt, BufReader},
+    process::Command,
+};
 
 use crate::{
-    load_tests::stub_servers,
+    load_tests::stub_servers::{Purchase, Stub},
     support::{
-        k6::{Run, Running, THRESHOLD_CROSSED, k6, world},
+        cpu_budget::{Share, reserve},
+        k6::{Run, Running, answer, k6},
         locklab_server::{Server, until},
+        proxy::Proxy,
         timeouts::SHORT_REDIS_TIMEOUT,
     },
 };
 
-/// Lets buyers buy while the Redis fails over; gives the run, which has ended with this code.
-async fn run(flags: &[&str], code: i32) -> Run {
-    let mut run = fail_over(flags).await;
-    for _ in 0..2 {
-        if run.report["outages_survived"].as_u64() > Some(0) {
-            break;
-        }
-        // Sentinels that could not agree try again after 20 seconds, and those that stood still
-        // after 30. By then the buyers have gone, which proves nothing either way.
-        run = fail_over(flags).await;
-    }
-    run.ended_with(code)
-}
-
-/// The same, however it ends.
+/// Runs the script through a failover.
 async fn fail_over(flags: &[&str]) -> Run {
+    let _cpu = reserve(Share::All).await;
     let server =
         Server::start(&[&["--embed", "sentinel"], &SHORT_REDIS_TIMEOUT[..], flags].concat());
     let has_replicas = async || server.metric("locklab_backend_up{backend=\"redis\"}").await == 1.0;
     until("it can sell", has_replicas).await;
-    // With some work, buyers leave the processor to the servers that are to notice the failure.
-    let short = ["DURATION=25s", "DELAY=20ms"];
-    let run = Running::start(&server.url, "failover-test.js", &short);
-    let sold = "locklab_purchases_total{lock=\"safe\",outcome=\"sold\"}";
-    until("it sells", async || server.metric(sold).await > 30.0).await;
-    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/fail-over");
-    let mut script = Command::new(script);
-    let failed_over = script.arg("2").env("REDIS_URL", &server.redis).output().await.unwrap();
-    assert!(failed_over.status.success(), "{}", String::from_utf8_lossy(&failed_over.stderr));
+    let proxy = Proxy::start(&server.url).await;
+    // The work limits the rate of purchases.
+    let load = ["DURATION=25s", "DELAY=50ms"];
+    let run = Running::start(&format!("http://{}", proxy.address), "failover-test.js", &load);
+    let purchases = async |outcome: &str| {
+        let labels = format!("lock=\"safe\",outcome=\"{outcome}\"");
+        server.metric(&format!("locklab_purchases_total{{{labels}}}")).await
+    };
+    let run = run.reaches(until("it sells", async || purchases("sold").await > 10.0)).await;
+
+    let mut script = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/fail-over"));
+    script.arg("4").env("REDIS_URL", &server.redis).stdout(Stdio::piped()).kill_on_drop(true);
+    let mut script = script.spawn().unwrap();
+    let mut lines = BufReader::new(script.stdout.take().unwrap()).lines();
+    while !lines.next_line().await.unwrap().expect("the primary dies").ends_with(": dead") {}
+    // The next purchases wait for the new primary, even if the election outlasts DURATION.
+    until("a purchase fails", async || purchases("unavailable").await > 0.0).await;
+    proxy.hold_at("POST /purchase");
+    assert!(script.wait().await.unwrap().success());
+    server.sells("/purchase?lock=atomic").await;
+    proxy.pass();
     run.ended().await
 }
 
-/// Whoever is told of a sale has it, if a replica had to confirm it.
 #[tokio::test]
 #[ignore = "slow"]
-async fn replicated_sales_survive_a_failover() {
-    let run = run(&["--redis-replicas-acked", "1"], 0).await;
+async fn exhaustive_replicated_sales_survive_a_failover() {
+    let run = fail_over(&["--redis-replicas-acked", "1"]).await.ended_with(0);
     assert!(run.report["outages_survived"].as_u64() > Some(0), "{}", run.text);
 }
 
-/// Without that, those are gone that no replica had heard of.
 #[tokio::test]
 #[ignore = "slow"]
-async fn unreplicated_sales_are_lost_in_a_failover() {
-    let run = run(&[], THRESHOLD_CROSSED).await;
-    assert!(run.crossed().contains(&"sales_gone"), "{}", run.text);
+async fn exhaustive_unreplicated_sales_are_lost_in_a_failover() {
+    fail_over(&[]).await.crosses("sales_gone");
 }
 
-/// A server that knows no order again has lost sales, even if all else that it says is as it should
-/// be. Nothing fails over here.
+/// The server confirms every order, but without an outage the run proves nothing.
+#[tokio::test]
+async fn run_without_a_failover_fails() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let short = ["VUS=2", "DURATION=1s", "DELAY=100ms", "TTL=60s"];
+    let run = k6(&server.url, "failover-test.js", &short).await;
+    let run = run.crosses_only(&["outages_survived"]);
+    assert!(run.report["outcomes"]["sold"].as_u64() > Some(0), "{}", run.text);
+}
+
+/// A server that returns another order for a repeated key has lost the sale.
 #[tokio::test]
 #[ignore = "slow"]
-async fn every_order_is_verified() {
-    for (order_id, crossed) in [
-        ("the same", &["outages_survived"][..]),
-        ("another: {request}", &["outages_survived", "sales_gone"]),
-    ] {
-        let mut answer = world(&[("safe", true)]);
+async fn every_order_is_verified_after_an_outage() {
+    let _cpu = reserve(Share::Core).await;
+    let run = async |order_id: &str| {
+        let mut answer = answer();
         answer["order_id"] = json!(order_id);
-        let url = stub_servers::answering(answer).await;
-        let run =
-            k6(&url, "failover-test.js", &["VUS=2", "DURATION=1s"]).await.crosses_only(crossed);
-        let told = run.report["outcomes"]["sold"].as_u64().unwrap();
-        let gone = if crossed.contains(&"sales_gone") { told } else { 0 };
-        assert_eq!(run.report["sales_gone"], gone, "{}", run.text);
-    }
+        let outage = |number| if number == 0 { Purchase::Unavailable } else { Purchase::Slow(20) };
+        let stub = Stub::with_purchases(&answer, outage).await;
+        k6(&stub.url, "failover-test.js", &["VUS=1", "DURATION=4s"]).await
+    };
+    let (kept, lost) = tokio::join!(run("the same"), run("another: {request}"));
+    let kept = kept.ended_with(0);
+    assert_eq!(kept.report["outages_survived"], 1, "{}", kept.text);
+    let lost = lost.crosses_only(&["sales_gone"]);
+    assert_eq!(lost.report["sales_gone"], lost.report["outcomes"]["sold"], "{}", lost.text);
 }

@@ -1,43 +1,143 @@
-//! Stub servers that deviate from Locklab's behaviour.
+//! Stub servers whose responses the test chooses, so that a verdict does not depend on timing.
 
-use std::{
-    future,
-    sync::atomic::{AtomicU64, Ordering},
+use std::{future, sync::Arc, time::Duration};
+
+use axum::{
+    Router,
+    http::{HeaderMap, StatusCode, Uri},
 };
-
-use axum::{Router, http::Uri};
+use parking_lot::Mutex;
 use serde_json::Value;
-use tokio::net::TcpListener;
+use tokio::{net::TcpListener, time};
 
-/// How many requests were answered, by all of these servers.
-static ANSWERED: AtomicU64 = AtomicU64::new(0);
+use crate::support::locklab_server::until;
 
-/// Answers every request with the same JSON, and returns its address. In the JSON, `{request}`
-/// stands for a number that is higher each time. Who asks for `/metrics` gets the text that the
-/// JSON has under that name. If its `silent` is true, no purchase is ever answered. Its
-/// `purchase` replaces the body of purchases, and its `keep_alive` is sent as that header.
-pub async fn answering(body: Value) -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let url = format!("http://{}", listener.local_addr().unwrap());
-    let metrics = body["metrics"].as_str().unwrap_or_default().to_owned();
-    let is_silent = body["silent"] == true;
-    let template = body.to_string();
-    let purchase = body["purchase"].as_str().unwrap_or(&template).to_owned();
-    let keep_alive = body["keep_alive"].as_str().unwrap_or("timeout=60").to_owned();
-    let answer = move |uri: Uri| async move {
-        if is_silent && uri.path() == "/purchase" {
-            future::pending::<()>().await;
-        }
-        let request = ANSWERED.fetch_add(1, Ordering::Relaxed).to_string();
-        let body = match uri.path() {
-            "/metrics" => metrics,
-            "/purchase" => purchase,
-            _ => template,
+/// How a stub responds to a purchase.
+#[derive(Clone, Copy)]
+pub enum Purchase {
+    /// With its JSON, like to any request.
+    Normal,
+    /// The same, after so many ms.
+    Slow(u64),
+    /// With 200 and this body.
+    Body(&'static str),
+    /// With 503, as if its store were down.
+    Unavailable,
+    /// With 503, and so to all later requests.
+    Outage,
+    /// With 500.
+    Error,
+    /// Never.
+    Silent,
+}
+
+pub struct Behaviour {
+    /// The response to each purchase, by its number from 0.
+    pub purchase: fn(usize) -> Purchase,
+    /// The delay of every response.
+    pub latency: Duration,
+    /// The `Keep-Alive` header.
+    pub keep_alive: &'static str,
+}
+
+impl Default for Behaviour {
+    fn default() -> Self {
+        Self { purchase: |_| Purchase::Normal, latency: Duration::ZERO, keep_alive: "timeout=60" }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Request {
+    pub path: String,
+    pub headers: HeaderMap,
+    pub body: String,
+}
+
+#[derive(Default)]
+struct State {
+    requests: Vec<Request>,
+    purchases: usize,
+    is_down: bool,
+}
+
+/// Responds to every request with the same JSON, in which `{request}` stands for the request's
+/// number. `/metrics` returns the JSON's member `metrics`.
+pub struct Stub {
+    pub url: String,
+    state: Arc<Mutex<State>>,
+}
+
+impl Stub {
+    pub async fn start(answer: &Value) -> Self {
+        Self::with(answer, Behaviour::default()).await
+    }
+
+    pub async fn with_purchases(answer: &Value, purchase: fn(usize) -> Purchase) -> Self {
+        Self::with(answer, Behaviour { purchase, ..Behaviour::default() }).await
+    }
+
+    pub async fn with(answer: &Value, behaviour: Behaviour) -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        let stub = Self { url, state: Arc::default() };
+        let state = Arc::clone(&stub.state);
+        let metrics = answer["metrics"].as_str().unwrap_or_default().to_owned();
+        let template = answer.to_string();
+        let Behaviour { purchase, latency, keep_alive } = behaviour;
+        let respond = move |uri: Uri, headers: HeaderMap, body: String| async move {
+            let request = Request { path: uri.path().to_owned(), headers, body };
+            let (number, response) = state.lock().receive(request, purchase);
+            let usual = if uri.path() == "/metrics" { &*metrics } else { &*template };
+            time::sleep(latency).await;
+            let (status, body) = match response {
+                Purchase::Normal => (StatusCode::OK, usual),
+                Purchase::Slow(ms) => {
+                    time::sleep(Duration::from_millis(ms)).await;
+                    (StatusCode::OK, usual)
+                }
+                Purchase::Body(body) => (StatusCode::OK, body),
+                Purchase::Unavailable | Purchase::Outage => {
+                    (StatusCode::SERVICE_UNAVAILABLE, r#"{"outcome": "unavailable"}"#)
+                }
+                Purchase::Error => (StatusCode::INTERNAL_SERVER_ERROR, "{}"),
+                Purchase::Silent => future::pending().await,
+            };
+            let headers = [("content-type", "application/json"), ("keep-alive", keep_alive)];
+            (status, headers, body.replace("{request}", &number.to_string()))
         };
-        let headers = [("content-type", "application/json".to_owned()), ("keep-alive", keep_alive)];
-        (headers, body.replace("{request}", &request))
-    };
-    let router = Router::new().fallback(answer);
-    tokio::spawn(async move { axum::serve(listener, router).await });
-    url
+        let router = Router::new().fallback(respond);
+        tokio::spawn(async move { axum::serve(listener, router).await });
+        stub
+    }
+
+    pub fn requests(&self) -> Vec<Request> {
+        self.state.lock().requests.clone()
+    }
+
+    /// The bodies of the purchases so far.
+    pub fn purchases(&self) -> Vec<Value> {
+        let purchases = self.requests().into_iter().filter(|it| it.path == "/purchase");
+        purchases.map(|it| serde_json::from_str(&it.body).unwrap()).collect()
+    }
+
+    pub async fn first_purchase(&self) {
+        until("a purchase arrives", async || self.state.lock().purchases > 0).await;
+    }
+}
+
+impl State {
+    /// Records a request, and returns its number and its response.
+    fn receive(&mut self, request: Request, purchase: fn(usize) -> Purchase) -> (usize, Purchase) {
+        let response = if self.is_down {
+            Purchase::Outage
+        } else if request.path == "/purchase" {
+            self.purchases += 1;
+            purchase(self.purchases - 1)
+        } else {
+            Purchase::Normal
+        };
+        self.is_down = matches!(response, Purchase::Outage);
+        self.requests.push(request);
+        (self.requests.len(), response)
+    }
 }

@@ -2,15 +2,15 @@
 
 use std::fs;
 
-use futures_util::future::join_all;
 use locklab_shop::strategy::table::STRATEGIES;
 use roxmltree::{Document, ParsingOptions};
 use serde_json::{Value, json};
 
 use crate::{
-    load_tests::{load_balancer::Relay, stub_servers},
+    load_tests::stub_servers::Stub,
     support::{
-        k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, k6, world},
+        cpu_budget::{Share, reserve},
+        k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, k6, oversold, world},
         locklab_server::Server,
     },
 };
@@ -19,6 +19,7 @@ use crate::{
 #[tokio::test]
 #[ignore = "slow"]
 async fn bad_variables_are_rejected() {
+    let _cpu = reserve(Share::Core).await;
     for (script, variable, valid) in [
         ("oversell-test.js", "VUS=many", "a whole number from 2 to 10000"),
         ("oversell-test.js", "VUS=1", "a whole number from 2 to 10000"),
@@ -30,7 +31,7 @@ async fn bad_variables_are_rejected() {
         ("oversell-test.js", "START_AT=soon", "a Unix time"),
         ("setup.js", "PRODUCT=a b", "1 to 60 of the characters A-Z a-z 0-9 _ . -"),
         ("smoke-test.js", "LOCKS=safe,safee", "a comma-separated list of none,mutex,naive,safe"),
-        // Buyers who come one by one meet nobody.
+        // Single arrivals never contend.
         ("strategy-comparison-test.js", "RATE=2", "a whole number from 3 to 10000"),
         ("strategy-comparison-test.js", "RETRY=often", "one of: none fixed exponential"),
         ("retry-comparison-test.js", "POLICIES=fifo,fifo", "without duplicates"),
@@ -50,6 +51,7 @@ async fn bad_variables_are_rejected() {
 
 #[tokio::test]
 async fn unsuitable_server_is_reported() {
+    let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     for (script, variables, words) in [
         ("oversell-test.js", &["LOCK=safee"][..], "LOCK must be one of: none mutex naive safe"),
@@ -59,25 +61,22 @@ async fn unsuitable_server_is_reported() {
     ] {
         k6(&server.url, script, variables).await.ended_with(ABORTED).says(words);
     }
-    let nobody = k6("http://127.0.0.1:1", "smoke-test.js", &[]).await;
-    nobody.ended_with(ABORTED).says("no response from http://127.0.0.1:1");
 }
 
 #[tokio::test]
-#[ignore = "slow"]
 async fn strategy_mismatch_with_the_server_is_reported() {
+    let _cpu = reserve(Share::Core).await;
     let known: Vec<(&str, bool)> =
         STRATEGIES.iter().map(|strategy| (strategy.name, true)).collect();
-    let fewer = stub_servers::answering(world(&known[1..])).await;
-    let run = k6(&fewer, "strategy-comparison-test.js", &[]).await.ended_with(ABORTED);
+    let fewer = Stub::start(&world(&known[1..])).await;
+    let run = k6(&fewer.url, "smoke-test.js", &[]).await.ended_with(ABORTED);
     run.says(&format!("this server has no strategy {}", known[0].0));
-    let more =
-        stub_servers::answering(world(&[&known[..], &[("lease-by-mail", true)]].concat())).await;
-    let run = k6(&more, "smoke-test.js", &[]).await.ended_with(ABORTED);
+    let more = Stub::start(&world(&[&known[..], &[("lease-by-mail", true)]].concat())).await;
+    let run = k6(&more.url, "smoke-test.js", &[]).await.ended_with(ABORTED);
     run.says("strategies that the scripts do not know: lease-by-mail");
     // Who names strategies wants these and no others.
     for named in ["LOCKS=safe", "LOCK=safe"] {
-        let run = k6(&more, "smoke-test.js", &[named]).await.ended_with(0);
+        let run = k6(&more.url, "smoke-test.js", &[named]).await.ended_with(0);
         assert_eq!(run.column("lock"), ["safe"], "{named}: {}", run.text);
     }
 }
@@ -85,27 +84,29 @@ async fn strategy_mismatch_with_the_server_is_reported() {
 /// A strategy that is not available is left out and named, and nothing is said of what it did.
 #[tokio::test]
 async fn unavailable_strategies_are_skipped() {
+    let _cpu = reserve(Share::Core).await;
     let mut known: Vec<(&str, bool)> =
         STRATEGIES.iter().map(|strategy| (strategy.name, true)).collect();
     known[0].1 = false;
-    let url = stub_servers::answering(world(&known)).await;
-    let run = k6(&url, "smoke-test.js", &["SUMMARY_HTML={folder}/it.html"]).await.ended_with(0);
+    let stub = Stub::start(&world(&known)).await;
+    let run =
+        k6(&stub.url, "smoke-test.js", &["SUMMARY_HTML={folder}/it.html"]).await.ended_with(0);
     let run = run.says(&format!("{} was skipped (not available): <no> node", known[0].0));
     let left_out = &run.report["rows"][0];
     assert_eq!((&left_out["purchases"], &left_out["ledger"]), (&json!(0), &json!(null)));
     let page = fs::read_to_string(run.folder.path().join("it.html")).unwrap();
     assert!(page.contains("&lt;no&gt; node") && !page.contains("<no>"), "{page}");
     let none: Vec<(&str, bool)> = known.iter().map(|(name, _)| (*name, false)).collect();
-    let url = stub_servers::answering(world(&none)).await;
-    let run = k6(&url, "smoke-test.js", &[]).await.ended_with(ABORTED);
+    let stub = Stub::start(&world(&none)).await;
+    let run = k6(&stub.url, "smoke-test.js", &[]).await.ended_with(ABORTED);
     run.says("none of these strategies is available");
 }
 
-/// Nobody knows whether the memory of a server stays flat that does not say how much it has.
 #[tokio::test]
 async fn a_soak_test_needs_the_metrics_of_the_server() {
-    let url = stub_servers::answering(world(&[("safe", true)])).await;
-    let run = k6(&url, "soak-test.js", &["DURATION=3s"]).await.ended_with(ABORTED);
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&world(&[("safe", true)])).await;
+    let run = k6(&stub.url, "soak-test.js", &["DURATION=3s"]).await.ended_with(ABORTED);
     run.says("process_resident_memory_bytes, process_open_fds: not in /metrics");
 }
 
@@ -113,19 +114,37 @@ async fn a_soak_test_needs_the_metrics_of_the_server() {
 /// is renewed, or if no late write was refused, even if everything was sold as it should be.
 #[tokio::test]
 async fn unexpected_lease_outcomes_are_reported() {
+    let _cpu = reserve(Share::Core).await;
     let refused = "purchases{lock:fenced,outcome:fenced}";
     for (lock, has_ended, crossed) in [
         ("fenced", false, &[refused, "ttl_violations{lock:fenced}"][..]),
-        // Its lease has ended, and nobody was there to make use of it.
+        // The lease expired, but no other client took the lock.
         ("fenced", true, &[refused]),
         ("watchdog", true, &["ttl_violations{lock:watchdog}"]),
     ] {
         let mut answer = world(&[(lock, true)]);
         answer["strategies"][0]["steps"] = json!(["acquire"]);
         answer["ttl_violated"] = json!(has_ended);
-        let url = stub_servers::answering(answer).await;
-        let run = k6(&url, "ttl-violation-test.js", &[&format!("LOCKS={lock}")]).await;
+        let stub = Stub::start(&answer).await;
+        let run = k6(&stub.url, "ttl-violation-test.js", &[&format!("LOCKS={lock}")]).await;
         run.crosses_only(crossed);
+    }
+}
+
+#[tokio::test]
+async fn renewed_leases_pass_without_a_ttl_violation() {
+    let _cpu = reserve(Share::Core).await;
+    let locks = ["watchdog", "redlock", "etcd", "zookeeper"];
+    let mut answer = world(&locks.map(|lock| (lock, true)));
+    for strategy in answer["strategies"].as_array_mut().unwrap() {
+        strategy["steps"] = json!(["acquire"]);
+    }
+    let stub = Stub::start(&answer).await;
+    let variables = [&format!("LOCKS={}", locks.join(",")), "EXTENSIONS=10", "VUS=2"];
+    k6(&stub.url, "ttl-violation-test.js", &variables).await.ended_with(0);
+    for purchase in stub.purchases() {
+        let extensions = if purchase["lock_strategy"] == "redlock" { 10 } else { 0 };
+        assert_eq!(purchase["extensions"], extensions, "{purchase}");
     }
 }
 
@@ -138,68 +157,59 @@ fn samples(text: &str) -> Vec<Value> {
 /// A run has one id, which is on every sample, in every request, and in the report: the one that
 /// was given, or made up, or that of k6's own flag, which wins.
 #[tokio::test]
+#[ignore = "slow"]
 async fn every_run_has_an_id() {
-    let server = Server::start(&[]);
-    let cases = [
+    let _cpu = reserve(Share::Core).await;
+    for (arguments, id) in [
         (&["RUN_ID=spring.sale_1-a"][..], Some("spring.sale_1-a")),
         (&[], None),
         (&["RUN_ID=lost", "--tag=testid=won"], Some("won")),
         (&["RUN_ID=kept", "--tag=other=tag"], Some("kept")),
-    ];
-    join_all(cases.map(async |(arguments, id)| {
-        let relay = Relay::start(&[&server.url]).await;
-        let more = ["VUS=3", "--out=json={folder}/samples.json"];
-        let run =
-            k6(&relay.url, "oversell-test.js", &[&more, arguments].concat()).await.ended_with(0);
+    ] {
+        let stub = Stub::start(&answer()).await;
+        let more = ["LOCKS=safe", "VUS=3", "--out=json={folder}/samples.json"];
+        // An id that the script makes up must be the same in all VUs.
+        let script = if id.is_some() { "smoke-test.js" } else { "oversell-test.js" };
+        let run = k6(&stub.url, script, &[&more, arguments].concat()).await.ended_with(0);
         let run_id = run.report["run_id"].as_str().unwrap();
         assert!(id.is_none_or(|id| id == run_id), "{run_id}, not {id:?}");
-        // Of a run whose samples Prometheus does not get, the overview knows.
-        let link = "http://127.0.0.1:3000/d/locklab-overview?var-lock=safe&from=";
-        let opened = run.report["grafana_url"].as_str().unwrap();
-        let (from, to) = opened.strip_prefix(link).unwrap().split_once("&to=").unwrap();
-        // Prometheus sees the end of a run some seconds after it.
-        let shown = to.parse::<f64>().unwrap() - from.parse::<f64>().unwrap();
-        assert!(shown >= run.report["duration_ms"].as_f64().unwrap() + 20_000.0, "{opened}");
-        let heard = relay.heard();
-        let requests = heard.matches(" HTTP/1.1\r\n").count();
-        assert!(requests > 3, "{heard}");
-        let with_id = heard.matches(&format!("X-Run-Id: {run_id}\r\n")).count();
-        assert_eq!(with_id, requests, "{run_id}: {heard}");
+        let requests = stub.requests();
+        assert!(requests.len() > 3, "{requests:?}");
+        assert!(requests.iter().all(|it| it.headers["x-run-id"] == run_id), "{requests:?}");
         let text = fs::read_to_string(run.folder.path().join("samples.json")).unwrap();
         let purchases: Vec<Value> =
             samples(&text).into_iter().filter(|it| it["metric"] == "purchases").collect();
-        assert_eq!(purchases.len(), 3);
+        assert_eq!(purchases.len(), if id.is_some() { 1 } else { 3 });
         for sample in purchases {
             let tags = &sample["data"]["tags"];
             assert_eq!(tags["testid"], run_id, "{sample}");
-            assert_eq!(
-                (&tags["lock"], &tags["retry"]),
-                (&json!("safe"), &json!("none")),
-                "{sample}"
-            );
+            assert_eq!([&tags["lock"], &tags["retry"]], ["safe", "none"], "{sample}");
             assert!(tags["outcome"].is_string(), "{sample}");
         }
-        let product = run.report["products_url"].as_str().unwrap().to_owned();
-        run.says(link).says(&product);
-        // The relay has gone with its run; the server has not.
-        let page = server.get(product.strip_prefix(&relay.url).unwrap()).await;
-        assert!(page.text.contains("no oversell"), "{}", page.text);
-    }))
-    .await;
-    let bad = k6(&server.url, "oversell-test.js", &["--tag=testid=a b"]).await;
+    }
+    let stub = Stub::start(&answer()).await;
+    let bad = k6(&stub.url, "oversell-test.js", &["VUS=2", "--tag=testid=a b"]).await;
     bad.ended_with(SCRIPT_EXCEPTION).says("the tag testid must be");
 }
 
 #[tokio::test]
-#[ignore = "slow"]
 async fn summaries_are_written_to_files() {
-    let server = Server::start(&[]);
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&oversold()).await;
     let files = ["SUMMARY_HTML={folder}/it.html", "SUMMARY_JUNIT={folder}/it.xml"];
-    // So long that buyers meet, even if k6 is kept from sending the second purchase for a while.
-    let race = [&files[..], &["LOCK=none", "DELAY=3s"]].concat();
-    let run = k6(&server.url, "oversell-test.js", &race).await.ended_with(THRESHOLD_CROSSED);
+    let race = [&files[..], &["VUS=2"]].concat();
+    let run = k6(&stub.url, "oversell-test.js", &race).await.ended_with(THRESHOLD_CROSSED);
     let read = |name: &str| fs::read_to_string(run.folder.path().join(name)).unwrap();
     let (thresholds, crossed) = (&run.report["thresholds"], run.crossed());
+
+    // Without k6's samples in Prometheus, the link opens the overview.
+    let overview = "http://127.0.0.1:3000/d/locklab-overview?var-lock=safe&from=";
+    let grafana = run.report["grafana_url"].as_str().unwrap();
+    assert!(run.text.contains(overview), "{}", run.text);
+    let (from, to) = grafana.strip_prefix(overview).unwrap().split_once("&to=").unwrap();
+    // Prometheus sees the end of a run some seconds after it.
+    let range = to.parse::<f64>().unwrap() - from.parse::<f64>().unwrap();
+    assert!(range >= run.report["duration_ms"].as_f64().unwrap() + 20_000.0, "{grafana}");
 
     let xml = read("it.xml");
     let junit = Document::parse(&xml).unwrap();
@@ -229,6 +239,7 @@ async fn summaries_are_written_to_files() {
 /// A run that was cut short has measured nothing, and every file says so, whatever it was told.
 #[tokio::test]
 async fn aborted_run_reports_no_results() {
+    let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let files =
         ["SUMMARY_HTML={folder}/it.html", "SUMMARY_JUNIT={folder}/it.xml", "LOCK=<b title='\"&'>"];

@@ -1,20 +1,20 @@
 //! `your-endpoint-test.js` against a small shop that has none of Locklab's routes.
 
-use std::{collections::HashSet, net::SocketAddr, sync::Arc, time::Duration};
+use std::{collections::HashSet, net::SocketAddr, sync::Arc};
 
 use axum::{
     Router,
-    extract::{Path, State},
+    extract::{ConnectInfo, Path, State},
     http::{HeaderMap, StatusCode},
-    routing::put,
+    routing::{get, put},
 };
-use futures_util::future::join_all;
 use parking_lot::Mutex;
 use tokio::{net::TcpListener, sync::Barrier, time::timeout};
 
-use crate::{
-    load_tests::load_balancer::Relay,
-    support::k6::{ABORTED, Run, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, k6},
+use crate::support::{
+    cpu_budget::{Share, reserve},
+    k6::{ABORTED, Run, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, k6},
+    timeouts::DEADLINE,
 };
 
 const CLIENTS: usize = 5;
@@ -27,18 +27,30 @@ struct Shop {
     all_have_read: Barrier,
     /// The cookie, content type and body of each request.
     requests: Mutex<HashSet<String>>,
+    /// The connections that were opened before the race, and have not bought yet.
+    connected: Mutex<HashSet<SocketAddr>>,
+}
+
+async fn favicon(
+    State(shop): State<Arc<Shop>>,
+    ConnectInfo(peer): ConnectInfo<SocketAddr>,
+) -> StatusCode {
+    shop.connected.lock().insert(peer);
+    StatusCode::NOT_FOUND
 }
 
 async fn buy(
     State(shop): State<Arc<Shop>>,
+    ConnectInfo(peer): ConnectInfo<SocketAddr>,
     Path(kind): Path<String>,
     headers: HeaderMap,
     body: String,
 ) -> (StatusCode, &'static str) {
     let header = |name: &str| headers.get(name).map_or("", |value| value.to_str().unwrap());
     shop.requests.lock().insert(format!("{} {} {body}", header("cookie"), header("content-type")));
+    assert!(shop.connected.lock().remove(&peer), "each client connects before the race");
     let read = *shop.stock.lock();
-    timeout(Duration::from_secs(30), shop.all_have_read.wait()).await.unwrap();
+    timeout(DEADLINE, shop.all_have_read.wait()).await.unwrap();
     let mut stock = shop.stock.lock();
     let seen = if kind == "racy" { read } else { *stock };
     if seen > 0 {
@@ -58,13 +70,15 @@ async fn race(kind: &str, variables: &[&str]) -> Run {
         stock: Mutex::new(2),
         all_have_read: Barrier::new(CLIENTS),
         requests: Mutex::default(),
+        connected: Mutex::default(),
     });
     let listener = TcpListener::bind(SocketAddr::from(([127, 0, 0, 1], 0))).await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
-    let router = Router::new().route("/buy/{kind}", put(buy)).with_state(Arc::clone(&shop));
-    tokio::spawn(async move { axum::serve(listener, router).await });
-    let relay = Relay::start(&[&address]).await;
-    let url = format!("URL={}/buy/{kind}?key=secret", relay.url);
+    let router = Router::new().route("/buy/{kind}", put(buy)).route("/favicon.ico", get(favicon));
+    let service =
+        router.with_state(Arc::clone(&shop)).into_make_service_with_connect_info::<SocketAddr>();
+    tokio::spawn(async move { axum::serve(listener, service).await });
+    let url = format!("URL={address}/buy/{kind}?key=secret");
     let request = ["METHOD=PUT", r#"BODY={"user":{vu}}"#, r#"HEADERS={"Cookie":"id={vu}"}"#];
     let vus = format!("VUS={CLIENTS}");
     let all = [&[url.as_str(), vus.as_str(), "STOCK=2"][..], &request, variables].concat();
@@ -72,16 +86,16 @@ async fn race(kind: &str, variables: &[&str]) -> Run {
 
     let expected = (1..=CLIENTS).map(|vu| format!(r#"id={vu} application/json {{"user":{vu}}}"#));
     assert_eq!(*shop.requests.lock(), expected.collect::<HashSet<_>>(), "{}", run.text);
-    let buying = relay.connections().into_iter().filter(|sent| sent.contains("PUT /buy/"));
-    assert_eq!(buying.filter(|sent| sent.starts_with("GET /favicon.ico")).count(), CLIENTS);
     assert!(!run.text.contains("secret") && !run.text.contains("/products"), "{}", run.text);
     run
 }
 
 #[tokio::test]
 async fn a_race_is_caught_and_a_correct_shop_passes() {
-    let (racy, correct) = tokio::join!(race("racy", &[]), race("correct", &[]));
+    let _cpu = reserve(Share::Core).await;
+    let racy = race("racy", &[]).await;
     racy.ended_with(THRESHOLD_CROSSED).begins_with("FAIL: 3 oversold (5 sold, stock 2)\n");
+    let correct = race("correct", &[]).await;
     let correct = correct.ended_with(0).begins_with("PASS: 2 of 2 sold, none oversold\n");
     correct.says("proves little if your service runs as one process").says("widen the race window");
 }
@@ -89,6 +103,7 @@ async fn a_race_is_caught_and_a_correct_shop_passes() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_rule_decides_what_is_a_sale() {
+    let _cpu = reserve(Share::Core).await;
     let pass = "PASS: 2 of 2 sold";
     let cases = [
         ("always-2xx", "SOLD_BODY=^order", 0, pass),
@@ -97,15 +112,14 @@ async fn the_rule_decides_what_is_a_sale() {
         ("503", "SOLD_BODY=", THRESHOLD_CROSSED, "FAIL: 2 of 2 sold, but 3 failed requests"),
         ("correct", "SOLD_BODY=typo", THRESHOLD_CROSSED, "FAIL: 0 of 2 sold"),
     ];
-    join_all(cases.map(async |(kind, rule, code, verdict)| {
+    for (kind, rule, code, verdict) in cases {
         race(kind, &[rule]).await.ended_with(code).begins_with(verdict);
-    }))
-    .await;
+    }
 }
 
 #[tokio::test]
-#[ignore = "slow"]
 async fn bad_input_is_rejected() {
+    let _cpu = reserve(Share::Core).await;
     let valid = ["URL=http://127.0.0.1:1/buy", "STOCK=2"];
     for (variable, code, message) in [
         ("URL=", SCRIPT_EXCEPTION, "URL must be the http(s) URL"),

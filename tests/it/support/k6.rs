@@ -1,6 +1,6 @@
-//! Runs the k6 scripts, and reads their results.
+//! Runs the k6 scripts, and reads their results. The caller reserves a core.
 
-use std::process::Stdio;
+use std::{path::Path, process::Stdio};
 
 use nix::{
     sys::signal::{self, Signal},
@@ -18,9 +18,6 @@ pub const SCRIPT_EXCEPTION: i32 = 107;
 
 /// k6's exit code for a run that the script aborted.
 pub const ABORTED: i32 = 108;
-
-/// A long timeout, so that a loaded machine does not fail the scripts.
-pub const PATIENT: &[&str] = &["--command-timeout", "10s"];
 
 /// A run of k6 that has ended.
 pub struct Run {
@@ -85,6 +82,15 @@ pub async fn k6(url: &str, script: &str, arguments: &[&str]) -> Run {
     Running::start(url, script, arguments).ended().await
 }
 
+/// The options that a script has by default.
+pub async fn inspect(script: &str) -> Value {
+    let mut command = Command::new("k6");
+    command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default());
+    command.arg("inspect").arg(format!("{}/load-tests/{script}", env!("CARGO_MANIFEST_DIR")));
+    let output = command.output().await.expect("the tests need k6; `make test` installs it");
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
 /// A k6 run in progress.
 pub struct Running {
     pub child: Child,
@@ -111,10 +117,19 @@ impl Running {
                 _ => command.args(["-e", &argument]),
             };
         }
-        command.arg(format!("{}/load-tests/{script}", env!("CARGO_MANIFEST_DIR")));
+        command.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("load-tests").join(script));
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
         let child = command.spawn().expect("the tests need k6; `make test` installs it");
         Self { child, folder }
+    }
+
+    /// Waits for `event`. Fails with k6's output if it exits first.
+    pub async fn reaches(mut self, event: impl Future<Output = ()>) -> Self {
+        tokio::select! {
+            biased;
+            () = event => self,
+            _ = self.child.wait() => panic!("k6 exited early: {}", self.ended().await.text),
+        }
     }
 
     pub async fn ended(self) -> Run {
@@ -136,6 +151,17 @@ pub fn answer() -> Value {
     // So that `crash-test.js` believes that its purchase has crashed.
     answer["type"] = json!("urn:locklab:problem:crashed");
     answer["metrics"] = json!("process_resident_memory_bytes 1\nprocess_open_fds 1\n");
+    answer
+}
+
+/// The response of a server that has sold its one unit twice.
+pub fn oversold() -> Value {
+    let mut answer = answer();
+    answer["ok"] = json!(false);
+    answer["sold"] = json!(2);
+    answer["oversold"] = json!(1);
+    answer["lost_updates"] = json!(1);
+    answer["evidence"] = json!([]);
     answer
 }
 
