@@ -11,7 +11,8 @@ use sqlx::{Connection, Executor};
 use tokio::time::Duration;
 
 use crate::support::{
-    locklab_server::until, proxy::Proxy, sql_database::Database, sql_servers::Postgres,
+    frozen_clock::FrozenClock, locklab_server::until, metrics::value, proxy::Proxy,
+    sql_database::Database, sql_servers::Postgres,
 };
 
 /// A batch cannot be prepared, so its values are sent as literals.
@@ -99,7 +100,8 @@ async fn cancelled_write_to_a_locked_table_sells_nothing() {
 async fn concurrent_generation_reads_share_statements() {
     for database in Database::both_shared().await {
         let proxy = Proxy::start(database.address()).await;
-        let stock = SqlStock::new(database.open(&proxy).await.stock, 0);
+        let metrics = Exporter::default();
+        let stock = SqlStock::new(database.open_with_metrics(&proxy, &metrics).await.stock, 0);
         let products: Vec<Product> = (0..40).map(|it| format!("p{it}").parse().unwrap()).collect();
         let mut expected = Vec::new();
         for (number, product) in products.iter().enumerate() {
@@ -109,18 +111,18 @@ async fn concurrent_generation_reads_share_statements() {
             expected.push(stock.generation(product).await.unwrap());
         }
         assert_eq!(expected.iter().flatten().count(), 32);
-        // A slow reply makes reads give up sharing, so a busy machine may need several rounds.
-        until("40 reads take fewer than 20 requests", async || {
-            let before = proxy.requests();
-            let mut reads: Vec<_> = products.iter().map(|it| stock.generation(it)).collect();
-            // If this thread is preempted, a reply can arrive within the first poll.
-            if reads.iter_mut().any(|read| read.now_or_never().is_some()) {
-                return false;
-            }
-            let others = try_join_all(reads.drain(..).skip(2)).await.unwrap();
-            assert_eq!(others, expected[2..], "{}", database.name());
-            proxy.requests() - before < 20
-        })
-        .await;
+        let labels = format!("backend=\"{}\",op=\"generation\",outcome=\"ok\"", database.name());
+        let series = format!("locklab_backend_request_duration_seconds_count{{{labels}}}");
+        let before = value(&metrics.render(), &series);
+        // A read stops sharing after a few milliseconds.
+        let _clock = FrozenClock::new();
+        proxy.hold_at("");
+        let mut reads: Vec<_> = products.iter().map(|it| stock.generation(it)).collect();
+        assert!(reads.iter_mut().all(|read| read.now_or_never().is_none()));
+        proxy.pass();
+        let others = try_join_all(reads.into_iter().skip(2)).await.unwrap();
+        assert_eq!(others, expected[2..], "{}", database.name());
+        let statements = value(&metrics.render(), &series) - before;
+        assert!((1.0..10.0).contains(&statements), "{statements} statements for 38 reads");
     }
 }

@@ -76,8 +76,7 @@ async fn clock_set_back_does_not_block_new_histories() {
                SELECT CONCAT('h', n), 'g', 0, 9000000000000 FROM generate_series(1, 100) n";
     postgres.run(all).await;
     until("another product has a history", async || {
-        // A busy machine may be too slow for it, now and then.
-        it.stock.record(&it.notes("new", 1, None)).await.ok();
+        it.stock.record(&it.notes("new", 1, None)).await.unwrap();
         let its = "SELECT COUNT(*) FROM locklab_histories WHERE product = 'new'";
         postgres.fetch::<i64>(its).await == 1
     })

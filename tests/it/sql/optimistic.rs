@@ -13,7 +13,8 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     backends::Farm,
-    locklab_server::{Server, assert_sold, count, until},
+    held_purchase::hold_at,
+    locklab_server::{Reply, Server, assert_sold, count, until},
     metrics::value,
     sql_servers::{MySql, Postgres, client, row_lockers, sellers},
 };
@@ -23,72 +24,52 @@ fn comparers() -> impl Iterator<Item = &'static Strategy> {
     sellers().filter(|row| row.steps.contains(&Step::Read) && !row.locks_rows())
 }
 
-/// Ten buyers who have all read the same: one is sold, and nine are told that somebody was faster;
-/// or they come again, until all are sold.
+/// Of five buyers that have read the same version, one buys and four get a conflict. With retries,
+/// all of them buy.
 #[tokio::test]
-#[ignore = "slow"]
 async fn conflicts_are_reported_and_retried() {
     let farm = Farm::with_databases().await;
-    let server = farm.server(&["--postgres-pool-size", "20", "--mysql-pool-size", "20"]);
-    join_all(comparers().map(async |row| {
-        let lock = row.name;
-        let query = format!("product=p&lock={lock}&wait=60s");
-        server.reset_for(lock, "p", 10).await;
-        let replies = server.race(10, &format!("{query}&delay=2s")).await;
-        let (sold, lost) = (count(&replies, "sold"), count(&replies, "conflict"));
-        assert_eq!(sold + lost, 10, "{lock}");
-        assert!(lost > 0, "{lock}: nobody met anybody: this is no race");
-        server.reset_for(lock, "p", 10).await;
-        let again = "retry=jitter&base=20ms&max_retries=1000&delay=100ms";
-        let replies = server.race(10, &format!("{query}&{again}")).await;
-        assert_eq!(count(&replies, "sold"), 10, "{lock}");
+    let server = farm.server(&[]);
+    for Strategy { name: lock, .. } in comparers() {
+        let query = format!("product=p&lock={lock}&wait=60s&{}", hold_at("before-write"));
+        server.reset_for(lock, "p", 5).await;
+        let replies = server.in_lockstep(5, 1, server.race(5, &query)).await;
+        assert_eq!((count(&replies, "sold"), count(&replies, "conflict")), (1, 4), "{lock}");
+        server.reset_for(lock, "p", 5).await;
+        let query = format!("{query}&retry=jitter&base=20ms&max_retries=1000");
+        let replies = server.in_lockstep(5, 1, server.race(5, &query)).await;
+        assert_eq!(count(&replies, "sold"), 5, "{lock}");
         let retries: u64 = replies.iter().filter_map(|reply| reply.json["retries"].as_u64()).sum();
-        assert!(retries > 0, "{lock}: nobody met anybody: this is no race");
+        assert!(retries >= 4, "{lock}: {retries} retries");
         let counted = format!("locklab_purchase_retries_total{{lock=\"{lock}\"}}");
         assert_eq!(server.metric(&counted).await, retries as f64);
-        assert_sold(&server.audit_for(lock, "p").await, 10);
-    }))
-    .await;
+        assert_sold(&server.audit_for(lock, "p").await, 5);
+    }
 }
 
 /// The stock is changed, and changed back, between read and write: it is another version, and a
 /// conflict. So is a reset to the same number.
 #[tokio::test]
-#[ignore = "slow"]
 async fn aba_change_is_a_conflict() {
     let farm = Farm::with_databases().await;
-    let change = |by: &str| {
-        format!(
-            "UPDATE locklab_products SET stock = stock {by}, version = version + 1 \
-             WHERE product = 'changed'"
-        )
-    };
-    join_all(comparers().map(async |&Strategy { name: lock, store, .. }| {
-        // Each has a server, which says how many purchases stand still.
-        let server = farm.server(&[]);
-        let products = ["changed", "reset"];
-        for product in products {
-            server.reset_for(lock, product, 5).await;
+    let server = farm.server(&[]);
+    let change_and_revert = "UPDATE locklab_products SET stock = stock - 1, version = version + 1; \
+                             UPDATE locklab_products SET stock = stock + 1, version = version + 1";
+    for &Strategy { name: lock, store, .. } in comparers() {
+        let path = format!("/purchase?product=p&lock={lock}");
+        server.reset_for(lock, "p", 5).await;
+        let purchase = server.hold(&path, "before-write").await;
+        match store {
+            Store::MySql => farm.mysql.run(change_and_revert).await,
+            _ => farm.postgres.run(change_and_revert).await,
         }
-        let meanwhile = async {
-            server.stands_still(2).await;
-            for by in ["- 1", "+ 1"] {
-                match store {
-                    Store::MySql => farm.mysql.run(&change(by)).await,
-                    _ => farm.postgres.run(&change(by)).await,
-                }
-            }
-            server.reset_for(lock, "reset", 5).await;
-        };
-        let buyers = products.map(async |product| {
-            let fault = "fault=pause:10s@before-write";
-            let path = format!("/purchase?product={product}&lock={lock}&{fault}");
-            server.post(&path).await.ended("conflict");
-            assert_eq!(server.audit_for(lock, product).await["sold"], 0, "{lock}: {product}");
-        });
-        tokio::join!(join_all(buyers), meanwhile);
-    }))
-    .await;
+        purchase.resume().await.ended("conflict");
+        assert_eq!(server.audit_for(lock, "p").await["sold"], 0, "{lock}: after a change");
+        let purchase = server.hold(&path, "before-write").await;
+        server.reset_for(lock, "p", 5).await;
+        purchase.resume().await.ended("conflict");
+        assert_eq!(server.audit_for(lock, "p").await["sold"], 0, "{lock}: after a reset");
+    }
 }
 
 /// A buyer's patience is for other buyers: work that takes longer does not keep it from the write,
@@ -98,27 +79,30 @@ async fn aba_change_is_a_conflict() {
 async fn work_does_not_count_against_the_wait_timeout() {
     let farm = Farm::with_databases().await;
     join_all(comparers().map(async |&Strategy { name: lock, store, .. }| {
-        // Each has a server with one connection, which says of one purchase that it stands still.
-        let one = ["--postgres-pool-size", "1", "--mysql-pool-size", "1", "--sql-timeout", "30s"];
-        let server = farm.server(&one);
+        let server = farm.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
         for product in ["p", "q"] {
             server.reset_for(lock, product, 1).await;
         }
-        // Another buyer has the connection from the first one's work until after its end.
-        let keeper = row_lockers().find(|row| row.store == store).unwrap().name;
-        let keep = async {
-            server.stands_still(1).await;
-            let path = format!("/purchase?product=q&lock={keeper}&fault=pause:12s@work");
-            server.post(&path).await.ended("sold");
-        };
-        let path = format!("/purchase?product=p&lock={lock}&wait=10s&fault=pause:10s@before-write");
-        server.post_and(&path, keep).await.ended("sold");
+        let wait = Duration::from_secs(5);
+        let path = format!("/purchase?product=p&lock={lock}&wait={wait:?}");
+        let purchase = server.hold(&path, "before-write").await;
+        time::sleep(wait).await;
+        // Another buyer takes the only connection. It is held twice, so it still has the
+        // connection when the first buyer resumes.
+        let row_lock = row_lockers().find(|row| row.store == store).unwrap().name;
+        let path = format!("/purchase?product=q&lock={row_lock}&{}", hold_at("before-write"));
+        let other = server.hold(&path, "work").await;
+        server.end_pauses();
+        until("the other buyer is held again", async || server.pauses().await == 3.0).await;
+        server.stands_still(1).await;
+        other.resume().await.ended("sold");
+        purchase.reply().await.ended("sold");
     }))
     .await;
 }
 
 /// Postgres undoes the first write to a row, as after a deadlock. Each that follows finds no row to
-/// change, as if somebody else had just changed it.
+/// change, as if another transaction had just changed it.
 const MEDDLE: &str = "CREATE SEQUENCE writes; \
     CREATE FUNCTION meddle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN \
         IF nextval('writes') = 1 THEN RAISE 'a deadlock' USING ERRCODE = '40P01'; END IF; \
@@ -162,8 +146,8 @@ async fn available_stock_is_not_reported_as_sold_out() {
 }
 
 /// What passes is no lasting refusal, and the buyer may try again. In a group of MySQL servers that
-/// all take writes, a server undoes at the COMMIT what another one was faster with (3101). Somebody
-/// has altered a table meanwhile (1412, 1615). A node of Galera has lost the others (1047).
+/// all take writes, a server undoes at the COMMIT what another one was faster with (3101). A table
+/// was altered meanwhile (1412, 1615). A node of Galera has lost the others (1047).
 #[tokio::test]
 async fn transient_errors_are_retryable() {
     let mysql = MySql::shared().await;
@@ -190,54 +174,46 @@ async fn connections(server: &Server) -> [f64; 2] {
     })
 }
 
-/// Thirty buyers and three connections: how many are in use, how long they are waited for, and who
-/// got none in time can be seen.
+/// The metrics show the connections in use, the waits for one, and the waits that timed out.
 #[tokio::test]
 async fn pool_usage_appears_in_metrics() {
-    let farm = Farm::with_databases().await;
+    let farm = Farm::with_postgres().await;
     let server = farm.server(&["--postgres-pool-size", "3"]);
     let waits = "locklab_pool_wait_seconds_count{backend=\"postgres\"}";
     let seconds = "locklab_pool_wait_seconds_sum{backend=\"postgres\"}";
     let timeouts = "locklab_pool_timeouts_total{backend=\"postgres\"}";
     // Buyers of one product would not take the whole pool.
-    let products = ["p", "q", "r", "s", "t", "u"];
-    server.reset_each(&products, 30).await;
-    let race = async |query: &str| {
-        let queries = products.map(|it| format!("product={it}&lock=postgres-row&{query}"));
-        let replies = join_all(queries.iter().map(|query| server.race(5, query))).await;
-        replies.into_iter().flatten().collect::<Vec<_>>()
-    };
+    server.reset_each(&["p", "q", "r", "s", "t"], 1).await;
+    let buy = |product, wait| format!("/purchase?product={product}&lock=postgres-row&wait={wait}");
     assert_eq!(server.metric(timeouts).await, 0.0);
     let began = Instant::now();
-    let before = (server.metric(waits).await, server.metric(seconds).await);
-    // Nobody is served before all of them are in use.
-    let mut keeper = farm.postgres.connect().await;
-    let mut row = keeper.begin().await.unwrap();
-    row.execute("SELECT stock FROM locklab_products FOR UPDATE").await.unwrap();
-    let busy = async {
-        until("all of them are in use", async || connections(&server).await[0] == 3.0).await;
-        row.rollback().await.unwrap();
-    };
-    let (replies, ()) = tokio::join!(race("delay=50ms&wait=60s"), busy);
-    assert_eq!(count(&replies, "sold"), 30);
-    let waited = server.metric(seconds).await - before.1;
-    let times = server.metric(waits).await - before.0;
-    assert!(times >= 30.0);
-    assert!(waited >= 1.0, "they waited for each other");
-    let most = times * began.elapsed().as_secs_f64();
-    assert!(waited <= most, "{waited} s, and nobody can have waited for longer than this took");
-    until("they are there, and none is in use", async || {
+    let waits_before = server.metric(waits).await;
+    let seconds_before = server.metric(seconds).await;
+    let mut holders = Vec::new();
+    for product in ["p", "q", "r"] {
+        holders.push(server.hold(&buy(product, "60s"), "work").await);
+    }
+    until("all connections are in use", async || connections(&server).await[0] == 3.0).await;
+    let queued = server.begin(&buy("s", "60s"));
+    server.has_in_flight(4).await;
+    let reply = server.post(&buy("t", "300ms")).await.ended("busy");
+    assert!(reply.text.contains("the connection pool is exhausted"), "{}", reply.text);
+    assert!(server.metric(timeouts).await >= 1.0);
+    server.end_pauses();
+    for holder in holders {
+        holder.reply().await.ended("sold");
+    }
+    Reply::to(queued).await.ended("sold");
+    let waited = server.metric(seconds).await - seconds_before;
+    let times = server.metric(waits).await - waits_before;
+    assert!(times >= 5.0, "{times} waits");
+    assert!(waited >= 0.3, "{waited} s");
+    assert!(waited <= times * began.elapsed().as_secs_f64(), "{waited} s is not in seconds");
+    until("all connections are idle", async || {
         let [used, idle] = connections(&server).await;
         used == 0.0 && idle >= 1.0
     })
     .await;
-    let replies = race("delay=1s&wait=500ms").await;
-    let busy: Vec<_> = replies.iter().filter(|reply| reply.outcome() == "busy").collect();
-    assert_eq!(count(&replies, "sold") + busy.len(), 30);
-    let cause = "the connection pool is exhausted";
-    let unlucky = busy.iter().filter(|reply| reply.text.contains(cause)).count();
-    assert!(unlucky > 0, "{}", busy[0].text);
-    assert!(server.metric(timeouts).await >= unlucky as f64);
 }
 
 /// A buyer waits first for a connection and then for the row, and not for each of them as long as

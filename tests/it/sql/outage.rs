@@ -18,6 +18,8 @@ use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     binary::refused,
+    cpu_budget::{Share, reserve},
+    frozen_clock::FrozenClock,
     lock_harness::{TTL, claim},
     locklab_server::{Server, assert_sold, until},
     proxy::{Port, Proxy},
@@ -32,22 +34,19 @@ const PASSWORD: &str = "hunter2";
 /// else goes on.
 async fn assert_away(server: &Server, database: &Database) {
     let name = database.name();
-    for (place, lock) in database.strategies().into_iter().enumerate() {
-        // Whoever waits for less time than it takes to notice that finds the database busy. So may
-        // the first, if the server has just given up something else there, such as its clock.
-        let path = format!("/purchase?product=p&lock={lock}&wait=20s");
-        let mut reply = server.post(&path).await;
-        if place == 0 && reply.outcome() == "busy" {
-            reply = server.post(&path).await;
-        }
-        let reply = reply.put_off();
+    let is_rejected = async |lock: &str| {
+        let reply =
+            server.post(&format!("/purchase?product=p&lock={lock}&wait=60s")).await.put_off();
         let detail = reply.json["detail"].as_str().unwrap();
         assert!(detail.contains(name), "{lock}: {detail}");
-    }
+    };
+    // This purchase arrives before the health check has noticed the outage.
+    is_rejected(&format!("{name}-row")).await;
     for lock in database.strategies() {
         let reason = server.refuses(lock).await;
         assert!(reason.contains(&format!("{name} is not responding")), "{lock}: {reason}");
         assert!(reason.contains(database.flag()), "{lock}: {reason}");
+        is_rejected(lock).await;
     }
     let product = format!("safe-without-{name}");
     server.post(&format!("/reset?product={product}&stock=2&lock=safe")).await.with_status(200);
@@ -75,26 +74,11 @@ async fn assert_back(server: &Server, database: &Database) {
     assert_sold(&server.audit_for(database.strategies()[0], "p").await, 1);
 }
 
-/// It hangs, and goes on.
+/// The database hangs and recovers. Then it dies, and an empty one takes over its address: the
+/// tables are created again.
 #[tokio::test]
 #[ignore = "slow"]
 async fn recovers_after_a_database_hang() {
-    let redis = Redis::start().await;
-    join_all(Database::both().await.map(async |database| {
-        let server = redis.server(&[database.flag(), database.url(), "--sql-timeout", "3s"]);
-        assert_back(&server, &database).await;
-        database.signal(Signal::SIGSTOP);
-        assert_away(&server, &database).await;
-        database.signal(Signal::SIGCONT);
-        assert_back(&server, &database).await;
-    }))
-    .await;
-}
-
-/// It dies, and what comes back under its address is empty: the tables are made again.
-#[tokio::test]
-#[ignore = "slow"]
-async fn tables_are_recreated_after_an_empty_restart() {
     let redis = Redis::start().await;
     let (first, second) = tokio::join!(Database::both(), Database::both_shared());
     join_all(first.into_iter().zip(second).map(async |(database, next)| {
@@ -103,7 +87,11 @@ async fn tables_are_recreated_after_an_empty_restart() {
         database.run(&format!("CREATE DATABASE {name}")).await;
         let proxy = Proxy::start(database.address()).await;
         let url = next.url().replace(next.address(), &proxy.address);
-        let server = redis.server(&[database.flag(), &url, "--sql-timeout", "3s"]);
+        let server = redis.server(&[database.flag(), &url]);
+        assert_back(&server, &database).await;
+        database.signal(Signal::SIGSTOP);
+        assert_away(&server, &database).await;
+        database.signal(Signal::SIGCONT);
         assert_back(&server, &database).await;
         database.signal(Signal::SIGKILL);
         assert_away(&server, &database).await;
@@ -116,15 +104,14 @@ async fn tables_are_recreated_after_an_empty_restart() {
 /// Several servers that start at once over an empty database: the tables are made once.
 #[tokio::test]
 async fn concurrent_startup_creates_the_tables_once() {
+    let _cpu = reserve(Share::Core).await;
     let redis = Redis::start().await;
     for database in Database::both_shared().await {
         let starts: Vec<_> = (0..4)
             .map(|_| {
                 let (redis, flag) = (redis.url(), database.flag());
                 let url = database.url().to_owned();
-                thread::spawn(move || {
-                    Server::start(&["--redis-url", &redis, flag, &url, "--sql-timeout", "10s"])
-                })
+                thread::spawn(move || Server::start(&["--redis-url", &redis, flag, &url]))
             })
             .collect();
         let servers: Vec<Server> = starts.into_iter().map(|start| start.join().unwrap()).collect();
@@ -138,7 +125,7 @@ async fn concurrent_startup_creates_the_tables_once() {
 /// What a server says, on all ways, of a URL that leads nowhere: why, and never the password.
 async fn assert_told(redis: &Redis, database: &Database, url: &str, told: &str) {
     let flag = database.flag();
-    let flags = ["--redis-url", &redis.url(), flag, url, "--sql-timeout", "10s"];
+    let flags = ["--redis-url", &redis.url(), flag, url];
     let mut server = Server::start_unread(&flags);
     let mut log = server.log.take().unwrap();
     let lock = database.strategies()[0];
@@ -180,7 +167,7 @@ async fn wrong_database_or_password_is_reported() {
         .await;
     mysql.run(&format!("SET PASSWORD FOR {user} = PASSWORD('another')")).await;
     assert_told(&redis, &mysql, &at(&mysql, "mysql", "locklab"), "Access denied").await;
-    // Whoever comes over the network needs a password from now on.
+    // TCP clients need a password from now on.
     let Database::Postgres(server) = &postgres else { unreachable!() };
     let rules: String = server.fetch("SHOW hba_file").await;
     let rule = "host all all 127.0.0.1/32 scram-sha-256";
@@ -202,8 +189,8 @@ async fn wrong_database_or_password_is_reported() {
 fn invalid_url_is_a_usage_error() {
     for (flag, scheme) in [("--postgres-url", "postgres"), ("--mysql-url", "mysql")] {
         for url in [
-            format!("redis://u:{PASSWORD}@127.0.0.1/d"),
-            format!("{scheme}//u:{PASSWORD}@127.0.0.1/d"),
+            format!("redis://u:{PASSWORD}@127.0.0.1:1/d"),
+            format!("{scheme}//u:{PASSWORD}@127.0.0.1:1/d"),
             format!("{scheme}://u:{PASSWORD}@127.0.0.1:port/d"),
             format!("{scheme}://u:{PASSWORD}@/:0/d?{scheme}={PASSWORD}"),
             PASSWORD.to_owned(),
@@ -215,7 +202,7 @@ fn invalid_url_is_a_usage_error() {
     }
 }
 
-/// Whoever is ended in the middle of a statement does not know what has become of it.
+/// A statement whose session is terminated may or may not have taken effect.
 #[tokio::test]
 async fn terminated_session_has_unknown_outcome() {
     let ends = ["SELECT pg_terminate_backend(pg_backend_pid())", "KILL CONNECTION_ID()"];
@@ -257,12 +244,11 @@ async fn vanished_server_does_not_hold_a_pool_slot() {
     let (old, new) = (Database::Postgres(old), Database::Postgres(new));
     let proxy = Proxy::start(old.address()).await;
     let url = old.url().replace(old.address(), &proxy.address);
-    let (client, mut session) = (client(&url, 1, Duration::from_secs(1)).await, None);
-    until("there is a session", async || {
-        session = client.session_soon().await.ok();
-        session.is_some()
-    })
-    .await;
+    // The short timeout must not expire during the setup.
+    let clock = FrozenClock::new();
+    let client = client(&url, 1, Duration::from_secs(1)).await;
+    let session = client.session_soon().await.unwrap();
+    drop(clock);
     old.signal(Signal::SIGSTOP);
     drop(session);
     proxy.lead_to(new.address());
@@ -274,31 +260,31 @@ async fn vanished_server_does_not_hold_a_pool_slot() {
     old.signal(Signal::SIGCONT);
 }
 
-/// A restarted MySQL gives the same numbers to other sessions: none of them is ended for somebody
-/// who has waited before.
+/// A restarted MySQL gives the same numbers to other sessions: none of them is ended in place of
+/// an earlier waiter.
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_restart_ends_all_waiters() {
-    let restart = async |since: Instant| {
+    let restart = async || {
         // It says in whole seconds how long it has been up.
-        time::sleep_until(since + Duration::from_secs(2)).await;
+        time::sleep(Duration::from_secs(2)).await;
         MySql::start().await
     };
     assert_ends_no_other(MySql::start().await, restart).await;
 }
 
 /// A MySQL that takes over gives the same numbers to others too, and has been up for longer than
-/// anybody has waited.
+/// the waiter has waited.
 #[tokio::test]
 async fn a_failover_ends_all_waiters() {
     let settings = ["--server-id=2"];
     let (old, new) = tokio::join!(MySql::start(), MySql::start_with(&settings));
-    assert_ends_no_other(old, async |_| new).await;
+    assert_ends_no_other(old, async || new).await;
 }
 
-/// Somebody waits for a lock when the server dies. The next one comes to its address, and has a
-/// session of the same number, which stays. `next` is told when the wait began.
-async fn assert_ends_no_other(old: MySql, next: impl AsyncFnOnce(Instant) -> MySql) {
+/// A client waits for a lock when the server dies. The next one comes to its address, and has a
+/// session of the same number, which stays.
+async fn assert_ends_no_other(old: MySql, next: impl AsyncFnOnce() -> MySql) {
     let (database, product) = (Database::MySql(old.clone()), Product::default());
     let proxy = Proxy::start(database.address()).await;
     let lock = SessionLock::<MySqlNamedLock>::new(database.open(&proxy).await.locks);
@@ -315,7 +301,7 @@ async fn assert_ends_no_other(old: MySql, next: impl AsyncFnOnce(Instant) -> MyS
             number > 0
         }) => {}
     }
-    let new = next(since).await;
+    let new = next().await;
     let mut other = new.connect().await;
     while session(&mut other).await < number {
         other = new.connect().await;
@@ -323,11 +309,11 @@ async fn assert_ends_no_other(old: MySql, next: impl AsyncFnOnce(Instant) -> MyS
     assert_eq!(session(&mut other).await, number);
     old.signal(Signal::SIGKILL);
     proxy.lead_to(Database::MySql(new.clone()).address());
-    until("nobody waits any more", async || lock.undo(&waiter).await.is_ok()).await;
+    until("the wait is undone", async || lock.undo(&waiter).await.is_ok()).await;
     assert_eq!(session(&mut other).await, number, "it is still there");
 }
 
-/// A process stands still from the moment at which it is granted a lock until its connection is
+/// A process pauses from the moment at which it is granted a lock until its connection is
 /// closed. Others get in by then, so it has no lock when it goes on.
 #[tokio::test]
 async fn a_lock_that_is_lost_before_its_holder_knows_is_not_granted() {

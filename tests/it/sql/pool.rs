@@ -7,10 +7,12 @@ use locklab_locks::clients::{metrics::Op, sql::SqlClient};
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
+    frozen_clock::FrozenClock,
     locklab_server::until,
     proxy::Proxy,
     sql_database::Database,
     sql_servers::{Postgres, client},
+    timeouts::BACKEND_TIMEOUT,
 };
 
 const POOL_SIZE: u32 = 20;
@@ -29,9 +31,7 @@ async fn burst(client: &Arc<SqlClient>) -> usize {
 /// slow server overloaded.
 #[tokio::test]
 async fn handshakes_are_limited_and_outlive_their_callers() {
-    let database = Database::Postgres(Postgres::shared().await);
-    let proxy = Proxy::start(database.address()).await;
-    let url = database.url().replace(database.address(), &proxy.address);
+    let (proxy, url) = behind_proxy().await;
     let client = client(&url, POOL_SIZE, TIMEOUT).await;
     let before = proxy.clients();
     proxy.hold_at(STARTUP);
@@ -44,48 +44,60 @@ async fn handshakes_are_limited_and_outlive_their_callers() {
     // Those four complete after their callers have gone. No later one does.
     proxy.drain().await;
     proxy.hold_at(STARTUP);
-    until("all four connections are used", async || burst(&client).await == 4).await;
+    let sessions = join_all((0..4).map(|_| client.session_soon())).await;
+    assert!(sessions.iter().all(Result::is_ok));
+    assert_eq!(burst(&client).await, 0);
     assert!(proxy.clients() - before <= 8, "{} handshakes", proxy.clients() - before);
 }
 
-/// A client with a short timeout, behind a proxy, and the database.
-async fn impatient_client() -> (Database, Proxy, Arc<SqlClient>) {
+/// A new database behind a proxy, and its URL through that proxy.
+async fn behind_proxy() -> (Proxy, String) {
     let database = Database::Postgres(Postgres::shared().await);
     let proxy = Proxy::start(database.address()).await;
     let url = database.url().replace(database.address(), &proxy.address);
-    let client = client(&url, POOL_SIZE, Duration::from_secs(1)).await;
-    until("the database is up", async || client.health().is_up()).await;
-    (database, proxy, client)
+    (proxy, url)
 }
 
 #[tokio::test]
 async fn a_hung_handshake_does_not_block_the_next() {
-    let (_database, proxy, client) = impatient_client().await;
+    let (proxy, url) = behind_proxy().await;
+    let _clock = FrozenClock::new();
+    let client = client(&url, POOL_SIZE, Duration::from_secs(1)).await;
     proxy.hold_at(STARTUP);
-    // The first handshake would be given up only after 10 s, when this caller has gone.
-    until("one caller causes a second handshake", async || {
-        let before = proxy.clients();
-        assert!(client.session(Instant::now() + Duration::from_secs(2)).await.is_err());
-        proxy.clients() - before >= 2
-    })
-    .await;
+    let second_handshake = async {
+        proxy.held().await;
+        // The first handshake is overdue by then, and would be given up only after 10 s.
+        time::advance(Duration::from_secs(2)).await;
+        FrozenClock::until("a second handshake begins", || proxy.held_connections() == 2).await;
+    };
+    tokio::select! {
+        session = client.session(Instant::now() + TIMEOUT) => panic!("{:?}", session.err()),
+        () = second_handshake => {}
+    }
 }
 
 #[tokio::test]
 async fn a_wait_for_a_row_ends_when_the_database_vanishes() {
-    let (_database, proxy, client) = impatient_client().await;
-    let mut session = None;
-    until("a connection is open", async || {
-        session = client.session_soon().await.ok();
-        session.is_some()
-    })
-    .await;
-    let mut session = session.unwrap();
+    let (proxy, url) = behind_proxy().await;
+    let client = client(&url, POOL_SIZE, BACKEND_TIMEOUT).await;
+    let mut session = client.session_soon().await.unwrap();
     proxy.hold_at("");
+    time::pause();
     let hour = Duration::from_secs(3_600);
     let read = session.rows_within::<(i32,)>(hour, Op::LockRow, "SELECT 1", &[]);
     let error = time::timeout(TIMEOUT, read).await.expect("the wait ends").unwrap_err();
     assert!(error.is_outage(), "{error}");
+}
+
+#[tokio::test]
+async fn a_commit_that_times_out_has_unknown_outcome() {
+    let (proxy, url) = behind_proxy().await;
+    let client = client(&url, POOL_SIZE, BACKEND_TIMEOUT).await;
+    let mut session = client.session_soon().await.unwrap();
+    proxy.hold_reply_to("COMMIT");
+    time::pause();
+    let error = session.run(Op::Commit, "COMMIT").await.unwrap_err();
+    assert!(error.is_unknown(), "{error}");
 }
 
 /// A recently used connection is not pinged, so the first statement after the server has ended all

@@ -38,7 +38,7 @@ async fn behind(
     (locklab(redis, database, &pooler.url()), pooler)
 }
 
-/// Transactions are all that most strategies need. A lock of a session would be somebody else's:
+/// Transactions are all that most strategies need. A lock of a session would leak to others:
 /// that is found out with one session and with several. The controls: with a session for each
 /// client, all of them sell; with one for each statement, none can.
 #[tokio::test]
@@ -122,7 +122,7 @@ async fn a_lost_prepared_statement_ends_preparing() {
 }
 
 /// A pooler may lose its server while that commits. What it then says differs from pooler to
-/// pooler; but whoever is told so does not know what has become of the sale.
+/// pooler; but the outcome of the sale is unknown.
 #[tokio::test]
 async fn pooler_losing_its_server_has_unknown_outcome() {
     for (severity, code, is_unknown) in [

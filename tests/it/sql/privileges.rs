@@ -3,7 +3,7 @@
 mod scenario_users;
 
 use futures_util::future::join_all;
-use tokio::time::{self, Duration};
+use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     locklab_server::{assert_sold, until},
@@ -49,8 +49,8 @@ async fn documented_privileges_are_minimal_and_sufficient() {
                 server.post_once(&path, "k").await.ended("sold");
             }
         }
-        // A right that is taken away is missed at once, and by its name. MySQL takes it from those
-        // who come anew.
+        // A right that is taken away is missed at once, and by its name. MySQL revokes it only
+        // for new sessions.
         if let Database::Postgres(_) = database {
             let hide = "ALTER TABLE locklab_orders";
             database.run(&format!("{hide} ENABLE ROW LEVEL SECURITY")).await;
@@ -121,13 +121,15 @@ async fn rejected_login_is_retried_with_backoff() {
         let lock = database.strategies()[0];
         let reason = refused(&server, lock).await;
         assert!(!reason.contains("is not responding"), "{reason}");
+        let started = Instant::now();
         let before = proxy.clients();
         time::sleep(Duration::from_secs(3)).await;
         let logins = proxy.clients() - before;
-        // There are two clients. Each would have tried 30 times.
-        assert!(logins <= 12, "{logins} logins");
+        // There are two clients. Without backoff, each would try 10 times a second.
+        let seconds = started.elapsed().as_secs_f64();
+        assert!(logins as f64 <= 4.0 * seconds, "{logins} logins in {seconds} s");
         database.run(&let_in).await;
-        // It is asked sooner if somebody wants to buy.
+        // It is asked sooner if a purchase arrives.
         until("he comes in", async || {
             server.post(&format!("/purchase?product=p&lock={lock}")).await;
             server.strategy(lock).await["available"] == true
@@ -138,8 +140,8 @@ async fn rejected_login_is_retried_with_backoff() {
     .await;
 }
 
-/// A server with fewer places than the pool has connections: what there is goes round, and nobody
-/// waits for another one that does not come.
+/// A server with fewer places than the pool has connections: purchases share the connections
+/// that exist, and do not wait for further ones.
 #[tokio::test]
 #[ignore = "slow"]
 async fn pool_adapts_to_the_servers_connection_limit() {

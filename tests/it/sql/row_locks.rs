@@ -1,18 +1,26 @@
 //! Strategies that sell from a database row: row lock, version check or atomic update.
 
 use futures_util::future::{join, join_all};
-use locklab_locks::step::Step;
-use locklab_shop::strategy::{Family, Strategy, StrategyId, server::Store};
-use reqwest::StatusCode;
+use locklab_locks::{step::Step, wait::RetryPolicy};
+use locklab_shop::{
+    order::Order,
+    outcome::Outcome,
+    product::Product,
+    strategy::{Family, Strategy, StrategyId, server::Store},
+};
 use serde_json::{Value, json};
 use sqlx::{Executor, MySqlConnection, PgConnection};
+use tokio::time::{self, Duration};
 
 use crate::support::{
     backends::Farm,
+    frozen_clock::FrozenClock,
+    held_purchase::hold_at,
+    lock_harness::Bench,
     locklab_server::{Reply, Server, count, until},
     proxy::Proxy,
+    sql_bench::SQL_STORES,
     sql_servers::{row_lockers, sellers},
-    standalone_redis::is_sold,
 };
 
 const POOLS: [&str; 4] = ["--postgres-pool-size", "30", "--mysql-pool-size", "30"];
@@ -31,20 +39,24 @@ fn error(reply: &Reply) -> &str {
 async fn without_the_row_lock_they_oversell() {
     let farm = Farm::with_databases().await;
     let server = farm.server(&POOLS);
-    join_all(row_lockers().map(async |row| {
-        let lock = row.name;
+    for Strategy { name: lock, .. } in row_lockers() {
         server.reset_for(lock, "p", 1).await;
-        let query = format!("product=p&lock={lock}&delay=1s&wait=60s");
-        let replies = server.race(20, &query).await;
-        assert_eq!((count(&replies, "sold"), count(&replies, "sold_out")), (1, 19), "{lock}");
+        let query = format!("product=p&lock={lock}&wait=60s");
+        let first = server.hold(&format!("/purchase?{query}"), "work").await;
+        let resume = async {
+            server.has_in_flight(5).await;
+            first.resume().await.ended("sold");
+        };
+        let (replies, ()) = tokio::join!(server.race(4, &query), resume);
+        assert_eq!(count(&replies, "sold_out"), 4, "{lock}");
         server.reset_for(lock, "p", 1).await;
-        let replies = server.race(20, &format!("{query}&fault=skip@lock-row")).await;
-        let (sold, audit) = (count(&replies, "sold"), server.audit_for(lock, "p").await);
-        assert!(sold > 1, "{lock} was not caught overselling");
-        assert_eq!((&audit["sold"], &audit["oversold"]), (&sold.into(), &(sold - 1).into()));
+        let query = format!("{query}&fault=skip@lock-row&{}", hold_at("work"));
+        let replies = server.in_lockstep(5, 1, server.race(5, &query)).await;
+        assert_eq!(count(&replies, "sold"), 5, "{lock} was not caught overselling");
+        let audit = server.audit_for(lock, "p").await;
+        assert_eq!([&audit["sold"], &audit["oversold"]], [5, 4], "{audit}");
         assert_eq!(audit["ok"], false, "{audit}");
-    }))
-    .await;
+    }
 }
 
 /// Another program keeps the row of `p` in both databases, until it ends these transactions.
@@ -58,36 +70,19 @@ async fn keep_row(farm: &Farm) -> (PgConnection, MySqlConnection) {
     (postgres, mysql)
 }
 
-/// Another program keeps the row: who waits long enough is told so, in the words of the database,
-/// and who hangs up waits no longer.
+/// Another program keeps the row: a buyer whose wait ends is busy, and one that disconnects stops
+/// waiting.
 #[tokio::test]
-#[ignore = "slow"]
 async fn externally_locked_row_is_busy() {
     let farm = Farm::with_databases().await;
     let server = farm.server(&[]);
     server.reset("p", 2).await;
     let (mut postgres, mut mysql) = keep_row(&farm).await;
-    join_all([Store::Postgres, Store::MySql].map(async |store| {
-        let is_meant = |row: &&Strategy| row.store == store && row.steps.contains(&Step::Read);
-        for row in sellers().filter(is_meant) {
-            let (lock, code) = (row.name, timed_out(row));
-            for retry in ["none", "jitter"] {
-                let buy = format!("/purchase?product=p&lock={lock}&wait=500ms&retry={retry}");
-                if !row.locks_rows() && retry == "jitter" {
-                    continue;
-                }
-                // On a busy machine, its time may be over before it has a connection.
-                until(&format!("{lock} with {retry} hears of {code}"), async || {
-                    let reply = server.post(&buy).await.with_status(200).ended("busy");
-                    let has_lock = row.family == Family::Lock;
-                    assert_eq!(reply.json["lock_acquired"], has_lock, "{}", reply.text);
-                    error(&reply).contains(code)
-                })
-                .await;
-            }
-        }
-    }))
-    .await;
+    for row in sellers().filter(|row| row.locks_rows()) {
+        let buy = format!("/purchase?product=p&lock={}&wait=100ms&ttl=60s", row.name);
+        let reply = server.post(&buy).await.with_status(200).ended("busy");
+        assert_eq!(reply.json["lock_acquired"], row.family == Family::Lock, "{}", reply.text);
+    }
     for lock in row_lockers().map(|row| row.name) {
         let path = format!("/purchase?product=p&lock={lock}&wait=60s");
         server.hang_up_after(&path, server.has_in_flight(1)).await;
@@ -100,79 +95,95 @@ async fn externally_locked_row_is_busy() {
     }
 }
 
-/// One step that meets a row which somebody keeps is busy, and sells nothing later.
+/// Under every strategy, a wait for a locked row ends with the database's own error, is not
+/// retried, and sells nothing later.
 #[tokio::test]
-async fn atomic_update_of_a_locked_row_times_out() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&["--sql-timeout", "3s"]);
-    server.reset("p", 2).await;
-    let (mut postgres, mut mysql) = keep_row(&farm).await;
-    let in_one_step = || sellers().filter(|row| row.steps.contains(&Step::Take));
-    let buy = |lock: &str| format!("/purchase?product=p&lock={lock}");
-    join_all(in_one_step().map(async |row| {
-        let reply = server.post(&buy(row.name)).await.with_status(200).ended("busy");
-        assert!(error(&reply).contains(timed_out(row)), "{}", reply.text);
-    }))
-    .await;
-    postgres.execute("ROLLBACK").await.unwrap();
-    mysql.execute("ROLLBACK").await.unwrap();
-    for Strategy { name, .. } in in_one_step() {
-        server.post(&buy(name)).await.ended("sold");
-        assert_eq!(server.audit_for(name, "p").await["sold"], 1, "{name}");
+#[ignore = "slow"]
+async fn a_wait_for_a_locked_row_times_out_in_the_database() {
+    let product = Product::default();
+    for store in SQL_STORES {
+        let mut bench = Bench::for_store(store).await;
+        let shop = bench.shop();
+        shop.reset(&product, 9, Some(bench.strategy)).await.unwrap();
+        let rows = || sellers().filter(|row| row.store == store);
+        // The client's timeouts cannot expire, so only the database ends a wait.
+        let clock = FrozenClock::new();
+        let wait = Duration::from_millis(100);
+        bench.replace_sql_client(20, wait).await;
+        let short_timeout_shop = bench.shop();
+        let purchases = async {
+            for row in rows() {
+                let policies = [RetryPolicy::None, RetryPolicy::Jitter];
+                for &policy in &policies[..if row.locks_rows() { 2 } else { 1 }] {
+                    let mut order = Order { strategy: row.id, ..bench.order(&product) };
+                    order.patience.wait = wait;
+                    order.patience.policy = policy;
+                    let receipt = short_timeout_shop.purchase(&order).await;
+                    assert_eq!(receipt.outcome, Outcome::Busy, "{}: {receipt:?}", row.name);
+                    assert_eq!(receipt.lock_acquired, row.family == Family::Lock, "{}", row.name);
+                    let failure = format!("{:?}", receipt.failure);
+                    assert!(failure.contains(timed_out(row)), "{}: {failure}", row.name);
+                }
+            }
+        };
+        bench.with_locked_rows(purchases).await;
+        drop(clock);
+        for (row, sold) in rows().zip(1..) {
+            let receipt = shop.purchase(&Order { strategy: row.id, ..bench.order(&product) }).await;
+            assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", row.name);
+            assert_eq!(shop.tally(&product, store).await.unwrap().unwrap().sold, sold);
+        }
     }
 }
 
-/// Whoever a fault makes stand still before it reads a row does not wait for the row: the parts of
-/// the purchase are not longer than the whole. Nor does `optimistic` wait, which has no rows.
+/// A pause before the read is not also counted as a wait for the row: the parts of the purchase
+/// are not longer than the whole. The same holds for `optimistic`, which has no rows.
 #[tokio::test]
 async fn pause_does_not_count_as_row_wait() {
     let farm = Farm::with_databases().await;
     let server = farm.server(&[]);
     let all = sellers().chain([StrategyId::Optimistic.row()]);
     join_all(all.filter(|row| row.steps.contains(&Step::Read)).map(async |row| {
-        // Each has a product of its own, whose row nobody else wants.
+        // Each has a product of its own, so no row is contended.
         let (lock, step) = (row.name, row.steps[0].name());
         server.reset_for(lock, lock, 9).await;
-        let path = format!("/purchase?product={lock}&lock={lock}&wait=60s&fault=pause:1s@{step}");
+        let path = format!("/purchase?product={lock}&lock={lock}&ttl=60s&fault=pause:200ms@{step}");
         let reply = server.post(&path).await.ended("sold");
         let timing = reply.header("server-timing");
         let parts = timing.split(", ").filter_map(|part| part.split_once("dur="));
         let parts: f64 = parts.map(|(_, ms)| ms.parse::<f64>().unwrap()).sum();
         // Each of them is a whole number of microseconds.
         let whole = reply.json["duration_ms"].as_f64().unwrap() + 0.1;
-        assert!(parts > 1_000.0 && parts <= whole, "{lock}: {timing} of {whole} ms");
+        assert!(parts > 200.0 && parts <= whole, "{lock}: {timing} of {whole} ms");
     }))
     .await;
 }
 
-/// Many wait for one row, the last of them for too long: none of them for an answer that never
-/// comes.
+/// Many buyers wait for one row. Those whose wait ends are busy, and none gets a server error.
 #[tokio::test]
 #[ignore = "slow"]
 async fn row_wait_timeout_under_contention_is_busy() {
     let farm = Farm::with_databases().await;
-    let server = farm.server(&["--sql-timeout", "30s"]);
+    let server = farm.server(&[]);
     server.reset("p", 20).await;
-    join_all(row_lockers().map(async |row| {
-        let lock = row.name;
-        let query = format!("product=p&lock={lock}&delay=1s&wait=4s");
+    for Strategy { name: lock, .. } in row_lockers() {
+        let query = format!("product=p&lock={lock}&delay=200ms&wait=500ms");
+        let holder = server.hold(&format!("/purchase?product=p&lock={lock}"), "work").await;
+        assert_eq!(count(&server.race(8, &query).await, "busy"), 8, "{lock}");
+        holder.resume().await.ended("sold");
+        // The row now changes hands during the waits.
         let replies = server.race(8, &query).await;
-        let (sold, busy) = (count(&replies, "sold"), count(&replies, "busy"));
-        assert!(sold > 0 && busy > 0 && sold + busy == 8, "{lock}: {sold} sold, {busy} busy");
-    }))
-    .await;
+        assert_eq!(count(&replies, "sold") + count(&replies, "busy"), 8, "{lock}: {replies:?}");
+    }
 }
 
-/// Carts in opposite orders, at the same instant.
-async fn carts(server: &Server, buyers: usize, parameters: &str) -> Vec<Reply> {
-    let names: Vec<String> = (0..8).map(|number| format!("p{number}")).collect();
-    let item = |name: &String| json!({"product_id": name, "quantity": 1});
-    let there: Vec<Value> = names.iter().map(item).collect();
-    let back: Vec<Value> = there.iter().rev().cloned().collect();
-    let bodies = [there, back].map(|items| json!({"items": items}));
-    let path = format!("/purchase?{parameters}");
-    let each = (0..buyers).map(|buyer| server.post_json(&path, &bodies[buyer % 2]));
-    join_all(each).await
+/// Two carts in opposite orders. Both are held before each row, together for the first `rounds`.
+async fn carts(server: &Server, rounds: u32, parameters: &str) -> Vec<Reply> {
+    let cart = |names: [&str; 2]| json!({ "items": names.map(|name| json!({ "product": name })) });
+    let bodies: [Value; 2] = [cart(["p", "q"]), cart(["q", "p"])];
+    let path = format!("/purchase?{parameters}&wait=60s&{}", hold_at("lock-row"));
+    let replies = join_all(bodies.iter().map(|body| server.post_json(&path, body)));
+    server.in_lockstep(2, rounds, replies).await
 }
 
 /// In the order in which they were given, carts deadlock: the database undoes one, and it is told
@@ -182,85 +193,69 @@ async fn carts(server: &Server, buyers: usize, parameters: &str) -> Vec<Reply> {
 async fn carts_deadlock_as_given_and_never_sorted() {
     let farm = Farm::with_databases().await;
     let server = farm.server(&POOLS);
+    server.reset_each(&["p", "q"], 9).await;
     for row in row_lockers() {
-        let (lock, code) = (row.name, if row.store == Store::MySql { "1213" } else { "40P01" });
-        for product in 0..8 {
-            server.reset(&format!("p{product}"), 10_000).await;
-        }
-        let given = format!("lock={lock}&order=given&wait=60s");
-        let (mut rounds, mut sold) = (0, 0);
-        until("there is a deadlock", async || {
-            let replies = carts(&server, 4, &given).await;
-            (rounds, sold) = (rounds + 1, sold + count(&replies, "sold"));
-            let mut undone = replies.iter().filter(|reply| reply.outcome() != "sold").peekable();
-            let is_found = undone.peek().is_some();
-            for reply in undone {
-                assert_eq!((reply.status, reply.outcome()), (StatusCode::OK, "conflict"), "{lock}");
-                assert!(error(reply).contains(code), "{lock}: {}", reply.text);
-            }
-            is_found
-        })
-        .await;
-        for _ in 0..rounds + 2 {
-            // Postgres looks for deadlocks once a second, and undoes one cart at a time.
-            let again = format!("{given}&retry=jitter&max_retries=1000");
-            let replies = carts(&server, 2, &again).await;
-            assert_eq!(count(&replies, "sold"), 2, "{lock}: {:?}", replies[0].text);
-            let sorted = format!("lock={lock}&order=sorted&wait=60s");
-            let replies = carts(&server, 8, &sorted).await;
-            assert_eq!(count(&replies, "sold"), 8, "{lock}: {:?}", replies[0].text);
-            sold += 10;
-        }
-        for product in ["p0", "p7"] {
+        let lock = row.name;
+        let code = if row.store == Store::MySql { "1213" } else { "40P01" };
+        let replies = carts(&server, 2, &format!("lock={lock}&order=given")).await;
+        assert_eq!(count(&replies, "sold"), 1, "{lock}: {replies:?}");
+        let victim = replies.into_iter().find(|reply| reply.outcome() != "sold").unwrap();
+        let victim = victim.with_status(200).ended("conflict");
+        assert!(error(&victim).contains(code), "{lock}: {}", victim.text);
+        let retrying = format!("lock={lock}&order=given&retry=jitter&max_retries=1000");
+        let replies = carts(&server, 2, &retrying).await;
+        assert_eq!(count(&replies, "sold"), 2, "{lock}: {replies:?}");
+        // The second cart waits for the first row, so it cannot join the second round.
+        let replies = carts(&server, 1, &format!("lock={lock}&order=sorted")).await;
+        assert_eq!(count(&replies, "sold"), 2, "{lock}: {replies:?}");
+        for product in ["p", "q"] {
             let audit = server.audit_for(lock, product).await;
-            assert_eq!((&audit["sold"], &audit["oversold"]), (&sold.into(), &0.into()), "{lock}");
+            assert_eq!([&audit["sold"], &audit["oversold"]], [5, 0], "{lock}");
         }
     }
 }
 
-/// The connection is killed between the read and the commit: nothing is sold, and nobody is kept
-/// out.
+/// The session that has locked a row, or 0 while there are several: the history writer locks rows
+/// too, briefly.
+async fn row_holder(farm: &Farm, store: Store) -> i64 {
+    if store == Store::MySql {
+        // InnoDB caches this table until it has not been read for 100 ms.
+        time::sleep(Duration::from_millis(110)).await;
+        let holder = "SELECT CAST(IF(COUNT(*) = 1, MAX(trx_mysql_thread_id), 0) AS SIGNED) \
+                      FROM information_schema.innodb_trx WHERE trx_rows_locked > 0";
+        return farm.mysql.fetch(holder).await;
+    }
+    let holder = "SELECT CAST(CASE COUNT(DISTINCT pid) WHEN 1 THEN MAX(pid) ELSE 0 END AS BIGINT) \
+                  FROM pg_locks WHERE mode = 'RowShareLock' \
+                  AND database = (SELECT oid FROM pg_database WHERE datname = current_database())";
+    farm.postgres.fetch(holder).await
+}
+
+/// The connection is killed between the read and the commit: nothing is sold, and the row is free.
 #[tokio::test]
-#[ignore = "slow"]
 async fn a_connection_killed_before_its_commit_sells_nothing() {
     let farm = Farm::with_databases().await;
-    // Each has a server, which says of one purchase that it stands still.
-    let each = [Store::Postgres, Store::MySql].map(|store| (store, farm.server(&[])));
-    join_all(each.map(async |(store, server)| {
-        for row in sellers().filter(|row| row.store == store && row.locks_rows()) {
-            let lock = row.name;
-            server.reset_for(lock, "p", 1).await;
-            let path = format!("/purchase?product=p&lock={lock}&fault=pause:6s@work");
-            let kill = async {
-                server.stands_still(1).await;
-                // The one that has locked a row: the server looks at its tables in a transaction,
-                // too.
-                let killed = match store {
-                    Store::MySql => {
-                        // What InnoDB remembers of the last question is older than this
-                        // transaction.
-                        assert!(farm.mysql.open_transactions().await > 0, "{lock}");
-                        let open = "SELECT trx_mysql_thread_id FROM information_schema.innodb_trx \
-                                    WHERE trx_rows_locked > 0";
-                        farm.mysql.end_sessions(&format!("id IN ({open})")).await
-                    }
-                    _ => {
-                        let locks = "SELECT pid FROM pg_locks WHERE mode = 'RowShareLock'";
-                        farm.postgres.end_sessions(&format!("pid IN ({locks})")).await as usize
-                    }
-                };
-                assert_eq!(killed, 1, "{lock}");
-            };
-            server.post_and(&path, kill).await.put_off();
-            let seen = server.audit_for(lock, "p").await;
-            assert_eq!(
-                (&seen["sold"], &seen["stock"], &seen["unknown"]),
-                (&json!(0), &json!(1), &json!(0))
-            );
-            is_sold(&server, lock).await;
-        }
-    }))
-    .await;
+    let server = farm.server(&[]);
+    for &Strategy { name: lock, store, .. } in sellers().filter(|row| row.locks_rows()) {
+        server.reset_for(lock, "p", 1).await;
+        let path = format!("/purchase?product=p&lock={lock}&ttl=60s");
+        let purchase = server.hold(&path, "work").await;
+        let mut holder = 0;
+        until("only the purchase locks a row", async || {
+            holder = row_holder(&farm, store).await;
+            holder > 0
+        })
+        .await;
+        let killed = match store {
+            Store::MySql => farm.mysql.end_sessions(&format!("id = {holder}")).await,
+            _ => farm.postgres.end_sessions(&format!("pid = {holder}")).await as usize,
+        };
+        assert_eq!(killed, 1, "{lock}");
+        purchase.resume().await.put_off();
+        let audit = server.audit_for(lock, "p").await;
+        assert_eq!([&audit["sold"], &audit["stock"], &audit["unknown"]], [0, 1, 0], "{lock}");
+        server.post(&format!("{path}&retry=notify&wait=30s")).await.ended("sold");
+    }
 }
 
 /// The reply to the COMMIT is lost, on demand or in the network: the buyer is told that it is not
@@ -283,29 +278,24 @@ async fn a_commit_without_a_reply_is_unknown() {
         let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
         let proxy = Proxy::start(address).await;
         let behind = url.replace(address, &proxy.address);
-        let arguments = ["--redis-url", &redis, flag, &behind, "--sql-timeout", "1s"];
+        let arguments = ["--redis-url", &redis, flag, &behind];
         let server = Server::start(&arguments);
-        let buy = format!("/purchase?product=p&lock={lock}");
+        let buy = format!("/purchase?product=p&lock={lock}&ttl=60s");
         let dropped = format!("&fault=drop-reply@{step}");
         for (how, fault) in [("on demand", dropped.as_str()), ("in the network", "")] {
-            until(&format!("{lock} commits without a reply, {how}"), async || {
-                direct.reset("p", 2).await;
-                if fault.is_empty() {
-                    proxy.hold_reply_to(commit);
-                }
-                let reply = server.post(&format!("{buy}{fault}")).await;
-                proxy.pass();
-                if direct.audit_for(lock, "p").await["sold"] == 0 {
-                    // It waits for a second: on a busy machine, it may give up before the commit.
-                    return false;
-                }
-                let status = (reply.status, reply.outcome());
-                let unavailable = (StatusCode::SERVICE_UNAVAILABLE, "unavailable");
-                assert_eq!(status, unavailable, "{lock}, {how}: {}", reply.text);
-                assert!(error(&reply).contains("unknown"), "{lock}, {how}: {}", reply.text);
-                true
-            })
-            .await;
+            direct.reset_for(lock, "p", 2).await;
+            if fault.is_empty() {
+                proxy.hold_reply_to(commit);
+            }
+            let cut = async {
+                let is_sold = async || direct.audit_for(lock, "p").await["sold"] == 1;
+                until("the sale is committed", is_sold).await;
+                proxy.cut();
+            };
+            let reply = server.post_and(&format!("{buy}{fault}"), cut).await;
+            proxy.pass();
+            let reply = reply.with_status(503).ended("unavailable");
+            assert!(error(&reply).contains("unknown"), "{lock}, {how}: {}", reply.text);
             // What happened is in the ledger at once; the history comes when the database answers
             // again.
             until("the history says that it is not known", async || {

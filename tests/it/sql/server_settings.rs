@@ -25,40 +25,41 @@ use crate::support::{
     redis_server::Redis,
     sql_database::{Database, assert_all_exact, assert_exact, locklab, refused},
     sql_servers::{MySql, Postgres},
+    timeouts::BACKEND_TIMEOUT,
 };
 
 /// Defaults under which a promise would break: no transactions, or some that begin at their end;
-/// nothing committed by itself, or nothing written; limits, and sessions that end while somebody
-/// works.
+/// nothing committed by itself, or nothing written; and limits.
 const OF_MYSQL: &[&str] = &[
     "default_storage_engine = MyISAM",
     "autocommit = 0",
     "completion_type = 2",
     "sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES'",
     "sql_select_limit = 0",
-    "wait_timeout = 1",
-    "lock_wait_timeout = 1",
-    "innodb_lock_wait_timeout = 1",
     "time_zone = '+05:00'",
     "transaction_isolation = 'SERIALIZABLE'",
     "tx_isolation = 'SERIALIZABLE'",
     "transaction_read_only = 1",
     "tx_read_only = 1",
-    "max_execution_time = 200",
-    "max_statement_time = 0.2",
-    "idle_transaction_timeout = 1",
     "check_constraint_checks = 0",
 ];
 
-/// Their like in Postgres, and tables that are elsewhere.
+/// Timeouts that would end a session or a statement while it holds or awaits a lock.
+const MYSQL_TIMEOUTS: [&str; 6] = [
+    "wait_timeout",
+    "lock_wait_timeout",
+    "innodb_lock_wait_timeout",
+    "max_execution_time",
+    "max_statement_time",
+    "idle_transaction_timeout",
+];
+
+/// Such defaults in Postgres, and tables in another schema. Timeouts have a test of their own.
 const OF_POSTGRES: &[&str] = &[
     "search_path = shop",
     "default_transaction_isolation = serializable",
     "default_transaction_deferrable = on",
     "lock_timeout = 1",
-    "statement_timeout = 200",
-    "idle_in_transaction_session_timeout = 300",
-    "idle_session_timeout = 1500",
     "synchronous_commit = off",
     "standard_conforming_strings = off",
     "default_transaction_read_only = on",
@@ -70,7 +71,8 @@ async fn mysql_with_other_defaults_does_not_oversell() {
     let (redis, mysql) = tokio::join!(Redis::start(), MySql::start());
     let mut session = mysql.connect().await;
     let mut set = 0;
-    for setting in OF_MYSQL {
+    let timeouts = MYSQL_TIMEOUTS.map(|name| format!("{name} = 98765"));
+    for setting in OF_MYSQL.iter().copied().chain(timeouts.iter().map(String::as_str)) {
         // MySQL and MariaDB have other names for some.
         let told = sqlx::raw_sql(sqlx::AssertSqlSafe(format!("SET GLOBAL {setting}")))
             .execute(&mut session)
@@ -78,10 +80,19 @@ async fn mysql_with_other_defaults_does_not_oversell() {
         set += u32::from(told.is_ok());
     }
     assert!(set > 10, "{set}");
+    let clients = mysql.open(&Exporter::default()).await.unwrap();
+    for client in [clients.stock, clients.locks] {
+        let mut pooled = client.session_soon().await.unwrap();
+        let show = "SHOW SESSION VARIABLES LIKE '%time%'";
+        let mut variables: Vec<(String, String)> = pooled.rows(Op::Read, show, &[]).await.unwrap();
+        variables.retain(|(name, _)| MYSQL_TIMEOUTS.contains(&name.as_str()));
+        assert!(variables.len() >= 4, "{variables:?}");
+        assert!(variables.iter().all(|(_, value)| !value.starts_with("98765")), "{variables:?}");
+    }
     let database = Database::MySql(mysql);
     let server = locklab(&redis, &database, database.url());
     for lock in database.strategies() {
-        assert_exact(&server, lock, "1500ms").await;
+        assert_exact(&server, lock, "20ms").await;
         // A session with defaults sees what is committed, and nothing else.
         let stock = format!("SELECT stock FROM locklab_products WHERE product = '{lock}'");
         let left: i64 =
@@ -89,7 +100,7 @@ async fn mysql_with_other_defaults_does_not_oversell() {
         assert_eq!(left, 0, "{lock}");
     }
     until("no transaction is open", async || {
-        // InnoDB answers from memory whoever asks again within a tenth of a second.
+        // InnoDB caches this table until it has not been read for 100 ms.
         time::sleep(Duration::from_millis(110)).await;
         let open = "SELECT COUNT(*) FROM information_schema.innodb_trx";
         sqlx::query_scalar::<_, i64>(open).fetch_one(&mut session).await.unwrap() == 0
@@ -108,7 +119,7 @@ async fn postgres_with_other_defaults_does_not_oversell() {
     postgres.run(&settings.collect::<String>()).await;
     let database = Database::Postgres(postgres.clone());
     let server = locklab(&redis, &database, database.url());
-    assert_all_exact(&server, &database, "500ms").await;
+    assert_all_exact(&server, &database, "20ms").await;
     let there = "SELECT count(*) FROM pg_tables WHERE schemaname = 'shop'";
     let tables: i64 = sqlx::query_scalar(there).fetch_one(&mut session).await.unwrap();
     assert_eq!(tables, 5);
@@ -131,7 +142,10 @@ async fn no_postgres_timeout_applies_to_lock_sessions_or_transactions() {
     let mut of_lock = database.locks.session_soon().await.unwrap();
     assert_eq!(of_lock.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
     let mut of_row = database.stock.session_soon().await.unwrap();
-    of_row.begin(Op::Begin, Isolation::ReadCommitted, Duration::from_secs(5)).await.unwrap();
+    assert_eq!(of_row.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
+    let prepared = of_row.rows_prepared::<(String,)>(Duration::ZERO, Op::Read, &inherited, &[]);
+    assert_eq!(prepared.await.unwrap(), []);
+    of_row.begin(Op::Begin, Isolation::ReadCommitted, BACKEND_TIMEOUT).await.unwrap();
     // A session in a transaction is not idle.
     let inherited = format!("{inherited} AND name <> 'idle_session_timeout'");
     assert_eq!(of_row.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
@@ -257,7 +271,7 @@ async fn read_only_mysql_grants_no_lock() {
         (LeaseOptions::with_ttl(Duration::from_secs(60)), RetryOptions::default());
     let (one, other) = ("one".parse().unwrap(), "other".parse().unwrap());
     let Ok(Acquired::Lease(lease)) = manager.acquire(&one, &options, &patience).await else {
-        panic!("nobody else wants it")
+        panic!("the lock is free")
     };
     assert!(lease.confirm().await);
     mysql.run("SET GLOBAL read_only = 1").await;
@@ -299,11 +313,18 @@ async fn named_lock_is_rejected_with_multiple_writers() {
 #[tokio::test]
 async fn a_url_is_not_filled_from_the_environment() {
     let (redis, postgres) = tokio::join!(Redis::start(), Postgres::shared());
-    let scenario = ["oversell", "--lock=postgres-row", "--json", "--redis-url", &redis.url()];
+    let scenario = [
+        "oversell",
+        "--lock=postgres-row",
+        "--concurrency=2",
+        "--json",
+        "--redis-url",
+        &redis.url(),
+    ];
     let mut oversell = command(&[&scenario[..], &["--postgres-url", &postgres.url]].concat());
     for (variable, value) in [
-        ("PGHOST", "127.0.0.2"),
-        ("PGHOSTADDR", "127.0.0.2"),
+        ("PGHOST", "/nowhere"),
+        ("PGHOSTADDR", "/nowhere"),
         ("PGPORT", "1"),
         ("PGUSER", "nobody"),
         ("PGPASSWORD", "hunter2"),
@@ -326,8 +347,7 @@ async fn sessions_enable_tcp_keepalive() {
     let database = postgres.open(&Exporter::default()).await.unwrap();
     let of_lock = database.locks.session_soon().await.unwrap();
     let mut of_row = database.stock.session_soon().await.unwrap();
-    let wait = Duration::from_secs(5);
-    of_row.begin(Op::Begin, Isolation::ReadCommitted, wait).await.unwrap();
+    of_row.begin(Op::Begin, Isolation::ReadCommitted, BACKEND_TIMEOUT).await.unwrap();
     for (what, mut session) in [("lock", of_lock), ("row", of_row)] {
         for (setting, value) in [("tcp_keepalives_idle", "5"), ("tcp_user_timeout", "20000")] {
             let sql = format!("SHOW {setting}");
@@ -339,7 +359,7 @@ async fn sessions_enable_tcp_keepalive() {
 
 /// Before Postgres 18, each SET with another value is a statement of its own to
 /// `pg_stat_statements`. It has room for 5,000, those of other programs included. So there must not
-/// be another one for each time that somebody waits.
+/// be another one for each wait.
 #[tokio::test]
 async fn different_timeouts_use_the_same_statement() {
     let setting = "shared_preload_libraries=pg_stat_statements";

@@ -6,15 +6,19 @@ mod reset_isolation;
 mod silent_client;
 
 use futures_util::future::join_all;
+use locklab_locks::lock::{mysql_lock::MySqlNamedLock, sql_session::SessionLockSql};
 use locklab_shop::strategy::table::STRATEGIES;
 use nix::sys::signal::Signal;
 use reqwest::StatusCode;
 use serde_json::Value;
+use tokio::time::Duration;
 
 use crate::support::{
     locklab_server::{count, until},
+    proxy::Proxy,
     raw_client::Client,
     sql_admin::Side,
+    sql_database::Database,
 };
 
 /// What the ledger says: units sold, units oversold, and the verdict.
@@ -31,19 +35,16 @@ fn verdict(audit: &Value) -> (i64, i64, bool) {
 async fn a_connection_killed_during_the_work() {
     join_all(Side::both().await.map(async |side| {
         let server = side.farm.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
-        for how in ["ttl=9s&delay=25s", "ttl=600s&fault=pause:8s@before-write"] {
+        for (how, step) in [("ttl=9s&delay=60s", "work"), ("ttl=600s", "before-write")] {
             server.reset("p", 1).await;
-            let kill = async {
-                side.held().await;
-                assert_eq!(side.kill_holder().await, 1, "{}", side.lock);
-                until("it is free", async || !side.is_locked().await).await;
-            };
-            let path = side.buy(how);
-            let reply = server.post_and(&path, kill).await.ended("lost");
+            let purchase = server.hold(&side.buy(how), step).await;
+            assert_eq!(side.kill_holder().await, 1, "{}", side.lock);
+            until("it is free", async || !side.is_locked().await).await;
+            let reply = purchase.resume().await.ended("lost");
             let hold = reply.json["hold_ms"].as_f64().unwrap();
-            assert!(hold < 24_000.0, "the work goes on: {}", reply.text);
+            assert!(hold < 60_000.0, "the work was completed: {}", reply.text);
             assert_eq!(verdict(&server.audit("p").await), (0, 0, true), "{how}");
-            assert_eq!(server.post(&side.buy("ttl=5s")).await.outcome(), "sold", "{how}");
+            assert_eq!(server.post(&side.buy("")).await.outcome(), "sold", "{how}");
             assert_eq!(verdict(&server.audit("p").await), (1, 0, true), "{how}");
         }
     }))
@@ -53,19 +54,15 @@ async fn a_connection_killed_during_the_work() {
 /// The control: it is killed after the last look, when the write is about to go out. The next buyer
 /// gets in, and both sell the same unit. No lock without fencing can prevent that.
 #[tokio::test]
-#[ignore = "slow"]
 async fn a_connection_killed_during_the_write_oversells() {
     join_all(Side::both().await.map(async |side| {
         let server = side.farm.server(&[]);
         server.reset("p", 1).await;
-        let path = side.buy("ttl=600s&fault=pause:8s@write");
-        let overtake = async {
-            server.stands_still(1).await;
-            assert_eq!(side.kill_holder().await, 1);
-            until("it is free", async || !side.is_locked().await).await;
-            server.post(&side.buy("ttl=600s")).await
-        };
-        let (first, second) = tokio::join!(server.post(&path), overtake);
+        let first = server.hold(&side.buy("ttl=600s"), "write").await;
+        assert_eq!(side.kill_holder().await, 1);
+        until("it is free", async || !side.is_locked().await).await;
+        let second = server.post(&side.buy("ttl=600s")).await;
+        let first = first.resume().await;
         assert_eq!(second.outcome(), "sold", "{}", second.text);
         assert_eq!(first.outcome(), "sold", "{} was not caught overselling", side.lock);
         assert_eq!(verdict(&server.audit("p").await), (2, 1, false), "{}", side.lock);
@@ -86,11 +83,19 @@ async fn lock_covers_work_longer_than_the_ttl() {
     join_all(Side::both().await.map(async |side| {
         let servers = [side.farm.server(&[]), side.farm.server(&[])];
         servers[0].reset("p", 2).await;
-        let query = side.buy("ttl=8s&delay=9s&retry=fifo&wait=60s");
-        let query = query.trim_start_matches("/purchase?");
-        let replies = join_all(servers.iter().map(|server| server.race(4, query))).await;
+        let path = side.buy("ttl=9s&retry=fifo&wait=60s");
+        let holder = servers[0].hold(&path, "work").await;
+        let query = path.trim_start_matches("/purchase?");
+        let waiters = join_all(servers.iter().map(|server| server.race(3, query)));
+        let outlast_ttl = async {
+            // A lease is renewed after each third of its TTL.
+            let renewals = async || servers[0].lock_total(side.lock, "renewals", "renewed").await;
+            until("the first TTL has passed", async || renewals().await >= 4.0).await;
+            holder.resume().await.ended("sold");
+        };
+        let (replies, ()) = tokio::join!(waiters, outlast_ttl);
         let replies: Vec<_> = replies.into_iter().flatten().collect();
-        assert_eq!((count(&replies, "sold"), count(&replies, "sold_out")), (2, 6));
+        assert_eq!((count(&replies, "sold"), count(&replies, "sold_out")), (1, 5));
         let audit = servers[0].audit("p").await;
         assert_eq!(verdict(&audit), (2, 0, true), "{audit}");
         assert_eq!(audit["overlaps"]["grants"], 0, "{audit}");
@@ -100,25 +105,21 @@ async fn lock_covers_work_longer_than_the_ttl() {
 }
 
 /// A server process that is stopped for longer than the ttl keeps its lock, for its connection
-/// lives: nobody else gets in. When it goes on, it has heard nothing for too long, and takes the
-/// lock for lost.
+/// lives. When it resumes, its lease has expired, so it reports the lock as lost.
 #[tokio::test]
 #[ignore = "slow"]
 async fn paused_server_keeps_its_lock() {
     join_all(Side::both().await.map(async |side| {
         let (server, other) = (side.farm.server(&[]), side.farm.server(&[]));
         server.reset("p", 1).await;
-        let path = side.buy("ttl=6s&fault=pause:10s@work");
-        let meanwhile = async {
-            server.stands_still(1).await;
-            server.signal(Signal::SIGSTOP);
-            // Longer than the ttl, by the clock of the database.
-            let reply = other.post(&side.buy("retry=fifo&wait=8s")).await;
-            let is_locked = side.is_locked().await;
-            server.signal(Signal::SIGCONT);
-            assert_eq!((reply.outcome(), is_locked), ("busy", true), "{}", reply.text);
-        };
-        server.post_and(&path, meanwhile).await.ended("lost");
+        let purchase = server.hold(&side.buy("ttl=6s"), "work").await;
+        server.signal(Signal::SIGSTOP);
+        // Longer than the TTL.
+        let reply = other.post(&side.buy("retry=fifo&wait=7s")).await;
+        let is_locked = side.is_locked().await;
+        server.signal(Signal::SIGCONT);
+        assert_eq!((reply.outcome(), is_locked), ("busy", true), "{}", reply.text);
+        purchase.resume().await.ended("lost");
         until("it is free", async || !side.is_locked().await).await;
         assert_eq!(other.post(&side.buy("")).await.outcome(), "sold");
         assert_eq!(verdict(&other.audit("p").await), (1, 0, true));
@@ -132,7 +133,7 @@ async fn a_dead_server_frees_its_lock() {
     join_all(Side::both().await.map(async |side| {
         let (server, other) = (side.farm.server(&[]), side.farm.server(&[]));
         server.reset("p", 1).await;
-        server.killed_during(&side.buy("ttl=600s&delay=20s"), side.held()).await;
+        server.killed_during(&side.buy("ttl=600s&delay=60s"), side.held()).await;
         until("it is free", async || !side.is_locked().await).await;
         assert_eq!(other.post(&side.buy("")).await.outcome(), "sold");
     }))
@@ -142,32 +143,21 @@ async fn a_dead_server_frees_its_lock() {
 /// Other programs that take the lock by its documented name, plainly in SQL, keep buyers out, and
 /// are kept out by them; also when the name is longer than MySQL takes it.
 #[tokio::test]
-#[ignore = "slow"]
 async fn other_programs_contend() {
     join_all(Side::both().await.map(async |side| {
-        let (server, long) = (side.farm.server(&[]), "x".repeat(64));
-        let products = ["p", &long];
-        let buy = |product: &str| format!("/purchase?product={product}&lock={}", side.lock);
-        for product in products {
-            server.reset(product, 2).await;
+        let server = side.farm.server(&[]);
+        for product in ["p", &"x".repeat(64)] {
+            let buy = format!("/purchase?product={product}&lock={}&ttl=60s", side.lock);
+            server.reset(product, 1).await;
             let stranger = side.foreigner(product).await;
             assert_eq!(stranger.taken, 1);
-            server.post(&buy(product)).await.with_status(200).ended("busy");
+            server.post(&buy).await.with_status(200).ended("busy");
             stranger.release().await;
-            assert_eq!(server.post(&buy(product)).await.outcome(), "sold", "{product}");
+            let purchase = server.hold(&buy, "work").await;
+            assert_eq!(side.foreigner(product).await.taken, 0, "{product}");
+            purchase.resume().await.ended("sold");
+            assert_eq!(side.foreigner(product).await.taken, 1, "it was released: {product}");
         }
-        let slow = products.map(async |product| {
-            let path = format!("{}&fault=pause:6s@work", buy(product));
-            server.post(&path).await.ended("sold");
-            assert_eq!(side.foreigner(product).await.taken, 1, "it was given back: {product}");
-        });
-        let refused = async {
-            server.stands_still(2).await;
-            for product in products {
-                assert_eq!(side.foreigner(product).await.taken, 0, "{product}");
-            }
-        };
-        tokio::join!(join_all(slow), refused);
     }))
     .await;
 }
@@ -195,36 +185,25 @@ async fn killed_wait_is_not_reported_as_busy() {
     assert_eq!(server.post(&side.buy("")).await.outcome(), "sold", "1");
 }
 
-/// The connection that holds a lock is nobody else's meanwhile. It goes back to the pool without
+/// The connection that holds a lock is not shared meanwhile. It goes back to the pool without
 /// the lock; on any doubt it is closed.
 #[tokio::test]
-#[ignore = "slow"]
 async fn pinned_connection_is_not_shared() {
     join_all(Side::both().await.map(async |side| {
-        let pool = ["--postgres-pool-size", "2", "--mysql-pool-size", "2"];
-        let server = side.farm.server(&pool);
+        let server = side.farm.server(&["--postgres-pool-size", "2", "--mysql-pool-size", "2"]);
         server.reset_each(&["p", "q"], 9).await;
-        let others = async {
-            side.held().await;
-            let holder = side.holder().await;
-            for _ in 0..5 {
-                let other = format!("/purchase?product=q&lock={}", side.lock);
-                assert_eq!(server.post(&other).await.outcome(), "sold");
-                assert_eq!(side.holder().await, holder);
-            }
-            holder
-        };
-        let path = side.buy("fault=pause:8s@work");
-        let (reply, holder) = tokio::join!(server.post(&path), others);
-        assert_eq!(reply.outcome(), "sold", "{}", reply.text);
+        let purchase = server.hold(&side.buy(""), "work").await;
+        let holder = side.holder().await;
+        for _ in 0..3 {
+            let other = format!("/purchase?product=q&lock={}&ttl=60s", side.lock);
+            server.post(&other).await.ended("sold");
+            assert_eq!(side.holder().await, holder);
+        }
+        purchase.resume().await.ended("sold");
         assert!(side.is_there(holder).await && !side.is_locked().await, "it went back, and clean");
-        let path = side.buy("fault=pause:6s@after-acquire&fault=crash@work");
-        let doubtful = async {
-            side.held().await;
-            side.holder().await
-        };
-        let (reply, holder) = tokio::join!(server.post(&path), doubtful);
-        assert_eq!(reply.outcome(), "error", "{}", reply.text);
+        let crashing = server.hold(&side.buy("fault=crash@work"), "after-acquire").await;
+        let holder = side.holder().await;
+        crashing.resume().await.ended("error");
         until("it is closed", async || !side.is_there(holder).await).await;
         assert!(!side.is_locked().await);
     }))
@@ -285,39 +264,53 @@ async fn disconnected_waiter_leaves_the_queue() {
 /// Postgres may grant a lock at the moment at which the wait for it is over, and keep it for the
 /// session: so the connection of a wait that failed is closed, and does not go back to the pool.
 #[tokio::test]
-#[ignore = "slow"]
 async fn timed_out_wait_closes_its_connection() {
     let side = Side::postgres().await;
-    let server = side.farm.server(&[]);
-    server.reset("p", 1).await;
+    let server = side.farm.server(&["--postgres-pool-size", "1"]);
+    server.reset("p", 2).await;
+    // The holder's session is the only one in the pool, so the waiter gets it next.
+    let purchase = server.hold(&side.buy(""), "work").await;
+    let session = side.holder().await;
+    purchase.resume().await.ended("sold");
     let stranger = side.foreigner("p").await;
-    let path = side.buy("retry=notify&wait=10s");
-    let (reply, waiter) = tokio::join!(server.post(&path), side.waiter());
-    assert_eq!((reply.status, reply.outcome()), (StatusCode::OK, "busy"), "{}", reply.text);
-    until("it is closed", async || !side.is_there(waiter).await).await;
+    assert!(side.is_there(session).await);
+    server.post(&side.buy("retry=notify&wait=200ms")).await.with_status(200).ended("busy");
+    until("it is closed", async || !side.is_there(session).await).await;
     stranger.release().await;
-    assert_eq!(server.post(&side.buy("")).await.outcome(), "sold");
+    server.post(&side.buy("")).await.ended("sold");
 }
 
-/// MySQL waits for whole seconds, and a buyer may not want to wait for so long.
 #[tokio::test]
-async fn a_wait_may_be_shorter_than_a_second() {
+async fn a_wait_below_one_second_is_not_rounded_down() {
     join_all(Side::both().await.map(async |side| {
         let server = side.farm.server(&[]);
         server.reset("p", 1).await;
-        let stranger = side.foreigner("p").await;
-        let path = side.buy("retry=notify&wait=200ms");
-        // A busy machine may make some of them longer.
-        until("a wait ends in time", async || {
-            let reply = server.post(&path).await.ended("busy");
-            let waited = reply.json["wait_ms"].as_f64().unwrap();
-            assert!(waited >= 190.0, "{}", reply.text);
-            waited < 950.0
-        })
-        .await;
-        stranger.release().await;
+        let _stranger = side.foreigner("p").await;
+        let reply = server.post(&side.buy("retry=notify&wait=200ms")).await.ended("busy");
+        assert!(reply.json["wait_ms"].as_f64().unwrap() >= 190.0, "{}", reply.text);
     }))
     .await;
+}
+
+/// MySQL waits for whole seconds, so a shorter wait polls with a timeout of 0.
+#[tokio::test]
+async fn a_wait_below_one_second_is_not_rounded_up() {
+    let side = Side::mysql().await;
+    let _stranger = side.foreigner("p").await;
+    let mut mysql = side.farm.mysql.clone();
+    // The proxy cannot read TLS, which MySQL offers by default.
+    mysql.url += "?ssl-mode=DISABLED";
+    let database = Database::MySql(mysql);
+    let proxy = Proxy::start(database.address()).await;
+    let mut session = database.open(&proxy).await.locks.session_soon().await.unwrap();
+    proxy.hold_at(", 0), NULL)");
+    let key = MySqlNamedLock::key(&"p".parse().unwrap());
+    tokio::select! {
+        answer = MySqlNamedLock::queue(&mut session, &key, Duration::from_millis(200)) => {
+            panic!("GET_LOCK had a timeout: {answer:?}")
+        }
+        () = proxy.held() => {}
+    }
 }
 
 /// Every connection holds a lock: who comes then is told so, and it is no error of the server. A
@@ -326,55 +319,38 @@ async fn a_wait_may_be_shorter_than_a_second() {
 #[ignore = "slow"]
 async fn an_exhausted_pool_is_busy() {
     join_all(Side::both().await.map(async |side| {
-        let pool = ["--postgres-pool-size", "2", "--mysql-pool-size", "2", "--sql-timeout", "3s"];
-        let server = side.farm.server(&pool);
+        let server = side.farm.server(&["--postgres-pool-size", "2", "--mysql-pool-size", "2"]);
         server.reset_each(&["p", "q", "r"], 1).await;
-        let buy = |product| format!("/purchase?product={product}&lock={}", side.lock);
-        let [q, r] = ["q", "r"].map(|product| format!("{}&fault=pause:12s@work", buy(product)));
-        let third = async {
-            server.stands_still(2).await;
-            let waits = ["", "&retry=fifo&wait=500ms", "&retry=fixed&max_retries=1&base=10ms"];
-            join_all(waits.map(async |wait| {
-                let path = format!("{}{wait}", buy("p"));
-                let reply = server.post(&path).await.with_status(200).ended("busy");
-                assert!(
-                    reply.text.contains("connection pool is exhausted"),
-                    "{wait}: {}",
-                    reply.text
-                );
-            }))
-            .await;
-            let reset = format!("/reset?product=p&stock=1&lock={}", side.lock);
-            server.post(&reset).await.with_status(200);
-        };
-        let (one, two, ()) = tokio::join!(server.post(&q), server.post(&r), third);
-        assert_eq!((one.outcome(), two.outcome()), ("sold", "sold"));
-        assert_eq!(server.post(&buy("p")).await.outcome(), "sold");
+        let buy = |product| format!("/purchase?product={product}&lock={}&ttl=60s", side.lock);
+        let first = server.hold(&buy("q"), "work").await;
+        let second = server.hold(&buy("r"), "work").await;
+        let waits = ["", "retry=fifo&wait=500ms", "retry=fixed&max_retries=1&base=10ms"];
+        join_all(waits.map(async |wait| {
+            let reply = server.post(&side.buy(wait)).await.with_status(200).ended("busy");
+            assert!(reply.text.contains("connection pool is exhausted"), "{wait}: {}", reply.text);
+        }))
+        .await;
+        let reset = format!("/reset?product=p&stock=1&lock={}", side.lock);
+        server.post(&reset).await.with_status(200);
+        first.resume().await.ended("sold");
+        second.reply().await.ended("sold");
+        server.post(&buy("p")).await.ended("sold");
     }))
     .await;
 }
 
-/// A reset ends whoever holds the lock and has read: it sells nothing, and the next gets in.
+/// A reset ends a holder that has read the stock: it sells nothing, and the next buyer gets in.
 #[tokio::test]
-#[ignore = "slow"]
 async fn a_reset_ends_holders() {
     join_all(Side::both().await.map(async |side| {
-        let (server, other) = (side.farm.server(&[]), side.farm.server(&[]));
-        for _ in 0..5 {
-            server.reset("p", 5).await;
-            let path = side.buy("ttl=4s&delay=20s");
-            let reset = async {
-                let history = format!("/history/p?lock={}", side.lock);
-                let has_read = async || server.get(&history).await.text.contains("\"read\"");
-                until("the old one has read", has_read).await;
-                other.reset("p", 1).await;
-                other.post(&side.buy("ttl=600s")).await
-            };
-            let (old, new) = tokio::join!(server.post(&path), reset);
-            assert_eq!(new.outcome(), "sold", "{}", new.text);
-            assert_eq!(old.outcome(), "lost", "{}", old.text);
-            assert_eq!(verdict(&other.audit("p").await), (1, 0, true));
-        }
+        let server = side.farm.server(&[]);
+        let other = side.farm.server(&[]);
+        server.reset("p", 5).await;
+        let old = server.hold(&side.buy(""), "work").await;
+        other.reset("p", 1).await;
+        other.post(&side.buy("")).await.ended("sold");
+        old.resume().await.ended("lost");
+        assert_eq!(verdict(&other.audit("p").await), (1, 0, true));
     }))
     .await;
 }

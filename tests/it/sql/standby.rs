@@ -75,16 +75,13 @@ async fn a_replica_sells_once_it_is_promoted() {
     before.reset_for("postgres-row", "p", 9).await;
     let replica = Replica::of(&primary).await;
     let server = locklab(&redis, &database, &replica.url);
-    let is_told = async || {
-        let reason = server.reason_against("postgres-row").await;
-        reason.contains("recovery") || reason.contains("read-only")
-    };
-    until("it is known to be a replica", is_told).await;
     for lock in database.strategies() {
+        // The replica may still be starting.
+        server.says_against(lock, "Connect to the primary").await;
         assert!(refused(&server, lock).await.contains("Connect to the primary"));
     }
     let mut session = PgConnection::connect(&replica.url).await.unwrap();
-    // After a failover, somebody may have a session here before Locklab looks at the server.
+    // After a failover, a client may have a session here before Locklab checks the server.
     let ask = Advisory::TRY.replace('?', "1");
     let granted: Option<i64> =
         sqlx::query_scalar(sqlx::AssertSqlSafe(&*ask)).fetch_one(&mut session).await.unwrap();

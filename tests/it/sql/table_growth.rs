@@ -90,7 +90,7 @@ async fn long_ledger_is_deleted_in_batches() {
 }
 
 /// Locklab looks at its tables once a second. In a database with thousands of others, MariaDB would
-/// open all of them for that, several times, and wait for each that somebody is altering.
+/// open all of them for that, several times, and wait for each that is being altered.
 #[tokio::test]
 async fn unrelated_tables_are_not_opened() {
     let (redis, mysql) = tokio::join!(Redis::start(), MySql::shared());
@@ -98,7 +98,7 @@ async fn unrelated_tables_are_not_opened() {
     let server = locklab(&redis, &database, database.url());
     server.offers("mysql-row").await;
     mysql.run("CREATE TABLE elsewhere (it INT); FLUSH TABLES elsewhere").await;
-    // Whoever finds this has looked since then.
+    // A check that finds this has run since then.
     mysql.run("ALTER TABLE locklab_orders ENGINE=MyISAM").await;
     server.says_against("mysql-row", "is MyISAM").await;
     let open = sqlx::raw_sql("SHOW OPEN TABLES LIKE 'elsewhere'");

@@ -9,6 +9,7 @@ use futures_util::future::join_all;
 
 use crate::support::{
     certificates::{Authority, Signed, troubles_are_named},
+    cpu_budget::{Share, reserve},
     locklab_server::Server,
     sql_database::sells,
     sql_servers::{MySql, Postgres},
@@ -27,6 +28,7 @@ async fn keep(postgres: &Postgres, name: &str, text: &str) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn postgres_with_tls() {
+    let _cpu = reserve(Share::Core).await;
     let (ours, postgres) = (Authority::new(), Postgres::start().await);
     let show = async |signed: &Signed| {
         keep(&postgres, "server.crt", &fs::read_to_string(&signed.cert).unwrap()).await;
@@ -51,7 +53,7 @@ async fn postgres_with_tls() {
     let url = postgres.url.replace("postgres@", "shop:p%40ss@");
     let secure = format!("{url}?sslmode=verify-full&sslrootcert={}", ours.ca());
     let known = format!("{secure}&sslcert={}&sslkey={}", client.cert, client.key);
-    let server = Server::start(&["--postgres-url", &known, "--sql-timeout", "10s"]);
+    let server = Server::start(&["--postgres-url", &known]);
     troubles_are_named(&server, "postgres-row", &ours, show).await;
     let plain = "SELECT count(*) FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) \
                  WHERE usename = 'shop' AND NOT ssl";
@@ -69,7 +71,7 @@ async fn postgres_with_tls() {
         (unknown, "signed by an unknown CA"),
     ];
     join_all(cases.map(async |(url, what)| {
-        let flags = ["--postgres-url", &url, "--sql-timeout", "10s"];
+        let flags = ["--postgres-url", &url];
         Server::begin_to_serve(&flags).await.says_against("postgres-row", what).await;
     }))
     .await;
@@ -77,12 +79,13 @@ async fn postgres_with_tls() {
     // Who asks for the CA alone does not mind whose certificate it has signed.
     show(&ours.sign("elsewhere.example")).await;
     let anybody = known.replace("verify-full", "verify-ca");
-    sells(&["--postgres-url", &anybody, "--sql-timeout", "10s"], "postgres-row").await;
+    sells(&["--postgres-url", &anybody], "postgres-row").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn mysql_with_tls() {
+    let _cpu = reserve(Share::Core).await;
     let ours = Authority::new();
     // The names of these files are given at the start, and what is in them may change.
     let shown = ours.sign("localhost");
@@ -109,7 +112,7 @@ async fn mysql_with_tls() {
     let url = mysql.url.replace("root@", "shop:p%40ss@");
     let secure = format!("{url}?ssl-mode=VERIFY_IDENTITY&ssl-ca={}", ours.ca());
     let known = format!("{secure}&ssl-cert={}&ssl-key={}", client.cert, client.key);
-    let server = Server::start(&["--mysql-url", &known, "--sql-timeout", "10s"]);
+    let server = Server::start(&["--mysql-url", &known]);
     troubles_are_named(&server, "mysql-row", &ours, show).await;
 
     let theirs = Authority::new();
@@ -120,12 +123,12 @@ async fn mysql_with_tls() {
         (unknown, "signed by an unknown CA"),
     ];
     join_all(cases.map(async |(url, what)| {
-        let flags = ["--mysql-url", &url, "--sql-timeout", "10s"];
+        let flags = ["--mysql-url", &url];
         Server::begin_to_serve(&flags).await.says_against("mysql-row", what).await;
     }))
     .await;
 
     show(&ours.sign("elsewhere.example")).await;
     let anybody = known.replace("VERIFY_IDENTITY", "VERIFY_CA");
-    sells(&["--mysql-url", &anybody, "--sql-timeout", "10s"], "mysql-row").await;
+    sells(&["--mysql-url", &anybody], "mysql-row").await;
 }

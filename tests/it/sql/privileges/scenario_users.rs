@@ -2,6 +2,7 @@
 
 use crate::support::{
     binary::{command, found, output, text},
+    cpu_budget::{Share, reserve},
     redis_acl,
     redis_server::Redis,
     repository,
@@ -16,6 +17,7 @@ const SECTION: &str = "MySQL and MariaDB";
 #[tokio::test]
 #[ignore = "slow"]
 async fn missing_privileges_are_named_and_nothing_is_left_behind() {
+    let _cpu = reserve(Share::Core).await;
     let (redis, postgres, mysql) =
         tokio::join!(Redis::start(), Postgres::shared(), MySql::shared());
     let database = Database::MySql(mysql.clone());
@@ -28,7 +30,6 @@ async fn missing_privileges_are_named_and_nothing_is_left_behind() {
         let mut scenario = command(&[arguments, &["--json"]].concat());
         scenario.env("REDIS_URL", &redis_url).env("LOCKLAB_REDIS_PREFIX", "shop:");
         scenario.env("POSTGRES_URL", &postgres.url).env("MYSQL_URL", &mysql_url);
-        scenario.env("LOCKLAB_SQL_TIMEOUT", "10s").env("LOCKLAB_COMMAND_TIMEOUT", "10s");
         scenario
     };
     let is_denied = async |arguments: &[&str], privileges: &[&str]| {

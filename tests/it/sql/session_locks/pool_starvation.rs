@@ -10,6 +10,7 @@ use tokio_util::sync::CancellationToken;
 use crate::support::{
     backends::Farm,
     foreign_holder::held,
+    held_purchase::hold_at,
     locklab_server::{Reply, Server, assert_sold, until},
     sql_admin::Side,
 };
@@ -54,7 +55,9 @@ async fn waiters_leave_connections_for_other_products() {
                 server.has_waiters(lock, 20).await;
             }
             for retry in ["none", "notify", "fifo"] {
-                buy(&server, &[&free], &format!("lock={lock}&retry={retry}")).await.ended("sold");
+                buy(&server, &[&free], &format!("lock={lock}&retry={retry}&ttl=60s"))
+                    .await
+                    .ended("sold");
             }
         };
         tokio::select! {
@@ -80,7 +83,7 @@ async fn carts_do_not_starve_each_other() {
         let (same, disjoint) = ([&products[..2]; 6], products.chunks(2).collect::<Vec<_>>());
         let mixed = [&products[..], &products[..1], &products[1..2], &products[1..]];
         for retry in ["notify", "fifo"] {
-            let query = format!("lock={lock}&retry={retry}&ttl=60s&wait=30s&delay=10ms");
+            let query = format!("lock={lock}&retry={retry}&ttl=60s&wait=60s&delay=10ms");
             for carts in [&same[..], &disjoint, &mixed] {
                 for reply in join_all(carts.iter().map(|cart| buy(&server, cart, &query))).await {
                     reply.ended("sold");
@@ -98,12 +101,14 @@ async fn deadlocked_carts_both_sell() {
     join_all(Side::both().await.map(async |side| {
         let server = side.farm.server(&[]);
         server.reset_each(&["p", "q"], 9).await;
-        let query = "order=given&retry=notify&wait=30s&fault=pause:500ms@acquire";
-        let query = format!("lock={}&{query}", side.lock);
-        let (one, other) =
-            tokio::join!(buy(&server, &["p", "q"], &query), buy(&server, &["q", "p"], &query));
-        one.ended("sold");
-        other.ended("sold");
+        let query = "order=given&retry=notify&wait=60s&ttl=60s";
+        let query = format!("lock={}&{query}&{}", side.lock, hold_at("acquire"));
+        let carts = [["p", "q"], ["q", "p"]];
+        let replies = join_all(carts.iter().map(|cart| buy(&server, cart, &query)));
+        // In the second round, each cart holds its first lock.
+        for reply in server.in_lockstep(2, 2, replies).await {
+            reply.ended("sold");
+        }
         assert_sold(&server.audit("p").await, 2);
     }))
     .await;
@@ -118,11 +123,16 @@ async fn a_waiting_cart_keeps_and_loses_its_first_lock() {
         let server = side.farm.server(&[]);
         server.reset_each(&["p", "q"], 9).await;
         let stranger = side.foreigner("q").await;
-        let query = format!("lock={}&retry=notify&ttl=6s&max_retries=0", side.lock);
+        let query = format!("lock={}&retry=notify&max_retries=0", side.lock);
         let renewed =
             format!("locklab_lock_renewals_total{{lock=\"{}\",outcome=\"renewed\"}}", side.lock);
         for end in ["client", "force", "reset", "timeout"] {
-            let query = format!("{query}&wait={}", if end == "timeout" { "2s" } else { "60s" });
+            let query = match end {
+                // The first renewal is due after a third of the TTL.
+                "client" => format!("{query}&ttl=9s&wait=60s"),
+                "timeout" => format!("{query}&ttl=60s&wait=500ms"),
+                _ => format!("{query}&ttl=60s&wait=60s"),
+            };
             let mut cart = Box::pin(buy(&server, &["p", "q"], &query));
             let act = async {
                 side.waiter().await;
@@ -172,7 +182,7 @@ async fn a_queued_cart_blocks_no_free_product() {
         [["aaa", "hot"]; 5].map(|names| admit(&names).map(|permit| permit.is_some())),
     ));
     assert!(carts.as_mut().now_or_never().is_none(), "the carts wait for `hot`");
-    assert!(admit(&["aaa"]).now_or_never().flatten().is_some(), "nobody has locked `aaa`");
+    assert!(admit(&["aaa"]).now_or_never().flatten().is_some(), "`aaa` is free");
     drop(holder);
     assert_eq!(carts.await, [true; 5]);
 }

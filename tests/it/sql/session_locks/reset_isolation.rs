@@ -7,6 +7,7 @@ use sqlx::Executor;
 
 use crate::support::{
     backends::Farm,
+    cpu_budget::{Share, reserve},
     foreign_holder::held,
     locklab_server::{Server, until},
     log_reader::log,
@@ -38,6 +39,7 @@ async fn outcome(server: &Server, lock: &str, product: &str) -> String {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_reset_spares_other_products() {
+    let _cpu = reserve(Share::Core).await;
     let farm = Farm::start().await;
     let (server, prefixed) = (farm.server(&[]), farm.server(&["--lock-prefix", "a:"]));
     join_all(locks().map(async |Strategy { name: lock, .. }| {
@@ -57,6 +59,7 @@ async fn a_reset_spares_other_products() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_reset_spares_other_shops() {
+    let _cpu = reserve(Share::Core).await;
     let (farm, redis) = tokio::join!(Farm::start(), Redis::start());
     let (mut postgres, mut mysql) = (farm.postgres.clone(), farm.mysql.clone());
     postgres.run("CREATE SCHEMA other").await;
@@ -89,11 +92,10 @@ async fn a_reset_spares_other_shops() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
 async fn a_shop_is_identified_by_its_stock_and_not_by_an_address() {
-    let (farm, redis) = tokio::join!(Farm::start(), Redis::start());
+    let (farm, redis) = tokio::join!(Farm::voting(), Redis::start());
     let (proxy, nodes) = (Proxy::start(&farm.redis.url()).await, farm.redlock_urls());
     let url = proxy.url();
-    let timeouts = ["--command-timeout", "60s", "--redlock-timeout", "10s"];
-    let arguments = [["--redis-url", &url, "--redlock-urls", &nodes], timeouts].concat();
+    let arguments = ["--redis-url", &url, "--redlock-urls", &nodes];
     let (here, twin, lock) = (Server::start(&arguments), farm.server(&[]), "redlock");
     holding(&here, lock, "p", async {
         // Only new connections are redirected.
@@ -153,6 +155,7 @@ async fn a_late_reset_spares_the_next_user_of_a_session() {
         let behind = url.replace(address, &proxy.address) + "?sslmode=disable";
         let behind = if lock == "mysql-lock" { behind + "d" } else { behind };
         let redis = farm.redis.url();
+        // Its statement is held while several other requests run.
         let resetter =
             Server::start(&["--redis-url", &redis, flag, &behind, "--sql-timeout", "60s"]);
         let server = farm.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
@@ -180,6 +183,7 @@ async fn a_late_reset_spares_the_next_user_of_a_session() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_cart_may_have_products_that_differ_only_in_case() {
+    let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
     join_all(STRATEGIES.iter().filter(|row| row.sells_carts).map(async |row| {
         let (lock, products) = (row.name, ["shoe", "Shoe"].map(|it| format!("{it}-{}", row.name)));

@@ -20,7 +20,9 @@ use crate::support::{
     backends::Farm,
     locklab_server::{Server, until},
     proxy::Proxy,
+    sql_database::Database,
     sql_servers::MySql,
+    timeouts::DEADLINE,
 };
 
 /// Holders behind a proxy that forwards nothing lose their locks and rows. Live holders keep
@@ -33,12 +35,11 @@ async fn a_silent_holder_is_ended_and_a_live_one_is_not() {
     let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
     let proxy = Proxy::start(address).await;
     let (redis, behind) = (farm.redis.url(), url.replace(address, &proxy.address));
-    let silent =
-        Server::start(&["--redis-url", &redis, "--mysql-url", &behind, "--sql-timeout", "10s"]);
+    let silent = Server::start(&["--redis-url", &redis, "--mysql-url", &behind]);
     let live = farm.server(&[]);
     let holds = STRATEGIES.iter().filter(|row| row.has_lock() || row.locks_rows());
     let locks: Vec<_> = holds.filter(|row| row.store == Store::MySql).map(|row| row.name).collect();
-    let mut cases = vec![("mysql-lock", "none", "60s")];
+    let mut cases = vec![("mysql-lock", "none", "600s")];
     cases.extend(locks.iter().flat_map(|lock| [(*lock, "none", "15s"), (*lock, "notify", "15s")]));
     let buy = |(lock, retry, ttl): (&str, &str, &str)| {
         format!("/purchase?product={lock}-{retry}-{ttl}&lock={lock}")
@@ -133,18 +134,22 @@ async fn a_reused_connection_gets_the_timeout_of_each_lease() {
 
 /// Otherwise the server would close idle connections of the pool.
 #[tokio::test]
-#[ignore = "slow"]
 async fn an_idle_connection_regains_its_long_timeout() {
-    let mysql = MySql::shared().await;
+    let mut mysql = MySql::shared().await;
+    let address = Database::MySql(mysql.clone()).address().to_owned();
+    let proxy = Proxy::start(&address).await;
+    // The proxy cannot read TLS, which MySQL offers by default.
+    mysql.url = mysql.url.replace(&address, &proxy.address) + "?ssl-mode=DISABLED";
     let client = single_connection_client(&mysql).await;
+    proxy.hold_at("SET SESSION wait_timeout = 28800");
     let (id, short, _) = transaction(&client, 3).await;
     assert_eq!(short, 20);
-    until("the timeout is restored", async || {
-        // Each query restarts the idle time.
-        time::sleep(Duration::from_secs(7)).await;
-        timeouts(&mut client.session_soon().await.unwrap()).await == (id, 28_800, 3)
-    })
-    .await;
+    time::pause();
+    time::advance(Duration::from_secs(5)).await;
+    time::resume();
+    time::timeout(DEADLINE, proxy.held()).await.expect("the timeout is restored");
+    proxy.pass();
+    assert_eq!(timeouts(&mut client.session_soon().await.unwrap()).await, (id, 28_800, 3));
     assert_eq!(transaction(&client, 3).await, (id, 20, 3));
 }
 
@@ -158,11 +163,10 @@ async fn the_heartbeat_is_a_statement() {
     let proxy = Proxy::start(address).await;
     let behind = url.replace(address, &proxy.address) + "?sslmode=disabled";
     let redis = farm.redis.url();
-    let server =
-        Server::start(&["--redis-url", &redis, "--mysql-url", &behind, "--sql-timeout", "10s"]);
+    let server = Server::start(&["--redis-url", &redis, "--mysql-url", &behind]);
     server.reset_for("mysql-row", "p", 9).await;
     proxy.hold_at("DO 0");
-    let heartbeat = time::timeout(Duration::from_secs(30), proxy.held());
+    let heartbeat = time::timeout(DEADLINE, proxy.held());
     let path = "/purchase?product=p&lock=mysql-row&fault=pause:60s@work";
     server.hang_up_after(path, heartbeat).await.expect("no statement was sent");
 }

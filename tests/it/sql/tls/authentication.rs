@@ -28,11 +28,11 @@ async fn a_first_mysql_login_succeeds_or_names_the_cause() {
         mysql.run(&format!("{create}; GRANT ALL ON {database}.* TO {user}")).await;
         let mut url = format!("{}?{way}", mysql.url.replace("root@", &format!("{user}:secret@")));
         if has_cache && way.contains('&') {
-            let server = Server::begin_to_serve(&["--mysql-url", &url, "--sql-timeout=10s"]).await;
+            let server = Server::begin_to_serve(&["--mysql-url", &url]).await;
             server.says_against("mysql-row", "caching_sha2_password").await;
             url = url.replace("DISABLED", "REQUIRED");
         }
-        sells(&["--mysql-url", &url, "--sql-timeout=10s"], "mysql-row").await;
+        sells(&["--mysql-url", &url], "mysql-row").await;
     }
 }
 
@@ -50,7 +50,7 @@ async fn a_removed_authentication_plugin_is_named_with_a_fix() {
     let create = format!("CREATE USER {user}; GRANT ALL ON {database}.* TO {user}");
     mysql.run(&format!("{create}; UPDATE {change} WHERE user = '{user}'; FLUSH PRIVILEGES")).await;
     let url = mysql.url.replace("root@", &format!("{user}:secret@"));
-    let server = Server::begin_to_serve(&["--mysql-url", &url, "--sql-timeout=10s"]).await;
+    let server = Server::begin_to_serve(&["--mysql-url", &url]).await;
     server.says_against("mysql-row", "IDENTIFIED WITH caching_sha2_password").await;
 }
 
@@ -59,7 +59,7 @@ async fn a_removed_authentication_plugin_is_named_with_a_fix() {
 async fn protections_that_are_not_enforced_are_named() {
     let postgres = Postgres::shared().await;
     let url = format!("{}?require_auth=md5&gssencmode=require", postgres.url);
-    let server = Server::start_unread(&["--postgres-url", &url, "--sql-timeout=10s"]);
+    let server = Server::start_unread(&["--postgres-url", &url]);
     server.offers("postgres-row").await;
     let log = log(server).await;
     for parameter in ["require_auth", "gssencmode"] {
