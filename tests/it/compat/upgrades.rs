@@ -19,7 +19,7 @@ fn ignored_flag_warns_and_does_not_fail() {
     for (arguments, told) in [
         (&["crash", "--work=1s"][..], "--work has no effect without --ttl-edge"),
         (&["nemesis", "--redis-url=redis://127.0.0.1:1"], "--redis-url has no effect"),
-        (&["--postgres-url=postgres://h/d", "failover"], "--postgres-url has no effect"),
+        (&["--postgres-url=postgres://127.0.0.1:1/d", "failover"], "--postgres-url has no effect"),
         (
             &["oversell", "--embed=cluster"],
             "--embed has no effect, because `locklab oversell` always chooses",
@@ -51,7 +51,7 @@ fn renamed_flag_keeps_its_old_name() {
     advised(&["--servers=2"]);
 }
 
-/// Whoever put something on sale finds it again, however late; load tests say how long theirs last.
+/// Products last until they are deleted. Load tests set an expiry for theirs.
 #[tokio::test]
 async fn product_does_not_expire_by_default() {
     let (redis, server) = Redis::with_server(&[]).await;
@@ -113,7 +113,7 @@ async fn data_of_an_earlier_version_loads_intact() {
     }
 }
 
-/// During a rolling upgrade, whoever serves a queue serves the tickets of both versions. Those of
+/// During a rolling upgrade, a queue's consumer serves the tickets of both versions. Those of
 /// the earlier one do not name their product.
 #[tokio::test]
 async fn a_ticket_of_an_earlier_version_is_served() {
@@ -144,13 +144,13 @@ async fn redlock_nodes_with_the_old_marker_vote_at_once() {
         node.send::<()>(&["SET", VOTER_KEY, "1"]).await;
         until("it has run for long enough", async || {
             let info: redis::InfoDict = node.send(&["INFO", "server"]).await;
-            info.get::<u64>("uptime_in_seconds").unwrap() > 3
+            info.get::<u64>("uptime_in_seconds").unwrap() > 1
         })
         .await;
     }
     let urls: Vec<String> = nodes.iter().map(Redis::url).collect();
     let start = |delay: &str| {
-        let delay = ["--redlock-restart-delay", delay, "--redlock-timeout", "10s"];
+        let delay = ["--redlock-restart-delay", delay];
         nodes[0].server(&[&["--redlock-urls", &urls.join(",")][..], &delay].concat())
     };
     let reason = start("1h").reason_against("redlock").await;
@@ -158,7 +158,7 @@ async fn redlock_nodes_with_the_old_marker_vote_at_once() {
     for node in &nodes {
         node.send::<()>(&["SET", VOTER_KEY, "1"]).await;
     }
-    assert_eq!(start("3s").reason_against("redlock").await, "");
+    assert_eq!(start("1s").reason_against("redlock").await, "");
 }
 
 /// A Redis user who has what most strategies need can use these; only `optimistic` needs `BLPOP`.
@@ -167,11 +167,8 @@ async fn missing_acl_command_disables_only_its_strategy() {
     let redis = Redis::start().await;
     let user = ["ACL", "SETUSER", "lean", "on", ">PASSWORD", "~*", "&*", "+@all"];
     redis.send::<()>(&[&user[..], &["-blpop", "-pubsub"]].concat()).await;
-    let server = Server::start(&[
-        "--redis-url",
-        &redis.url().replace("redis://", "redis://lean:PASSWORD@"),
-        "--command-timeout=10s",
-    ]);
+    let server =
+        Server::start(&["--redis-url", &redis.url().replace("redis://", "redis://lean:PASSWORD@")]);
     server.reset("p", 5).await;
     for lock in ["safe", "atomic"] {
         server.post(&format!("/purchase?product=p&lock={lock}&retry=notify")).await.ended("sold");
@@ -210,9 +207,12 @@ async fn content_negotiation_prefers_json() {
 /// Passwords of PostgreSQL are where `psql` has them. What the URL says comes first.
 #[tokio::test]
 async fn postgres_password_is_found_where_psql_finds_it() {
-    let (redis, postgres) = tokio::join!(Redis::start(), Postgres::start());
-    let url = reqwest::Url::parse(&postgres.url).unwrap();
-    let (user, password) = (url.username(), url.password().unwrap_or_default());
+    // Unlike the other servers of the tests, this one requires a password.
+    let (redis, postgres) = tokio::join!(Redis::start(), locklab_embedded::postgres::start());
+    let postgres = postgres.unwrap();
+    let url = reqwest::Url::parse(&postgres.url()).unwrap();
+    let user = url.username();
+    let password = url.password().unwrap();
     let (place, database) = (url.host_str().unwrap(), url.path().trim_start_matches('/'));
     let bare = format!("postgres://{place}:{}", url.port().unwrap());
     let folder = tempfile::tempdir().unwrap();
@@ -221,7 +221,14 @@ async fn postgres_password_is_found_where_psql_finds_it() {
     std::process::Command::new("chmod").args(["600", file.to_str().unwrap()]).status().unwrap();
     let file = file.to_str().unwrap();
     for (name, value) in [("PGPASSWORD", password), ("PGPASSFILE", file)] {
-        let scenario = ["oversell", "--lock=postgres-row", "--json", "--redis-url", &redis.url()];
+        let scenario = [
+            "oversell",
+            "--lock=postgres-row",
+            "--concurrency=2",
+            "--json",
+            "--redis-url",
+            &redis.url(),
+        ];
         let mut oversell = command(&[&scenario[..], &["--postgres-url", &bare]].concat());
         oversell.envs([("PGUSER", user), ("PGDATABASE", database), (name, value)]);
         let output = measured(oversell).await;
@@ -229,7 +236,7 @@ async fn postgres_password_is_found_where_psql_finds_it() {
     }
 }
 
-/// While Redis hangs, nobody is told that purchases can be carried out.
+/// While Redis hangs, the server never reports that it is ready.
 #[tokio::test]
 async fn a_server_is_not_ready_before_its_redis_answers() {
     let (redis, server) = Redis::with_server(&["--command-timeout=500ms"]).await;
@@ -255,7 +262,7 @@ async fn a_server_is_not_ready_before_its_redis_answers() {
 async fn a_url_may_name_a_collation() {
     let (redis, mysql) = tokio::join!(Redis::start(), MySql::shared());
     let url = format!("{}?collation=utf8mb4_bin", mysql.url);
-    let server = redis.server(&["--mysql-url", &url, "--sql-timeout=10s"]);
+    let server = redis.server(&["--mysql-url", &url]);
     server.offers("mysql-row").await;
     server.post("/reset?product=p&stock=5&lock=mysql-row").await.with_status(200);
     server.post("/purchase?product=p&lock=mysql-row").await.ended("sold");

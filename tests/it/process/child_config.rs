@@ -7,6 +7,7 @@ use locklab_cli::{Cli, Config};
 
 use crate::support::{
     binary::command,
+    cpu_budget::{Share, reserve},
     locklab_server::until,
     process_tree::{children, words},
     redis_server::Redis,
@@ -67,7 +68,7 @@ const NOT_SHARED: [(&str, &str, Option<&str>, &str); 5] = [
     ("servers", "3", Some("1"), "a child starts no servers"),
     ("embed", "all", Some(""), "the servers that their parent started are theirs"),
     ("stock", "101", Some("0"), "their parent says what is on sale"),
-    ("admin-token", "hunter2", Some(""), "nobody else knows where they are"),
+    ("admin-token", "hunter2", Some(""), "only their parent knows their addresses"),
 ];
 
 fn config(flags: &[String]) -> Config {
@@ -75,7 +76,7 @@ fn config(flags: &[String]) -> Config {
     Cli::try_parse_from(words).unwrap_or_else(|error| panic!("{error}")).config
 }
 
-/// A flag that is in neither list fails this: somebody has to decide whether children share it.
+/// A flag that is in neither list fails this: its author has to decide whether children share it.
 #[test]
 fn every_flag_is_inherited_or_explicitly_excluded() {
     let line = Cli::command_line();
@@ -106,6 +107,7 @@ fn every_flag_is_inherited_or_explicitly_excluded() {
 /// Buyers in processes of their own are told every flag, and no password as an argument.
 #[tokio::test]
 async fn buyer_processes_inherit_the_configuration() {
+    let _cpu = reserve(Share::Core).await;
     let redis = Redis::start().await;
     let url = redis.url();
     let told = CHANGED.map(|(flag, value)| match flag {
@@ -119,7 +121,7 @@ async fn buyer_processes_inherit_the_configuration() {
         told.into_iter().partition(|(flag, _)| *flag == "otlp-endpoint");
     let flags: Vec<String> =
         flags.iter().map(|(flag, value)| format!("--{flag}={value}")).collect();
-    let race = ["oversell", "--processes=2", "--concurrency=2", "--delay=10s", "--quiet"];
+    let race = ["oversell", "--processes=2", "--concurrency=2", "--delay=20s", "--quiet"];
     let flags: Vec<&str> = race.into_iter().chain(flags.iter().map(String::as_str)).collect();
     let mut parent = command(&flags);
     parent.env("LOCKLAB_OTLP_ENDPOINT", traces[0].1);

@@ -10,7 +10,7 @@ use locklab_shop::strategy::table::STRATEGIES;
 
 use crate::support::{
     binary::{command, refused, run, text},
-    locklab_server::{Server, until},
+    locklab_server::Server,
     proxy::Port,
     redis_server::Redis,
 };
@@ -31,13 +31,19 @@ fn invalid_usage_is_exit_code_64() {
         (&["oversell", "--log", "warning"], "warning is not a log level"),
         (&["--redlock-urls", "redis://127.0.0.1:1"], "expected 3 to 9 URLs, got 1"),
         (
-            &["--redlock-urls", "redis://[::1]:1,redis://[::1]:1,redis+cluster://[::1]:1"],
+            &[
+                "--redlock-urls",
+                "redis://127.0.0.1:1,redis://127.0.0.1:1,redis+cluster://127.0.0.1:1",
+            ],
             "must be a single Redis server, not a cluster",
         ),
-        (&["--etcd-endpoints", "127.0.0.1:2379"], "expected http://host:port or"),
-        (&["--postgres-url", "mysql://h/d"], "postgres://user:password@host:5432/database."),
-        (&["--postgres-url", "mysql://h/d"], "For a mysql:// URL, use --mysql-url"),
-        (&["--mysql-url", "postgres://h/d"], "For a postgres:// URL, use --postgres-url"),
+        (&["--etcd-endpoints", "127.0.0.1:1"], "expected http://host:port or"),
+        (
+            &["--postgres-url", "mysql://127.0.0.1:1/d"],
+            "postgres://user:password@host:5432/database.",
+        ),
+        (&["--postgres-url", "mysql://127.0.0.1:1/d"], "For a mysql:// URL, use --mysql-url"),
+        (&["--mysql-url", "postgres://127.0.0.1:1/d"], "For a postgres:// URL, use --postgres-url"),
         (&["--redis-url", "x"], "Use a URL such as redis://host:6379."),
         (&["--command-timeout", "soon"], "expected a duration above 0, such as 2s"),
         (&["failover", "--part=wait,nosuch"], "invalid value 'nosuch'"),
@@ -57,23 +63,23 @@ fn invalid_usage_is_exit_code_64() {
         &["failover", "--part", "nosuch"],
         &["--stock", "1000000001"],
         &["--redis-mode", "both"],
-        &["--redis-url", "http://127.0.0.1"],
-        &["--redis-url", "127.0.0.1:6379"],
+        &["--redis-url", "http://127.0.0.1:1"],
+        &["--redis-url", "127.0.0.1:1"],
         &["--redlock-urls", "redis://127.0.0.1:1,redis://127.0.0.1:2"],
         &["--redlock-urls", "a,b,c"],
-        &["--etcd-endpoints", "etcd://127.0.0.1:2379"],
-        &["--etcd-endpoints", "https://127.0.0.1:2379", "--etcd-tls-ca", "Cargo.toml"],
-        &["--redis-url", "rediss://127.0.0.1", "--redis-tls-cert", "nowhere.pem"],
+        &["--etcd-endpoints", "etcd://127.0.0.1:1"],
+        &["--etcd-endpoints", "https://127.0.0.1:1", "--etcd-tls-ca", "Cargo.toml"],
+        &["--redis-url", "rediss://127.0.0.1:1", "--redis-tls-cert", "nowhere.pem"],
         &["--redis-url", "unix://run/redis.sock"],
-        &["--etcd-endpoints", "http://:hunter2@127.0.0.1:2379"],
+        &["--etcd-endpoints", "http://:hunter2@127.0.0.1:1"],
         &["--zookeeper-hosts", "127.0.0.1"],
         &["--zookeeper-hosts", "127.0.0.1:0"],
-        &["--zookeeper-hosts", "a:2181/x,b:2181"],
+        &["--zookeeper-hosts", "127.0.0.1:1/x,127.0.0.1:2"],
         &["--zookeeper-session-timeout", "0"],
         &["--log-format", "xml"],
         &["--log-slow", "soon"],
-        &["--otlp-endpoint", "127.0.0.1:4318"],
-        &["--otlp-endpoint", "https://127.0.0.1:4318"],
+        &["--otlp-endpoint", "127.0.0.1:1"],
+        &["--otlp-endpoint", "https://127.0.0.1:1"],
         &["--otlp-sample", "1.1"],
         &["--otlp-sample", "NaN"],
         &["sell"],
@@ -90,7 +96,7 @@ fn invalid_usage_is_exit_code_64() {
         &["leader", "--work", "0"],
         &["leader", "--work", "21s"],
         &["leader", "--redlock-urls", "redis://127.0.0.1:1"],
-        &["anomaly", "late-advisory-lock", "--postgres-url", "mysql://127.0.0.1/locklab"],
+        &["anomaly", "late-advisory-lock", "--postgres-url", "mysql://127.0.0.1:1/locklab"],
     ] {
         refused(arguments);
     }
@@ -99,8 +105,8 @@ fn invalid_usage_is_exit_code_64() {
 #[test]
 fn help_names_every_variable_and_no_value() {
     let mut help = command(&["serve", "--help"]);
-    help.env("REDIS_URL", "redis://:hunter2@127.0.0.1").env("LOCKLAB_ADMIN_TOKEN", "hunter2");
-    help.env("LOCKLAB_OTLP_ENDPOINT", "http://:hunter2@127.0.0.1");
+    help.env("REDIS_URL", "redis://:hunter2@127.0.0.1:1").env("LOCKLAB_ADMIN_TOKEN", "hunter2");
+    help.env("LOCKLAB_OTLP_ENDPOINT", "http://:hunter2@127.0.0.1:1");
     let output = help.output().unwrap();
     assert!(output.status.success());
     let shown = text(&output.stdout);
@@ -127,13 +133,13 @@ fn help_names_every_variable_and_no_value() {
 async fn passwords_are_not_shown() {
     for arguments in [
         ["--redis-url", "redis://:hunter2@127.0.0.1:port"],
-        ["--redis-url", "redis://127.0.0.1/?protocol=hunter2"],
-        ["--redis-url", "rediss://127.0.0.1/?ssl_cert_reqs=hunter2"],
+        ["--redis-url", "redis://127.0.0.1:1/?protocol=hunter2"],
+        ["--redis-url", "rediss://127.0.0.1:1/?ssl_cert_reqs=hunter2"],
         ["--redis-url", "unix:///run/redis.sock?db=hunter2"],
-        ["--postgres-url", "postgres://127.0.0.1/d?sslmode=hunter2"],
-        ["--postgres-url", "postgres://127.0.0.1/d?port=hunter2"],
-        ["--mysql-url", "mysql://127.0.0.1/d?ssl-mode=hunter2"],
-        ["--otlp-endpoint", "https://:hunter2@127.0.0.1:4318"],
+        ["--postgres-url", "postgres://127.0.0.1:1/d?sslmode=hunter2"],
+        ["--postgres-url", "postgres://127.0.0.1:1/d?port=hunter2"],
+        ["--mysql-url", "mysql://127.0.0.1:1/d?ssl-mode=hunter2"],
+        ["--otlp-endpoint", "https://:hunter2@127.0.0.1:1"],
     ] {
         let said = refused(&arguments);
         assert!(!said.contains("hunter2"), "{said}");
@@ -184,14 +190,12 @@ async fn healthcheck_reports_readiness() {
     let server = Server::start(&[]);
     let address = server.url.trim_start_matches("http://").to_owned();
     let any = address.replace("127.0.0.1", "0.0.0.0");
+    server.ready().await;
     for address in [&address, &any] {
-        // A busy machine's server may take too long to answer once.
-        until("it is ready", async || {
-            run(&["healthcheck", "--listen", address]).status.code() == Some(0)
-        })
-        .await;
+        let output = run(&["healthcheck", "--listen", address]);
+        assert!(output.status.success(), "{address}: {}", text(&output.stderr));
     }
-    // The port of a server that has ended may be somebody else's at once.
+    // The port of a server that has ended may be reused at once.
     let closed = Port::take();
     let address = format!("127.0.0.1:{}", closed.number());
     let output = run(&["healthcheck", "--listen", &address]);
@@ -200,7 +204,6 @@ async fn healthcheck_reports_readiness() {
     assert!(shown.contains(&address) && shown.contains("Start Locklab on that address"), "{shown}");
 }
 
-/// Whoever has nothing to say with a flag may leave it empty.
 #[tokio::test]
 async fn empty_flag_counts_as_unset() {
     let server = Server::start(&["--embed", "", "--admin-token", "", "--redis-url", ""]);
@@ -300,7 +303,6 @@ fn help_shows_only_its_commands_flags() {
     assert_eq!(accepted.status.code(), Some(1), "{}", text(&accepted.stderr));
 }
 
-/// Nobody has to guess what a lock is called.
 #[test]
 fn help_lists_the_strategies() {
     for name in ["compare", "crash", "deadlock", "nemesis", "oversell", "pause", "retry"] {

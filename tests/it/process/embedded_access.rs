@@ -1,18 +1,25 @@
 //! Embedded servers require a login, because other local users can reach every port of 127.0.0.1. A
 //! logged-in client cannot run programs or read files.
 
-use std::{env, fmt::Debug, fs::File, process::Stdio};
+use std::{
+    env,
+    fmt::Debug,
+    fs::{self, File, Permissions},
+    os::unix::fs::PermissionsExt,
+    process::Stdio,
+};
 
 use etcd_client::ConnectOptions;
 use locklab_embedded::Embedded;
 use nix::unistd::Uid;
 use sqlx::{Connection, MySqlConnection, PgConnection};
-use tempfile::TempDir;
+use tempfile::{NamedTempFile, TempDir};
 use tokio::process::Command;
 use zookeeper_client::{Acls, CreateMode};
 
 use crate::support::{
     binary::{command, text},
+    cpu_budget::{Share, reserve},
     locklab_server::Server,
 };
 
@@ -26,7 +33,7 @@ fn as_another_user() -> Command {
     command
 }
 
-/// Fails if one of the servers lets in somebody who knows no password: this user and, if that is
+/// Fails if one of the servers accepts a client without a password: this user and, if that is
 /// root, another one.
 async fn assert_closed<'a>(servers: impl IntoIterator<Item = &'a Embedded>) {
     let door = |server: &Embedded| {
@@ -111,21 +118,31 @@ async fn knock_at_zookeeper(address: &str) {
     assert_eq!(stranger.list_children("/").await, Err(zookeeper_client::Error::NoAuth));
 }
 
+/// A file that every user may read and write, so that only a server's own rules can deny that.
+fn public_file() -> NamedTempFile {
+    let file = NamedTempFile::new().unwrap();
+    fs::write(&file, "public").unwrap();
+    fs::set_permissions(&file, Permissions::from_mode(0o666)).unwrap();
+    file
+}
+
 #[tokio::test]
 #[ignore = "slow"]
 async fn postgres_requires_a_login_and_runs_no_programs() {
     let server = locklab_embedded::postgres::start().await.unwrap();
     assert_closed([&server]).await;
     let mut ours = PgConnection::connect(&server.url()).await.unwrap();
+    let file = public_file();
+    let path = file.path().display();
     for harm in [
         "COPY (SELECT 1) TO PROGRAM 'id'",
-        "COPY (SELECT 1) TO '/tmp/locklab-harm'",
+        &format!("COPY (SELECT 1) TO '{path}'"),
         "SELECT pg_read_file('postmaster.pid')",
-        "SELECT lo_import('/etc/passwd')",
+        &format!("SELECT lo_import('{path}')"),
         "ALTER SYSTEM SET fsync = off",
         "CREATE ROLE another SUPERUSER",
     ] {
-        let refused = sqlx::raw_sql(harm).execute(&mut ours).await;
+        let refused = sqlx::raw_sql(sqlx::AssertSqlSafe(harm)).execute(&mut ours).await;
         let refused = refused.expect_err(harm).to_string();
         assert!(
             ["permission", "must be superuser"].iter().any(|it| refused.contains(it)),
@@ -140,18 +157,23 @@ async fn mysql_requires_a_login_and_writes_no_files() {
     let server = locklab_embedded::mysql::start().await.unwrap();
     assert_closed([&server]).await;
     let mut ours = MySqlConnection::connect(&server.url()).await.unwrap();
+    let file = public_file();
+    let path = file.path().display();
     for harm in [
-        "SELECT 1 INTO OUTFILE '/tmp/locklab-harm'",
-        "LOAD DATA INFILE '/etc/passwd' INTO TABLE locklab.x",
+        &format!("SELECT 1 INTO OUTFILE '{path}'"),
+        &format!("LOAD DATA INFILE '{path}' INTO TABLE locklab.x"),
         "SELECT * FROM mysql.user",
         "SET GLOBAL general_log = 1",
         "CREATE USER another",
     ] {
-        let refused = sqlx::raw_sql(harm).execute(&mut ours).await;
+        let refused = sqlx::raw_sql(sqlx::AssertSqlSafe(harm)).execute(&mut ours).await;
         assert!(refused.is_err_and(|error| error.to_string().contains("denied")), "{harm}");
     }
     let read: Option<Vec<u8>> =
-        sqlx::query_scalar("SELECT LOAD_FILE('/etc/passwd')").fetch_one(&mut ours).await.unwrap();
+        sqlx::query_scalar(sqlx::AssertSqlSafe(format!("SELECT LOAD_FILE('{path}')")))
+            .fetch_one(&mut ours)
+            .await
+            .unwrap();
     assert_eq!(read, None);
 }
 
@@ -195,19 +217,16 @@ async fn zookeeper_requires_a_login() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn other_users_cannot_read_data_logs_or_passwords() {
+    let _cpu = reserve(Share::Core).await;
     let folder = TempDir::new().unwrap();
     let mut all = command(&["--embed", "all"]);
     all.env("TMPDIR", folder.path());
     let server = Server::run(all).unheard();
     assert!(!server.redis.contains("redis://127"), "it has a password: {}", server.redis);
-    // Root reads as somebody else; who is not root owns it all, and asks what others might.
+    // Root reads as another user; who is not root owns it all, and asks what others might.
     let path = folder.path().display().to_string();
     let mut find = if Uid::effective().is_root() {
-        std::fs::set_permissions(
-            folder.path(),
-            std::os::unix::fs::PermissionsExt::from_mode(0o755),
-        )
-        .unwrap();
+        fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).unwrap();
         let mut find = as_another_user();
         find.args(["find", &path]);
         find.args(["-mindepth", "1", "(", "-readable", "-o", "-writable", ")", "-print"]);

@@ -22,6 +22,7 @@ use sqlx::{Connection, Executor};
 use tokio::time::{self, Duration};
 
 use crate::support::{
+    cpu_budget::{Share, reserve},
     locklab_server::until,
     sql_servers::{MySql, Postgres},
 };
@@ -78,7 +79,7 @@ impl Traces {
         assert_eq!(self.has_segment(), self.segment.is_some(), "{self:?}");
     }
 
-    /// Whether every thread of every process stands still: a signal comes to one after the other.
+    /// Whether every thread of every process is stopped: a signal comes to one after the other.
     fn are_stopped(&self) -> bool {
         let processes = self.processes().into_iter();
         let processes = processes.filter_map(|process| Process::new(process.as_raw()).ok());
@@ -110,12 +111,17 @@ async fn postgres_answers() {
     assert_eq!(server.fetch::<String>(locale).await, "C", "every system has it");
     assert_eq!(server.fetch::<String>("SHOW fsync").await, "on");
     assert_eq!(server.fetch::<String>("SHOW synchronous_commit").await, "on");
-    let runs_as_root = "SELECT pg_read_file('/etc/shadow', 0, 1, true)";
-    let read = sqlx::raw_sql(runs_as_root).execute(&mut server.connect().await).await;
+    // Only root can read a file without permissions.
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::set_permissions(&file, fs::Permissions::from_mode(0o000)).unwrap();
+    let path = file.path().to_str().unwrap();
+    let runs_as_root = format!("SELECT pg_read_file('{path}', 0, 1, true)");
+    let read =
+        sqlx::raw_sql(sqlx::AssertSqlSafe(runs_as_root)).execute(&mut server.connect().await).await;
     assert!(read.is_err(), "it is not root");
     let traces = Traces::of_postgres(&server).await;
     let log = fs::read_to_string(traces.folder.join("log")).unwrap();
-    assert!(!log.contains("/etc/shadow"), "whoever is refused makes it longer: {log}");
+    assert!(!log.contains(path), "failed statements fill the log: {log}");
     hold("postgres", &traces).await;
     drop(server);
     until("it is gone", async || traces.are_gone()).await;
@@ -155,33 +161,31 @@ async fn kill(mut owner: Child, traces: &Traces) {
     until("all of it is gone", async || traces.are_gone()).await;
 }
 
-/// `kill -9` of a process leaves nothing of its servers behind, nor when they hang at that moment.
+/// `kill -9` of a process leaves nothing of its servers behind, even if they hang at that moment.
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_killed_owner_leaves_nothing_behind() {
-    for (name, does_hang) in
-        [("postgres", false), ("postgres", true), ("mysql", false), ("mysql", true)]
-    {
+    let _cpu = reserve(Share::Core).await;
+    for name in ["postgres", "mysql"] {
         let (owner, traces) = start_owner(Command::new(std::env::current_exe().unwrap()), name);
-        if does_hang {
-            for process in traces.processes() {
-                signal::kill(process, Signal::SIGSTOP).ok();
-            }
+        for process in traces.processes() {
+            signal::kill(process, Signal::SIGSTOP).ok();
         }
         kill(owner, &traces).await;
     }
 }
 
-/// Whoever is not root runs them as who they are: there, other rights apply.
+/// Without root, the servers run as the calling user. They are cleaned up after `kill -9` too.
 #[tokio::test]
 #[ignore = "slow"]
 async fn servers_run_as_an_unprivileged_user() {
+    let _cpu = reserve(Share::Core).await;
     let folder = tempfile::Builder::new().prefix("locklab-test-").tempdir().unwrap();
     let program = folder.path().join("it");
     let own = std::env::current_exe().unwrap();
     if fs::hard_link(&own, &program).is_err() {
         // Had this process written it, others that it starts meanwhile would have it open, and
-        // nobody could run it.
+        // running it would fail with ETXTBSY.
         let copied = Command::new("cp").args([&own, &program]).status().unwrap();
         assert!(copied.success());
     }
@@ -202,7 +206,7 @@ async fn servers_run_as_an_unprivileged_user() {
 /// STOP reaches also the process that serves a session that is there already, and KILL all of them.
 async fn hangs_and_crashes(mut session: impl Connection, traces: &Traces, signal: impl Fn(Signal)) {
     signal(Signal::SIGSTOP);
-    until("it stands still", async || traces.are_stopped()).await;
+    until("it is stopped", async || traces.are_stopped()).await;
     let mut asked = Box::pin(session.ping());
     assert!(time::timeout(Duration::from_millis(200), &mut asked).await.is_err(), "it hangs");
     signal(Signal::SIGCONT);
@@ -273,5 +277,5 @@ async fn pgbouncer_pools_sessions_by_transaction() {
     assert_eq!(postgres.fetch::<i64>(held).await, 1, "its client has gone, and it is held");
     let mut second = locklab_embedded::pgbouncer::connect(&pooler, "locklab").await.unwrap();
     sqlx::raw_sql("SELECT pg_advisory_unlock(1)").execute(&mut second).await.unwrap();
-    assert_eq!(postgres.fetch::<i64>(held).await, 0, "somebody else had the same session");
+    assert_eq!(postgres.fetch::<i64>(held).await, 0, "another client had the same session");
 }

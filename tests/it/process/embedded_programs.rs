@@ -17,6 +17,7 @@ use tokio::{
 use crate::support::{
     backends::Farm,
     binary::{command, command_instead, output, text},
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
 };
 
@@ -74,6 +75,7 @@ async fn a_server_that_its_user_cannot_execute_is_skipped() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_banner_shows_the_versions_of_the_servers() {
+    let _cpu = reserve(Share::Core).await;
     let farm = Farm::with_databases().await;
     let info: redis::InfoDict = farm.redis.send(&["INFO", "server"]).await;
     let redis = match info.get::<String>("valkey_version") {
@@ -113,6 +115,7 @@ async fn the_banner_shows_the_versions_of_the_servers() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn tmpdir_may_be_any_directory() {
+    let _cpu = reserve(Share::Core).await;
     let special = r#"all of 'us' "$HOME" a:b,c\d #1 50% [é]*"#;
     let all = ["safe", "redlock", "etcd", "zookeeper", "postgres-row", "mysql-row"];
     for (embed, name, locks) in [

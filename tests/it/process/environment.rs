@@ -7,6 +7,7 @@ use std::{
     process::{Command, Stdio},
 };
 
+use futures_util::future::join_all;
 use locklab_cli::Cli;
 use locklab_shop::strategy::table::STRATEGIES;
 use nix::{
@@ -17,10 +18,13 @@ use nix::{
 use reqwest::Method;
 
 use crate::support::{
-    binary::{command, command_instead},
-    locklab_server::{Reply, Server, until},
+    binary::{command, command_instead, output},
+    cpu_budget::{Share, reserve},
+    draining::DrainProbe,
+    locklab_server::Server,
     log_reader::log,
     process_tree::descendants,
+    timeouts::timeout_flags,
 };
 
 /// What people have set for servers of their own, or for other programs. Each of them keeps a
@@ -29,7 +33,7 @@ const HOSTILE: [(&str, &str); 24] = [
     ("LOCKLAB_ADMIN_TOKEN", "hunter2"),
     ("PGSSLMODE", "require"),
     ("PGOPTIONS", "-c nosuch=1"),
-    ("PGHOST", "127.0.0.2"),
+    ("PGHOST", "/nowhere"),
     ("PGPASSWORD", "hunter2"),
     ("PGDATA", "/nowhere"),
     ("MYSQL_HOME", "/nowhere"),
@@ -57,24 +61,24 @@ const HOSTILE: [(&str, &str); 24] = [
 #[tokio::test]
 #[ignore = "slow"]
 async fn embedded_servers_inherit_no_variables() {
-    let patient = ["--redlock-timeout=5s", "--etcd-timeout=5s", "--sql-timeout=10s"];
-    let mut hostile = command(&[&["--embed", "all"], &patient[..]].concat());
+    let _cpu = reserve(Share::Core).await;
+    let mut hostile = command(&["--embed", "all"]);
     let server = Server::run({
         hostile.envs(HOSTILE);
         hostile
     })
     .unheard();
+    // A reset ends holders at every lock service of its store, so all of them must be up.
+    for strategy in STRATEGIES {
+        server.offers(strategy.name).await;
+    }
     for strategy in STRATEGIES {
         // Who has no fencing token is refused after one who had.
         let reset = format!("/reset?stock=1&lock={}", strategy.name);
         let buy = format!("/purchase?lock={}", strategy.name);
-        // Each time anew: a unit whose buyer was told nothing in time is gone.
-        until(&buy, async || {
-            let reset = server.request(Method::POST, &reset).bearer_auth("hunter2");
-            server.exchange(reset).await.status == 200
-                && server.post(&buy).await.json["outcome"] == "sold"
-        })
-        .await;
+        let reset = server.request(Method::POST, &reset).bearer_auth("hunter2");
+        server.exchange(reset).await.with_status(200);
+        server.post(&buy).await.ended("sold");
     }
     let started = descendants(server.pid());
     let mut seen = 0;
@@ -89,24 +93,21 @@ async fn embedded_servers_inherit_no_variables() {
     assert!(seen > 20, "a guard and a server each, of eleven: {started:?}");
 }
 
-/// systemd sends TERM to all processes of a service at once. Whoever buys then is served.
+/// systemd sends TERM to all processes of a service at once. A purchase in flight completes.
 #[tokio::test]
 async fn sigterm_to_all_processes_still_drains() {
-    let server = Server::start(&[]);
+    let server = Server::start(&["--drain-timeout", "60s"]);
     server.reset("p", 5).await;
-    let buy = server.begin("/purchase?product=p&lock=safe&delay=1s");
-    until("it is locked", async || {
-        let shown = server.get("/locks?product=p").await.text;
-        shown.contains("order_id")
-    })
-    .await;
+    let purchase = server.hold("/purchase?product=p&lock=safe&ttl=60s", "work").await;
+    let probe = DrainProbe::open(&server.url).await;
     for process in descendants(server.pid()) {
         kill(Pid::from_raw(process.pid), Signal::SIGTERM).ok();
     }
-    let stopped = server.stopped();
-    let (sold, stopped) = tokio::join!(Reply::to(buy), stopped);
-    sold.ended("sold");
-    assert!(stopped.success(), "{stopped}");
+    server.signal(Signal::SIGTERM);
+    probe.closed().await;
+    purchase.resume().await.ended("sold");
+    let status = server.ended().await;
+    assert!(status.success(), "{status}");
 }
 
 /// On ARM, etcd 3.4 does not start without a variable, not even to tell its version.
@@ -115,7 +116,7 @@ async fn etcd_gets_its_architecture_variable() {
     let script = "[ -n \"$ETCD_UNSUPPORTED_ARCH\" ] || exit 1; exec etcd \"$@\"";
     let (command, _folder) = command_instead("etcd", script, &["--embed", "etcd"]);
     let server = Server::run(command).unheard();
-    until("it can be used", async || server.reason_against("etcd").await.is_empty()).await;
+    server.offers("etcd").await;
 }
 
 /// The variables that flags are read from.
@@ -130,29 +131,28 @@ fn variables() -> Vec<String> {
     variables
 }
 
-/// Compose files pass variables that nobody has set as empty ones.
+/// Compose files pass unset variables as empty ones.
 #[tokio::test]
 async fn an_empty_variable_is_an_unset_one() {
-    let mut all = command(&[]);
-    all.envs(variables().iter().map(|name| (name, "")));
-    let server = Server::run({
-        all.env("TOKIO_WORKER_THREADS", "").env("TMPDIR", "");
-        all
-    })
-    .unheard();
-    // It has as little patience with its Redis as by default, and a busy machine needs more.
-    until("whoever comes may reset and buy, for there is no admin token", async || {
-        server.post("/reset?stock=1").await.status == 200
-            && server.post("/purchase").await.json["outcome"] == "sold"
-    })
-    .await;
+    let with_empty_variables = |arguments: &[&str]| {
+        let mut command = command(arguments);
+        command.envs(variables().iter().map(|name| (name, "")));
+        command.env("TOKIO_WORKER_THREADS", "").env("TMPDIR", "");
+        command
+    };
+    let mut serve = with_empty_variables(&[]);
+    serve.args(timeout_flags());
+    let server = Server::run(serve).unheard();
+    // There is no admin token.
+    server.post("/reset?stock=1").await.with_status(200);
+    server.post("/purchase").await.ended("sold");
     assert!(server.reason_against("etcd").await.contains("--embed etcd"), "nothing is embedded");
-    // The one that was given as a flag, which has the last word.
-    let output = command(&["healthcheck"]).env("LOCKLAB_LISTEN", "").output().unwrap();
-    assert_ne!(output.status.code(), Some(64), "{}", String::from_utf8_lossy(&output.stderr));
+    // The server's flags have overridden some of the variables.
+    let output = with_empty_variables(&["completions", "bash"]).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 
-/// Other deployments pass flags that nobody has set as empty ones.
+/// Other deployments pass unset flags as empty ones.
 #[tokio::test]
 async fn an_empty_flag_is_a_missing_one() {
     let absent = ["redlock-urls", "etcd-endpoints", "zookeeper-hosts", "postgres-url", "mysql-url"];
@@ -171,15 +171,19 @@ async fn an_empty_flag_is_a_missing_one() {
     for name in absent {
         assert!(shown.contains(&format!("--{name} (")), "{name}: {shown}");
     }
-    until("there is no admin token", async || server.post("/reset?stock=1").await.status == 200)
-        .await;
+    // There is no admin token.
+    server.post("/reset?stock=1").await.with_status(200);
 }
 
-/// Nobody finds a value on the command line that came from a variable.
+/// An invalid value from a variable cannot be found on the command line.
 #[test]
 fn an_error_names_the_variable() {
     let refused = |subcommand: &[&str], name: &str, value: &OsStr| {
-        let output = command(subcommand).env(name, value).output().unwrap();
+        let output = command(subcommand)
+            .env("LOCKLAB_LISTEN", "127.0.0.1:1")
+            .env(name, value)
+            .output()
+            .unwrap();
         let said = String::from_utf8(output.stderr).unwrap();
         let is_refused = output.status.code() == Some(64);
         assert!(!is_refused || said.contains(name), "{name}: {said}");
@@ -218,21 +222,24 @@ fn server_variables_do_not_apply_to_scenarios() {
     }
 }
 
-/// Who says that his terminal knows nothing but ASCII gets nothing else.
+/// Reports use only ASCII unless the locale is UTF-8.
 #[tokio::test]
 #[ignore = "slow"]
 async fn report_can_be_ascii_only() {
     let pause = ["pause", "--lock=safe", "--quiet", "--redis-url=redis://127.0.0.1:1"];
-    for (locale, is_plain) in [("C", true), ("de_DE", true), ("C.UTF-8", false)] {
-        let output = command(&pause).env("LC_ALL", locale).output().unwrap();
-        let picture = command(&["oversell", "--lock=none", "--concurrency=4", "--delay=20ms"])
-            .env("LC_ALL", locale)
-            .output()
-            .unwrap();
-        let shown = [output.stdout, picture.stdout].concat();
+    let oversell = ["oversell", "--lock=none", "--concurrency=4", "--delay=20ms"];
+    // Each `pause` spends seconds waiting for its Redis.
+    join_all([("C", true), ("de_DE", true), ("C.UTF-8", false)].map(async |(locale, is_plain)| {
+        let mut shown = Vec::new();
+        for scenario in [pause, oversell] {
+            let mut scenario = command(&scenario);
+            scenario.env("LC_ALL", locale);
+            shown.extend(output(scenario).await.stdout);
+        }
         assert!(!shown.is_empty());
         assert_eq!(shown.is_ascii(), is_plain, "{locale}: {}", String::from_utf8_lossy(&shown));
-    }
+    }))
+    .await;
 }
 
 /// Whether the log and a report are coloured, on a terminal or in files.

@@ -7,6 +7,7 @@ use axum::{
     response::Response,
 };
 use clap::Parser;
+use futures_util::future::join;
 use locklab::lab::HttpLab;
 use locklab_cli::Cli;
 use locklab_locks::clients::metrics::{BackendKind, Op};
@@ -16,23 +17,27 @@ use serde_json::Value;
 use sqlx::Executor;
 use tokio::{
     process::Command,
-    time::{Duration, Instant, sleep},
+    task::JoinHandle,
+    time::{Duration, Instant, advance, sleep},
 };
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
+    cpu_budget::{Share, reserve},
+    frozen_clock::FrozenClock,
     locklab_server::until,
     redis_server::connect,
     sql_servers::{MySql, Postgres},
+    timeouts::timeout_flags,
     zookeeper_server::ZooKeeper,
 };
 
 /// Tells a process of this very test that it runs no other one.
 const ALONE: &str = "LOCKLAB_TEST_ALONE";
 
-async fn open() -> HttpLab {
-    // A busy machine is no fault.
-    let config = Cli::parse_from(["locklab", "--command-timeout=10s"]).config;
+async fn open(flags: &[&str]) -> HttpLab {
+    let arguments = ["locklab"].iter().chain(flags).map(|&word| word.to_owned());
+    let config = Cli::parse_from(arguments.chain(timeout_flags())).config;
     HttpLab::open(&config, CancellationToken::new()).await.unwrap()
 }
 
@@ -47,7 +52,7 @@ async fn read(response: Response) -> Value {
 
 #[tokio::test]
 async fn a_purchase_without_a_socket() {
-    let lab = open().await;
+    let lab = open(&[]).await;
     let service = lab.service();
     let sold = service.clone().answer(get("/purchase?lock=safe")).await;
     assert_eq!(read(sold).await["outcome"], "sold");
@@ -59,7 +64,7 @@ async fn a_purchase_without_a_socket() {
 /// No purchase lasts beyond the deadline, and the lab says that one was broken off.
 #[tokio::test]
 async fn the_deadline_ends_a_purchase() {
-    let lab = open().await;
+    let lab = open(&[]).await;
     let purchase = tokio::spawn(lab.service().answer(get("/purchase?lock=none&delay=60s")));
     let begun = async || lab.exporter().render().contains("locklab_requests_in_flight 1");
     until("it is in flight", begun).await;
@@ -70,16 +75,16 @@ async fn the_deadline_ends_a_purchase() {
 /// Resets that wait for a locked row, each for ten seconds and after the one before, do not keep a
 /// lab open.
 #[tokio::test]
-#[ignore = "slow"]
 async fn a_lab_does_not_wait_for_all_resets() {
     let postgres = Postgres::shared().await;
-    // The longest of these is how long a release may take.
-    let timeouts = ["--command-timeout=2s", "--etcd-timeout=2s"];
+    // The lab waits for resets for twice the longest timeout.
+    let timeouts = ["--command-timeout=2s", "--etcd-timeout=2s", "--sql-timeout=2s"];
     let arguments = [["locklab", "--postgres-url", &postgres.url].as_slice(), &timeouts].concat();
     let config = Cli::parse_from(arguments).config;
     let lab = HttpLab::open(&config, CancellationToken::new()).await.unwrap();
     let reset = || lab.service().answer(get("/reset?lock=postgres-row"));
     until("it can be reset", async || reset().await.status() == StatusCode::OK).await;
+    let clock = FrozenClock::new();
     let mut other = postgres.connect().await;
     for sql in ["BEGIN", "SELECT stock FROM locklab_products FOR UPDATE"] {
         other.execute(sql).await.unwrap();
@@ -87,8 +92,16 @@ async fn a_lab_does_not_wait_for_all_resets() {
     let resets: Vec<_> = (0..12).map(|_| tokio::spawn(reset())).collect();
     let waits = "SELECT count(*) FROM pg_locks WHERE NOT granted AND pid IN \
                  (SELECT pid FROM pg_stat_activity WHERE datname = current_database())";
-    until("one waits for the row", async || postgres.fetch::<i64>(waits).await > 0).await;
-    assert!(!lab.close(Instant::now()).await);
+    while postgres.fetch::<i64>(waits).await == 0 {
+        assert!(!resets.iter().all(JoinHandle::is_finished), "no reset waits for the row");
+    }
+    let time_out = async {
+        advance(Duration::from_secs(5)).await;
+        drop(clock);
+    };
+    let close = lab.close(Instant::now() - Duration::from_secs(1));
+    let (is_complete, ()) = join(close, time_out).await;
+    assert!(!is_complete);
     assert!(resets.iter().any(|reset| !reset.is_finished()), "it has waited for all of them");
 }
 
@@ -96,18 +109,16 @@ async fn a_lab_does_not_wait_for_all_resets() {
 /// not told.
 #[tokio::test]
 async fn server_versions_are_reported() {
+    let _cpu = reserve(Share::Core).await;
     let zookeeper = ZooKeeper::shared();
     let (postgres, mysql) = (Postgres::shared().await, MySql::shared().await);
     let arguments = [
-        ["locklab", "--embed=redlock,etcd"],
+        ["--embed", "redlock,etcd"],
         ["--zookeeper-hosts", &zookeeper.hosts],
         ["--postgres-url", &postgres.url],
         ["--mysql-url", &mysql.url],
-        // A busy machine is no fault.
-        ["--command-timeout=10s", "--redlock-timeout=10s"],
     ];
-    let config = Cli::parse_from(arguments.concat()).config;
-    let lab = HttpLab::open(&config, CancellationToken::new()).await.unwrap();
+    let lab = open(&arguments.concat()).await;
     let mut versions = Vec::new();
     until("each of them has said it", async || {
         versions = lab.backends().versions().await;
@@ -130,8 +141,7 @@ async fn server_versions_are_reported() {
         assert!(version.ends_with(|c: char| c.is_ascii_digit()), "{told:?}");
     }
     lab.close(Instant::now() + Duration::from_secs(60)).await;
-    let config = Cli::parse_from(["locklab", "--redis-url", "redis://127.0.0.1:1"]).config;
-    let lab = HttpLab::open(&config, CancellationToken::new()).await.unwrap();
+    let lab = open(&["--redis-url", "redis://127.0.0.1:1"]).await;
     let unknown = ServerVersion { backend: "redis", version: "unknown".to_owned() };
     assert_eq!(lab.backends().versions().await, [unknown]);
 }
@@ -142,14 +152,15 @@ fn resident() -> usize {
     pages as usize * 4096
 }
 
-/// Samples are moved into their buckets by upkeep, without anybody scraping. Samples that nobody
-/// moves take 16 bytes each. The memory is that of a process without other tests.
+/// Samples are moved into their buckets by upkeep, even without a scrape. Samples that are not
+/// moved take 16 bytes each. The memory is that of a process without other tests.
 #[tokio::test]
 #[ignore = "slow"]
 async fn samples_do_not_pile_up() {
     const ROUNDS: usize = 40;
     const SAMPLES: usize = 100_000;
     if std::env::var_os(ALONE).is_none() {
+        let _cpu = reserve(Share::Core).await;
         let mut alone = Command::new(std::env::current_exe().unwrap());
         alone
             .args(["--exact", "process::lab::samples_do_not_pile_up", "--ignored", "--nocapture"])
@@ -165,7 +176,7 @@ async fn samples_do_not_pile_up() {
             redis.request(Op::Read, Duration::from_micros(70), true);
         }
     };
-    let lab = open().await;
+    let lab = open(&[]).await;
     let metrics = lab.exporter();
     let before = resident();
     for _ in 0..ROUNDS {
@@ -188,19 +199,18 @@ async fn samples_do_not_pile_up() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn dropped_lab_stops_its_tasks_and_embedded_servers() {
+    let _cpu = reserve(Share::Core).await;
     let (zookeeper, postgres, mysql) =
         (ZooKeeper::shared(), Postgres::shared().await, MySql::shared().await);
     let arguments = [
-        ["locklab", "--embed=redlock,etcd"],
+        ["--embed", "redlock,etcd"],
         ["--zookeeper-hosts", &zookeeper.hosts],
         ["--postgres-url", &postgres.url],
         ["--mysql-url", &mysql.url],
-        ["--command-timeout=10s", "--redlock-timeout=10s"],
     ];
-    let config = Cli::parse_from(arguments.concat()).config;
     let runtime = tokio::runtime::Handle::current().metrics();
     let before = runtime.num_alive_tasks();
-    let lab = HttpLab::open(&config, CancellationToken::new()).await.unwrap();
+    let lab = open(&arguments.concat()).await;
     let sold = lab.service().answer(get("/purchase?lock=queue&wait=60s")).await;
     assert_eq!(read(sold).await["outcome"], "sold");
     let (_, redis) =

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, io, thread};
 
-use futures_util::future::join;
+use futures_util::future::{join, join_all};
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
@@ -17,7 +17,10 @@ use tokio::{
 
 use crate::support::{
     binary::command,
-    locklab_server::{Server, count, until},
+    cpu_budget::{Share, reserve},
+    draining::DrainProbe,
+    held_purchase::hold_at,
+    locklab_server::{Reply, Server, count, until},
     log_reader::log,
     metrics::total,
     process_tree::descendants,
@@ -53,24 +56,61 @@ fn is_gone(pid: Pid) -> bool {
     signal::kill(pid, None).is_err()
 }
 
+fn address(member: &Value) -> &str {
+    member["address"].as_str().unwrap()
+}
+
+/// Sends a purchase to one server process.
+async fn buy_at(member: &Value, query: &str) -> Reply {
+    let url = format!("http://{}/purchase?{query}", address(member));
+    Reply::read(reqwest::Client::new().post(url).send().await.unwrap()).await
+}
+
+/// Waits until all servers together hold this many purchases.
+async fn until_held(server: &Server, purchases: usize) {
+    let held = async || total(&server.get("/metrics").await.text, "locklab_faults_active{");
+    until("the purchases are held", async || held().await == purchases as f64).await;
+}
+
+/// Resumes the held purchases of these servers. One that holds none may have exited.
+fn end_pauses(members: &[Value]) {
+    for member in members {
+        signal::kill(pid(member), Signal::SIGUSR1).ok();
+    }
+}
+
+#[tokio::test]
+async fn clients_are_distributed_among_all_servers() {
+    let server = fleet();
+    let replies = server.race(60, "lock=atomic").await;
+    let processes: BTreeSet<_> =
+        replies.iter().map(|reply| reply.json["process_id"].to_string()).collect();
+    assert_eq!(processes.len(), SERVERS);
+}
+
 /// The lesson of `mutex`: it holds within a process, and each server is one.
 #[tokio::test]
-#[ignore = "slow"]
 async fn mutex_does_not_exclude_other_processes() {
     let server = fleet();
-    for (lock, is_exact) in [("mutex", false), ("safe", true)] {
+    let members = members(&server).await;
+    for (lock, holders) in [("mutex", SERVERS), ("safe", 1)] {
         server.reset(lock, 1).await;
-        // So long that every server has read the stock before one writes it, on a busy machine too.
-        let query = format!("product={lock}&lock={lock}&delay=3s&ttl=60s");
-        let replies = server.race(30, &query).await;
-        let asked: BTreeSet<_> =
-            replies.iter().map(|reply| reply.json["process_id"].to_string()).collect();
-        assert_eq!(asked.len(), SERVERS, "30 clients are shared out among all servers");
-        let sold = count(&replies, "sold");
-        assert_eq!(sold == 1, is_exact, "{sold} were sold under {lock}");
+        let query = format!("product={lock}&lock={lock}&ttl=60s");
+        let held_query = format!("{query}&{}", hold_at("work"));
+        let (holding, others) = members.split_at(holders);
+        let purchases = join_all(holding.iter().map(|member| buy_at(member, &held_query)));
+        let resume = async {
+            until_held(&server, holders).await;
+            for member in others {
+                buy_at(member, &query).await.ended("busy");
+            }
+            end_pauses(holding);
+        };
+        let (replies, ()) = join(purchases, resume).await;
+        assert_eq!(count(&replies, "sold"), holders, "{lock}");
         let audit = server.audit(lock).await;
-        assert_eq!(audit["ok"], is_exact, "{audit}");
-        assert_eq!(audit["oversold"], sold - 1, "{audit}");
+        assert_eq!(audit["ok"], holders == 1, "{audit}");
+        assert_eq!(audit["oversold"], holders - 1, "{audit}");
     }
 }
 
@@ -111,8 +151,7 @@ async fn lease_can_be_revoked_through_any_server() {
         let mut holder = Value::Null;
         until("the lock is held", async || {
             for member in members(&server).await {
-                let locks =
-                    format!("http://{}/locks?product=p", member["address"].as_str().unwrap());
+                let locks = format!("http://{}/locks?product=p", address(&member));
                 let locks: Value = reqwest::get(locks).await.unwrap().json().await.unwrap();
                 let order = &locks["locks"][0]["order_id"];
                 if order.is_string() {
@@ -151,7 +190,7 @@ async fn log_lines_identify_their_server() {
     }
 }
 
-/// Whoever has connected to a server before it ends gets an answer: also those whom it had not
+/// Every client that has connected before a server stops gets a reply: also one that it had not
 /// accepted yet, or whose request it had not read.
 #[tokio::test]
 async fn stopping_server_answers_its_backlog() {
@@ -174,39 +213,38 @@ async fn stopping_server_answers_its_backlog() {
     }
 }
 
-/// One signal ends all servers, and each finishes what it has begun. One that stands still does so
-/// as well.
+/// One signal ends all servers, and each finishes what it has begun. A stopped one does so as
+/// well.
 #[tokio::test]
-#[ignore = "slow"]
 async fn one_signal_drains_all() {
-    // The purchases take long enough to be seen, and the servers wait for longer than that.
     let server = Server::start(&["--servers", "3", "--drain-timeout", "60s"]);
     let all = server.get("/servers").await.json;
-    let pids: Vec<Pid> = all["servers"].as_array().unwrap().iter().map(pid).collect();
+    let members = all["servers"].as_array().unwrap();
     server.reset("p", 100).await;
     let stop = async {
-        until("all are under way", async || {
-            total(&server.get("/metrics").await.text, "locklab_requests_in_flight{") == 12.0
-        })
-        .await;
-        signal::kill(pids[0], Signal::SIGSTOP).unwrap();
+        until_held(&server, 12).await;
+        let probes = join_all(members.iter().map(|it| DrainProbe::open(address(it)))).await;
+        signal::kill(pid(&members[0]), Signal::SIGSTOP).unwrap();
         until_first(all["supervisor"].as_str().unwrap(), "stands_still").await;
         server.signal(Signal::SIGTERM);
+        join_all(probes.into_iter().map(DrainProbe::closed)).await;
+        end_pauses(members);
     };
-    let (replies, ()) = join(server.race(12, "product=p&lock=none&delay=10s"), stop).await;
+    let query = format!("product=p&lock=none&{}", hold_at("work"));
+    let (replies, ()) = join(server.race(12, &query), stop).await;
     assert_eq!(count(&replies, "sold"), 12);
     assert!(server.ended().await.success());
-    assert!(pids.into_iter().all(is_gone));
+    assert!(members.iter().map(pid).all(is_gone));
 }
 
-/// `kill -9` of the supervisor leaves no server behind, not even one that stands still.
+/// `kill -9` of the supervisor leaves no server behind, not even a stopped one.
 #[tokio::test]
 async fn servers_end_with_their_supervisor() {
     let server = fleet();
     let all = server.get("/servers").await.json;
     let pids: Vec<Pid> = all["servers"].as_array().unwrap().iter().map(pid).collect();
     signal::kill(pids[0], Signal::SIGSTOP).unwrap();
-    // The kernel continues only those that stand still when their parent ends.
+    // The kernel continues only those that are stopped when their parent ends.
     until_first(all["supervisor"].as_str().unwrap(), "stands_still").await;
     server.signal(Signal::SIGKILL);
     server.ended().await;
@@ -217,6 +255,7 @@ async fn servers_end_with_their_supervisor() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn prometheus_scrapes_every_server() {
+    let _cpu = reserve(Share::Core).await;
     let server = fleet();
     let prometheus = Prometheus::start(server.url.trim_start_matches("http://")).await;
     let mut up = Vec::new();
@@ -253,8 +292,7 @@ async fn pages_aggregate_all_servers() {
     let client = reqwest::Client::new();
     for (member, buyers) in members(&server).await.iter().zip(1..) {
         for _ in 0..buyers {
-            let url =
-                format!("http://{}/purchase?lock=atomic", member["address"].as_str().unwrap());
+            let url = format!("http://{}/purchase?lock=atomic", address(member));
             let reply: Value = client.post(url).send().await.unwrap().json().await.unwrap();
             assert_eq!(reply["process_id"], member["process_id"], "its own address leads to it");
         }
@@ -278,7 +316,7 @@ async fn pages_aggregate_all_servers() {
 
     let race = server.post("/races?lesson=no-lock&lock=atomic&buyers=2").await.with_status(303);
     let race = format!("{}/{}", server.url, race.header("location"));
-    until("the race has ended, whoever is asked", async || {
+    until("the race has ended, at any server", async || {
         let reply = reqwest::get(&race).await.unwrap();
         assert_eq!(reply.status(), StatusCode::OK);
         reply.json::<Value>().await.unwrap()["ended"] == true
@@ -286,7 +324,7 @@ async fn pages_aggregate_all_servers() {
     .await;
 }
 
-/// While a server stands still, its metrics are said to be missing, and those of the others are
+/// While a server is stopped, its metrics are said to be missing, and those of the others are
 /// there.
 #[tokio::test]
 async fn metrics_identify_their_server() {
@@ -310,23 +348,18 @@ async fn metrics_identify_their_server() {
     .await;
 }
 
-/// Every server wants the admin token, and nobody sees it among the processes.
+/// Every server wants the admin token, and no command line shows it.
 #[tokio::test]
 async fn every_server_requires_the_admin_token() {
     let mut command = command(&["--servers", "3"]);
     command.env("LOCKLAB_ADMIN_TOKEN", "hunter2");
     let server = Server::run(command).unheard();
     for member in members(&server).await {
-        let reset = format!("http://{}/reset", member["address"].as_str().unwrap());
+        let reset = format!("http://{}/reset", address(&member));
         let reset = reqwest::Client::new().post(reset);
         let refused = reset.try_clone().unwrap().send().await.unwrap();
         assert_eq!(refused.status(), StatusCode::UNAUTHORIZED);
-        // A server with little patience may find a busy machine's Redis away at first.
-        until("its token is accepted", async || {
-            let reset = reset.try_clone().unwrap().bearer_auth("hunter2");
-            reset.send().await.unwrap().status().is_success()
-        })
-        .await;
+        assert_eq!(reset.bearer_auth("hunter2").send().await.unwrap().status(), StatusCode::OK);
     }
     for process in descendants(server.pid()) {
         let words = process.cmdline().unwrap_or_default().join(" ");
@@ -334,7 +367,7 @@ async fn every_server_requires_the_admin_token() {
     }
 }
 
-/// A port that somebody else has is not shared with them, and what cannot start says so.
+/// A port that is in use is not shared, and what cannot start says so.
 #[tokio::test]
 async fn startup_failure_stops_the_supervisor() {
     let server = fleet();

@@ -11,13 +11,14 @@ use reqwest::{Method, StatusCode};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
-    time::{self, Duration},
+    time,
 };
 
 use crate::support::{
+    draining::DrainProbe,
     locklab_server::{Server, until},
     redis_server::{self, Redis},
-    timeouts::SHORT_REDIS_TIMEOUT,
+    timeouts::{DEADLINE, SHORT_REDIS_TIMEOUT},
 };
 
 /// The process id of the embedded Redis, and its folder.
@@ -65,7 +66,7 @@ async fn exited_redis_leaves_nothing_behind() {
     until("its folder is gone as well", async || is_gone(&child)).await;
 }
 
-/// A log that nobody reads any more: the server still notices outages, and still stops.
+/// The log's reader has gone: the server still notices outages, and still stops.
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_closed_log_breaks_nothing() {
@@ -82,9 +83,8 @@ async fn a_closed_log_breaks_nothing() {
 }
 
 /// SIGTERM and Ctrl-C finish the purchases under way, release their leases, then end everything. So
-/// does a signal that comes twice, as through a wrapper: an echo hurries nobody.
+/// does a signal that comes twice, as through a wrapper: the duplicate is ignored.
 #[tokio::test]
-#[ignore = "slow"]
 async fn shutdown_drains_in_flight_purchases() {
     let stops: [&[Signal]; 3] = [
         &[Signal::SIGTERM],
@@ -95,11 +95,13 @@ async fn shutdown_drains_in_flight_purchases() {
     let each = stops.map(async |signals| {
         let (redis, server) = Redis::with_server(&["--drain-timeout", "60s"]).await;
         server.reset("p", 1).await;
-        let stop = async {
-            until("the buyer has the lock", async || redis.is_locked("p").await).await;
-            signals.iter().for_each(|signal| server.signal(*signal));
-        };
-        server.post_and("/purchase?product=p&lock=safe&delay=5s&ttl=60s", stop).await.ended("sold");
+        let purchase = server.hold("/purchase?product=p&lock=safe&ttl=60s", "work").await;
+        let probe = DrainProbe::open(&server.url).await;
+        for signal in signals {
+            server.signal(*signal);
+        }
+        probe.closed().await;
+        purchase.resume().await.ended("sold");
         assert!(!redis.is_locked("p").await, "the lease is released");
         assert!(server.ended().await.success());
         let sold: i64 = redis.send(&["HGET", "ledger:p", "sold"]).await;
@@ -111,24 +113,24 @@ async fn shutdown_drains_in_flight_purchases() {
 /// A connection that has ended is over: it keeps neither its place nor the server from stopping.
 #[tokio::test]
 async fn closed_connection_does_not_delay_shutdown() {
-    // The drain is longer than the test waits, and that far longer than it takes.
-    let server = Server::start(&["--drain-timeout", "50s"]);
+    // The drain timeout is longer than the test waits.
+    let server = Server::start(&["--drain-timeout", "600s"]);
     assert_eq!(server.race(1, "lock=safe").await[0].outcome(), "sold");
-    let ended = time::timeout(Duration::from_secs(25), server.stopped()).await;
-    assert!(ended.expect("it waits for nobody").success());
+    let ended = time::timeout(DEADLINE, server.stopped()).await;
+    assert!(ended.expect("it does not wait for the drain timeout").success());
 }
 
 /// The embedded Redis outlives the purchases that still need it, then ends.
 #[tokio::test]
 async fn embedded_redis_stops_last() {
-    let server = Server::start(&[]);
+    let server = Server::start(&["--drain-timeout", "60s"]);
     let child = embedded(&server).await;
     server.reset("p", 1).await;
-    let stop = async {
-        until("a purchase is under way", async || server.attempts("safe").await >= 1.0).await;
-        server.signal(Signal::SIGTERM);
-    };
-    server.post_and("/purchase?product=p&delay=1s", stop).await.ended("sold");
+    let purchase = server.hold("/purchase?product=p&ttl=60s", "work").await;
+    let probe = DrainProbe::open(&server.url).await;
+    server.signal(Signal::SIGTERM);
+    probe.closed().await;
+    purchase.resume().await.ended("sold");
     assert!(server.ended().await.success());
     assert!(is_gone(&child));
 }
@@ -154,8 +156,7 @@ async fn the_drain_is_bounded_and_leaves_no_lock() {
 /// nothing was abandoned.
 #[tokio::test]
 async fn a_reset_is_finished_after_the_drain() {
-    let patient = ["--command-timeout", "60s", "--drain-timeout", "100ms"];
-    let (redis, proxy, server) = Redis::behind_proxy(&patient).await;
+    let (redis, proxy, server) = Redis::behind_proxy(&["--drain-timeout", "100ms"]).await;
     proxy.hold_at("ledger:p");
     let stop = async {
         proxy.held().await;
@@ -204,9 +205,9 @@ async fn draining_server_rejects_new_requests() {
     stream.write_all(head.as_bytes()).await.unwrap();
     stream.read_exact(&mut go_on).await.unwrap();
     assert!(go_on.starts_with(b"HTTP/1.1 100"), "the handler waits for the body");
+    let probe = DrainProbe::open(&server.url).await;
     server.signal(Signal::SIGTERM);
-    let refused = async || reqwest::get(format!("{}/livez", server.url)).await.is_err();
-    until("no more connections are taken", refused).await;
+    probe.closed().await;
     stream.write_all(b"{}").await.unwrap();
     let mut reply = String::new();
     stream.read_to_string(&mut reply).await.unwrap();
@@ -219,14 +220,13 @@ async fn draining_server_rejects_new_requests() {
 #[tokio::test]
 async fn overload_is_shed() {
     let server = Server::start(&["--max-in-flight", "2"]);
-    let replies = {
-        let requests = (0..10).map(|_| server.post("/purchase?lock=none&delay=3s"));
-        join_all(requests).await
-    };
-    let refused: Vec<_> =
-        replies.iter().filter(|it| it.status == StatusCode::SERVICE_UNAVAILABLE).collect();
-    assert!(!refused.is_empty() && refused.len() <= 8, "{} of 10 refused", refused.len());
-    assert!(refused.iter().all(|it| it.header("retry-after") == "1"));
-    let shed = server.metric("locklab_requests_shed_total{reason=\"overload\"}").await;
-    assert_eq!(shed as usize, refused.len());
+    let path = "/purchase?lock=none";
+    let first = server.hold(path, "work").await;
+    let second = server.hold(path, "work").await;
+    for reply in join_all((0..8).map(|_| server.post(path))).await {
+        assert_eq!(reply.with_status(503).header("retry-after"), "1");
+    }
+    assert_eq!(server.metric("locklab_requests_shed_total{reason=\"overload\"}").await, 8.0);
+    first.resume().await.ended("sold");
+    second.reply().await.ended("sold");
 }
