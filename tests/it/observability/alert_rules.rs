@@ -8,6 +8,7 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
+    cpu_budget::{Share, reserve},
     locklab_server::Server,
     promql::{collect_metrics, known, promtool, rules, yaml},
     repository::{files, read},
@@ -66,9 +67,10 @@ fn the_configuration_for_several_containers_is_valid() {
     promtool(&["check", "config", path.to_str().unwrap()]);
 }
 
-#[test]
+#[tokio::test]
 #[ignore = "slow"]
-fn rule_unit_tests_pass() {
+async fn rule_unit_tests_pass() {
+    let _cpu = reserve(Share::Core).await;
     let tests = paths("prometheus/tests");
     promtool(
         &[&["test", "rules"], &*tests.iter().map(String::as_str).collect::<Vec<_>>()].concat(),

@@ -6,7 +6,7 @@ use promql_parser::label::MatchOp;
 use serde_json::{Value, json};
 
 use crate::support::{
-    dashboards::{Dashboard, Query, parse, selectors, with_durations},
+    dashboards::{Dashboard, Query, metric_of, parse, selectors, with_durations},
     promql::promtool,
 };
 
@@ -44,8 +44,8 @@ const CASES: &[Case] = &[
 /// A `promtool` test of one query.
 fn unit_test(query: &Query, case: &Case) -> Value {
     let parsed = parse(&query.expr).unwrap();
-    let counter = &selectors(&parsed)[0];
-    let fixed = counter.selector.matchers.matchers.iter().filter(|it| it.op == MatchOp::Equal);
+    let counter = selectors(&parsed)[0];
+    let fixed = counter.matchers.matchers.iter().filter(|it| it.op == MatchOp::Equal);
     let fixed: String = fixed.map(|it| format!(", {it}")).collect();
     let process = r#"job="x", instance="x""#;
     let labels = format!(r#"{process}, lock="x", backend="x"{fixed}"#);
@@ -57,7 +57,7 @@ fn unit_test(query: &Query, case: &Case) -> Value {
         "name": format!("{}: {}", query.at, case.name),
         "interval": "10s",
         "input_series": [
-            { "series": format!("{}{{{labels}}}", counter.metric()), "values": case.counter },
+            { "series": format!("{}{{{labels}}}", metric_of(counter)), "values": case.counter },
             {
                 "series": format!("process_start_time_seconds{{{process}}}"),
                 "values": case.process_start,

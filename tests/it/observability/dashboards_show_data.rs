@@ -1,5 +1,5 @@
-//! Runs the commands of `docs/experiments.md` against a real lab, until every dashboard query has
-//! returned data from a real Prometheus.
+//! Evaluates every dashboard query in a real Prometheus that scrapes Locklab. After the commands of
+//! `docs/experiments.md`, each must return data.
 
 use std::{collections::BTreeSet, mem, process::Stdio, time::Duration};
 
@@ -9,10 +9,12 @@ use tokio::process::Command;
 
 use crate::support::{
     backends::Farm,
-    dashboards::{Dashboard, Query, SCRAPE, parse, selectors, with_durations},
+    cpu_budget::{Share, reserve},
+    dashboards::{Dashboard, Query, SCRAPE, metric_of, parse, selectors, with_durations},
     experiment_recipes::{Recipe, recipes},
     locklab_server::{Server, until},
     prometheus_server::{Prometheus, Series},
+    redis_server::Redis,
     timeouts::SHORT_REDIS_TIMEOUT,
 };
 
@@ -22,15 +24,12 @@ const MAY_STAY_AT_ZERO: &[(&str, &str)] = &[
         "tokio_global_queue_depth",
         "a queue that workers empty within microseconds, looked at once a second",
     ),
-    (
-        "locklab_leases_ended_by_force_total",
-        "`locks.rs` ends some: nobody types the id of an order",
-    ),
+    ("locklab_leases_ended_by_force_total", "no command can know the id of an order"),
     ("locklab_redis_", "the Redis of the drill has no replicas: `replicas.rs` has some"),
 ];
 
-/// How often the commands run at most. A scrape that takes over a second fails, and a few in a row
-/// hide a short event. A saturated CPU causes that, so `make test-slow` runs this test alone.
+/// How often the commands run at most. Prometheus samples a gauge once a second, and so may miss a
+/// shorter event. The samples of all rounds accumulate.
 const ROUNDS_MAX: usize = 5;
 
 /// A lab to watch: Locklab and its servers, and a Prometheus that asks it.
@@ -42,8 +41,7 @@ struct Lab {
 
 impl Lab {
     /// With the flags that the document says.
-    async fn start() -> Self {
-        let farm = Farm::start().await;
+    async fn start(farm: Farm) -> Self {
         let server = farm.server(&[["--queue-max", "20"], SHORT_REDIS_TIMEOUT].concat());
         let prometheus = Prometheus::start(server.url.trim_start_matches("http://")).await;
         until("it has been scraped", async || {
@@ -63,6 +61,7 @@ impl Lab {
             .env("U", &self.server.url)
             .env("R", self.farm.redis.url())
             .env("BASE_URL", &self.server.url)
+            .env("K6_NO_USAGE_REPORT", "true")
             .env("K6_PROMETHEUS_RW_SERVER_URL", write)
             .stdin(Stdio::null())
             .kill_on_drop(true)
@@ -115,14 +114,54 @@ fn interpolate(query: &Query, range: Duration) -> String {
     {
         expr = expr.replace(&format!("\"${variable}\""), &format!("\"{all}\""));
     }
-    assert!(!expr.contains('$'), "{}: {expr} has a variable that nobody knows", query.at);
+    assert!(!expr.contains('$'), "{}: {expr} has an unknown variable", query.at);
     expr
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn every_panel_shows_data() {
-    let lab = Lab::start().await;
+async fn prometheus_evaluates_every_query() {
+    let _cpu = reserve(Share::Core).await;
+    let lab = Lab::start(Farm::bare(Redis::start().await)).await;
+    let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
+    let sold = queries.iter().find(|it| it.at == "overview.json: Units sold (A)").unwrap();
+    lab.server.reset("p", 100_000).await;
+    // A total is the difference between two scrapes, so sales go on until it is shown.
+    until("sales are shown", async || {
+        lab.server.post("/purchase?product=p&lock=atomic").await;
+        lab.fault(sold).await.is_none()
+    })
+    .await;
+    for query in &queries {
+        if let Err(error) = lab.answer(query).await {
+            panic!("{}: {error}", query.at);
+        }
+    }
+
+    // Controls: each kind of defect is detected.
+    let fault = async |expr: &str| {
+        let query = Query {
+            at: String::new(),
+            expr: expr.to_owned(),
+            labels: vec!["lock".to_owned()],
+            instant: true,
+            scrape: SCRAPE,
+            points: 1,
+        };
+        lab.fault(&query).await
+    };
+    assert_eq!(fault("sum(locklab_units_soled_total)").await.as_deref(), Some("shows nothing"));
+    assert_eq!(fault("vector(0) / 0").await.as_deref(), Some("shows NaN"));
+    assert_eq!(fault("vector(0)").await.as_deref(), Some("stays at 0"));
+    assert_eq!(fault("vector(1)").await.as_deref(), Some("has series without lock"));
+    assert!(fault("sum(").await.unwrap().contains("parse error"));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_every_panel_shows_data() {
+    let _cpu = reserve(Share::All).await;
+    let lab = Lab::start(Farm::start().await).await;
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     let recipes = recipes();
     assert!(queries.len() > 100 && recipes.len() > 10);
@@ -162,25 +201,6 @@ async fn every_panel_shows_data() {
         assert!(asked, "no longer needed: {metric}: {reason}");
     }
 
-    // The check is one that fails: for a name that is not there, for what is no number, for nothing
-    // but 0, for a legend without a name, and for what is no query.
-    let fault = async |expr: &str| {
-        let query = Query {
-            at: String::new(),
-            expr: expr.to_owned(),
-            labels: vec!["lock".to_owned()],
-            instant: true,
-            scrape: SCRAPE,
-            points: 1,
-        };
-        lab.fault(&query).await
-    };
-    assert_eq!(fault("sum(locklab_units_soled_total)").await.as_deref(), Some("shows nothing"));
-    assert_eq!(fault("vector(0) / 0").await.as_deref(), Some("shows NaN"));
-    assert_eq!(fault("vector(0)").await.as_deref(), Some("stays at 0"));
-    assert_eq!(fault("vector(1)").await.as_deref(), Some("has series without lock"));
-    assert!(fault("sum(").await.unwrap().contains("parse error"));
-
     every_run_is_shown(&lab, &queries).await;
     every_retry_policy_is_compared(&lab, &queries).await;
     alerts_were_right(&lab).await;
@@ -192,7 +212,7 @@ async fn no_graph_overloads_prometheus(lab: &Lab, queries: &[Query]) {
     const SAMPLES_MAX: f64 = 2_500_000.0;
     for query in queries.iter().filter(|it| !it.instant) {
         for selected in selectors(&parse(&query.expr).unwrap()) {
-            let samples = format!("count({}) * {}", selected.metric(), query.points);
+            let samples = format!("count({}) * {}", metric_of(selected), query.points);
             let excess = lab.prometheus.now(&format!("{samples} > {SAMPLES_MAX}")).await.unwrap();
             assert!(excess.is_empty(), "{}: set maxDataPoints: {excess:?}", query.at);
         }
@@ -239,8 +259,7 @@ async fn every_retry_policy_is_compared(lab: &Lab, queries: &[Query]) {
     }
 }
 
-/// Without a lock it was oversold, as is expected, and that is what was said; nobody was accused of
-/// it who must not do it, in all this time.
+/// The oversell alert fired for `none`, and never for a safe strategy.
 async fn alerts_were_right(lab: &Lab) {
     let fired = async |matchers: &str| {
         let alerts = format!("ALERTS{{alertstate=\"firing\", {matchers}}}");

@@ -7,10 +7,13 @@ use std::{
     process::{Command, Output, Stdio},
 };
 
+use serde_json::Value;
 use tokio::io::{AsyncBufReadExt, BufReader};
 
 use crate::support::{
     binary::{command, output, text},
+    cpu_budget::{Share, reserve},
+    locklab_server::until,
     repository::{files, read, root},
 };
 
@@ -28,6 +31,7 @@ async fn after_setup(folder: &Path, script: &str) -> Output {
 /// user of the machine can read.
 #[tokio::test]
 async fn documented_clients_can_log_in() {
+    let _cpu = reserve(Share::Core).await;
     let mut locklab = command(&["--listen", "127.0.0.1:0", "--embed", "postgres,mysql"]);
     locklab.stdout(Stdio::piped()).stderr(Stdio::null());
     let mut locklab =
@@ -38,6 +42,16 @@ async fn documented_clients_can_log_in() {
         let line = lines.next_line().await.unwrap().expect("locklab says where its servers are");
         writeln!(banner, "{line}").unwrap();
     }
+    let (_, url) = banner.lines().next().unwrap().split_once(" on ").unwrap();
+    until("the databases accept logins", async || {
+        let reply = reqwest::get(format!("{url}/strategies")).await.unwrap();
+        let reply: Value = reply.json().await.unwrap();
+        let strategies = reply["strategies"].as_array().unwrap();
+        let is_available =
+            |name| strategies.iter().any(|it| it["name"] == name && it["available"] == true);
+        ["atomic", "postgres-row", "mysql-row"].into_iter().all(is_available)
+    })
+    .await;
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("locklab.txt"), &banner).unwrap();
 

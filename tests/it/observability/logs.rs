@@ -8,9 +8,10 @@ use serde_json::Value;
 use crate::support::{
     backends::Farm,
     binary::{command, command_instead, output, read, text},
-    locklab_server::{Server, count, until},
+    locklab_server::{Server, until},
     log_reader::log,
     redis_server::Redis,
+    timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };
 
 /// The same, of what is said about purchases, parsed.
@@ -41,7 +42,9 @@ async fn exit_reason_is_logged() {
 #[tokio::test]
 async fn log_is_quiet_without_failures() {
     let server = json(&["--log-slow", "60s"]);
-    for query in ["lock=none", "lock=safe&ttl=1ms&delay=5ms", "lock=optimistic", "lock=queue"] {
+    for query in
+        ["lock=none", "lock=safe&ttl=1ms&delay=5ms", "lock=optimistic", "lock=queue&wait=60s"]
+    {
         server.race(30, query).await;
     }
     server.post("/purchase?product=absent").await;
@@ -55,11 +58,13 @@ async fn log_is_quiet_without_failures() {
 async fn row_lock_timeout_is_not_logged_as_a_failure() {
     let farm = Farm::with_postgres().await;
     let (redis, postgres) = (farm.redis.url(), &farm.postgres.url);
-    let server = json(&["--redis-url", &redis, "--postgres-url", postgres, "--sql-timeout", "10s"]);
+    let server = json(&["--redis-url", &redis, "--postgres-url", postgres]);
     server.offers("postgres-row").await;
     server.reset_for("postgres-row", "p", 9).await;
-    let replies = server.race(5, "product=p&lock=postgres-row&delay=3s&wait=500ms").await;
-    assert!(count(&replies, "busy") > 0, "{replies:?}");
+    let holder = server.hold("/purchase?product=p&lock=postgres-row&ttl=60s", "work").await;
+    // The wait includes opening a connection, but must end at the row lock.
+    server.post("/purchase?product=p&lock=postgres-row&wait=4s").await.ended("busy");
+    holder.resume().await.ended("sold");
     let lines = purchases(server).await;
     assert!(lines.iter().all(|line| line["message"] != "purchase failed"), "{lines:?}");
 }
@@ -89,11 +94,11 @@ async fn cause_of_missing_history_records_is_logged() {
     assert!(lines[0]["error"].as_str().unwrap().starts_with("redis rejected"), "{lines:?}");
 }
 
-/// The reset has succeeded, so nobody else is told.
+/// The reset has succeeded, so only the log reports it.
 #[tokio::test]
 #[ignore = "slow"]
 async fn incomplete_reset_cleanup_is_logged() {
-    let server = json(&["--etcd-endpoints", "http://127.0.0.1:1"]);
+    let server = json(&["--etcd-endpoints", "http://127.0.0.1:1", "--etcd-timeout", SHORT_TIMEOUT]);
     server.reset("p", 9).await;
     let lines = warnings(server, "requests may wait until they expire").await;
     assert_eq!((&lines[0]["lock"], &lines[0]["product"]), (&"etcd".into(), &"p".into()));
@@ -109,7 +114,7 @@ async fn cause_of_a_stalled_queue_is_logged() {
     let () = redis.send(&["SET", "fence:p", "no number"]).await;
     server.post("/purchase?product=p&lock=queue&wait=4s").await;
     let lines = warnings(server, "queue consumer failed").await;
-    // A server may be a minute old meanwhile, and begin anew to count.
+    // The rate limit's window may restart meanwhile.
     assert!(lines.len() <= 20, "it is tried ten times a second: {lines:?}");
     assert_eq!(lines[0]["product"], "p");
 }
@@ -171,17 +176,17 @@ async fn default_format_is_human_readable() {
     let text = log(server).await;
     let line = text.lines().find(|line| line.contains("purchase failed")).unwrap();
     assert!(line.contains("WARN") && line.contains("run_id=\"r-1\""), "{line}");
-    assert!(!line.contains('\u{1b}'), "no colours where nobody sees them: {line:?}");
+    assert!(!line.contains('\u{1b}'), "no colours in a pipe: {line:?}");
 }
 
-/// A scenario breaks much on purpose, and logs nothing unless somebody asks for it. Then the log is
+/// A scenario breaks much on purpose, and logs nothing unless --log is set. Then the log is
 /// beside the report, and not in it.
 #[test]
 #[ignore = "slow"]
 fn scenario_logs_only_on_request() {
     let race = ["oversell", "--lock=atomic", "--redis-url=redis://127.0.0.1:1", "--json"];
     for log in [None, Some("--log=warn")] {
-        let output = command(&race).args(log).output().unwrap();
+        let output = command(&race).args(SHORT_REDIS_TIMEOUT).args(log).output().unwrap();
         assert_eq!(read(&output).0, 2, "there is no such Redis");
         let said = text(&output.stderr);
         assert_eq!(said.contains("WARN"), log.is_some(), "{said}");

@@ -19,6 +19,7 @@ use strum::VariantArray;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
+    held_purchase::hold_at,
     locklab_server::{Server, count, until},
     log_reader::log,
     metrics::{total, value},
@@ -87,12 +88,12 @@ async fn every_series_starts_at_zero() {
 }
 
 /// Where there is Redis alone, nothing is said of others but that their strategies are not to be
-/// had; and whoever asks for it compressed gets the same in less.
+/// had; and the response can be compressed.
 #[tokio::test]
 async fn only_configured_backends_have_series() {
     let server = Server::start(&[]);
     let mut text = String::new();
-    // A busy machine's Redis may be away at first.
+    // The gauge is set by the first health check.
     until("its Redis is there", async || {
         text = server.get("/metrics").await.text;
         value(&text, "locklab_strategy_available{lock=\"safe\"}") == 1.0
@@ -156,7 +157,7 @@ async fn unavailable_strategy_is_reported() {
 async fn counters_match_what_happened() {
     let server = Server::start(&[]);
     server.reset("p", 3).await;
-    let replies = server.race(40, "product=p&lock=none&delay=500ms").await;
+    let replies = server.race_overlapping(10, "product=p&lock=none").await;
     let sold = count(&replies, "sold");
     let audit = server.audit("p").await;
     let value = async |series: &str| server.metric(series).await as usize;
@@ -171,7 +172,7 @@ async fn counters_match_what_happened() {
     assert!(server.metric("locklab_last_reset_timestamp_seconds").await > 1e9);
 
     server.reset("p", 1).await;
-    let replies = server.race(40, "product=p&lock=safe&delay=20ms").await;
+    let replies = server.race(40, "product=p&lock=safe&ttl=60s&delay=20ms").await;
     let attempts =
         async |outcome: &str| server.lock_total("safe", "attempts", outcome).await as usize;
     assert_eq!(attempts("contended").await, count(&replies, "busy"));
@@ -191,7 +192,7 @@ async fn units_are_counted_separately_from_purchases() {
     let server = Server::start(&[]);
     for lock in ["safe", "atomic", "queue"] {
         server.reset(lock, 5).await;
-        let path = format!("/purchase?product={lock}&lock={lock}&quantity=3");
+        let path = format!("/purchase?product={lock}&lock={lock}&quantity=3&ttl=60s&wait=60s");
         server.post(&path).await.ended("sold");
         let units = format!("locklab_units_sold_total{{lock=\"{lock}\"}}");
         // The consumer may count them a moment after the buyer has its answer.
@@ -205,9 +206,9 @@ async fn units_are_counted_separately_from_purchases() {
 async fn durations_are_reported_in_seconds() {
     let redis = Redis::start().await;
     let started = Instant::now();
-    let server = redis.server(&["--command-timeout", "20s"]);
+    let server = redis.server(&[]);
     server.reset("p", 2).await;
-    let buy = "/purchase?product=p&lock=safe&ttl=60s&retry=notify&delay=300ms";
+    let buy = "/purchase?product=p&lock=safe&ttl=60s&retry=notify&wait=60s&delay=300ms";
     let silence = async {
         server.has_in_flight(2).await;
         time::sleep(Duration::from_millis(500)).await;
@@ -237,8 +238,18 @@ async fn overlaps_are_counted() {
     let overlaps = "locklab_critical_section_overlaps_total";
     for lock in ["safe", "none"] {
         server.reset("p", 5).await;
-        server.race(20, &format!("product=p&lock={lock}&retry=notify&delay=50ms")).await;
-        // Whoever only looks leaves the peak to Prometheus.
+        let query = format!("product=p&lock={lock}&ttl=60s&retry=notify&wait=60s");
+        if lock == "safe" {
+            let holder = server.hold(&format!("/purchase?{query}"), "work").await;
+            let resume = async {
+                server.has_waiters(lock, 4).await;
+                holder.resume().await
+            };
+            tokio::join!(server.race(4, &query), resume);
+        } else {
+            server.race_overlapping(5, &query).await;
+        }
+        // Only a scrape resets the peak.
         server.get("/metrics?for=page").await.with_status(200);
         let browser = server.request(Method::GET, "/metrics").header("accept", "text/html");
         server.exchange(browser).await.with_status(200);
@@ -248,17 +259,16 @@ async fn overlaps_are_counted() {
         if lock == "safe" {
             assert_eq!((peak, overlaps), (1.0, 0.0));
         } else {
-            assert!(peak > 1.0 && overlaps >= peak - 1.0, "{peak} at once, {overlaps} overlaps");
+            assert!(peak == 5.0 && overlaps >= 4.0, "{peak} at once, {overlaps} overlaps");
         }
         let inside = format!("locklab_critical_sections{{lock=\"{lock}\"}}");
-        until("nobody is inside", async || server.metric(&inside).await == 0.0).await;
+        until("the critical section is empty", async || server.metric(&inside).await == 0.0).await;
     }
     let handoffs = server.metric("locklab_lock_handoff_seconds_count{lock=\"safe\"}").await;
-    assert!(handoffs >= 4.0, "{handoffs} handoffs among 20 buyers who wait");
+    assert!(handoffs >= 4.0, "{handoffs} handoffs to four waiters");
 }
 
-/// A reply that was lost leaves an acquire that nobody knows the end of; a pause is seen while it
-/// lasts.
+/// A lost reply counts as an ambiguous acquire, and a pause is shown while it lasts.
 #[tokio::test]
 async fn faults_appear_in_metrics() {
     let server = Server::start(&[]);
@@ -266,12 +276,10 @@ async fn faults_appear_in_metrics() {
     let ambiguous = "locklab_lock_ambiguous_acquires_total{lock=\"safe\"}";
     assert_eq!(server.metric(ambiguous).await, 1.0);
     let active = "locklab_faults_active{fault=\"pause\"}";
-    let buy = "/purchase?lock=none&fault=pause:1s@work";
-    tokio::select! {
-        () = async { while server.post(buy).await.outcome() == "sold" {} } => panic!("all is sold"),
-        () = until("a pause is seen", async || server.metric(active).await == 1.0) => {}
-    }
-    until("it has ended", async || server.metric(active).await == 0.0).await;
+    let paused = server.hold("/purchase?lock=none", "work").await;
+    until("the pause is shown", async || server.metric(active).await == 1.0).await;
+    paused.resume().await;
+    assert_eq!(server.metric(active).await, 0.0);
 }
 
 /// Redis says how many keys it has thrown away; those from before the server came are no news.
@@ -299,7 +307,6 @@ async fn evictions_are_counted() {
 /// A client that hangs up gets no response, and is in the numbers all the same: as 499. What it
 /// wanted goes on.
 #[tokio::test]
-#[ignore = "slow"]
 async fn client_disconnects_are_counted_as_499() {
     let server = Server::start(&[]);
     let requests = async |route: &str, status: u16| {
@@ -311,8 +318,10 @@ async fn client_disconnects_are_counted_as_499() {
         server.metric(&format!("{name}{{{labels}}}")).await
     };
     assert_eq!((requests("/purchase", 499).await, requests("/reset", 499).await), (0.0, 0.0));
-    server.hang_up_after("/purchase?delay=8s", server.has_in_flight(1)).await;
+    let held = format!("/purchase?ttl=60s&{}", hold_at("work"));
+    server.hang_up_after(&held, server.stands_still(1)).await;
     until("its client has gone", async || requests("/purchase", 499).await == 1.0).await;
+    server.end_pauses();
     let sold = "locklab_purchases_total{lock=\"safe\",outcome=\"sold\"}";
     until("it is sold", async || server.metric(sold).await == 1.0).await;
     server.post("/purchase").await;

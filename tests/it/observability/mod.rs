@@ -1,9 +1,7 @@
 //! Metrics, logs, traces, alerts and dashboards.
 
 mod alert_rules;
-mod dashboard_colours;
-mod dashboard_linter;
-mod dashboard_style;
+mod dashboard_queries;
 mod dashboard_totals;
 mod dashboards_show_data;
 mod experiment_commands;

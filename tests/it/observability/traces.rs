@@ -16,10 +16,7 @@ use reqwest::Method;
 use serde_json::Value;
 use tokio::net::TcpListener;
 
-use crate::support::{
-    locklab_server::{Server, until},
-    log_reader::log,
-};
+use crate::support::{held_purchase::hold_at, locklab_server::Server, log_reader::log};
 
 const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
 const CLIENT: &str = "00f067aa0ba902b7";
@@ -88,8 +85,9 @@ async fn purchase_spans_join_the_clients_trace() {
     let traceparent = format!("00-{TRACE}-{CLIENT}-01");
     for strategy in STRATEGIES {
         let name = strategy.name;
+        server.offers(name).await;
         server.reset_for(name, name, 1).await;
-        buy(&server, &format!("product={name}&lock={name}"), &traceparent).await;
+        buy(&server, &format!("product={name}&lock={name}&ttl=30s"), &traceparent).await;
     }
     end(server).await;
     let spans = spans.lock();
@@ -150,13 +148,13 @@ async fn failed_spans_have_error_status() {
     assert!(line.contains(&format!("trace_id=\"{TRACE}\"")), "{line}");
 }
 
-/// Nobody gets a reply, and it is an error all the same.
+/// No response is sent, but the span is an error.
 #[tokio::test]
 async fn aborted_purchase_has_error_status() {
     let (url, spans) = collector().await;
     let server = Server::start(&["--otlp-endpoint", &url, "--drain-timeout", "100ms"]);
-    let _buyer = server.begin("/purchase?lock=safe&delay=60s&ttl=600s");
-    until("it is under way", async || server.attempts("safe").await >= 1.0).await;
+    let _buyer = server.begin(&format!("/purchase?lock=safe&ttl=60s&{}", hold_at("work")));
+    server.stands_still(1).await;
     assert_eq!(server.stopped().await.code(), Some(1), "a purchase was abandoned");
     let spans = spans.lock();
     let purchase = spans.iter().find(|span| span.name == "POST /purchase").unwrap();

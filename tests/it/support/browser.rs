@@ -11,13 +11,23 @@ use base64::{Engine, prelude::BASE64_STANDARD};
 use serde_json::{Value, json};
 use thirtyfour::{
     BrowserLogEntry, ChromiumLikeCapabilities, DesiredCapabilities, Key, LoggingPrefsLogLevel,
-    WebDriver,
+    WebDriver, error::WebDriverResult,
 };
+use tokio::sync::SemaphorePermit;
 
-use crate::support::{binary::text, locklab_server::until};
+use crate::support::{
+    binary::text,
+    cpu_budget::{Share, reserve},
+    locklab_server::until,
+    proxy::Port,
+};
 
 /// A script that lists the legibility and usability defects of a page.
 const LOOK: &str = include_str!("browser/look.js");
+/// Stops live updates, as hiding the tab does.
+const FREEZE: &str = "
+    Object.defineProperty(document, 'hidden', { value: true });
+    document.dispatchEvent(new Event('visibilitychange'));";
 /// Counts the controls that are shown and can be used, from the top to the bottom.
 const CONTROLS: &str = "
     const controls = 'a[href], button, input:not([type=hidden]), select, summary';
@@ -30,20 +40,21 @@ const FOCUSED: &str = "
     const { outlineStyle: outline } = getComputedStyle(here);
     return { number: window.controls.indexOf(here), outline, is: here.outerHTML.slice(0, 200) };";
 
-/// A browser with a fresh profile; it exits on drop.
+/// A browser with a fresh profile. It reserves a core, and exits on drop.
 pub struct Browser {
     pub driver: WebDriver,
     process: Child,
-    port: u16,
+    port: Port,
+    _cpu: SemaphorePermit<'static>,
 }
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        // The library would wait for an answer on a connection that nobody reads any more.
+        // The library would wait for an answer on a connection that is no longer polled.
         self.driver.clone().leak().ok();
         let session = format!("DELETE /session/{}", self.driver.session_id());
         for request in [session.as_str(), "GET /shutdown"] {
-            let mut stream = TcpStream::connect(("127.0.0.1", self.port)).unwrap();
+            let mut stream = TcpStream::connect(("127.0.0.1", self.port.number())).unwrap();
             let head =
                 format!("{request} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
             stream.write_all(head.as_bytes()).unwrap();
@@ -54,28 +65,24 @@ impl Drop for Browser {
     }
 }
 
-/// Starts chromedriver, and returns the port that it chose. `None` if it found none.
-fn driver() -> Option<(Child, u16)> {
+/// Starts chromedriver, and waits until it listens. With port 0, it would choose a port that is
+/// free for IPv6, and exit if that is taken for IPv4.
+fn driver(port: &Port) -> Child {
     let mut command = Command::new("chromedriver");
-    let command = command.arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null());
+    command.arg(format!("--port={}", port.number())).stdout(Stdio::piped()).stderr(Stdio::null());
     let mut process = command.spawn().expect("make test installs chromium-driver");
-    let mut lines = BufReader::new(process.stdout.take().unwrap()).lines();
-    let port = lines.by_ref().map_while(Result::ok).find_map(|line| {
-        let (_, port) = line.split_once("started successfully on port ")?;
-        port.trim_end_matches('.').parse::<u16>().ok()
-    });
-    if port.is_none() {
-        process.wait().unwrap();
-    }
+    let mut lines = BufReader::new(process.stdout.take().unwrap()).lines().map_while(Result::ok);
+    assert!(lines.any(|line| line.contains("started successfully")), "chromedriver has exited");
     // Read, so that the pipe never fills up.
     std::thread::spawn(move || lines.for_each(drop));
-    Some((process, port?))
+    process
 }
 
 impl Browser {
     pub async fn start() -> Self {
-        // It takes a free port of IPv6, and ends if somebody else has that port of IPv4.
-        let (process, port) = (0..10).find_map(|_| driver()).expect("chromedriver names its port");
+        let cpu = reserve(Share::Core).await;
+        let port = Port::take();
+        let process = driver(&port);
         let mut wanted = DesiredCapabilities::chrome();
         for argument in
             ["--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"]
@@ -85,17 +92,22 @@ impl Browser {
         for log in ["browser", "performance"] {
             wanted.set_logging_prefs(log, LoggingPrefsLogLevel::All).unwrap();
         }
-        let url = format!("http://127.0.0.1:{port}");
-        Self { driver: WebDriver::new(&url, wanted).await.unwrap(), process, port }
+        let url = format!("http://127.0.0.1:{}", port.number());
+        Self { driver: WebDriver::new(&url, wanted).await.unwrap(), process, port, _cpu: cpu }
     }
 
-    /// Opens a page, and waits until it has loaded. On a busy machine, ChromeDriver's own command
-    /// may return as soon as the response begins, and keys that are pressed then are lost.
+    /// Opens a page, and waits until it has loaded. ChromeDriver's own command may return as soon
+    /// as the response begins, and keys that are pressed then are lost.
     pub async fn open(&self, url: &str) {
         self.eval("window.isPreviousPage = true").await;
         self.driver.goto(url).await.unwrap();
-        let is_new = "return !window.isPreviousPage";
-        until(&format!("{url} has loaded"), async || self.eval(is_new).await == true).await;
+        self.wait_for(&format!("{url} has loaded"), "!window.isPreviousPage").await;
+    }
+
+    /// Waits until an expression is true. It has no value while the browser navigates.
+    pub async fn wait_for(&self, what: &str, expression: &str) {
+        let script = format!("return {expression}");
+        until(what, async || self.try_eval(&script).await.is_ok_and(|value| value == true)).await;
     }
 
     /// Sets the viewport width, and the light or dark theme.
@@ -127,12 +139,16 @@ impl Browser {
 
     /// Evaluates a script once the page has loaded. After a click, it may still be loading.
     pub async fn eval(&self, script: &str) -> Value {
+        self.try_eval(script).await.unwrap()
+    }
+
+    async fn try_eval(&self, script: &str) -> WebDriverResult<Value> {
         let script = format!(
             "const run = () => {{ {script}\n}};\
              const loaded = () => new Promise(done => addEventListener('load', done));\
              return document.readyState === 'complete' ? run() : loaded().then(run);"
         );
-        self.driver.execute(script, Vec::new()).await.unwrap().json().clone()
+        Ok(self.driver.execute(script, Vec::new()).await?.json().clone())
     }
 
     /// Fails if anything on the page is illegible or unusable.
@@ -145,6 +161,8 @@ impl Browser {
 
     /// Opens a page, and checks its usability at desktop and phone width, in both themes.
     pub async fn assert_usable_at(&self, server: &str, path: &str) {
+        // Before the page loads, so that no race begins to play.
+        self.screen(1280, false).await;
         self.open(&format!("{server}{path}")).await;
         for (width, is_dark) in [(1280, false), (1280, true), (390, false), (390, true)] {
             self.screen(width, is_dark).await;
@@ -156,6 +174,8 @@ impl Browser {
     /// Fails unless the keyboard reaches every control in document order, with a visible focus. The
     /// page must be freshly opened.
     pub async fn assert_reachable(&self, what: &str) {
+        // An update would replace controls that were already counted.
+        self.eval(FREEZE).await;
         let all = self.eval(CONTROLS).await.as_u64().unwrap();
         let (mut reached, mut presses) = (0, 0);
         while reached < all {
@@ -190,7 +210,7 @@ fn requested(event: &BrowserLogEntry) -> Option<String> {
         .then(|| message["params"]["request"]["url"].as_str().unwrap_or_default().to_owned())
 }
 
-/// Runs Chromium with a fresh profile.
+/// Runs Chromium with a fresh profile. The caller reserves a core.
 pub fn chromium(url: &str, arguments: &[&str]) -> (String, String) {
     let profile = tempfile::tempdir().unwrap();
     let mut browser = Command::new("chromium");

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use parking_lot::Mutex;
-use promql_parser::parser::{self, Expr, MatrixSelector, VectorSelector};
+use promql_parser::parser::{self, Expr, VectorSelector};
 use serde_json::Value;
 
 use crate::support::repository::files;
@@ -15,7 +15,6 @@ pub const SCRAPE: Duration = Duration::from_secs(1);
 const POINTS: u64 = 900;
 
 /// One file of `grafana/dashboards`.
-#[derive(Clone)]
 pub struct Dashboard {
     /// Its name there.
     pub file: String,
@@ -34,10 +33,6 @@ impl Dashboard {
         all
     }
 
-    pub fn title(&self) -> &str {
-        text(&self.json, "title")
-    }
-
     /// Every panel and row, those inside of rows included.
     pub fn panels(&self) -> Vec<&Value> {
         let outer = list(&self.json["panels"]);
@@ -46,11 +41,6 @@ impl Dashboard {
 
     pub fn variables(&self) -> &[Value] {
         list(&self.json["templating"]["list"])
-    }
-
-    /// The variable of that name.
-    pub fn variable(&self, name: &str) -> Option<&Value> {
-        self.variables().iter().find(|variable| variable["name"] == name)
     }
 
     /// Annotations that query Prometheus.
@@ -89,7 +79,7 @@ impl Dashboard {
 }
 
 /// The selector and the label in `label_values(selector, label)` of a variable.
-pub fn selected(variable: &Value) -> Option<(&str, &str)> {
+fn selected(variable: &Value) -> Option<(&str, &str)> {
     let query = variable["query"]["query"].as_str()?;
     let arguments = query.strip_prefix("label_values(")?.strip_suffix(')')?;
     arguments.rsplit_once(", ")
@@ -127,11 +117,11 @@ impl Query {
     }
 }
 
-/// Parses a query in which [`RATE_INTERVAL`] and [`RANGE`] stand for Grafana's.
+/// Parses a query, with arbitrary durations in place of Grafana's variables.
 pub fn parse(expr: &str) -> Result<Expr, String> {
-    // Several tests read every query, and the parser makes its patterns anew each time.
+    // Several tests read every query, and the parser compiles its patterns on each call.
     static PARSED: Mutex<BTreeMap<String, Result<Expr, String>>> = Mutex::new(BTreeMap::new());
-    let parse = || parser::parse(&with_durations(expr, RATE_INTERVAL, RANGE));
+    let parse = || parser::parse(&with_durations(expr, SCRAPE, SCRAPE));
     PARSED.lock().entry(expr.to_owned()).or_insert_with(parse).clone()
 }
 
@@ -144,59 +134,25 @@ pub fn with_durations(expr: &str, rate_interval: Duration, range: Duration) -> S
         .replace("$__interval", &format!("{}s", rate_interval.as_secs()))
 }
 
-/// Stands for `$__rate_interval` where a query is only read: a duration that nobody would write.
-pub const RATE_INTERVAL: Duration = Duration::from_secs(8_887);
-/// The same for `$__range`.
-pub const RANGE: Duration = Duration::from_secs(6_067);
-
-/// A selector of series, the range that it is asked for, and the function that is given it.
-pub struct Selected<'a> {
-    pub selector: &'a VectorSelector,
-    pub range: Option<Duration>,
-    pub function: Option<&'static str>,
-}
-
-impl Selected<'_> {
-    /// The metric's name.
-    pub fn metric(&self) -> &str {
-        self.selector.name.as_deref().expect("a selector names its metric")
-    }
-}
-
 /// Every selector of a query.
-pub fn selectors(expr: &Expr) -> Vec<Selected<'_>> {
-    let mut found = Vec::new();
-    collect(expr, None, &mut found);
-    found
+pub fn selectors(expr: &Expr) -> Vec<&VectorSelector> {
+    match expr {
+        Expr::VectorSelector(selector) => vec![selector],
+        Expr::MatrixSelector(inner) => vec![&inner.vs],
+        Expr::Call(call) => call.args.args.iter().flat_map(|it| selectors(it)).collect(),
+        Expr::Aggregate(inner) => {
+            [&inner.expr].into_iter().chain(&inner.param).flat_map(|it| selectors(it)).collect()
+        }
+        Expr::Binary(inner) => [selectors(&inner.lhs), selectors(&inner.rhs)].concat(),
+        Expr::Unary(inner) => selectors(&inner.expr),
+        Expr::Paren(inner) => selectors(&inner.expr),
+        Expr::Subquery(inner) => selectors(&inner.expr),
+        Expr::NumberLiteral(_) | Expr::StringLiteral(_) | Expr::Extension(_) => Vec::new(),
+    }
 }
 
-fn collect<'a>(expr: &'a Expr, function: Option<&'static str>, found: &mut Vec<Selected<'a>>) {
-    match expr {
-        Expr::VectorSelector(selector) => {
-            found.push(Selected { selector, range: None, function });
-        }
-        Expr::MatrixSelector(MatrixSelector { vs, range }) => {
-            found.push(Selected { selector: vs, range: Some(*range), function });
-        }
-        Expr::Call(call) => {
-            for argument in &call.args.args {
-                collect(argument, Some(call.func.name), found);
-            }
-        }
-        Expr::Aggregate(inner) => {
-            for expr in [Some(&inner.expr), inner.param.as_ref()].into_iter().flatten() {
-                collect(expr, None, found);
-            }
-        }
-        Expr::Binary(inner) => {
-            collect(&inner.lhs, None, found);
-            collect(&inner.rhs, None, found);
-        }
-        Expr::Unary(inner) => collect(&inner.expr, None, found),
-        Expr::Paren(inner) => collect(&inner.expr, function, found),
-        Expr::Subquery(inner) => collect(&inner.expr, None, found),
-        Expr::NumberLiteral(_) | Expr::StringLiteral(_) | Expr::Extension(_) => {}
-    }
+pub fn metric_of(selector: &VectorSelector) -> &str {
+    selector.name.as_deref().expect("a selector names its metric")
 }
 
 /// A list of JSON; what is not there is empty.

@@ -2,7 +2,6 @@
 
 use std::{
     fs,
-    net::TcpListener,
     process::{Child, Command},
     time::Duration,
 };
@@ -12,7 +11,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use url::Url;
 
-use crate::support::{locklab_server::until, repository::read};
+use crate::support::{locklab_server::until, proxy::Port, repository::read};
 
 /// A running `prometheus`; killed when dropped.
 pub struct Prometheus {
@@ -23,6 +22,7 @@ pub struct Prometheus {
     client: Client,
     /// When it was ready, by its clock.
     started: f64,
+    _port: Port,
 }
 
 /// One series of an answer: its labels, and the values of its samples.
@@ -35,20 +35,9 @@ pub struct Series {
 impl Prometheus {
     /// Starts it as `docker-compose.yml` does, with a server of ours in the place of Compose's.
     pub async fn start(target: &str) -> Self {
-        // It does not report an ephemeral port, so pick one, and retry if another process takes it
-        // first.
-        for _ in 0..10 {
-            let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-            if let Some(prometheus) = Self::start_on(port, target).await {
-                return prometheus;
-            }
-        }
-        panic!("prometheus does not start; its last words are above");
-    }
-
-    /// Starts it on that port; `None` if it ends at once.
-    async fn start_on(port: u16, target: &str) -> Option<Self> {
-        let itself = format!("127.0.0.1:{port}");
+        // It does not report an ephemeral port.
+        let port = Port::take();
+        let itself = format!("127.0.0.1:{}", port.number());
         let mut configuration = read("prometheus.yml");
         for (address, ours) in [("app:8080/", target), ("localhost:9090", &itself)] {
             assert_eq!(configuration.matches(address).count(), 1, "prometheus.yml names {address}");
@@ -71,20 +60,16 @@ impl Prometheus {
             .expect("the tests need prometheus; `make test` installs it");
         let client = Client::builder().timeout(Duration::from_secs(30)).build().unwrap();
         let url = format!("http://{itself}");
-        let mut prometheus = Self { child, url, folder, client, started: 0.0 };
-        let mut ended = false;
+        let mut prometheus = Self { child, url, folder, client, started: 0.0, _port: port };
         until("prometheus is ready", async || {
-            ended = prometheus.child.try_wait().unwrap().is_some();
+            let log = || fs::read_to_string(prometheus.folder.path().join("log")).unwrap();
+            assert!(prometheus.child.try_wait().unwrap().is_none(), "{}", log());
             let ready = prometheus.client.get(format!("{}/-/ready", prometheus.url)).send().await;
-            ended || ready.is_ok_and(|reply| reply.status().is_success())
+            ready.is_ok_and(|reply| reply.status().is_success())
         })
         .await;
-        if ended {
-            eprint!("{}", fs::read_to_string(prometheus.folder.path().join("log")).unwrap());
-            return None;
-        }
         prometheus.started = prometheus.time().await;
-        Some(prometheus)
+        prometheus
     }
 
     /// Its clock, in Unix time.

@@ -102,18 +102,18 @@ async fn search_works_without_javascript() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn search_and_copy_work_by_keyboard() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     let page = &browser.driver;
     browser.screen(1280, false).await;
     browser.open(&format!("{}/docs/http.md", server.url)).await;
-    page.action_chain().send_keys("/fencing tokens").perform().await.unwrap();
+    page.action_chain().send_keys("/").perform().await.unwrap();
+    // In one event, so that there are no results for a prefix, which would be replaced later.
+    page.cdp().send_raw("Input.insertText", json!({"text": "fencing tokens"})).await.unwrap();
     let best = "return document.querySelector('.popup a')?.hash ?? null";
     until("results appear", async || browser.eval(best).await == "#fencing-tokens").await;
     page.action_chain().send_keys(Key::Down).send_keys(Key::Enter).perform().await.unwrap();
-    until("the result opens", async || {
-        page.current_url().await.unwrap().path() == "/docs/fencing.md"
-    })
-    .await;
+    browser.wait_for("the result opens", "location.pathname === '/docs/fencing.md'").await;
 
     // Of a terminal session, only the command is copied.
     browser.open(&format!("{}/docs/failover.md", server.url)).await;

@@ -9,10 +9,10 @@ use crate::support::{
     backends::Farm,
     locklab_server::{Server, until},
     redis_server::Redis,
-    timeouts::SHORT_REDIS_TIMEOUT,
+    timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };
 
-/// Somebody who looks at a page.
+/// A subscriber to the updates of a page.
 struct Viewer(Response);
 
 impl Viewer {
@@ -45,80 +45,77 @@ impl Viewer {
     }
 }
 
-/// What is sold, reset and made to fail is drawn from the metrics, and so is a server that goes and
-/// comes back.
+/// The number on the Live tab of any page.
+async fn badge(server: &Server) -> String {
+    let request = server.request(Method::GET, "/docs/").header("accept", "text/html");
+    let page = server.exchange(request).await.text;
+    let (_, badge) = page.split_once("id=\"badge-live\">").unwrap();
+    badge.split('<').next().unwrap().to_owned()
+}
+
+/// Subscribes to the Live page and to the list of problems, and waits for their first sample.
+async fn viewers(server: &Server) -> (Viewer, Viewer) {
+    let mut live = Viewer::new(server, "live").await;
+    let mut problems = Viewer::new(server, "problems").await;
+    live.until("no purchases in the last five minutes").await;
+    problems.until("No problems").await;
+    (live, problems)
+}
+
+/// An oversell is a problem only if the strategy guarantees that there is none.
 #[tokio::test]
 #[ignore = "slow"]
-async fn charts_show_the_last_minutes() {
-    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
-    let mut viewer = Viewer::new(&server, "live").await;
-    viewer.until("no purchases in the last five minutes").await;
+async fn oversells_are_charted_and_reported() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    let (mut live, mut problems) = viewers(&server).await;
     server.reset("p", 1).await;
-    viewer.until("Product reset").await;
-    server.race(20, "product=p&lock=none&delay=1s").await;
-    viewer.until("data-strategy=\"none\"").await;
-    let oversold = server.audit("p").await["oversold"].as_u64().unwrap();
-    assert!(oversold > 0, "{oversold}");
-    viewer.until(&format!("<dt>Units oversold</dt><dd>{oversold}</dd>")).await;
+    live.until("Product reset").await;
+    server.race_overlapping(5, "product=p&lock=none").await;
+    live.until("data-strategy=\"none\"").await;
+    live.until("<dt>Units oversold</dt><dd>4</dd>").await;
+    problems.until("Expected</span> <strong><code>lock=none</code> oversold").await;
+    assert_eq!(badge(&server).await, "");
+
+    server.reset("p", 1).await;
+    let buy = "/purchase?product=p&lock=safe&ttl=60s";
+    let stale = server.hold(buy, "work").await;
+    redis.send::<()>(&["DEL", "lock:p"]).await;
+    server.post(buy).await.ended("sold");
+    stale.resume().await.ended("sold");
+    problems.until("Critical</span> <strong><code>lock=safe</code> oversold").await;
+    assert!(server.get("/problems").await.text.contains("alerts.md#oversold\">Runbook"));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn outages_are_charted_and_reported() {
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
+    let (mut live, mut problems) = viewers(&server).await;
+    let mut tab = Viewer::new(&server, "problems").await;
     redis.hang();
-    viewer.until("redis went down").await;
+    live.until("redis went down").await;
+    problems.until("redis is not responding").await;
+    tab.until("<span class=\"badge critical\" id=\"badge-live\">1<").await;
+    until("every page has the badge", async || badge(&server).await == "1").await;
     redis.wake();
-    viewer.until("redis is back up").await;
+    live.until("redis is back up").await;
+    problems.until("No problems").await;
+    until("the badge is gone", async || badge(&server).await.is_empty()).await;
     let page = server.get("/live").await;
     assert!(page.text.contains("redis is back up"), "it is there without a script");
 }
 
-/// A server that goes is a problem, with what to do, until it is back; so is a lock that breaks its
-/// promise, and not one that has made none.
 #[tokio::test]
 #[ignore = "slow"]
-async fn problems_are_reported() {
-    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
+async fn badge_ignores_the_oversell_of_a_race() {
+    let server = Server::start(&[]);
     let mut viewer = Viewer::new(&server, "problems").await;
     viewer.until("No problems").await;
-    redis.hang();
-    viewer.until("redis is not responding").await;
-    redis.wake();
-    viewer.until("No problems").await;
-    server.reset("p", 1).await;
-    server.race(20, "product=p&lock=none&delay=1s").await;
-    viewer.until("Expected</span> <strong><code>lock=none</code> oversold").await;
-    let late = "product=p&lock=safe&delay=1500ms&ttl=300ms&retry=fixed&base=10ms&max_retries=1000";
-    // On a busy machine, one may have written before the next one reads.
-    until("a unit is sold twice", async || {
-        server.reset("p", 1).await;
-        server.race(3, late).await;
-        server.audit("p").await["oversold"] != 0
-    })
-    .await;
-    viewer.until("Critical</span> <strong><code>lock=safe</code> oversold").await;
-    assert!(server.get("/problems").await.text.contains("alerts.md#oversold\">Runbook"));
-}
-
-/// The badge on the Live tab counts real problems on every page, but no deliberate oversell.
-#[tokio::test]
-#[ignore = "slow"]
-async fn badge_counts_only_unexpected_problems() {
-    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
-    let badge = async || {
-        let request = server.request(Method::GET, "/docs/").header("accept", "text/html");
-        let page = server.exchange(request).await.text;
-        let (_, badge) = page.split_once("id=\"badge-live\">").unwrap();
-        badge.split('<').next().unwrap().to_owned()
-    };
-    let mut viewer = Viewer::new(&server, "problems").await;
-    server.reset("p", 1).await;
-    server.race(20, "product=p&lock=none&delay=1s").await;
-    viewer.until("<code>lock=none</code> oversold").await;
-    let race = "/races?lock=safe&buyers=2&stock=1&ttl=200ms&work=2s&retry=fixed";
+    // A race cannot be held, so its second buyer has several seconds to take the expired lock.
+    let race = "/races?lock=safe&buyers=2&stock=1&ttl=200ms&work=5s&retry=fixed";
     server.post(race).await.with_status(303);
     viewer.until("<code>lock=safe</code> oversold 1 unit in a race").await;
-    assert_eq!(badge().await, "");
-    redis.hang();
-    viewer.until("<span class=\"badge critical\" id=\"badge-live\">1<").await;
-    assert_eq!(badge().await, "1");
-    redis.wake();
-    until("the badge is gone", async || badge().await.is_empty()).await;
+    assert_eq!(badge(&server).await, "");
 }
 
 /// A node of Redlock that is away is told, although a majority still votes.
@@ -126,7 +123,7 @@ async fn badge_counts_only_unexpected_problems() {
 #[ignore = "slow"]
 async fn redlock_node_outage_is_reported() {
     let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", "1s"]);
+    let server = farm.server(&["--redlock-timeout", SHORT_TIMEOUT]);
     let mut viewer = Viewer::new(&server, "problems").await;
     viewer.until("No problems").await;
     farm.nodes[0].hang();
@@ -135,8 +132,7 @@ async fn redlock_node_outage_is_reported() {
     viewer.until("No problems").await;
 }
 
-/// The page of a race that stands still for seconds is told that the server is there. Without that,
-/// it could not know that a server is away.
+/// Without heartbeats, the page of a paused race could not detect that its server is down.
 #[tokio::test]
 #[ignore = "slow"]
 async fn idle_streams_send_heartbeats() {

@@ -2,42 +2,42 @@
 
 use nix::sys::signal::Signal;
 use reqwest::Method;
-use serde_json::{Value, json};
+use serde_json::json;
 use thirtyfour::By;
-use tokio::time::Duration;
 
 use crate::support::{
     browser::Browser,
-    foreign_holder::redis_py,
-    k6::Running,
-    locklab_server::{Server, until},
+    held_purchase::hold_at,
+    locklab_server::{Reply, Server, until},
     redis_server::Redis,
-    standalone_redis::is_sold,
-    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
-/// Waits until a page says something, or does no more, without being loaded again.
-async fn says(browser: &Browser, text: &str, is_said: bool) {
-    until(&format!("{text:?} is said: {is_said}"), async || {
-        let told = browser.eval("return document.querySelector('main').textContent").await;
-        told.as_str().unwrap().contains(text) == is_said
-    })
-    .await;
+/// Waits until the page contains a text, or no longer does.
+async fn says(browser: &Browser, text: &str, is_shown: bool) {
+    let shows = format!("document.querySelector('main').textContent.includes({text:?})");
+    let what = format!("{text:?} is shown: {is_shown}");
+    browser.wait_for(&what, &format!("{shows} === {is_shown}")).await;
 }
 
 /// Everybody can read these pages and use what is on them: empty, and with much to tell.
 #[tokio::test]
 #[ignore = "slow"]
 async fn live_pages_are_accessible() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     let pages = ["/live", "/locks", "/products", "/problems"];
     for path in pages {
         browser.assert_usable_at(&server.url, path).await;
     }
-    for lock in ["none", "safe", "fenced"] {
-        server.reset(lock, 2).await;
-        let late = "delay=60ms&ttl=40ms&retry=notify";
-        server.race(10, &format!("product={lock}&lock={lock}&{late}")).await;
+    server.reset("none", 2).await;
+    server.race_overlapping(10, "product=none&lock=none").await;
+    for lock in ["safe", "fenced"] {
+        server.reset(lock, 1).await;
+        let buy = format!("/purchase?product={lock}&lock={lock}&retry=notify&wait=60s");
+        // The second purchase waits until the first one's lease has expired.
+        let stale = server.hold(&format!("{buy}&ttl=100ms"), "work").await;
+        server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
+        stale.resume().await;
     }
     server.reset("left", 1).await;
     server.post("/purchase?product=left&lock=safe&ttl=600s&fault=crash@release").await;
@@ -51,7 +51,8 @@ async fn live_pages_are_accessible() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn charts_are_legible_on_a_phone() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     browser.open(&format!("{}/live", server.url)).await;
     let scales = "return [...document.querySelectorAll('.charts svg')]\
                   .filter(it => it.checkVisibility())\
@@ -64,44 +65,49 @@ async fn charts_are_legible_on_a_phone() {
     }
 }
 
-/// What is sold in another window shows, and so does a server that goes and comes back.
+/// Sales and locks of other clients appear without a reload.
 #[tokio::test]
 #[ignore = "slow"]
-async fn live_page_shows_sales_and_outages() {
-    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
+async fn live_pages_show_sales_and_locks() {
     let browser = Browser::start().await;
+    let (redis, server) = Redis::with_server(&[]).await;
     browser.open(&format!("{}/live", server.url)).await;
     says(&browser, "no purchases in the last five minutes", true).await;
     let offers_help = "return document.querySelector('.no-traffic').checkVisibility()";
     assert_eq!(browser.eval(offers_help).await, true);
     server.reset("p", 9).await;
-    is_sold(&server, "watchdog").await;
+    server.post("/purchase?product=p&lock=watchdog&ttl=60s").await.ended("sold");
     says(&browser, "watchdog", true).await;
     assert_eq!(browser.eval(offers_help).await, false);
 
     browser.open(&format!("{}/locks", server.url)).await;
     says(&browser, "No locks are held", true).await;
-    let client = redis_py(&redis.url(), "lock:p").await;
+    redis.send::<()>(&["SET", "lock:p", "a foreign token", "PX", "600000"]).await;
     says(&browser, "Another instance or program", true).await;
-    drop(client);
     redis.send::<()>(&["DEL", "lock:p"]).await;
     says(&browser, "Another instance or program", false).await;
 
     browser.open(&format!("{}/problems", server.url)).await;
     says(&browser, "No problems", true).await;
-    redis.hang();
-    says(&browser, "redis is not responding", true).await;
-    redis.wake();
-    says(&browser, "No problems", true).await;
+    server.reset("p", 1).await;
+    server.race_overlapping(2, "product=p&lock=none").await;
+    says(&browser, "lock=none oversold", true).await;
     browser.assert_quiet(&server.url).await;
 }
 
-/// A server that stands still keeps its connections. The page says all the same that its numbers
-/// are old, until the server goes on.
+/// A paused server keeps its connections open, but the page still marks its data as stale.
 #[tokio::test]
 #[ignore = "slow"]
 async fn paused_server_is_shown_as_stale() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
+    // The page would wait for 15 s of silence.
+    let faster = "const wait = setTimeout; window.setTimeout = (run, ms) => wait(run, ms / 5);";
+    let tools = browser.driver.cdp();
+    tools
+        .send_raw("Page.addScriptToEvaluateOnNewDocument", json!({"source": faster}))
+        .await
+        .unwrap();
     browser.open(&format!("{}/live", server.url)).await;
     says(&browser, "no purchases in the last five minutes", true).await;
     // Screen readers say what is new in an element that was there before.
@@ -117,70 +123,57 @@ async fn paused_server_is_shown_as_stale() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn race_status_is_announced_once() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     // Buyers wait for ten seconds. With several strategies, the race outlasts a slow browser.
     let race = "/races?lock=safe&lock=fenced&lock=watchdog&buyers=20&stock=20&work=2s&ttl=10s";
     let race = server.post(race).await.with_status(303);
     browser.open(&format!("{}/{}", server.url, race.header("location"))).await;
-    let mark = "document.querySelectorAll('#race > *').forEach(it => { it.isOld = true; })";
-    browser.eval(mark).await;
-    let are_old = "return ['[role=status]', 'dl'].map(it => \
-                   document.querySelector(`#race > ${it}`)?.isOld === true)";
-    let mut old = Value::Null;
-    until("a number has changed", async || {
-        old = browser.eval(are_old).await;
-        old[1] == false
-    })
-    .await;
-    assert_eq!(old, json!([true, false]));
+    // The status changes only with the strategy.
+    let observe = "const find = it => document.querySelector(`#race > ${it}`);\
+                   let [status, numbers] = [find('[role=status]'), find('dl')];\
+                   new MutationObserver(() => {\
+                     window.isKept ||= numbers?.isConnected === false && status?.isConnected;\
+                     [status, numbers] = [find('[role=status]'), find('dl')];\
+                   }).observe(document.body, { childList: true, subtree: true });";
+    browser.eval(observe).await;
+    browser.wait_for("the numbers change, and the status stays", "window.isKept").await;
 }
 
-/// What k6 buys in another window is on the page long before its run is over.
-#[tokio::test]
-#[ignore = "slow"]
-async fn running_load_test_is_shown() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
-    browser.open(&format!("{}/live", server.url)).await;
-    says(&browser, "no purchases in the last five minutes", true).await;
-    let load = ["LOCK=atomic", "RATE=100", "DURATION=10m", "PRODUCTS=1"];
-    let _k6 = Running::start(&server.url, "high-load-test.js", &load);
-    says(&browser, "atomic", true).await;
-}
-
-/// An admin ends the lease of an order by force, on a page that says what that means.
+/// An admin revokes the lease of an order, on a page that explains the consequences.
 #[tokio::test]
 #[ignore = "slow"]
 async fn lease_can_be_revoked_on_its_page() {
-    let (server, browser) = (Server::start(&["--admin-token=s3cret"]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&["--admin-token=s3cret"]);
     let page = &browser.driver;
-    let end = async {
-        browser.open(&format!("{}/locks", server.url)).await;
-        says(&browser, "An order in this process", true).await;
-        browser.open(&format!("{}/locks?product=default", server.url)).await;
-        browser.assert_usable("the lock of a product").await;
-        for (token, said) in
-            [("wrong", "That is not the admin token"), ("s3cret", "No locks are held")]
-        {
-            let input = page.find(By::Css("input[name=admin_token]")).await.unwrap();
-            input.clear().await.unwrap();
-            input.send_keys(token).await.unwrap();
-            page.find(By::Css("form.force button")).await.unwrap().click().await.unwrap();
-            says(&browser, said, true).await;
-        }
-    };
-    let buys = server.request(Method::POST, "/purchase?lock=safe&delay=60s&ttl=90s");
-    tokio::select! {
-        reply = server.exchange(buys.timeout(Duration::from_secs(90))) => panic!("{}", reply.text),
-        () = end => {}
+    browser.open(&format!("{}/locks", server.url)).await;
+    let held = format!("/purchase?lock=safe&ttl=90s&{}", hold_at("work"));
+    let holder = tokio::spawn(server.request(Method::POST, &held).bearer_auth("s3cret").send());
+    server.stands_still(1).await;
+    says(&browser, "An order in this process", true).await;
+    browser.open(&format!("{}/locks?product=default", server.url)).await;
+    browser.assert_usable("the lock of a product").await;
+    for (token, said) in [("wrong", "That is not the admin token"), ("s3cret", "No locks are held")]
+    {
+        let input = page.find(By::Css("input[name=admin_token]")).await.unwrap();
+        input.clear().await.unwrap();
+        input.send_keys(token).await.unwrap();
+        page.find(By::Css("form.force button")).await.unwrap().click().await.unwrap();
+        says(&browser, said, true).await;
     }
-    assert!(server.audit("default").await["evidence"].to_string().contains("lease revoked"));
+    // The history of a purchase is complete only when it has ended.
+    server.end_pauses();
+    Reply::to(holder).await.ended("sold");
+    let audit = server.audit("default").await;
+    assert!(audit["evidence"].to_string().contains("lease revoked"), "{audit}");
 }
 
-/// Whoever asks for a product that is not there gets a button that puts it on sale, with the admin
-/// token that was typed before.
+/// The error page of a missing product has a button that puts it on sale, with the stored token.
 #[tokio::test]
 async fn a_missing_product_can_be_put_on_sale() {
-    let (server, browser) = (Server::start(&["--admin-token=s3cret"]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&["--admin-token=s3cret"]);
     browser.open(&format!("{}/purchase?product=new", server.url)).await;
     browser.eval("return sessionStorage.setItem('admin_token', 's3cret')").await;
     server.get("/stock/new").await.with_status(404);

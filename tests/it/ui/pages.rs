@@ -55,7 +55,8 @@ async fn browsers_get_html() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn pages_are_accessible() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     // Each has its own parameter.
     server.post("/races?buyers=4&lock=none,safe").await.with_status(400);
     let started = server.post("/races?buyers=4&lock=none&lock=safe").await;
@@ -64,7 +65,10 @@ async fn pages_are_accessible() {
     let report = server.get(&format!("{race}/report.json")).await.json;
     let product = &report["parts"][0]["evidence"][0]["product_id"];
     let product = format!("/products/{}", product.as_str().unwrap());
-    // The controls of Live change when the race's purchases appear there.
+    until("the example race has ended", async || {
+        !server.get("/").await.text.contains("data-pending")
+    })
+    .await;
     until("Live shows the race", async || {
         let live = server.get("/live").await.text;
         live.contains("As intended") && live.contains("data-strategy=\"safe\"")
@@ -147,7 +151,8 @@ async fn browsers_get_html_error_pages() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn navigation_fits_a_phone() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     browser.open(&format!("{}/strategies", server.url)).await;
     browser.screen(340, false).await;
     let tabs = "document.getElementById('badge-live').textContent = 12;\

@@ -78,16 +78,22 @@ async fn commands_shown_are_those_sent() {
     for strategy in STRATEGIES.iter().filter(is_at_redis) {
         let (name, shown) = (strategy.name, shown(strategy));
         assert!(!shown.is_empty(), "{name}");
-        let times = match strategy.id {
-            StrategyId::Watchdog => "ttl=3s&delay=1300ms",
-            _ => "ttl=30s",
-        };
         let buy = async |product: &str| {
             server.reset_for(name, product, 5).await;
             let servers = [&farm.redis, &farm.nodes[0]];
             let monitors = [Monitor::start(servers[0]).await, Monitor::start(servers[1]).await];
-            let path = format!("/purchase?product={product}&lock={name}&{times}");
-            assert_eq!(server.post(&path).await.outcome(), "sold", "{name}");
+            let path = format!("/purchase?product={product}&lock={name}&wait=30s");
+            let reply = if strategy.id == StrategyId::Watchdog {
+                // The first renewal comes four seconds after the read.
+                let renewals = async || server.lock_total(name, "renewals", "renewed").await;
+                let earlier = renewals().await;
+                let held = server.hold(&format!("{path}&ttl=12s"), "work").await;
+                until("the lease is renewed", async || renewals().await > earlier).await;
+                held.resume().await
+            } else {
+                server.post(&format!("{path}&ttl=30s")).await
+            };
+            reply.ended("sold");
             (servers, monitors)
         };
         // The first purchase loads the scripts.

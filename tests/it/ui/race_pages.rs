@@ -18,14 +18,15 @@ use crate::support::{
 #[tokio::test]
 #[ignore = "slow"]
 async fn race_page_shows_an_oversell() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     let page = &browser.driver;
+    first_page(&server).await;
     browser.open(&server.url).await;
     page.find(By::Css(".ways button")).await.unwrap().click().await.unwrap();
-    until("the race has ended", async || {
-        browser.eval("return document.querySelectorAll('.raced').length").await == 2
-    })
-    .await;
+    let has_ended = "location.pathname.startsWith('/races/') && \
+                     document.querySelectorAll('.raced').length === 2";
+    browser.wait_for("the race has ended", has_ended).await;
     let verdicts = "return [...document.querySelectorAll('.raced .result > strong')]\
                     .map(it => it.textContent)";
     let verdicts = browser.eval(verdicts).await;
@@ -60,29 +61,23 @@ async fn race_page_shows_an_oversell() {
     let moments = browser.eval(moments).await;
     assert!(moments.as_str().unwrap().contains(" while "), "others come in: {moments}");
     // It plays by itself, and counts what is sold.
-    until("it has played", async || told().await.starts_with("The recording lasts ")).await;
+    let has_stopped = "document.querySelector('.player button').textContent === 'Play'";
+    browser.wait_for("it has played", has_stopped).await;
+    assert!(told().await.starts_with("The recording lasts "), "{}", told().await);
     let counted = "return [...document.querySelectorAll('.count')].map(it => it.textContent)";
     let counted = browser.eval(counted).await;
     assert!(counted[0].as_str().unwrap().ends_with(" sold of 3"), "{counted}");
     assert_eq!(counted[1], "3 sold of 3");
-    let play = page.find(By::Css(".player button")).await.unwrap();
-    let stands_still = async || play.text().await.unwrap() == "Play";
-    until("it plays again", async || {
-        // On a busy machine, it may have come to its end before anybody looks.
-        if stands_still().await {
-            play.click().await.unwrap();
-        }
-        told().await.contains(" ms: ")
-    })
-    .await;
-    until("it stands still again", async || {
-        let is_done = stands_still().await;
-        if !is_done {
-            play.click().await.unwrap();
-        }
-        is_done
-    })
-    .await;
+    let play_one_frame = "const [button, , output] = document.querySelector('.player').children;\
+                          button.click();\
+                          return new Promise(requestAnimationFrame).then(() => {\
+                            const playing = [button.textContent, output.textContent];\
+                            button.click();\
+                            return [...playing, button.textContent];\
+                          });";
+    let frame = browser.eval(play_one_frame).await;
+    assert_eq!([&frame[0], &frame[2]], ["Pause", "Play"], "{frame}");
+    assert!(frame[1].as_str().unwrap().contains("s: "), "{frame}");
     let slider = page.find(By::Css(".player input")).await.unwrap();
     slider.send_keys(Key::Home).await.unwrap();
     assert!(told().await.starts_with("0 ms: "), "{}", told().await);
@@ -97,11 +92,8 @@ async fn race_page_shows_an_oversell() {
     assert!(told().await.starts_with("The recording lasts "), "{}", told().await);
 
     page.find(By::Css(".race-actions .main")).await.unwrap().click().await.unwrap();
-    until("the next lesson has started", async || {
-        browser.eval("return document.querySelector('h1')?.textContent").await
-            == "The lock expires mid-work"
-    })
-    .await;
+    let is_next = "document.querySelector('h1').textContent === 'The lock expires mid-work'";
+    browser.wait_for("the next lesson has started", is_next).await;
     browser.assert_quiet(&server.url).await;
 }
 
@@ -120,10 +112,11 @@ async fn first_page(server: &Server) -> String {
 async fn first_page_shows_a_real_race_without_side_effects() {
     // The example must ignore backends that the environment names.
     let redis = Redis::start().await;
-    let mut command = command(&["--command-timeout=10s"]);
+    let mut command = command(&[]);
     command.env("REDIS_URL", redis.url());
     let server = Server::run(command).unheard();
-    server.ready().await;
+    let available = "locklab_strategy_available{lock=\"safe\"}";
+    until("the first health check is done", async || server.metric(available).await == 1.0).await;
     let state = async || {
         let metrics = server.get("/metrics").await.text;
         let is_of_sales = |line: &&str| {
@@ -162,12 +155,31 @@ async fn first_page_says_why_the_example_cannot_run() {
     assert!(!page.contains("class=\"timeline") && !page.contains("<form"), "{page}");
 }
 
-/// On a desktop, everything up to the next lesson's button needs no scrolling, and the columns line
-/// up. On a phone, both timelines are on the first screen.
 #[tokio::test]
 #[ignore = "slow"]
-async fn every_lesson_fits_one_screen() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+async fn a_lesson_fits_one_screen() {
+    assert_lessons_fit(&[("two-servers", "Each process has its own mutex")]).await;
+}
+
+/// Most of these lessons run with real TTLs of 2 s or less.
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_every_lesson_fits_one_screen() {
+    assert_lessons_fit(&[
+        ("no-lock", "read the same stock before any"),
+        ("long-work", "expired while its holder was still working"),
+        ("pause", "could not renew its lock"),
+        ("crash", "never released its lock"),
+        ("deadlock", "held one lock and waited for a second lock"),
+    ])
+    .await;
+}
+
+/// On a desktop, everything up to the next lesson's button needs no scrolling, and the columns line
+/// up. On a phone, both timelines are on the first screen.
+async fn assert_lessons_fit(lessons: &[(&str, &str)]) {
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     let edges = async |selector: &str, edge: &str| -> Vec<f64> {
         let script = format!(
             "return [...document.querySelectorAll('{selector}')]\
@@ -175,14 +187,7 @@ async fn every_lesson_fits_one_screen() {
         );
         serde_json::from_value(browser.eval(&script).await).unwrap()
     };
-    for (lesson, why) in [
-        ("no-lock", "read the same stock before any"),
-        ("long-work", "expired while its holder was still working"),
-        ("pause", "could not renew its lock"),
-        ("crash", "never released its lock"),
-        ("two-servers", "Each process has its own mutex"),
-        ("deadlock", "held one lock and waited for a second lock"),
-    ] {
+    for &(lesson, why) in lessons {
         let started = server.post(&format!("/races?lesson={lesson}")).await;
         let race = &format!("/{}", started.header("location"));
         until("it has ended", async || server.get(race).await.json["ended"] == true).await;
@@ -212,7 +217,9 @@ async fn every_lesson_fits_one_screen() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_race_is_started_by_keyboard() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
+    first_page(&server).await;
     browser.open(&server.url).await;
     let press = async |key: Key| {
         let keys = browser.driver.action_chain().send_keys(key);
@@ -227,16 +234,15 @@ async fn a_race_is_started_by_keyboard() {
     }
     assert_eq!(reached[0], "Skip to the content");
     press(Key::Enter).await;
-    until("the race has an address", async || {
-        browser.driver.current_url().await.unwrap().path().starts_with("/races/")
-    })
-    .await;
+    browser.wait_for("the race has an address", "location.pathname.startsWith('/races/')").await;
 }
 
 /// Some people press every button twice. The second time would only say that a race is under way.
 #[tokio::test]
 async fn double_click_submits_once() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
+    first_page(&server).await;
     browser.open(&server.url).await;
     // Nothing is really sent, so that the page stays.
     let press = "const stopped = [], button = document.querySelector('.ways button');\
@@ -253,7 +259,8 @@ async fn double_click_submits_once() {
 /// A form with no strategy selected does not start a default race.
 #[tokio::test]
 async fn a_race_without_a_strategy_is_not_started() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     browser.open(&format!("{}/races", server.url)).await;
     let form = "return document.querySelector('form.race').checkValidity()";
     assert_eq!(browser.eval(form).await, true);
@@ -268,7 +275,8 @@ async fn a_race_without_a_strategy_is_not_started() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn timeline_respects_reduced_motion() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     let started = server.post("/races?buyers=4&lock=none").await;
     let race = &format!("/{}", started.header("location"));
     until("it has ended", async || server.get(race).await.json["ended"] == true).await;
@@ -305,7 +313,7 @@ async fn races_work_without_javascript() {
     assert!(offer.contains("Default: safe, fenced"), "{offer}");
     let form = server.request(Method::POST, "/races").header(ACCEPT, "text/html");
     let form = form.header("content-type", "application/x-www-form-urlencoded");
-    let form = form.body("lesson=long-work&lock=safe&ttl=200ms&work=2s");
+    let form = form.body("lesson=no-lock&lock=atomic&work=500ms");
     let started = server.exchange(form).await.with_status(303);
     let race = &format!("/{}", started.header("location"));
     let page = async || {
@@ -314,12 +322,12 @@ async fn races_work_without_javascript() {
     };
     until("the page says how it ended", async || {
         let page = page().await;
-        let is_over = page.contains("Oversold by 1");
+        let is_over = page.contains(">No oversell<");
         assert_ne!(is_over, page.contains("http-equiv=\"refresh\""), "{page}");
         is_over
     })
     .await;
-    assert!(server.get(&format!("{race}/report.html")).await.text.contains("<h1>locklab crash"));
+    assert!(server.get(&format!("{race}/report.html")).await.text.contains("<h1>locklab oversell"));
 }
 
 /// Bad input changes nothing, says what is valid, and is still there to be mended.
@@ -352,7 +360,8 @@ async fn invalid_race_form_shows_errors() {
 /// A page of another site can start no race.
 #[tokio::test]
 async fn other_sites_cannot_start_a_race() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
     let page = format!(
         "<!doctype html><title>Cats</title><form method=post action='{}/races'></form>\
          <script>document.forms[0].submit()</script>",

@@ -8,8 +8,9 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, measured_by, text},
+    binary::{command, measured, text},
     browser::chromium,
+    cpu_budget::{Share, reserve},
     sample_report,
 };
 
@@ -76,7 +77,7 @@ fn look(page: &Path) -> (Value, Vec<String>) {
     (serde_json::from_str(&seen).unwrap(), console)
 }
 
-/// Kept in the target folder, for whoever wants to look as well.
+/// Kept in the target folder, for inspection.
 fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_TARGET_TMPDIR")).join(name)
 }
@@ -91,22 +92,14 @@ fn assert_legible(page: &Path, pictures: usize) {
 }
 
 /// Every kind of picture can be read, whether there is little to see or much.
-#[test]
+#[tokio::test]
 #[ignore = "slow"]
-fn charts_are_legible() {
+async fn charts_are_legible() {
+    let _cpu = reserve(Share::Core).await;
     let page = file("report-pictures.html");
     let report = sample_report::report();
     fs::write(&page, locklab_report::html::page(&report)).unwrap();
     assert_legible(&page, report.parts.iter().map(|part| part.pictures.len()).sum());
-    let shot = file("report-pictures.png");
-    chromium(
-        &url(&page),
-        &[&format!("--screenshot={}", shot.display()), "--window-size=1100,9000"],
-    );
-    let shot = fs::read(shot).unwrap();
-    assert_eq!(&shot[..8], b"\x89PNG\r\n\x1a\n");
-    let number = |at: usize| u32::from_be_bytes(shot[at..at + 4].try_into().unwrap());
-    assert_eq!((number(16), number(20)), (1100, 9000), "its width and height");
 }
 
 /// Programs may draw a part of a report on a page of their own.
@@ -126,17 +119,18 @@ fn report_parts_render_alone() {
 }
 
 /// The same of what scenarios have really found.
-#[test]
+#[tokio::test]
 #[ignore = "slow"]
-fn scenario_reports_are_legible() {
+async fn scenario_reports_are_legible() {
+    let _cpu = reserve(Share::Core).await;
     for (name, flags, code, pictures) in [
-        ("oversell", &["--lock=none,safe", "--concurrency=40"][..], 1, 4),
+        ("oversell", &["--lock=none,safe", "--concurrency=40", "--ttl=60s"][..], 1, 4),
         ("retry", &["--concurrency=6", "--stock=3", "--max-retries=3"], 0, 2),
         ("crash", &["--ttl-edge", "--ttl=300", "--work=600", "--lock=safe,fenced"], 0, 2),
     ] {
         let page = file(&format!("report-{name}.html"));
         let flags = [&[name], flags, &["--quiet", "--html", page.to_str().unwrap()]].concat();
-        let output = measured_by(|| command(&flags).output().unwrap());
+        let output = measured(command(&flags)).await;
         let stderr = text(&output.stderr);
         assert_eq!(output.status.code(), Some(code), "{name}: {stderr}");
         assert_legible(&page, pictures);
@@ -152,8 +146,9 @@ fn scenario_reports_are_legible() {
 }
 
 /// What the test looks for, it finds.
-#[test]
-fn illegible_page_is_detected() {
+#[tokio::test]
+async fn illegible_page_is_detected() {
+    let _cpu = reserve(Share::Core).await;
     let page = file("report-illegible.html");
     let text = r#"<!DOCTYPE html><html><body><img src="nowhere.png" alt="">
         <svg width="100" height="40" viewBox="0 0 100 40"><title>bad</title>

@@ -1,0 +1,159 @@
+//! Dashboard queries are valid PromQL, cover every metric, and select the right series.
+
+use std::collections::BTreeSet;
+
+use locklab_shop::{measure::exporter, strategy::table::STRATEGIES};
+use serde_json::Value;
+
+use crate::support::{
+    dashboards::{Dashboard, list, metric_of, parse, selectors, text},
+    promql::known,
+    repository::read,
+};
+
+/// What Prometheus itself has to say about a target, and about alerts.
+const OF_PROMETHEUS: &[&str] = &["up", "ALERTS"];
+
+/// Every metric that a query selects.
+fn metrics(expr: &str) -> BTreeSet<String> {
+    let parsed = parse(expr).unwrap_or_else(|error| panic!("{expr}: {error}"));
+    selectors(&parsed).into_iter().map(|it| metric_of(it).to_owned()).collect()
+}
+
+/// Every metric that a dashboard names is there, and every one that is exported is on a dashboard.
+#[test]
+fn dashboards_show_every_metric_and_no_other() {
+    let mut named = BTreeSet::new();
+    for dashboard in Dashboard::all() {
+        for query in dashboard.queries() {
+            named.extend(metrics(&query.expr));
+        }
+    }
+    for name in exporter::definitions().map(|it| it.name) {
+        let shown =
+            ["", "_bucket", "_count"].iter().any(|it| named.contains(&format!("{name}{it}")));
+        assert!(shown, "no dashboard shows {name}");
+    }
+    // k6 exports its own metrics.
+    named.retain(|name| !name.starts_with("k6_") && !OF_PROMETHEUS.contains(&&**name));
+    let known = known();
+    let unknown: Vec<_> = named.difference(&known).collect();
+    assert!(unknown.is_empty(), "neither exported nor recorded: {unknown:?}");
+}
+
+/// A Prometheus that watches other programs too has more than Locklab's under some names, and "All"
+/// jobs are theirs as well.
+#[test]
+fn queries_select_only_locklab() {
+    let is_of_others_too = |name: &str| {
+        name == "up" || ["http_server_", "process_"].iter().any(|prefix| name.starts_with(prefix))
+    };
+    for query in Dashboard::all().iter().flat_map(Dashboard::queries) {
+        let named = metrics(&query.expr);
+        let needs_limit = named.iter().any(|name| is_of_others_too(name));
+        let is_limited =
+            named.contains("locklab_build_info") || query.expr.contains("and on (job, instance)");
+        assert!(!needs_limit || is_limited, "{}: {}", query.at, query.expr);
+    }
+}
+
+/// Grafana drops a dashboard or a panel whose id is taken.
+#[test]
+fn ids_are_unique() {
+    let mut uids = BTreeSet::new();
+    for dashboard in Dashboard::all() {
+        let file = &dashboard.file;
+        assert!(uids.insert(text(&dashboard.json, "uid").to_owned()), "{file}");
+        let mut ids = BTreeSet::new();
+        for panel in dashboard.panels() {
+            assert!(ids.insert(panel["id"].as_u64().unwrap()), "{file}: {}", panel["title"]);
+        }
+    }
+}
+
+#[test]
+fn the_overview_is_the_home_dashboard() {
+    let dashboards = Dashboard::all();
+    let overview = dashboards.iter().find(|it| it.json["uid"] == "locklab-overview").unwrap();
+    assert!(read("docker-compose.yml").contains(&format!("/dashboards/{}\n", overview.file)));
+}
+
+/// A burst of ten seconds is seen: each point of a graph is a second at best, as often as is
+/// scraped. Grafana computes `$__rate_interval` from the interval of the target; without one, from
+/// that of the data source, which is longer in most clusters.
+#[test]
+fn graphs_resolve_a_short_burst() {
+    for dashboard in Dashboard::all() {
+        for panel in dashboard.panels() {
+            let targets = list(&panel["targets"]);
+            let over_time = targets.iter().any(|it| it["instant"] != true);
+            let at = format!("{}: {}", dashboard.file, text(panel, "title"));
+            assert_eq!(over_time, panel["interval"] == "1s", "{at}: interval 1s");
+            for target in targets {
+                let expr = text(target, "expr");
+                if expr.contains("$__rate_interval") {
+                    // Only what k6 pushes has no job: it comes every five seconds.
+                    let interval = if expr.contains("job=~") { "1s" } else { "5s" };
+                    assert_eq!(text(target, "interval"), interval, "{at}: {expr}");
+                }
+            }
+        }
+    }
+    assert!(read("prometheus.yml").contains("  scrape_interval: 1s\n"));
+    let source = read("grafana/provisioning/datasources/prometheus.yaml");
+    assert!(source.contains("      timeInterval: 1s\n"), "$__rate_interval is computed from it");
+}
+
+/// An oversold unit or a TTL violation is an event to count, not an operation per second.
+#[test]
+fn violations_are_shown_as_counts() {
+    let violations = ["locklab_units_oversold_total", "locklab_lock_ttl_violations_total"];
+    let mut charts = 0;
+    for dashboard in Dashboard::all() {
+        for panel in dashboard.panels().into_iter().filter(|it| it["type"] == "timeseries") {
+            let expr = text(&panel["targets"][0], "expr");
+            if violations.iter().any(|metric| expr.contains(metric)) {
+                assert_eq!(panel["fieldConfig"]["defaults"]["unit"], "locale", "{expr}");
+                assert!(!expr.contains("rate("), "{expr}");
+                charts += 1;
+            }
+        }
+    }
+    assert_eq!(charts, violations.len());
+}
+
+/// The value that a table's overrides give to a property of a column.
+fn column_property<'a>(panel: &'a Value, column: &str, id: &str) -> Option<&'a Value> {
+    let overrides = list(&panel["fieldConfig"]["overrides"]).iter();
+    let own = overrides.filter(|it| it["matcher"]["options"] == column);
+    own.flat_map(|it| list(&it["properties"])).find(|it| it["id"] == id).map(|it| &it["value"])
+}
+
+#[test]
+fn guarantees_are_shown_in_words() {
+    let dashboards = Dashboard::all();
+    let strategies = dashboards.iter().find(|it| it.file == "strategies.json").unwrap();
+    let mappings = column_property(strategies.panels()[0], "Guarantee", "mappings").unwrap();
+    for row in STRATEGIES {
+        let label: &str = row.expected.into();
+        let words = text(&mappings[0]["options"][label], "text");
+        assert!(!words.is_empty() && !words.contains('_'), "{label}: {words:?}");
+    }
+}
+
+/// Buyers who are turned away at once do not make a server look quick: wherever the latency of a k6
+/// run is shown, it is that of purchases that were decided.
+#[test]
+fn rejected_requests_are_excluded_from_latency() {
+    let dashboards = Dashboard::all();
+    let run = dashboards.iter().find(|it| it.json["uid"] == "locklab-k6").unwrap();
+    let shows_latency = |panel: &&Value| text(panel, "title").to_lowercase().contains("latency");
+    let panels = run.panels().into_iter().filter(shows_latency);
+    let asked: Vec<&str> =
+        panels.flat_map(|it| list(&it["targets"])).map(|it| text(it, "expr")).collect();
+    assert_eq!(asked.len(), 3, "{asked:?}");
+    for expr in asked {
+        let decided = ["(k6_purchase_latency_", "http_response_status_code=\"200\""];
+        assert!(decided.iter().any(|it| expr.contains(it)), "{expr}");
+    }
+}
