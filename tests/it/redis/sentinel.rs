@@ -28,7 +28,7 @@ struct Watched {
 
 /// Turns off the Sentinels' failure detection before they start.
 const NO_DETECTION: &str = r#"case "$*" in
-*--sentinel) sed -i 's/\(down-after-milliseconds locklab\) .*/\1 600000/' "$1" ;;
+*--sentinel*) sed -i 's/\(down-after-milliseconds locklab\) .*/\1 600000/' "${1%/*}"/*.conf ;;
 esac
 exec redis-server "$@""#;
 
@@ -43,6 +43,8 @@ impl Watched {
         watched
             .send::<()>(&watched.sentinel, &["SENTINEL", "DEBUG", "tilt-trigger", "600000"])
             .await;
+        assert_eq!(watched.about().await["down-after-milliseconds"], "600000");
+        watched.set("failover-timeout", "600000").await;
         watched.until_complete("2").await;
         (server, watched, folder)
     }
@@ -120,11 +122,15 @@ async fn the_new_primary_is_found() {
     let gaps = async || server.audit("p").await["gaps"].to_string();
     let is_told = async || gaps().await.contains("restarted or replaced");
     until("it is said that sales may be missing", is_told).await;
+    // The Sentinels would take up to half a minute to demote the old primary.
+    let (host, port) = second.split_once(':').unwrap();
+    watched.send::<()>(&first, &["REPLICAOF", host, port]).await;
     watched.until_complete("2").await;
     let info: redis::InfoDict = watched.send(&second, &["INFO", "server"]).await;
     signal::kill(Pid::from_raw(info.get("process_id").unwrap()), Signal::SIGKILL).unwrap();
     // Only one Sentinel detects the failure, so the election cannot end in a split vote.
     watched.set("quorum", "1").await;
+    watched.set("failover-timeout", "10000").await;
     watched.set("down-after-milliseconds", "5000").await;
     until("the next primary sells", async || sells().await).await;
     // Locklab asks all Sentinels, and this one may know it later.
@@ -138,7 +144,6 @@ async fn lagging_replica_does_not_pin_the_old_primary() {
     let (server, watched, _folder) = Watched::start().await;
     server.reset("p", 1_000).await;
     let first = watched.primary().await;
-    watched.set("failover-timeout", "600000").await;
     let replicas: Vec<HashMap<String, String>> =
         watched.send(&watched.sentinel, &["SENTINEL", "REPLICAS", "locklab"]).await;
     for replica in &replicas {
@@ -225,7 +230,7 @@ async fn port_conflict_is_retried() {
 /// Refuses what Redis 6.0 does not know, which some distributions have.
 const OLD_REDIS: &str = r#"case "$*" in
 --version) echo 'Redis server v=6.0.16 sha=00000000:0'; exit ;;
-*--sentinel) ! grep sentinel-pass "$1" || exit 1 ;;
+*--sentinel*) ! grep sentinel-pass "${1%/*}"/*.conf || exit 1 ;;
 *--cluster-port*) echo 'Bad directive or wrong number of arguments'; exit 1 ;;
 esac
 exec redis-server "$@""#;
