@@ -161,7 +161,7 @@ async fn lost_write_reply_has_unknown_outcome() {
     server.post("/purchase?product=p&lock=atomic&fault=drop-reply@take").await.ended("unavailable");
 }
 
-/// A release whose reply is lost has ended the lease. Its retries do not free the next holder's lock.
+/// A release whose reply is lost has ended the lease. Its retries free no other lock.
 #[tokio::test(start_paused = true)]
 async fn lost_release_reply_frees_no_other_lock() {
     let shops = Simulated::selling(StrategyId::Safe, 1).await;

@@ -15,7 +15,7 @@ use crate::support::{
 const BUYERS: usize = 20;
 /// Leaves the row lock out.
 const NO_ROW: &str = "fault=skip@lock-row";
-/// For tests in which Redis is down. They expect every command to time out, so none can do so early.
+/// For tests in which Redis is down. Every command is expected to time out.
 const REDIS_DOWN: &str = "--command-timeout=300ms";
 
 fn buy(parameters: &str) -> String {

@@ -210,7 +210,7 @@ async fn fifo_serves_in_arrival_order() {
             assert_eq!(reply.json["stock_after"], BUYERS - place, "{lock}: in arrival order");
         }
         assert_sold(&server.audit(lock).await, BUYERS + 1);
-        // A hand-over needs half of the lease. ZooKeeper caps that at 3 s, which a stall can use up.
+        // A hand-over needs half a lease: 3 s under ZooKeeper, which a stall can use up.
         let least = if row.backend == Backend::ZooKeeper { BUYERS - 2 } else { BUYERS - 1 };
         let series = format!("locklab_lock_hand_overs_total{{lock=\"{lock}\"}}");
         let hand_overs = server.metric(&series).await as usize;

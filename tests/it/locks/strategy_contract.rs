@@ -24,7 +24,8 @@ use crate::support::{
 macro_rules! contract {
     ($($expected:ident: $($strategy:ident),+ => $guarantees:tt)+) => {
         /// The module of each strategy, and the expected behaviour that it tests.
-        const TESTED: &[(&str, Expected)] = &[$($((stringify!($strategy), Expected::$expected),)+)+];
+        const TESTED: &[(&str, Expected)] =
+            &[$($((stringify!($strategy), Expected::$expected),)+)+];
         $($(contract!(@module $strategy $guarantees);)+)+
     };
     (@module $strategy:ident { $($(#[$attribute:meta])* $guarantee:ident: $check:ident,)+ }) => {
@@ -148,8 +149,8 @@ fn every_strategy_has_its_contract_tests() {
     assert_eq!(TESTED.len(), STRATEGIES.len());
 }
 
-/// The next buyer acquires the lock during the work, and both sell the one unit. The receipt and the
-/// metrics report the violated lease.
+/// The next buyer acquires the lock during the work, and both sell the one unit. The receipt and
+/// the metrics report the violated lease.
 #[tokio::test(start_paused = true)]
 async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];

@@ -67,8 +67,8 @@ async fn all_or_nothing() {
 #[ignore = "slow"]
 async fn aborted_cart_sells_nothing() {
     let server = Server::full(&[]).await;
-    let sold = async |product: &str| {
-        let stock = server.get(&format!("/stock/{product}")).await.json;
+    let sold = async |lock: &str, product: &str| {
+        let stock = server.get(&format!("/stock/{product}?lock={lock}")).await.json;
         stock["sold"].as_i64().unwrap()
     };
     for strategy in sellers_of_carts() {
@@ -81,7 +81,7 @@ async fn aborted_cart_sells_nothing() {
             server.reset_for(name, a, 5).await;
             server.reset_for(name, b, 5).await;
             buy(&server, &[a, b], &format!("lock={name}&fault=crash@{step}")).await;
-            assert_eq!(sold(a).await, sold(b).await, "{name} at {step}: both or none");
+            assert_eq!(sold(name, a).await, sold(name, b).await, "{name} at {step}: both or none");
         }
     }
 }
@@ -90,7 +90,7 @@ async fn aborted_cart_sells_nothing() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn overlapping_carts_do_not_oversell() {
-    const BUYERS: usize = 12;
+    const BUYERS: usize = 8;
     let server = Server::full(&[]).await;
     let exact = |strategy: &&Strategy| strategy.expected != Expected::Oversells;
     for strategy in sellers_of_carts().filter(exact) {

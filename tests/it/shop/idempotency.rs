@@ -321,7 +321,7 @@ async fn locked_result_is_not_reported_as_unsold() {
     other.execute("BEGIN").await.unwrap();
     assert_eq!(other.fetch_all(sqlx::AssertSqlSafe(&*lock)).await.unwrap().len(), 1);
     let meanwhile = buy(&server, &format!("{query}&wait=300ms"), "one").await;
-    // MySQL's lock wait and the client's timeout race. Neither status claims that nothing was sold.
+    // The key is in use, or the store timed out. Neither claims that nothing was sold.
     let honest = [StatusCode::CONFLICT, StatusCode::SERVICE_UNAVAILABLE];
     assert!(honest.contains(&meanwhile.status), "{}", meanwhile.text);
     other.execute("ROLLBACK").await.unwrap();

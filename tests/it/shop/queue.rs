@@ -18,7 +18,7 @@ use reqwest::{Method, StatusCode};
 use tokio::time::Instant;
 
 use crate::support::{
-    locklab_server::{Server, assert_sold, count, until},
+    locklab_server::{assert_sold, count, until},
     raw_client::Client,
     redis_server::Redis,
     simulated_shops::{REDIS, Simulated, after, ms},

@@ -37,7 +37,7 @@ async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
     let lab = open(&farm).await;
     for row in STRATEGIES.iter().filter(|it| it.family == Family::Lock) {
         let product = product(&lab, row.id, 7).await;
-        // Other locks are held after their last check, so that no renewal can detect the reset first.
+        // Other holders pause after their last check, so no renewal detects the reset first.
         let is_session_lock = row.expected == Expected::ExactWhileConnected;
         let pause = if is_session_lock { "pause:60s@work" } else { PAUSE };
         let purchase = paused(&lab, row.id, &product, &[pause]).await;

@@ -169,7 +169,7 @@ pub async fn lose_the_lease(farm: &Farm, servers: &[Server; 2], row: &Strategy) 
     let [stale, other] = servers;
     let (product, query) = offer(stale, row, "expired", 1).await;
     let path = format!("/purchase?{query}&ttl=60s&wait=60s&retry=notify");
-    // `write` comes after the holder's last check of its lease. A session lock relies on that check.
+    // `write` comes after the holder's last check of its lease, on which a session lock relies.
     let step = if row.expected == Expected::ExactWhileConnected { "before-write" } else { "write" };
     let first = stale.hold(&path, step).await;
     expire_lease(farm, &stale.redis, row, &product).await;
