@@ -1,7 +1,7 @@
 //! Evaluates every dashboard query in a real Prometheus that scrapes Locklab. After the commands of
 //! `docs/experiments.md`, each must return data.
 
-use std::{collections::BTreeSet, mem, process::Stdio, time::Duration};
+use std::{collections::BTreeSet, process::Stdio, time::Duration};
 
 use locklab_locks::{fault, wait::RetryPolicy};
 use strum::VariantArray;
@@ -27,10 +27,6 @@ const MAY_STAY_AT_ZERO: &[(&str, &str)] = &[
     ("locklab_leases_ended_by_force_total", "no command can know the id of an order"),
     ("locklab_redis_", "the Redis of the drill has no replicas: `replicas.rs` has some"),
 ];
-
-/// How often the commands run at most. Prometheus samples a gauge once a second, and so may miss a
-/// shorter event. The samples of all rounds accumulate.
-const ROUNDS_MAX: usize = 5;
 
 /// A lab to watch: Locklab and its servers, and a Prometheus that asks it.
 struct Lab {
@@ -165,36 +161,25 @@ async fn exhaustive_every_panel_shows_data() {
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     let recipes = recipes();
     assert!(queries.len() > 100 && recipes.len() > 10);
-    // Range queries get slower as the data grows, so a round repeats only those without data.
-    let mut pending: Vec<&Query> = queries.iter().collect();
-    let mut rounds = 0;
-    loop {
-        rounds += 1;
-        for recipe in &recipes {
-            lab.carry_out(recipe).await;
-        }
-        // What has just happened is seen with the next scrape.
-        let last = lab.server.metric("locklab_resets_total").await;
-        until("Prometheus has seen the end", async || {
-            let seen = lab.prometheus.now("locklab_resets_total").await.unwrap();
-            seen.iter().any(|it| it.values[0] >= last)
-        })
-        .await;
-        let mut faults = Vec::new();
-        for query in mem::take(&mut pending) {
-            if let Some(fault) = lab.fault(query).await {
-                faults.push(format!("{} {fault}: {}", query.at, query.expr));
-                pending.push(query);
-            }
-        }
-        let unseen = unseen_faults(&lab, &queries).await;
-        faults.extend(unseen.iter().map(|kind| format!("overview.json: Faults (A) lacks {kind}")));
-        if faults.is_empty() {
-            break;
-        }
-        eprintln!("round {rounds} left these without data:\n{}", faults.join("\n"));
-        assert!(rounds < ROUNDS_MAX, "some panels stay without data");
+    for recipe in &recipes {
+        lab.carry_out(recipe).await;
     }
+    // What has just happened is seen with the next scrape.
+    let last = lab.server.metric("locklab_resets_total").await;
+    until("Prometheus has seen the end", async || {
+        let seen = lab.prometheus.now("locklab_resets_total").await.unwrap();
+        seen.iter().any(|it| it.values[0] >= last)
+    })
+    .await;
+    let mut faults = Vec::new();
+    for query in &queries {
+        if let Some(fault) = lab.fault(query).await {
+            faults.push(format!("{} {fault}: {}", query.at, query.expr));
+        }
+    }
+    let unseen = unseen_faults(&lab, &queries).await;
+    faults.extend(unseen.iter().map(|kind| format!("overview.json: Faults (A) lacks {kind}")));
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
 
     for (metric, reason) in MAY_STAY_AT_ZERO {
         let asked = queries.iter().any(|query| query.expr.contains(metric));
