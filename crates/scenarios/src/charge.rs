@@ -4,7 +4,7 @@
 
 mod inventory;
 
-use std::sync::Arc;
+use std::{cell::Cell, sync::Arc};
 
 use futures_util::future::join_all;
 use rand::{RngExt, SeedableRng, rngs::SmallRng};
@@ -169,16 +169,30 @@ async fn sell(
         let ended = buy(store, &format!("order-{number}"), fate, rng, closes).await?;
         Ok::<_, BackendError>((fate, ended))
     });
+    let all_expire = Cell::new(None);
+    let buyers = async {
+        let buyers = join_all(buyers).await;
+        // A reservation that a stall delayed must still get the time to expire.
+        all_expire.set(Some(Instant::now() + LATE));
+        buyers
+    };
     let give_back = async {
-        while ends && Instant::now() < closes {
+        let mut is_done = !ends;
+        while !is_done {
+            let began = Instant::now();
+            let deadline = all_expire.get();
             for id in store.expired().await? {
                 store.give_back(&id).await?;
+            }
+            if let Some(deadline) = deadline {
+                let count = store.count().await?;
+                is_done = began >= deadline || (count.left + count.paid) as u64 == args.stock;
             }
             time::sleep(AGAIN).await;
         }
         Ok::<_, BackendError>(())
     };
-    let (buyers, given) = tokio::join!(join_all(buyers), give_back);
+    let (buyers, given) = tokio::join!(buyers, give_back);
     given?;
     let count = store.count().await?;
     let buyers = buyers.into_iter().collect::<Result<_, _>>()?;

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use tokio::time::Duration;
 
 use super::{
-    AGAIN, Harness, Recorded, RunContext, ScenarioError,
+    Harness, Recorded, RunContext, ScenarioError, StallMonitor,
     harness::{
         self,
         final_state::{buyers_of, ending},
@@ -16,6 +16,7 @@ use super::{
             self, RACES_MAX,
             buyer_plan::{Plan, shuffled},
         },
+        schedule::Schedule,
     },
 };
 use locklab_cli::{DeadlockArgs, each_once};
@@ -118,13 +119,14 @@ async fn circle(
     // A lease that expires during the pause is gone before all processes request their second lock.
     let is_hopeless = lock.row().expected == Expected::ExactWithinTtl && args.ttl <= PAUSE;
     let mut races = 1;
-    let (entries, all) = loop {
+    let (entries, all, schedule) = loop {
+        let monitor = StallMonitor::start();
         let (entries, all) = meet(harness, args, lock, seed).await?;
         let conditions = json!({ "run": number, "race": races, "lock": lock.row().name });
         all.iter().for_each(|recorded| recorded.show(part, &conditions));
         let has_shown = missed(args, lock, &entries, is_circle(&all)).is_none();
         if args.mitigate || is_hopeless || has_shown || races == RACES_MAX {
-            break (entries, all);
+            break (entries, all, monitor.schedule(margin(args, lock)));
         }
         races += 1;
     };
@@ -136,7 +138,7 @@ async fn circle(
             }));
         }
     }
-    judge(part, args, lock, &entries, is_circle(&all));
+    judge(part, args, lock, &entries, is_circle(&all), schedule);
     let held = all.iter().flat_map(Recorded::held_ms).collect();
     part.measure(format!("run {number}: lock hold time"), "ms", held);
     let is_ok = all.iter().all(|recorded| recorded.verdict.ok);
@@ -189,25 +191,37 @@ async fn meet(
     Ok((entries, all))
 }
 
-/// Why the race was inconclusive, if it was. On a busy machine, the processes may not overlap.
+/// The delay that a race tolerates.
+fn margin(args: &DeadlockArgs, lock: StrategyId) -> Duration {
+    match EndsWait::of(lock) {
+        // A process may hold its first lock while all the others take their turns.
+        EndsWait::Lease if args.mitigate => {
+            args.ttl.saturating_sub(args.processes * (2 * PAUSE + WORK + BASE))
+        }
+        EndsWait::Lease => PAUSE.min(args.ttl.saturating_sub(PAUSE)),
+        EndsWait::Nothing | EndsWait::Database => PAUSE,
+    }
+}
+
+/// How the race missed its schedule, if it did.
 fn missed(
     args: &DeadlockArgs,
     lock: StrategyId,
     entries: &[RunEntry],
     is_circle: bool,
-) -> Option<String> {
+) -> Option<&'static str> {
     let all_sold = entries.iter().all(|entry| entry.success);
     let is_outlived = entries.iter().any(|entry| entry.ttl_violated);
     match (args.mitigate, EndsWait::of(lock)) {
         (true, EndsWait::Lease) if !is_circle && (!all_sold || is_outlived) => {
-            Some("Locks expired before the work finished. Raise --ttl".to_owned())
+            Some("Locks expired before the work finished. Raise --ttl")
         }
-        (false, EndsWait::Lease) if !is_circle => Some(format!(
+        (false, EndsWait::Lease) if !is_circle => Some(
             "No deadlock formed, because the processes never held their first locks at the same \
-             time. Raise --ttl, or {AGAIN}"
-        )),
+             time. Raise --ttl",
+        ),
         (false, EndsWait::Database) if all_sold && undone(entries) == 0 => {
-            Some(format!("The transactions did not overlap; {AGAIN}"))
+            Some("The transactions did not overlap")
         }
         _ => None,
     }
@@ -256,6 +270,7 @@ fn judge(
     lock: StrategyId,
     entries: &[RunEntry],
     is_circle: bool,
+    schedule: Schedule,
 ) {
     let seen = entries.iter().map(|entry| {
         format!("Buyer {} {} after {:.0} ms", entry.buyer, ending(entry.outcome), entry.duration_ms)
@@ -272,8 +287,11 @@ fn judge(
     };
     let undecided = entries.iter().find(|entry| !entry.outcome.is_decided());
     let error = undecided.map(|entry| entry.error.clone().unwrap_or_default());
-    if let Some(why) = error.or_else(|| missed(args, lock, entries, is_circle)) {
-        return part.unknown(claim, format!("{seen}. {why}"));
+    if let Some(error) = error {
+        return part.unknown(claim, format!("{seen}. {error}"));
+    }
+    if let Some(why) = missed(args, lock, entries, is_circle) {
+        return schedule.check(part, claim, format!("{seen}. {why}"), false);
     }
     let all_sold = entries.iter().all(|entry| entry.success);
     let undone = undone(entries);

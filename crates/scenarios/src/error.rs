@@ -22,7 +22,7 @@ pub enum ScenarioError {
     /// The flags conflict.
     #[error("{0}")]
     Usage(String),
-    /// A step timed out or failed, so the result is inconclusive.
+    /// A step timed out or failed, so there is no result.
     #[error("{0}")]
     NotMeasured(String),
     /// An embedded server did not start.
@@ -38,7 +38,7 @@ pub enum ScenarioError {
 
 fn fix(error: &BackendError) -> &'static str {
     match error {
-        BackendError::Contended { .. } => "Run the command again when the machine is less busy",
+        BackendError::Contended { .. } => "Run the command again",
         _ => {
             "Check that the server is running. To use an embedded server instead, omit the \
              server's URL"

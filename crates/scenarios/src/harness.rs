@@ -11,6 +11,7 @@ pub(crate) mod progress;
 pub(crate) mod race;
 pub(crate) mod schedule;
 pub mod scratch_tables;
+pub(crate) mod stall;
 pub(crate) mod two_buyers;
 pub(crate) mod web_races;
 
@@ -29,11 +30,11 @@ use locklab_shop::{backends::version::ServerVersion, product::Product, strategy:
 
 /// The timeout for any wait in a scenario.
 pub const STEP_TIMEOUT: Duration = Duration::from_secs(60);
-/// How long servers may take to become ready after their start: a busy machine is slow.
+/// How long servers may take to become ready after their start.
 const SETTLING: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// The hint after a timeout or an inconclusive run.
-pub const AGAIN: &str = "run it again when the machine is less busy";
+pub const AGAIN: &str = "run it again";
 
 /// The lab and configuration that a scenario runs with.
 pub struct Harness {

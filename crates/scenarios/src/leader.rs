@@ -9,7 +9,8 @@ use tokio::time::{self, Duration};
 
 use self::{candidate_processes::Election, checks::judge};
 use super::{
-    Harness, Progress, Recorded, RunContext, ScenarioError, harness::race::buyer_plan::Plan,
+    Harness, Progress, Recorded, RunContext, ScenarioError, StallMonitor,
+    harness::race::buyer_plan::Plan,
 };
 use locklab_cli::LeaderArgs;
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
@@ -59,6 +60,7 @@ async fn elect(
     harness.need(lock)?;
     let begun = harness.until_stopped(begin(harness, args, lock)).await;
     let Some((product, mut election)) = begun.transpose()? else { return Ok(()) };
+    let monitor = StallMonitor::start();
     let mut handovers = Vec::new();
     for round in 1..=args.rounds {
         progress.say(format!("Electing leaders with `{}`, round {round}", lock.row().name));
@@ -68,6 +70,8 @@ async fn elect(
     if handovers.is_empty() {
         return Ok(());
     }
+    // A leader must be paused within its task, and renew its lease in time.
+    let schedule = monitor.schedule(args.work.min(args.ttl / 2));
     let recorded = async {
         let ended = election.end().await?;
         Ok::<_, ScenarioError>((ended, Recorded::of(&harness.lab, &product, lock).await?))
@@ -79,7 +83,7 @@ async fn elect(
     tokio::select! {
         recorded = recorded => {
             let (ended, recorded) = recorded?;
-            judge(part, lock, &handovers, &ended, &recorded);
+            judge(part, lock, &handovers, &ended, &recorded, schedule);
         }
         () = is_late => {}
     }

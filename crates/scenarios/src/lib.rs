@@ -41,7 +41,7 @@ pub use self::{
 // The scenarios import these from here.
 use self::harness::{
     AGAIN, Harness, RunContext, STEP_TIMEOUT, final_state::Recorded, note_versions, output::tell,
-    poll, progress::Progress, until,
+    poll, progress::Progress, stall::StallMonitor, until,
 };
 use futures_util::future::LocalBoxFuture;
 use locklab_cli::{Config, Scenario};

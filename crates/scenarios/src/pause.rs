@@ -10,12 +10,12 @@ use serde_json::json;
 use tokio::time::Duration;
 
 use super::{
-    AGAIN, Harness, Recorded, RunContext, ScenarioError,
+    AGAIN, Harness, Recorded, RunContext, ScenarioError, StallMonitor,
     harness::{
         final_state::ending,
         holder_process::{self, Holder},
         race::buyer_plan::Plan,
-        schedule::Purchases,
+        schedule::{Purchases, Schedule},
     },
 };
 use locklab_cli::{PauseArgs, each_once};
@@ -30,7 +30,8 @@ use locklab_shop::{
 
 /// How long the injected fault pauses the holder, so that its process can be stopped meanwhile.
 const STANDS: Duration = Duration::from_secs(2);
-/// The most attempts to stop a holder during its pause. A busy machine may need several.
+/// The most attempts to stop a holder during its pause. Only a signal that was measured to be late
+/// causes another attempt.
 const STOPS_MAX: u32 = 3;
 /// The other buyer's retry delay.
 const BASE: Duration = Duration::from_millis(20);
@@ -106,6 +107,7 @@ pub async fn stop(
     number: u32,
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
+    let monitor = StallMonitor::start();
     let (product, mut stale, stopped_ns) = stopped(harness, ttl, lock).await?;
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
     let (delay, patience) = (ttl / 4, holder_process::asking(BASE, ttl + SLACK));
@@ -114,7 +116,7 @@ pub async fn stop(
     let resumed_ns = stale.signal(Signal::SIGCONT)?;
     let (other, stale) = (other?, stale.entry().await?);
     let recorded = Recorded::of(&harness.lab, &product, lock).await?;
-    judge(part, lock, &stale, &other, &recorded);
+    judge(part, lock, &stale, &other, &recorded, monitor.schedule(ttl - delay));
     if number == 1 {
         part.pictures.extend(picture(&recorded, &stale, [('S', stopped_ns), ('C', resumed_ns)]));
     }
@@ -167,6 +169,7 @@ fn judge(
     stale: &RunEntry,
     other: &RunEntry,
     recorded: &Recorded,
+    schedule: Schedule,
 ) {
     let fate = LateWrite::of(lock);
     let (of_stale, of_other) = (ending(stale.outcome), ending(other.outcome));
@@ -179,7 +182,7 @@ fn judge(
         LateWrite::Harmless => recorded.is_exact(1) && stale.success != other.success,
     };
     let outcomes = [stale.outcome, other.outcome];
-    let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok };
+    let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok, schedule };
     purchases.check(part, fate.claim(), seen, is_so);
     if lock.row().has_lock() && fate != LateWrite::Harmless {
         let beliefs = recorded.verdict.overlaps.beliefs;

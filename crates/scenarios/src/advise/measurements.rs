@@ -30,7 +30,7 @@ const BUYERS_MIN: u32 = 2;
 const BUYERS_MAX: u32 = 50;
 /// How many processes are started if the case has many.
 const PROCESSES: u32 = 2;
-/// A shorter TTL would expire on a busy machine.
+/// A shorter TTL would leave no margin for scheduling delays.
 const TTL_MIN: Duration = Duration::from_secs(1);
 /// The TTL of a paused holder. It is short, because the test waits until it expires.
 const PAUSE_TTL: Duration = Duration::from_secs(1);

@@ -53,7 +53,7 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
         _ if apart.is_some() && is_clean => part.unknown(claim, apart.unwrap_or_default()),
         Promise::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
             let why = "Locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.unknown(claim, format!("{seen}. {why}"));
+            part.check(claim, format!("{seen}. {why}"), false);
         }
         Promise::Exact | Promise::ExactWithinTtl => part.check(claim, seen, is_clean),
         Promise::Oversell => {

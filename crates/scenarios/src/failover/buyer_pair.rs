@@ -8,14 +8,14 @@ use tokio::time::Duration;
 
 use super::{Context, primary_timeline::PrimaryTimeline};
 use crate::{
-    Recorded, STEP_TIMEOUT, ScenarioError,
+    Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::{
         holder_process::asking,
         product,
         two_buyers::{self, BASE, First, Meeting},
     },
     note_versions,
-    partition::testbed::HISTORY,
+    partition::testbed::{HISTORY, NODE_TIMEOUT},
     poll, until,
 };
 use locklab_cli::Config;
@@ -40,6 +40,7 @@ pub struct Pair {
     pub product: Product,
     /// The first buyer's order: one unit.
     pub order: Order,
+    monitor: StallMonitor,
 }
 
 impl Pair {
@@ -69,7 +70,7 @@ impl Pair {
         };
         let (product, elsewhere) = (product("failover", lock)?, Some(seller.row().store));
         let order = Order { ttl: TTL, elsewhere, ..Order::of(lock, product.clone()) };
-        let pair = Self { labs, product, order };
+        let pair = Self { labs, product, order, monitor: StallMonitor::start() };
         for buyer in 0..pair.labs.len() {
             pair.until_ready(buyer).await?;
         }
@@ -126,7 +127,7 @@ impl Pair {
         for buyer in 0..self.labs.len() {
             self.until_read(buyer).await?;
         }
-        let Self { labs, product, order } = self;
+        let Self { labs, product, order, .. } = self;
         let recorded = Recorded::of_store(&labs, &product, order.strategy, order.store()).await?;
         join_all(labs.into_iter().map(|lab| lab.close())).await;
         Ok(recorded)
@@ -140,12 +141,14 @@ impl Pair {
         conditions: Value,
     ) -> Result<Meeting, ScenarioError> {
         let first = self.order.id.clone();
+        let margin = if self.order.strategy == StrategyId::Redlock { NODE_TIMEOUT } else { ASKS };
+        let schedule = self.monitor.schedule(margin);
         let recorded = self.close().await?;
         let name = |id: &str| if id == first.as_str() { "first buyer" } else { "second buyer" };
         let timeline = recorded.timeline(|id| Some(name(id).to_owned()));
         let timeline = timeline.map(|timeline| roles.draw(timeline));
         let told = receipts.each_ref().map(tell);
-        Ok(Meeting { receipts, told, recorded, timeline, conditions })
+        Ok(Meeting { receipts, told, recorded, timeline, conditions, schedule })
     }
 }
 

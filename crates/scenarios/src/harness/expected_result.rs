@@ -140,7 +140,7 @@ pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
         }
         Promise::ExactWithinTtl if runs.iter().all(|run| is_exact(run) || is_outlived(run)) => {
             let why = "Locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.unknown(claim, format!("{seen}. {why}"));
+            part.check(claim, format!("{seen}. {why}"), false);
         }
         // The user may have asked for more than the lock promises.
         Promise::Exact if Promise::listed(race) == Promise::Oversell => {

@@ -6,6 +6,7 @@ use std::{
     io::{self, BufWriter, ErrorKind, Write},
     os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
+    time::Duration,
 };
 
 use dialoguer::console::Term;
@@ -13,11 +14,14 @@ use tempfile::NamedTempFile;
 
 use super::progress;
 use crate::{
-    ScenarioError,
+    ScenarioError, StallMonitor,
     error::{EXIT_NOT_AS_EXPECTED, EXIT_NOT_MEASURED},
 };
 use locklab_cli::{Config, OutputArgs, wants_ascii};
 use locklab_report::{CheckResult, Part, Report, Run, html, text::Text};
+
+/// The margin of a run as a whole: about the shortest of the leases and timeouts in its setup.
+const SETUP_MARGIN: Duration = Duration::from_secs(1);
 
 /// Runs a scenario, shows its report, and returns the exit code.
 pub async fn tell(
@@ -39,7 +43,20 @@ pub async fn tell_as(
     if output.quiet {
         progress::silence();
     }
-    let mut report = scenario.await?;
+    let monitor = StallMonitor::start();
+    let report = scenario.await;
+    let is_unmeasured = match &report {
+        Ok(report) => report.met() == CheckResult::Unknown,
+        Err(error) => error.exit() == EXIT_NOT_MEASURED,
+    };
+    // A stall can also end an experiment before its checks, with a timeout or an expired lease.
+    if is_unmeasured
+        && !config.stop.is_cancelled()
+        && let Some(stall) = monitor.schedule(SETUP_MARGIN).excuse()
+    {
+        writeln!(io::stderr(), "locklab: {stall}").ok();
+    }
+    let mut report = report?;
     if config.stop.is_cancelled() {
         let found = report.answer.take().unwrap_or_default();
         let told = format!("Stopped early, so the results are partial. {found}");

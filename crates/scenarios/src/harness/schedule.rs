@@ -1,8 +1,48 @@
-//! Tells a failed check from a run that a slow machine threw off its schedule.
+//! Decides whether an unmet check has failed, or is inconclusive because of a measured stall.
+
+use tokio::time::Duration;
 
 use super::AGAIN;
 use locklab_report::Part;
 use locklab_shop::outcome::Outcome;
+
+/// Ordinary latency can use up a margin this short, without any stall.
+const MARGIN_MIN: Duration = Duration::from_millis(50);
+
+/// The timing of an experiment whose result depends on real durations.
+#[derive(Debug, Clone, Copy)]
+pub struct Schedule {
+    /// The delay that the experiment tolerates, such as the part of a TTL that the work leaves.
+    pub margin: Duration,
+    /// The stall that was measured during the experiment.
+    pub stall: Duration,
+}
+
+impl Schedule {
+    /// Why an unmet check is inconclusive, if it is. Half the margin suffices, because the
+    /// experiment's other processes are likely to have stalled too.
+    pub fn excuse(self) -> Option<String> {
+        let margin_ms = self.margin.as_millis();
+        if self.margin <= MARGIN_MIN {
+            Some(format!("The flags leave a margin of only {margin_ms} ms for delays"))
+        } else if self.stall >= self.margin / 2 {
+            let stall_ms = self.stall.as_millis();
+            Some(format!(
+                "Locklab stalled for {stall_ms} ms, with a margin of {margin_ms} ms; {AGAIN}"
+            ))
+        } else {
+            None
+        }
+    }
+
+    /// Adds a check that a delay can leave unmet. Never use it for a safety property.
+    pub fn check(self, part: &mut Part, claim: impl Into<String>, seen: String, is_met: bool) {
+        match self.excuse() {
+            Some(excuse) if !is_met => part.unknown(claim, format!("{seen}. {excuse}")),
+            _ => part.check(claim, seen, is_met),
+        }
+    }
+}
 
 /// The result of an experiment that schedules two purchases around a fault.
 #[derive(Debug, Clone, Copy)]
@@ -10,61 +50,71 @@ pub struct Purchases {
     /// The outcomes of the buyer that started first, and of the other one.
     pub outcomes: [Outcome; 2],
     pub audit_passed: bool,
+    pub schedule: Schedule,
 }
 
 impl Purchases {
-    /// Adds a check. An unmet claim is inconclusive if a delay explains it, but never if the audit
-    /// failed.
+    /// Adds a check. No stall excuses a failed audit or a double sale.
     pub fn check(self, part: &mut Part, claim: impl Into<String>, seen: String, is_met: bool) {
-        match self.delay() {
-            Some(delay) if !is_met => part.unknown(claim, format!("{seen}. {delay}; {AGAIN}")),
-            _ => part.check(claim, seen, is_met),
-        }
-    }
-
-    /// The sign of a delay in the outcomes, if there is one.
-    fn delay(self) -> Option<&'static str> {
-        if !self.audit_passed {
-            None
-        } else if self.outcomes == [Outcome::Sold, Outcome::SoldOut] {
-            Some("The first buyer finished before the second one read the stock")
-        } else if self.outcomes.contains(&Outcome::Lost) {
-            Some("A lease may have expired too early")
-        } else if self.outcomes.contains(&Outcome::Unavailable) {
-            Some("A backend may have been too slow")
+        // After a failover, the audit can pass although both buyers were sold the unit.
+        if self.audit_passed && self.outcomes != [Outcome::Sold; 2] {
+            self.schedule.check(part, claim, seen, is_met);
         } else {
-            None
+            part.check(claim, seen, is_met);
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use locklab_report::CheckResult;
-    use locklab_shop::outcome::Outcome::{Busy, Fenced, Lost, Sold, SoldOut, Unavailable};
+    use locklab_report::CheckResult::{self, No, Unknown, Yes};
+    use locklab_shop::outcome::Outcome::{Busy, Lost, Sold, SoldOut, Unavailable};
 
     use super::*;
 
-    fn result(outcomes: [Outcome; 2], audit_passed: bool, is_met: bool) -> CheckResult {
+    fn schedule(margin_ms: u64, stall_ms: u64) -> Schedule {
+        Schedule {
+            margin: Duration::from_millis(margin_ms),
+            stall: Duration::from_millis(stall_ms),
+        }
+    }
+
+    fn result(purchases: Purchases, is_met: bool) -> CheckResult {
         let mut part = Part::new("an experiment");
-        Purchases { outcomes, audit_passed }.check(&mut part, "a claim", String::new(), is_met);
+        purchases.check(&mut part, "a claim", String::new(), is_met);
         part.checks[0].met
     }
 
     #[test]
-    fn a_delay_is_inconclusive_unless_the_audit_failed() {
+    fn unmet_check_is_inconclusive_only_after_a_stall_or_without_a_margin() {
         for outcomes in [[Sold, SoldOut], [Lost, Busy], [Sold, Lost], [Unavailable, Sold]] {
-            assert_eq!(result(outcomes, true, false), CheckResult::Unknown, "{outcomes:?}");
-            assert_eq!(result(outcomes, false, false), CheckResult::No, "{outcomes:?}");
-            assert_eq!(result(outcomes, true, true), CheckResult::Yes, "{outcomes:?}");
+            for (schedule, expected) in [
+                (schedule(1_000, 0), No),
+                (schedule(1_000, 499), No),
+                (schedule(1_000, 500), Unknown),
+                (schedule(51, 0), No),
+                (schedule(50, 0), Unknown),
+            ] {
+                let purchases = Purchases { outcomes, audit_passed: true, schedule };
+                assert_eq!(result(purchases, false), expected, "{purchases:?}");
+                assert_eq!(result(purchases, true), Yes, "{purchases:?}");
+            }
         }
     }
 
     #[test]
-    fn other_unmet_claims_fail() {
-        // After a failover, the audit can pass although both buyers were sold the unit.
-        for outcomes in [[Sold, Sold], [Sold, Busy], [Fenced, Sold], [Busy, Busy]] {
-            assert_eq!(result(outcomes, true, false), CheckResult::No, "{outcomes:?}");
+    fn failed_audit_and_double_sale_are_never_excused() {
+        for schedule in [schedule(1_000, 5_000), schedule(0, 0)] {
+            for (outcomes, audit_passed) in [([Sold, Lost], false), ([Sold, Sold], true)] {
+                let purchases = Purchases { outcomes, audit_passed, schedule };
+                assert_eq!(result(purchases, false), No, "{purchases:?}");
+            }
         }
+    }
+
+    #[test]
+    fn excuse_states_the_measured_stall() {
+        let excuse = "Locklab stalled for 620 ms, with a margin of 750 ms; run it again";
+        assert_eq!(schedule(750, 620).excuse().unwrap(), excuse);
     }
 }

@@ -9,7 +9,7 @@ use tokio::{
     time::{Duration, Instant},
 };
 
-use super::schedule::Purchases;
+use super::schedule::{Purchases, Schedule};
 use crate::{Recorded, ScenarioError, until};
 use locklab_lab::Lab;
 use locklab_locks::{
@@ -75,6 +75,7 @@ pub struct Meeting {
     pub timeline: Option<Timeline>,
     /// The conditions of the run.
     pub conditions: Value,
+    pub schedule: Schedule,
 }
 
 impl Meeting {
@@ -103,7 +104,8 @@ impl Meeting {
         let [first, second] = &self.told;
         let numbers = self.recorded.numbers();
         let outcomes = self.receipts.each_ref().map(|receipt| receipt.outcome);
-        Purchases { outcomes, audit_passed: self.recorded.verdict.ok }.check(
+        let audit_passed = self.recorded.verdict.ok;
+        Purchases { outcomes, audit_passed, schedule: self.schedule }.check(
             part,
             claim,
             format!(

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidate_processes::{Ended, Handover, Late, LeaderFault};
-use crate::Recorded;
+use crate::{Recorded, harness::schedule::Schedule};
 use locklab_report::{
     Part, Picture, counted,
     timeline::{Lane, Shade, Span, Timeline},
@@ -37,6 +37,7 @@ pub fn judge(
     handovers: &[Handover],
     ended: &Ended,
     recorded: &Recorded,
+    schedule: Schedule,
 ) {
     let Recorded { tally, history, verdict, dropped, .. } = recorded;
     let traces = Traces::new(history);
@@ -57,17 +58,27 @@ pub fn judge(
          the leader"
     );
     let believe = beliefs >= all as u64;
-    check(part, claim, seen, (believe, believe), *dropped);
+    if missed > 0 {
+        schedule.check(part, claim, seen, believe);
+    } else {
+        check(part, claim, seen, (believe, believe), *dropped);
+    }
     if missed > 0 {
         let why =
             format!("in {missed} of {all} pauses, the leader was not in the middle of a task");
-        part.unknown("each leader is paused in the middle of a task", why);
+        schedule.check(part, "each leader is paused in the middle of a task", why, false);
     } else if strategy.row().has_fencing_token() {
         let fenced = count(Late::Fenced);
         let seen = format!(
             "the data store rejected {fenced} of {all} stale writes, with the outcome `fenced`"
         );
-        part.check("a stale leader's write is rejected", seen, fenced == all);
+        let claim = "a stale leader's write is rejected";
+        if verdict.ok {
+            // A late signal may pause the leader after its write, which was then not stale.
+            schedule.check(part, claim, seen, fenced == all);
+        } else {
+            part.check(claim, seen, fenced == all);
+        }
         let (epochs, are_in_order) = epochs(&traces);
         let claim =
             "each new leader gets its own fencing token, which is higher than all earlier tokens";
@@ -89,13 +100,17 @@ pub fn judge(
     } else {
         let accepted = count(Late::Accepted);
         let seen = format!("the data store accepted {accepted} of {all} stale writes");
-        part.check("a stale leader's write is accepted", seen, accepted == all);
+        schedule.check(part, "a stale leader's write is accepted", seen, accepted == all);
         let twice = verdict.overlaps.effects;
         let tasks = counted(tally.sold.max(0) as u64, "task", "tasks");
         let duplicates = counted(twice, "duplicate", "duplicates");
         let seen = format!("the leaders committed {tasks}, with {duplicates}");
         let claim = "without fencing tokens, some tasks are committed twice";
-        check(part, claim, seen, (twice > 0, twice > 0), *dropped);
+        if *dropped == 0 {
+            schedule.check(part, claim, seen, twice > 0);
+        } else {
+            check(part, claim, seen, (twice > 0, twice > 0), *dropped);
+        }
     }
     for (fault, name) in [
         (LeaderFault::Kill, "time without a leader after a crash"),

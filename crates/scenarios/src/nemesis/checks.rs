@@ -37,8 +37,8 @@ pub struct Record {
     pub excused: u64,
     /// Leaked locks: without a holder, but impossible to acquire.
     pub stuck: Vec<String>,
-    /// Why some products could not be audited, such as a timeout on a busy machine. Other products
-    /// are unaffected, and the run continues.
+    /// Why some products could not be audited, such as a timeout. Other products are unaffected,
+    /// and the run continues.
     pub unjudged: Vec<String>,
     /// Products that may still change, because some of their purchases have an unknown outcome.
     pub open: Vec<Arc<Batch>>,

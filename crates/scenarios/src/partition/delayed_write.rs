@@ -6,7 +6,7 @@ use tokio::time::Duration;
 
 use super::Context;
 use crate::{
-    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError,
+    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::{
         faults::{faulty_server::Node, proxy::Passes},
         holder_process::asking,
@@ -69,6 +69,7 @@ async fn meet(
     }
     note_versions(&labs[0], context.servers).await;
     labs[1].shop().reset(&product, 1, Some(lock)).await?;
+    let monitor = StallMonitor::start();
     // The first buyer has checked its lease, and pauses until the partition begins.
     let order = Order { ttl: TTL, ..Order::of(lock, product.clone()) };
     let first = First::come(&labs[0], order, Step::Write, STEP_TIMEOUT).await?;
@@ -97,5 +98,6 @@ async fn meet(
     let (receipts, timeline) = ([first, second], recorded.timeline(|_| None));
     let told = receipts.each_ref().map(|receipt| two_buyers::tell(receipt, None));
     let conditions = json!({ "lock": lock.row().name, "given_up": gives_up });
-    Ok(Meeting { receipts, told, recorded, timeline, conditions })
+    let schedule = monitor.schedule(TTL);
+    Ok(Meeting { receipts, told, recorded, timeline, conditions, schedule })
 }

@@ -9,10 +9,10 @@ use tokio::time::{Duration, Instant};
 
 use super::{
     Context,
-    testbed::Testbed,
+    testbed::{NODE_TIMEOUT, Testbed},
     workload::{Attempt, Clients, sold},
 };
-use crate::{Progress, Recorded, ScenarioError};
+use crate::{Progress, Recorded, ScenarioError, StallMonitor, harness::schedule::Schedule};
 use locklab_cli::How;
 use locklab_locks::{
     lock::Votes,
@@ -35,6 +35,7 @@ struct Outage {
     /// The time from bringing a majority back to the end of the first sale.
     recovery: Duration,
     recorded: Recorded,
+    schedule: Schedule,
 }
 
 /// Two of five nodes fail, and purchases continue. In the control, three fail, and nothing is sold.
@@ -48,7 +49,7 @@ pub async fn minority(
     let seen = go_away(context, testbed, how, MINORITY, part).await?;
     let sales = sold(&seen.tried).count();
     let claim = format!("purchases continue with 2 of 5 nodes {}", state(how));
-    check_sales(part, claim, &seen.tried, sales > 0);
+    part.check(claim, outcomes(&seen.tried), sales > 0);
     if sales > 0 {
         let expected = Votes { granted: MAJORITY, refused: 0, failed: MINORITY };
         let as_expected = sold(&seen.tried).filter(|it| it.votes == Some(expected)).count();
@@ -81,7 +82,11 @@ pub async fn majority(
     let seen = go_away(context, testbed, how, MAJORITY, part).await?;
     let is_met = seen.tried.iter().all(|it| it.outcome == Outcome::Unavailable);
     let claim = format!("every purchase is `unavailable` with 3 of 5 nodes {}", state(how));
-    part.check(claim, outcomes(&seen.tried), is_met);
+    if sold(&seen.tried).count() == 0 {
+        seen.schedule.check(part, claim, outcomes(&seen.tried), is_met);
+    } else {
+        part.check(claim, outcomes(&seen.tried), false);
+    }
     let ms = millis(seen.recovery);
     let name = format!("time to first sale after {} nodes recover", state(how));
     part.measure(name, "ms", vec![ms]);
@@ -112,9 +117,10 @@ async fn go_away(
         let (base, cap) = (Duration::from_millis(10), Duration::from_millis(100));
         RetryOptions { policy: RetryPolicy::Jitter, base, cap, ..RetryOptions::default() }
     };
+    let monitor = StallMonitor::start();
     let mut clients = Clients::send(&shops, args, lock, patience).await?;
     try_join_all(testbed.nodes[..away].iter_mut().map(|node| node.go(how))).await?;
-    let broken = Instant::now();
+    let broken = clients.fault_injected();
     let tried = if away == MAJORITY {
         clients.tried_since(broken).await?
     } else {
@@ -132,17 +138,7 @@ async fn go_away(
     testbed.until_back().await?;
     let recorded = Recorded::of_all(&testbed.labs, &product, lock).await?;
     recorded.show(part, json!({ "away": away, "how": past(how) }));
-    Ok(Outage { tried, recovery, recorded })
-}
-
-/// Checks that purchases succeeded after the nodes failed. On a busy machine, the product may have
-/// sold out before, which is inconclusive.
-pub fn check_sales(part: &mut Part, claim: String, since: &[Attempt], is_met: bool) {
-    if since.iter().all(|it| it.outcome == Outcome::SoldOut) {
-        part.unknown(claim, "the stock sold out before the fault; increase --purchases");
-    } else {
-        part.check(claim, outcomes(since), is_met);
-    }
+    Ok(Outage { tried, recovery, recorded, schedule: monitor.schedule(NODE_TIMEOUT) })
 }
 
 /// How many purchases had each outcome, in words.
@@ -169,31 +165,5 @@ pub fn past(how: How) -> &'static str {
         How::Stop => "stopped",
         How::Kill => "killed",
         How::Cut => "cut off",
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use locklab_report::CheckResult;
-
-    #[test]
-    fn sales_before_the_fault_are_inconclusive() {
-        let met = |outcomes: &[Outcome]| {
-            let now = Instant::now();
-            let attempt = |&outcome: &Outcome| {
-                let (votes, failure) = (None, None);
-                Attempt { began: now, ended: now, outcome, votes, failure }
-            };
-            let since: Vec<Attempt> = outcomes.iter().map(attempt).collect();
-            let mut part = Part::new("a part");
-            let is_met = outcomes.contains(&Outcome::Sold);
-            check_sales(&mut part, "they go on".to_owned(), &since, is_met);
-            part.checks[0].met
-        };
-        assert_eq!(met(&[]), CheckResult::Unknown);
-        assert_eq!(met(&[Outcome::SoldOut, Outcome::SoldOut]), CheckResult::Unknown);
-        assert_eq!(met(&[Outcome::Unavailable, Outcome::SoldOut]), CheckResult::No);
-        assert_eq!(met(&[Outcome::Sold, Outcome::SoldOut]), CheckResult::Yes);
     }
 }

@@ -4,16 +4,16 @@
 use std::sync::Arc;
 
 use serde_json::json;
-use tokio::time::Instant;
+use tokio::time::Duration;
 
 use super::{
     Context,
-    node_loss::{check_sales, outcomes, past, state},
+    node_loss::{outcomes, past, state},
     testbed::HISTORY,
     workload::{Attempt, Clients, sold},
 };
 use crate::{
-    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError,
+    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::faults::faulty_server::{Node, SERVERS, ensemble, leader},
     note_versions, poll, until,
 };
@@ -24,6 +24,9 @@ use locklab_report::Part;
 use locklab_shop::{
     measure::clock::millis, outcome::Outcome, product::Product, strategy::StrategyId,
 };
+
+/// The delay that purchases tolerate on top of an election.
+const ELECTION_MARGIN: Duration = Duration::from_secs(1);
 
 /// Which servers fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -154,12 +157,13 @@ impl Ensemble {
             wait: STEP_TIMEOUT,
             ..RetryOptions::default()
         };
+        let monitor = StallMonitor::start();
         let mut clients = Clients::send(&[shop], args, lock, patience).await?;
         let gone = self.find(who, how).await?;
         for &at in &gone {
             self.servers[at].go(how).await?;
         }
-        let broken = Instant::now();
+        let broken = clients.fault_injected();
         if who == Target::Majority {
             let tried = clients.tried_since(broken).await?;
             let claim = format!("control: when {what}, nothing is sold");
@@ -179,7 +183,7 @@ impl Ensemble {
             };
             let is_met = tried.iter().all(is_well) && sold(&tried).count() > 0;
             let claim = format!("when {what}, {claim}");
-            // No lock outlives its lease, so an election that takes longer is inconclusive.
+            // No lock outlives its lease, so a TTL shorter than the election leaves no margin.
             let is_outlived = |it: &Attempt| {
                 it.outcome == Outcome::Lost && it.ended.duration_since(it.began) >= args.ttl
             };
@@ -188,7 +192,7 @@ impl Ensemble {
                 let why = "the election took longer than the TTL; increase --ttl";
                 part.unknown(claim, why);
             } else {
-                check_sales(part, claim, &tried, is_met);
+                monitor.schedule(ELECTION_MARGIN).check(part, claim, outcomes(&tried), is_met);
             }
             let first = sold(&tried).filter(|it| it.began >= broken).map(|it| it.ended).min();
             let ms = first.map(|first| millis(first.duration_since(broken)));

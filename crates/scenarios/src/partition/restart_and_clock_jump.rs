@@ -8,10 +8,10 @@ use tokio::time::{Duration, Instant};
 
 use super::{
     Context, fenced,
-    testbed::{Testbed, Wanted},
+    testbed::{NODE_TIMEOUT, Testbed, Wanted},
 };
 use crate::{
-    Progress, Recorded, ScenarioError,
+    AGAIN, Progress, Recorded, ScenarioError, StallMonitor,
     harness::{
         holder_process::asking,
         two_buyers::{self, BASE, First, Meeting},
@@ -32,6 +32,8 @@ const CUT: [usize; 2] = [3, 4];
 const THIRD: usize = 2;
 /// How much further than the TTL clocks are stepped.
 const BEYOND: Duration = Duration::from_secs(5);
+/// How long the second buyer retries a held lock.
+const SECOND_WAIT: Duration = Duration::from_secs(1);
 
 /// What happens while the first buyer works.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -145,13 +147,14 @@ async fn meet(
             testbed.until_seen(node, false).await?;
         }
     }
+    let monitor = StallMonitor::start();
+    // The first buyer pauses until the second has finished, but not beyond its lease.
     let work = ttl * 4 / 5;
     let order = || Order { ttl, ..Order::of(lock, product.clone()) };
-    let wanted = Order { delay: work, ..order() };
-    let first = First::come(&testbed.labs[0], wanted, Step::Work, Duration::ZERO).await?;
+    let first = First::come(&testbed.labs[0], order(), Step::Work, work).await?;
     if !first.has_come {
-        let why = "the first buyer did not acquire the lock, because the machine is too busy";
-        return Err(ScenarioError::NotMeasured(why.to_owned()));
+        let why = format!("the first buyer did not acquire the lock; {AGAIN}");
+        return Err(ScenarioError::NotMeasured(why));
     }
     let ends = Instant::now() + work;
     match fault {
@@ -171,19 +174,20 @@ async fn meet(
             testbed.until_seen(node, true).await?;
         }
     }
-    // The second buyer tries until shortly before the first one writes.
+    // The second buyer must give up before the first one writes.
     let wait = ends.saturating_duration_since(Instant::now()).saturating_sub(ttl / 10);
     if wait.is_zero() || first.is_answered() {
         let why = "the first buyer finished before the second started; increase --ttl";
         return Err(ScenarioError::NotMeasured(why.to_owned()));
     }
-    let second = Order { patience: asking(BASE, wait), ..order() };
+    let second = Order { patience: asking(BASE, wait.min(SECOND_WAIT)), ..order() };
     let second = testbed.labs[1].shop().purchase(&second).await;
     let (first, _) = first.end().await?;
     let recorded = Recorded::of_all(&testbed.labs, &product, lock).await?;
     let (receipts, timeline) = ([first, second], recorded.timeline(|_| None));
     let told = receipts.each_ref().map(tell);
-    Ok(Meeting { receipts, told, recorded, timeline, conditions })
+    let schedule = monitor.schedule((ttl - work).min(NODE_TIMEOUT));
+    Ok(Meeting { receipts, told, recorded, timeline, conditions, schedule })
 }
 
 /// Describes a purchase's outcome and the votes for its lock.

@@ -12,7 +12,7 @@ use tokio::time::{self, Duration};
 
 use super::{Context, fenced, testbed::Wanted};
 use crate::{
-    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError,
+    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::{holder_process::asking, schedule::Purchases},
     poll,
 };
@@ -50,6 +50,7 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     for &lock in &locks {
         fresh.reset(&product(lock), 1, Some(lock)).await?;
     }
+    let monitor = StallMonitor::start();
     let purchases = locks.iter().map(|&lock| {
         let (address, path) = (stale.address(), path(context, lock));
         tokio::spawn(async move { ask(address, Method::POST, &path).await })
@@ -67,6 +68,7 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         let why = format!("the paused instance did not respond after it resumed; {AGAIN}");
         ScenarioError::NotMeasured(why)
     })?;
+    let schedule = monitor.schedule(context.args.ttl.min(PAUSE));
     for ((lock, sale), reply) in locks.into_iter().zip(sales).zip(replies) {
         let (name, product) = (lock.row().name, product(lock));
         let (status, body) = reply.map_err(io::Error::other)?.map_err(io::Error::other)?;
@@ -86,7 +88,7 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
             "the paused buyer's outcome was {late}. The other buyer's outcome was {other}. \
              {numbers}"
         );
-        let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok };
+        let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok, schedule };
         purchases.check(part, claim(lock), seen, is_as_expected);
         if lock == StrategyId::Redlock {
             part.pictures.extend(recorded.timeline(|_| None).map(Picture::Timeline));

@@ -16,7 +16,7 @@ use locklab_shop::strategy::server::Backend;
 
 /// How many nodes Redlock has.
 pub const NODES: usize = 5;
-/// The node timeout. It is long, so that a busy machine does not look like a fault.
+/// The node timeout. It is long, so that a scheduling delay does not look like a fault.
 pub const NODE_TIMEOUT: Duration = Duration::from_millis(500);
 /// The history size for a product: buyers retry often during an outage.
 pub const HISTORY: u32 = 10_000;

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use tokio::{
-    sync::watch,
+    sync::{Semaphore, watch},
     task::JoinSet,
     time::{self, Duration, Instant},
 };
@@ -41,13 +41,16 @@ pub struct Attempt {
 /// All buyers of the default product.
 pub struct Clients {
     attempts: watch::Receiver<Vec<Attempt>>,
+    /// One permit for each unit that may be sold before the fault. Closed afterwards.
+    early_units: Arc<Semaphore>,
     /// Aborted on drop.
     _buyers: JoinSet<()>,
 }
 
 impl Clients {
     /// Starts buyers, spread evenly over these shops, and waits until they have bought a sixth of
-    /// the units. Each purchase gets fresh retry options.
+    /// the units. They buy at most half of them before [`Self::fault_injected`]. Each purchase gets
+    /// fresh retry options.
     pub async fn send(
         shops: &[Arc<Shop>],
         args: &PartitionArgs,
@@ -56,10 +59,13 @@ impl Clients {
     ) -> Result<Self, ScenarioError> {
         let (sender, attempts) = watch::channel(Vec::new());
         let (mut buyers, ttl) = (JoinSet::new(), args.ttl);
+        let early_units = Arc::new(Semaphore::new(args.purchases as usize / 2));
         for (_, shop) in (0..args.concurrency).zip(shops.iter().cycle()) {
             let (shop, sender) = (Arc::clone(shop), sender.clone());
+            let early_units = Arc::clone(&early_units);
             buyers.spawn(async move {
                 loop {
+                    let permit = early_units.acquire().await.ok();
                     let order = Order::of(lock, Product::default());
                     let order = Order { delay: WORK, ttl, patience: patience(), ..order };
                     let began = Instant::now();
@@ -67,9 +73,10 @@ impl Clients {
                     let (ended, failure) = (Instant::now(), failure.map(|it| it.to_string()));
                     let attempt = Attempt { began, ended, outcome, votes, failure };
                     sender.send_modify(|attempts| attempts.push(attempt));
-                    match outcome {
-                        Outcome::Sold => {}
-                        Outcome::SoldOut => return,
+                    match (outcome, permit) {
+                        (Outcome::Sold, Some(permit)) => permit.forget(),
+                        (Outcome::Sold, None) => {}
+                        (Outcome::SoldOut, _) => return,
                         _ => time::sleep(PAUSE).await,
                     }
                 }
@@ -77,10 +84,18 @@ impl Clients {
         }
         // Only the buyers hold the sender, so that the channel closes when all have finished.
         drop(sender);
-        let (mut clients, some) = (Self { attempts, _buyers: buyers }, args.purchases / 6);
+        let mut clients = Self { attempts, early_units, _buyers: buyers };
+        let some = args.purchases / 6;
         let have_bought = |all: &[Attempt]| (sold(all).count() as u64 >= some).then_some(());
         clients.until("the first units are sold", have_bought).await?;
         Ok(clients)
+    }
+
+    /// Releases the rest of the stock, and returns the time from which purchases meet the fault.
+    pub fn fault_injected(&self) -> Instant {
+        let now = Instant::now();
+        self.early_units.close();
+        now
     }
 
     /// Waits until `see` returns a value for the completed purchases.
@@ -154,7 +169,7 @@ mod tests {
                 sender.send_modify(|attempts| attempts.push(sale));
             }
         });
-        Clients { attempts, _buyers: buyers }
+        Clients { attempts, early_units: Arc::new(Semaphore::new(0)), _buyers: buyers }
     }
 
     #[tokio::test(start_paused = true)]

@@ -1,0 +1,98 @@
+//! `--ttl-edge`: the lock holder's work outlasts its lease.
+
+use std::collections::BTreeMap;
+
+use serde_json::json;
+use tokio::time::Duration;
+
+use super::{Frees, SLACK, outcome};
+use crate::{
+    Harness, Recorded, ScenarioError,
+    harness::{
+        expected_result::{Promise, judge, until_judged},
+        holder_process,
+        race::{self, Race, buyer_plan::Plan},
+    },
+};
+use locklab_cli::CrashArgs;
+use locklab_locks::wait::RetryOptions;
+use locklab_report::{Part, Picture, Run, RunEntry};
+use locklab_shop::{
+    order::Order,
+    strategy::{Expected, StrategyId},
+};
+
+/// How much later than the holder the next buyer comes.
+const LATER: Duration = Duration::from_millis(100);
+
+/// Runs a holder and the next buyer in separate processes. Returns their purchases and the history.
+async fn meet(harness: &Harness, race: &Race) -> Result<(Vec<RunEntry>, Recorded), ScenarioError> {
+    let product = harness.put_on_sale(race.scenario, race.lock, race.units).await?;
+    let patience = RetryOptions::default();
+    let holder = Plan::new(0, Order { patience, ..race.order(&product) });
+    let next = Plan { after: LATER, ..Plan::new(1, race.order(&product)) };
+    let entries = race::run(harness, vec![holder, next], race.processes).await?;
+    let recorded = Recorded::of(&harness.lab, &product, race.lock).await?;
+    Ok((entries, recorded))
+}
+
+/// The names of a holder and of the next buyer, by their orders.
+fn names(entries: &[RunEntry]) -> BTreeMap<&str, &'static str> {
+    entries.iter().map(|entry| entry.order_id.as_str()).zip(["first buyer", "next buyer"]).collect()
+}
+
+/// A holder works for longer than its lease lasts, while a buyer in another process waits.
+pub async fn outlast(
+    harness: &Harness,
+    args: &CrashArgs,
+    lock: StrategyId,
+    part: &mut Part,
+) -> Vec<Run> {
+    let CrashArgs { ttl, work, .. } = *args;
+    let patience = holder_process::asking(LATER, ttl + work + SLACK);
+    let (scenario, units, buyers, processes) = ("crash", 1, 2, 2);
+    let race = Race { scenario, lock, units, buyers, processes, work, ttl, patience };
+    let promise = Promise::listed(&race);
+    let mut runs = Vec::new();
+    for number in 1..=args.run.runs {
+        // The two processes are not synchronized, so a race may lack the overlap.
+        let met = until_judged(&race, promise, async |races| {
+            let (entries, recorded) = meet(harness, &race).await?;
+            let (name, buyers) = (lock.row().name, names(&entries));
+            let conditions =
+                json!({ "run": number, "race": races, "lock": name, "buyers": buyers });
+            recorded.show(part, conditions);
+            Ok((entries, recorded))
+        });
+        let Some(met) = harness.until_stopped(met).await else { break };
+        let Some((races, entries, recorded)) = part.known(met) else { continue };
+        if runs.is_empty() {
+            let buyers = names(&entries);
+            let name = |id: &str| buyers.get(id).copied().map(str::to_owned);
+            part.pictures.extend(recorded.timeline(name).map(Picture::Timeline));
+        }
+        let run = recorded.run(entries);
+        runs.push(Run { run: number, races, processes: 2, retry: "fixed", ..run });
+    }
+    if runs.is_empty() {
+        return runs;
+    }
+    judge(part, promise, &race, &runs);
+    let holders = || runs.iter().filter_map(|run| run.entries.first());
+    let ends = holders().map(outcome).collect::<Vec<_>>().join(", then ");
+    let late = runs.iter().filter(|run| run.entries.iter().any(|entry| entry.ttl_violated)).count();
+    let all = runs.len();
+    let expired = match (late, all) {
+        (0, _) => "No lock expired mid-work".to_owned(),
+        (_, 1) => "A lock expired mid-work".to_owned(),
+        _ => format!("A lock expired mid-work in {late} of {all} runs"),
+    };
+    let seen = format!("the first buyer {ends}. {expired}");
+    if promise == Promise::Oversell && Frees::of(lock) == Frees::Ttl {
+        part.check("the first buyer keeps working after its lock expires", seen, late == all);
+    } else if lock.row().expected == Expected::ExactAlways && work > ttl {
+        let is_refused = holders().all(|entry| !entry.success || !entry.ttl_violated);
+        part.check("a buyer whose lock has expired cannot complete its purchase", seen, is_refused);
+    }
+    runs
+}
