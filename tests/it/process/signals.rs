@@ -13,12 +13,13 @@ use nix::{
     unistd::Pid,
 };
 use procfs::process::Process;
-use reqwest::{Method, StatusCode};
+use reqwest::StatusCode;
 use tempfile::TempDir;
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    binary::{command, command_with_sighup, run, text},
+    binary::{command, command_of, command_with_sighup, run, text},
+    held_purchase::hold_at,
     locklab_server::{Server, until},
     process_tree::descendants,
     redis_server::Redis,
@@ -52,7 +53,6 @@ async fn interrupted(mut command: Command, program: &str, by: Signal) -> ExitSta
     .await;
     signal::kill(Pid::from_raw(pid), by).unwrap();
     let ended = tokio::task::spawn_blocking(move || child.wait().unwrap()).await.unwrap();
-    // On a machine that keeps up it is so already.
     let is_empty = || fs::read_dir(folder.path()).unwrap().next().is_none();
     until("no file is left", async || is_empty()).await;
     until("all have ended", async || !started.iter().any(runs)).await;
@@ -75,7 +75,7 @@ async fn signal_interrupts_startup() {
 /// Its buyers, its private Redis, and their files are gone by the time that it is.
 #[tokio::test]
 async fn interrupted_scenario_cleans_up() {
-    let scenario = ["oversell", "--lock=none", "--processes=2", "--concurrency=2", "--delay=10s"];
+    let scenario = ["oversell", "--lock=none", "--processes=2", "--delay=10s", "--runs=100"];
     let ended = interrupted(command(&scenario), "locklab", Signal::SIGINT).await;
     assert_eq!(ended.code(), Some(130));
 }
@@ -127,7 +127,7 @@ async fn interrupted_scenario_reports_completed_runs() {
     let race = ["oversell", "--lock=none", "--concurrency=2", "--delay=3s", "--runs=100"];
     let shown = cut_short(&race, ", run 2").await;
     assert!(shown.contains("OVERSOLD without a lock: 2 sold, stock 1"), "{shown}");
-    let hows = ["--how=stop", "--how=kill", "--via=proxy", "--purchases=12"];
+    let hows = ["--how=stop", "--how=kill", "--via=proxy", "--purchases=12", "--runs=100"];
     let partition = [&["partition", "--part=minority"], &hows[..]].concat();
     let shown = cut_short(&partition, "nodes killed").await;
     let words: Vec<&str> = shown.split_whitespace().collect();
@@ -157,20 +157,12 @@ async fn a_scenario_that_waits_for_its_input_is_interrupted() {
     drop(input);
 }
 
-/// A purchase that takes longer than anybody waits, and a server that would let it.
-async fn busy(redis: &Redis) -> Server {
-    let server = redis.server(&["--drain-timeout", "100s"]);
-    server.reset("p", 1).await;
-    let order = server.request(Method::POST, "/purchase?product=p&delay=20s&ttl=60s");
-    tokio::spawn(order.send());
-    until("the buyer has the lock", async || redis.is_locked("p").await).await;
-    server
-}
-
 #[tokio::test]
 async fn second_signal_exits_immediately() {
     let redis = Redis::start().await;
-    let server = busy(&redis).await;
+    let server = redis.server(&["--drain-timeout", "100s"]);
+    server.reset("p", 1).await;
+    server.hold("/purchase?product=p&ttl=60s", "work").await;
     server.signal(Signal::SIGTERM);
     let refused = async || reqwest::get(format!("{}/livez", server.url)).await.is_err();
     until("it has heard of it", refused).await;
@@ -193,12 +185,17 @@ async fn drain_includes_purchases_of_disconnected_clients() {
     let redis = Redis::start().await;
     let [server, other] = [(); 2].map(|()| redis.server(&["--drain-timeout", "60s"]));
     server.reset("p", 1).await;
-    let is_held = until("the buyer has the lock", async || redis.is_locked("p").await);
-    server.hang_up_after("/purchase?product=p&delay=5s", is_held).await;
+    let is_held = until("the purchase is held", async || server.pauses().await > 0.0);
+    let purchase = format!("/purchase?product=p&ttl=60s&{}", hold_at("work"));
+    server.hang_up_after(&purchase, is_held).await;
     let gone = "http_server_request_duration_seconds_count{http_request_method=\"POST\",\
                 http_route=\"/purchase\",http_response_status_code=\"499\"}";
     until("its client has gone", async || server.metric(gone).await == 1.0).await;
-    assert!(server.stopped().await.success());
+    server.signal(Signal::SIGTERM);
+    let is_draining = async || reqwest::get(format!("{}/livez", server.url)).await.is_err();
+    until("the drain has begun", is_draining).await;
+    server.end_pauses();
+    assert!(server.ended().await.success());
     assert_eq!(other.audit("p").await["sold"], 1);
 }
 
@@ -225,13 +222,10 @@ async fn readiness_fails_before_the_drain() {
 /// Who logs out leaves it running, if he said so.
 #[tokio::test]
 async fn sighup_is_ignored_under_nohup() {
-    let locklab = command(&[]);
-    let mut nohup = Command::new("nohup");
-    nohup.arg(locklab.get_program()).stdin(Stdio::null());
+    let nohup = command_of("nohup", &[env!("CARGO_BIN_EXE_locklab")]);
     let server = Server::run(nohup).unheard();
     server.signal(Signal::SIGHUP);
     time::sleep(Duration::from_millis(200)).await;
-    // A busy machine's Redis may be away at first.
     server.ready().await;
     assert!(server.stopped().await.success());
 }

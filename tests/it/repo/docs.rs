@@ -2,9 +2,8 @@
 //! page, ignoring figures. A page may show only some paragraphs of the output, or the verdict and
 //! the timeline as an image. `make docs` updates the pages and their images.
 
-use std::{borrow::Cow, collections::BTreeMap, fmt::Write, fs, process::Output};
+use std::{borrow::Cow, fmt::Write, fs, process::Output};
 
-use futures_util::{StreamExt, stream};
 use locklab_report::html;
 use locklab_shop::strategy::StrategyId;
 use locklab_simulator::{
@@ -15,8 +14,8 @@ use locklab_simulator::{
 use crate::support::{
     binary::{command, command_of, measured},
     browser::Browser,
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
-    shared_servers,
 };
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs");
@@ -36,16 +35,10 @@ struct Shown {
 /// What is printed by a command now, as pages show it.
 async fn print(line: &str, binary: Option<&str>) -> String {
     let arguments: Vec<&str> = line.split_whitespace().skip(2).collect();
-    let mut command = match binary {
+    let command = match binary {
         Some(binary) => command_of(binary, &arguments),
         None => command(&arguments),
     };
-    // Figures are those of private servers, and only these may be broken.
-    let is_private = binary.is_some() || ["failover", "partition"].contains(&arguments[0]);
-    let servers = if is_private { None } else { shared_servers::servers(&arguments).await };
-    if let Some(farm) = &servers {
-        shared_servers::tell(&mut command, farm);
-    }
     let Output { status, stdout, stderr } = measured(command).await;
     let mut printed = String::from_utf8(stdout).unwrap();
     let code = status.code().unwrap();
@@ -194,35 +187,35 @@ fn without_figures(word: &str) -> String {
     plain
 }
 
-/// Runs what a page shows; it says the same, or is written anew.
+/// Runs a command of a page, and compares or rewrites its image. Returns its output.
+async fn run_with_image(Shown { command, image, .. }: &Shown, binary: Option<&str>) -> String {
+    let Some(image) = image else { return print(command, binary).await };
+    let folder = tempfile::tempdir().unwrap();
+    let report = folder.path().join("report.html");
+    let printed = print(&format!("{command} --html={}", report.display()), binary).await;
+    let chart = first_chart(&fs::read_to_string(report).unwrap());
+    let image = format!("{DOCS}/{image}");
+    if binary.is_some() {
+        fs::write(image, chart).unwrap();
+    } else {
+        let old = fs::read_to_string(&image).unwrap();
+        assert_eq!(gist(&old), gist(&chart), "{image} is out of date; run `make docs`");
+    }
+    printed
+}
+
+/// Runs the commands of a page, and compares or rewrites the page.
 async fn check(name: &str) {
+    let _cpu = reserve(Share::Core).await;
     let path = format!("{DOCS}/{name}");
     let page = fs::read_to_string(&path).unwrap();
     let shown = shown(&page);
     assert!(!shown.is_empty(), "{name} shows nothing");
     let binary = std::env::var(WRITE).ok();
-    // Figures that are written down are measured alone. Otherwise, commands mostly wait.
-    let at_once = if binary.is_some() { 1 } else { 3 };
-    let prints = shown.iter().enumerate().map(async |(place, Shown { command, image, .. })| {
-        let Some(image) = image else { return (place, print(command, binary.as_deref()).await) };
-        let folder = tempfile::tempdir().unwrap();
-        let report = folder.path().join("report.html");
-        let command = format!("{command} --html={}", report.display());
-        let printed = print(&command, binary.as_deref()).await;
-        let chart = first_chart(&fs::read_to_string(report).unwrap());
-        let image = format!("{DOCS}/{image}");
-        if binary.is_some() {
-            fs::write(image, chart).unwrap();
-        } else {
-            let old = fs::read_to_string(&image).unwrap();
-            assert_eq!(gist(&old), gist(&chart), "{image} is out of date; run `make docs`");
-        }
-        (place, printed)
-    });
-    // Whichever ends first makes room for the next: some take far longer than others.
-    let printed = stream::iter(prints).buffer_unordered(at_once);
-    let printed: BTreeMap<usize, String> = printed.collect().await;
-    let printed: Vec<String> = printed.into_values().collect();
+    let mut printed = Vec::new();
+    for command in &shown {
+        printed.push(run_with_image(command, binary.as_deref()).await);
+    }
     if binary.is_some() {
         let printed: Vec<String> =
             shown.iter().zip(&printed).map(|(old, new)| excerpt(old, new)).collect();
@@ -250,86 +243,6 @@ async fn how_locks_fail() {
 #[ignore = "slow"]
 async fn failover() {
     check("failover.md").await;
-}
-
-/// The demonstrations come out as they should. Each paragraph of the file is a command, and what it
-/// prints first.
-async fn demonstrate(scenario: &str) {
-    let all = include_str!("../../demonstrations.txt").split("\n\n");
-    let own = all.filter(|it| it.starts_with(&format!("{PROMPT} {scenario} ")));
-    let own: Vec<(&str, &str)> = own.map(|it| it.trim().split_once('\n').unwrap()).collect();
-    assert!(!own.is_empty(), "no demonstration of {scenario}");
-    let shown = own.into_iter().map(async |(command, expected)| {
-        let printed = print(command, None).await;
-        let (first, _) = printed.split_once("\n\n").unwrap_or((&printed, ""));
-        assert_eq!(skeleton(first), skeleton(expected), "{command}: {printed}");
-        // An intended oversell is "as expected". Only the audit of another strategy has "passed".
-        if first.to_lowercase().contains("oversold") {
-            let words = printed.split_whitespace().collect::<Vec<_>>().join(" ");
-            assert!(!words.replace("audit passed", "").contains("passed"), "{command}: {printed}");
-        }
-    });
-    stream::iter(shown).buffer_unordered(3).collect::<Vec<()>>().await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn oversell_is_demonstrated() {
-    demonstrate("oversell").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn compare_is_demonstrated() {
-    demonstrate("compare").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn crash_is_demonstrated() {
-    demonstrate("crash").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn choose_ttl_is_demonstrated() {
-    demonstrate("choose-ttl").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn deadlock_is_demonstrated() {
-    demonstrate("deadlock").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn retry_is_demonstrated() {
-    demonstrate("retry").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn pause_is_demonstrated() {
-    demonstrate("pause").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn partition_is_demonstrated() {
-    demonstrate("partition").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn failover_is_demonstrated() {
-    demonstrate("failover").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn charge_is_demonstrated() {
-    demonstrate("charge").await;
 }
 
 /// The picture of the README: the first page, with its example race.

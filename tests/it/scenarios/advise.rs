@@ -14,25 +14,24 @@ use serde_json::Value;
 
 use crate::support::{
     binary::{command, found, list, measured, output, read, refused, text},
+    cpu_budget::{Share, reserve},
     sql_servers::Postgres,
 };
 
 /// A case without what is changed, what that costs, and what there is.
 const LOAD: [&str; 6] = ["--work", "2ms", "--worst", "500ms", "--buyers", "4"];
 
-fn patient(arguments: &[&str]) -> Command {
-    let mut command = command(&[&["advise"], arguments].concat());
-    command.env("LOCKLAB_SQL_TIMEOUT", "10s");
-    command
+fn advise_command(arguments: &[&str]) -> Command {
+    command(&[&["advise"], arguments].concat())
 }
 
 async fn advise(arguments: &[&str]) -> Output {
-    output(patient(arguments)).await
+    output(advise_command(arguments)).await
 }
 
 /// The advice on a case, in which everything is as expected.
 async fn report(load: &[&str], case: &[&str]) -> Value {
-    found(patient(&[&["--json"], load, case].concat())).await
+    found(advise_command(&[&["--json"], load, case].concat())).await
 }
 
 /// The first cells of the rows of a part's table.
@@ -54,6 +53,7 @@ fn titles(report: &Value) -> Vec<&str> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn counter_gets_lock_free_advice() {
+    let _cpu = reserve(Share::Core).await;
     let case = ["--change", "counter", "--double-sale", "forbidden"];
     let there = ["--processes", "many", "--have", "redis"];
     let report = report(&LOAD, &[case, there].concat()).await;
@@ -81,6 +81,7 @@ async fn counter_gets_lock_free_advice() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn row_gets_database_advice_first() {
+    let _cpu = reserve(Share::Core).await;
     let postgres = Postgres::shared().await;
     let case = ["--change", "row", "--double-sale", "costly", "--processes", "one"];
     let there = ["--have", "postgres", "--postgres-url", &postgres.url];
@@ -157,7 +158,7 @@ async fn missing_server_is_not_measured() {
 #[ignore = "slow"]
 async fn summary_reports_the_test_of_its_advice() {
     for (case, result) in [("counter", "Test: No oversell in "), ("outside", "Test: As expected")] {
-        let output = measured(patient(&["--change", case])).await;
+        let output = measured(advise_command(&["--change", case])).await;
         let shown = text(&output.stdout);
         assert!(output.status.success() && shown.contains(result), "{shown}");
         assert!(shown.lines().count() <= 25, "{shown}");
@@ -170,7 +171,7 @@ async fn details_and_html_have_the_rest() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("advice.html");
     let run = async |more: &[&str]| {
-        let mut command = patient(&[&["--change", "row"], more].concat());
+        let mut command = advise_command(&[&["--change", "row"], more].concat());
         command.env("PATH", "/nowhere");
         text(&output(command).await.stdout)
     };
@@ -188,7 +189,7 @@ async fn details_and_html_have_the_rest() {
 async fn payment_is_never_made_under_a_lock() {
     let case = "--change row --double-sale forbidden --processes many --buyers 200 --work 300ms \
                 --worst 3s --work-when before-sale --failover no --have redis,postgres";
-    let mut command = patient(&case.split_whitespace().collect::<Vec<_>>());
+    let mut command = advise_command(&case.split_whitespace().collect::<Vec<_>>());
     command.env("PATH", "/nowhere");
     let shown = text(&output(command).await.stdout).replace('\n', " ");
     assert!(shown.starts_with("No lock needed: reserve the unit, then charge"), "{shown}");

@@ -14,6 +14,8 @@ use sqlx::Executor;
 
 use crate::support::{
     binary::{command, found, list, output, read, refused},
+    cpu_budget::{Share, reserve},
+    held_purchase::hold_at,
     locklab_server::{Server, until},
     proxy::Proxy,
     sql_servers::{MySql, Postgres},
@@ -24,16 +26,13 @@ fn names() -> Vec<String> {
     names.map(|name| name.get_name().to_owned()).collect()
 }
 
-fn patient(arguments: &[&str]) -> Command {
-    let mut command = command(&[&["anomaly"], arguments].concat());
-    // A busy machine is no fault.
-    command.env("LOCKLAB_SQL_TIMEOUT", "10s");
-    command
+fn anomaly_command(arguments: &[&str]) -> Command {
+    command(&[&["anomaly"], arguments].concat())
 }
 
 /// Runs it with these arguments; its exit code, and what it found.
 async fn anomaly(arguments: &[&str]) -> (i32, Value) {
-    read(&output(patient(&[&["--json"], arguments].concat())).await)
+    read(&output(anomaly_command(&[&["--json"], arguments].concat())).await)
 }
 
 /// What was sent to the database, with the answers.
@@ -47,7 +46,8 @@ fn answers<'a>(case: &'a Value, who: &'a str, sql: &'a str) -> Vec<&'a Value> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_anomaly_is_shown_beside_its_controls() {
-    let report = found(patient(&["--json"])).await;
+    let _cpu = reserve(Share::Core).await;
+    let report = found(anomaly_command(&["--json"])).await;
     let parts = list(&report, "parts");
     for (part, name) in parts.iter().zip(names()) {
         assert!(part["title"].as_str().unwrap().starts_with(&format!("{name}: ")), "{part:#}");
@@ -125,7 +125,7 @@ async fn interrupt_leaves_no_tables() {
     let slow = postgres.url.replace(address, &proxy.address);
     // With this it asks who waits for the lock. There are tables by then.
     proxy.hold_at("pg_blocking_pids");
-    let mut command = patient(&["late-advisory-lock", "--postgres-url", &slow]);
+    let mut command = anomaly_command(&["late-advisory-lock", "--postgres-url", &slow]);
     let mut child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
     proxy.held().await;
     signal::kill(Pid::from_raw(child.id().try_into().unwrap()), Signal::SIGINT).unwrap();
@@ -168,7 +168,7 @@ fn unknown_anomaly_lists_the_valid_names() {
 /// A Locklab that sells from both databases, with one connection each for locks.
 async fn server() -> (Server, Postgres, MySql) {
     let (postgres, mysql) = (Postgres::shared().await, MySql::shared().await);
-    let one = ["--postgres-pool-size", "1", "--mysql-pool-size", "1", "--sql-timeout", "10s"];
+    let one = ["--postgres-pool-size", "1", "--mysql-pool-size", "1"];
     let urls = ["--postgres-url", &postgres.url, "--mysql-url", &mysql.url];
     let server = Server::start(&[urls.as_slice(), &one].concat());
     (server, postgres, mysql)
@@ -180,7 +180,6 @@ async fn no_pooled_connection_keeps_a_lock() {
     let (server, postgres, mysql) = server().await;
     let is_locked = async || postgres.is_locked("p").await || mysql.is_locked("p").await;
     for lock in ["postgres-advisory", "mysql-lock"] {
-        // Enough for all who are sold something before anybody sees that they have the lock.
         server.reset("p", 1_000).await;
         let buy = format!("/purchase?product=p&lock={lock}");
         for fault in ["", "&fault=crash@after-acquire", "&fault=drop-reply@acquire"] {
@@ -188,18 +187,11 @@ async fn no_pooled_connection_keeps_a_lock() {
             let what = format!("nobody has the lock: {lock}{fault}");
             until(&what, async || !is_locked().await).await;
         }
-        // Whoever has the lock when its client hangs up goes on to its end.
-        let buys = || server.begin(&format!("{buy}&delay=300ms"));
-        let mut hangs_up = buys();
-        until("somebody has the lock", async || {
-            if hangs_up.is_finished() {
-                // It was over before anybody looked.
-                hangs_up = buys();
-            }
-            is_locked().await
-        })
-        .await;
-        hangs_up.abort();
+        // A holder whose client disconnects completes its purchase.
+        let earlier = server.pauses().await;
+        let is_held = until("the holder is paused", async || server.pauses().await > earlier);
+        server.hang_up_after(&format!("{buy}&ttl=60s&{}", hold_at("work")), is_held).await;
+        server.end_pauses();
         until("nobody has the lock", async || !is_locked().await).await;
         assert_eq!(server.post(&buy).await.outcome(), "sold", "{lock}");
         assert!(!is_locked().await, "{lock}");

@@ -9,14 +9,15 @@ use strum::VariantArray;
 
 use crate::support::{
     binary::{command, found, list, output, read, refused},
+    cpu_budget::{Share, reserve},
     locklab_server::until,
     redis_server::Redis,
     sql_servers::Postgres,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 fn seeded(arguments: &[&str]) -> Command {
-    let mut command = command(&[&["compare", "--seed", "7"], arguments].concat());
-    command
+    command(&[&["compare", "--seed", "7", "--ttl", "30s"], arguments].concat())
 }
 
 async fn compare(arguments: &[&str]) -> Output {
@@ -50,7 +51,7 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
             assert!(sample["cpu_us"].as_f64().unwrap() > 0.0, "{sample:#}");
             assert!(sample["servers_cpu_us"].is_f64(), "its Redis is private: {sample:#}");
             assert!(sample["tries_per_sale"].as_f64().unwrap() >= 1.0, "{sample:#}");
-            // On a busy machine, all may come once, and one of them is sold something.
+            // A handoff takes two sales.
             let hands_over = sample["lock"] == "safe" && sold > 1;
             assert_eq!(!list(sample, "hand_offs_ms").is_empty(), hands_over, "{sample:#}");
             let lost = sample["lost_updates"].as_i64().unwrap();
@@ -83,6 +84,7 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn multi_process_run_shares_load_and_hides_passwords() {
+    let _cpu = reserve(Share::Core).await;
     let redis = Redis::start().await;
     let load = ["--lock", "mutex,fenced", "--retry", "jitter", "--processes", "2"];
     // Both processes are at work nearly all the time, and long enough that they meet.
@@ -121,7 +123,7 @@ async fn a_store_that_hangs_ends_the_race() {
     let redis = Redis::start().await;
     let load = ["compare", "--lock", "safe", "--retry", "none", "--runs", "2", "--duration", "2s"];
     let mut command = command(&[&load[..], &["--json", "--redis-url", &redis.url()]].concat());
-    command.env("LOCKLAB_COMMAND_TIMEOUT", "1s").stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.args(SHORT_REDIS_TIMEOUT).stdout(Stdio::piped()).stderr(Stdio::piped());
     let child = command.spawn().unwrap();
     until("they buy", async || {
         !redis.send::<Vec<String>>(&["KEYS", "lock:compare-*"]).await.is_empty()

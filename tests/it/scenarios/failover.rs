@@ -1,23 +1,27 @@
-//! What `locklab failover` records while a primary is killed. `tests/it/repo/docs.rs` carries out
-//! the parts whose output `docs/failover.md` shows.
+//! `locklab failover`: what is recorded while a primary is killed.
 
 use serde_json::{Value, json};
 
-use crate::support::binary::{command, found};
+use crate::support::{
+    binary::{command, found, list},
+    cpu_budget::{Share, reserve},
+    timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
+};
 
-/// Carries out one part, all of whose checks pass.
-async fn passed(part: &str) -> Value {
-    let mut command = command(&["failover", "--json", "--part", part]);
-    command.env("LOCKLAB_SQL_TIMEOUT", "10s");
-    found(command).await["parts"][0].clone()
+/// Runs one part, and returns it. It must have this many checks, all as expected.
+async fn run_part(name: &str, flags: &[&str], checks: usize) -> Value {
+    let _cpu = reserve(Share::Core).await;
+    let failover = command(&[&["failover", "--json", "--part", name], flags].concat());
+    let part = found(failover).await["parts"][0].take();
+    assert_eq!(list(&part, "checks").len(), checks, "{part:#}");
+    part
 }
 
-/// A lock that no replica has heard of is gone with its primary: two holders of one unit. If they
-/// have heard of it, it is kept.
+/// An unreplicated lock is lost with its primary, and a replicated one is kept.
 #[tokio::test]
 #[ignore = "slow"]
 async fn failover_loses_an_unreplicated_lock() {
-    let part = passed("lost-lock").await;
+    let part = run_part("lost-lock", &[], 2).await;
     assert_eq!(part["locks"], json!({ "safe": "sold_twice" }));
     let audits = part["evidence"].as_array().unwrap().iter().map(|meeting| &meeting["audit"]);
     let judged = audits.map(|audit| (&audit["sold"], &audit["overlaps"]["grants"]));
@@ -28,13 +32,86 @@ async fn failover_loses_an_unreplicated_lock() {
     assert_eq!(lanes, ["redis 1", "redis 2", "redis 3", "first buyer", "second buyer"]);
 }
 
-/// So is a sale that was made in one step, with the ledger and the record that would tell of it.
+/// An atomic sale is lost together with its ledger entry and its record.
 #[tokio::test]
 #[ignore = "slow"]
 async fn failover_loses_an_unreplicated_sale() {
-    let part = passed("atomic").await;
+    let part = run_part("atomic", &[], 2).await;
     assert_eq!(part["locks"], json!({ "atomic": "sold_twice" }));
     let audit = &part["evidence"][0]["audit"];
     assert_eq!((&audit["ok"], &audit["sold"]), (&json!(true), &json!(1)), "{part:#}");
     assert!(audit["gaps"][0].as_str().unwrap().contains("may be missing"), "{part:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn wait_refuses_an_unreplicated_lock() {
+    let part = run_part("wait", &SHORT_REDIS_TIMEOUT, 2).await;
+    assert_eq!(part["locks"], json!({ "safe": "sold_exactly" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn wait_does_not_survive_the_loss_of_the_replica() {
+    let part = run_part("wait-lost", &[], 2).await;
+    assert_eq!(part["locks"], json!({ "safe": "sold_twice" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn watchdog_detects_the_lost_lock_only_at_its_renewal() {
+    let part = run_part("watchdog", &[], 2).await;
+    assert_eq!(part["locks"], json!({ "watchdog": "sold_twice" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn failover_rolls_back_fencing_tokens() {
+    let part = run_part("fenced", &[], 3).await;
+    assert_eq!(part["locks"], json!({ "fenced": "sold_twice" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn split_brain_gives_two_holders() {
+    let part = run_part("split", &SHORT_REDIS_TIMEOUT, 3).await;
+    assert_eq!(part["locks"], json!({ "safe": "sold_twice" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn promoted_redlock_replica_votes_again() {
+    let part = run_part("redlock", &[], 2).await;
+    assert_eq!(part["locks"], json!({ "redlock": "sold_twice" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn postgres_failover_loses_an_unreplicated_sale() {
+    let part = run_part("postgres", &["--sql-timeout", SHORT_TIMEOUT], 3).await;
+    assert_eq!(part["locks"], json!({ "postgres-row": "sold_twice" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_cluster_failover_loses_an_unreplicated_lock() {
+    let part = run_part("cluster", &SHORT_REDIS_TIMEOUT, 3).await;
+    assert_eq!(part["locks"], json!({ "safe": "sold_twice" }));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_postgres_failover_loses_advisory_locks() {
+    let part = run_part("postgres-lock", &[], 3).await;
+    assert_eq!(
+        part["locks"],
+        json!({ "postgres-advisory": "sold_twice", "postgres-row": "sold_exactly" })
+    );
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_quorum_locks_survive_their_leader() {
+    let part = run_part("quorum", &[], 2).await;
+    assert_eq!(part["locks"], json!({ "etcd": "sold_exactly", "zookeeper": "sold_exactly" }));
 }

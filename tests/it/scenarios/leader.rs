@@ -9,6 +9,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::support::{
     binary::{command, list, measured, output, read},
+    cpu_budget::{Share, reserve},
     lock_harness::Bench,
     locklab_server::until,
     process_tree::{children, words},
@@ -43,6 +44,7 @@ fn events<'a>(part: &'a Value, kind: &'a str) -> impl Iterator<Item = (&'a str, 
 #[tokio::test]
 #[ignore = "slow"]
 async fn leaders_are_elected_under_faults() {
+    let _cpu = reserve(Share::Core).await;
     let flags = ["--ttl", "1s", "--work", "400ms", "--zookeeper-session-timeout", "2s"];
     let (code, report) = leader(&flags, &["etcd", "zookeeper"]).await;
     assert_eq!(code, 0, "{report:#}");
@@ -64,7 +66,7 @@ async fn leaders_are_elected_under_faults() {
         }
         assert_eq!(sold.len(), written.len(), "all work is different: {title}");
         let lanes = list(&part["pictures"][0], "lanes");
-        // On a busy machine, one that nobody has stopped may be late as well.
+        // A leader that was not paused may lose its short lease too.
         let was_stopped = |(server, _): &(&str, &Value)| {
             let name = format!("pid {}", server.split('-').next().unwrap());
             let lane = lanes.iter().find(|lane| lane["name"] == name).unwrap();
@@ -118,17 +120,16 @@ async fn without_servers_nothing_is_measured() {
 /// Candidates wait for servers as long as they were told to. Whatever ends the command, none of
 /// them goes on without it.
 #[tokio::test]
-#[ignore = "slow"]
 async fn killing_the_command_leaves_no_candidate() {
     let flags = ["leader", "--lock", "fenced", "--ttl", "30s", "--command-timeout", "7s"];
     let mut parent = command(&flags).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
     let mut candidates = Vec::new();
-    // Soon the first leader is killed, so all of this is seen at one look.
-    until("all candidates stand, and wait for servers for that time", async || {
+    // The first leader is soon killed. The other two then wait for its lease to expire.
+    until("the candidates run with that timeout", async || {
         candidates = children(parent.id(), "buyers");
         let told = "LOCKLAB_COMMAND_TIMEOUT=7000000us";
         candidates.retain(|pid| words(pid, "environ").iter().any(|it| it == told));
-        candidates.len() == 3
+        candidates.len() >= 2
     })
     .await;
     parent.kill().unwrap();

@@ -2,6 +2,7 @@
 
 mod advise;
 mod anomaly;
+mod charge;
 mod choose_ttl;
 mod compare;
 mod failover;
@@ -10,3 +11,4 @@ mod nemesis;
 mod partition;
 mod race_scenarios;
 mod report_text;
+mod stall;

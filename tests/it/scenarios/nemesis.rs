@@ -15,7 +15,8 @@ use nix::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, command_of, output, read},
+    binary::{command, command_of, found, list, output, read},
+    cpu_budget::{Share, reserve},
     process_tree::descendants,
 };
 
@@ -30,49 +31,41 @@ async fn told(command: Command) -> (i32, Value) {
     (code, report["parts"][0].clone())
 }
 
-/// Strategies of every store sell while locklabs die, and servers end their sessions and lose their
-/// replies: all is as promised, and who promises nothing is caught, so the judge is not blind.
+/// Strategies of every store sell while Locklab instances are killed and sessions are terminated.
+/// These faults have no coverage checks, so the result does not depend on timing.
 #[tokio::test]
 #[ignore = "slow"]
 async fn guarantees_hold_under_faults() {
-    let locks = "none,atomic,optimistic,postgres-row,mysql-atomic";
-    let faults = "locklabs-kill,redis-replies,postgres-sessions";
-    let flags = ["--for", "1s", "--seed", "1", "--rate", "60", "--lock", locks, "--fault", faults];
-    // Whether a fault struck at the moment that matters is chance, and is told as such.
-    let is_chance = |check: &Value| check["claim"].as_str().unwrap().starts_with("at least one");
-    // So is whether the buyers who are promised nothing came at the same time.
-    let is_luck = |check: &Value| check["claim"].as_str().unwrap().starts_with("control: `none`");
-    // A busy machine may keep the rest from being measured: then it is measured again.
-    let is_measured = |part: &Value| {
-        let mut checks = part["checks"].as_array().unwrap().iter();
-        checks.all(|check| match check["met"].as_str().unwrap() {
-            "yes" => true,
-            "no" => !is_luck(check),
-            _ => is_chance(check),
-        })
-    };
-    let (mut code, mut part) = nemesis(&flags).await;
-    for _ in 0..4 {
-        if is_measured(&part) {
-            break;
-        }
-        (code, part) = nemesis(&flags).await;
+    let _cpu = reserve(Share::Core).await;
+    let locks = ["atomic", "optimistic", "postgres-row", "mysql-atomic"];
+    let mut nemesis = command(&["nemesis", "--json", "--for=1ms", "--seed=1", "--rate=60"]);
+    nemesis.args(["--lock", &locks.join(","), "--fault=locklabs-kill,postgres-sessions"]);
+    let report = found(nemesis).await;
+    let part = &report["parts"][0];
+    for lock in locks {
+        let claim = format!("`{lock}` does not oversell while its guarantee applies");
+        assert!(list(part, "checks").iter().any(|it| it["claim"] == claim), "{claim}: {part:#}");
     }
-    let checks = part["checks"].as_array().unwrap();
-    let others = checks.iter().filter(|check| !(is_chance(check) && check["met"] == "unknown"));
-    assert!(others.clone().all(|check| check["met"] == "yes"), "{checks:#?}");
-    assert_eq!(code, if others.count() == checks.len() { 0 } else { 2 }, "{checks:#?}");
-    let claims: Vec<&str> = checks.iter().map(|check| check["claim"].as_str().unwrap()).collect();
-    for claim in [
-        "control: `none` oversells, and the audit detects it",
-        "`atomic` does not oversell while its guarantee applies",
-        "`postgres-row` does not oversell while its guarantee applies",
-    ] {
-        assert!(claims.contains(&claim), "{claim}: {claims:#?}");
-    }
-    let evidence = part["evidence"].as_array().unwrap();
-    let faults = evidence.iter().filter(|it| it["fault"].is_string()).count();
-    assert_eq!(faults, 3, "each once: {evidence:#?}");
+    let faults = list(part, "evidence").iter().filter(|it| it["fault"].is_string());
+    assert_eq!(faults.count(), 2, "each once: {part:#}");
+}
+
+/// Purchases work for 400 ms during this fault, so those without a lock overlap.
+#[tokio::test]
+#[ignore = "slow"]
+async fn control_is_caught_while_replies_are_lost() {
+    let _cpu = reserve(Share::Core).await;
+    let flags =
+        ["--for=1ms", "--seed=1", "--buyers=8", "--lock=none,atomic", "--fault=redis-replies"];
+    let (code, part) = nemesis(&flags).await;
+    // Whether a lost reply belonged to a sale is random, and may be reported as not measured.
+    let is_coverage = |check: &Value| check["claim"].as_str().unwrap().starts_with("at least one");
+    let checks = list(&part, "checks");
+    let unmet: Vec<&Value> = checks.iter().filter(|check| check["met"] != "yes").collect();
+    assert!(unmet.iter().all(|it| is_coverage(it) && it["met"] == "unknown"), "{unmet:#?}");
+    assert_eq!(code, if unmet.is_empty() { 0 } else { 2 }, "{checks:#?}");
+    let control = "control: `none` oversells, and the audit detects it";
+    assert!(checks.iter().any(|check| check["claim"] == control), "{checks:#?}");
 }
 
 /// In which nothing happened, a run proves nothing.

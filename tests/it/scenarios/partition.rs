@@ -4,16 +4,20 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::support::binary::{command, found, list, measured, output, read, refused, text};
+use crate::support::{
+    binary::{command, command_instead, found, list, measured, read, refused, text},
+    cpu_budget::{Share, reserve},
+    timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
+};
 
 /// Shows a part under conditions.
 fn partition(flags: &[&str]) -> Command {
-    let mut command = command(&[&["partition", "--json"], flags].concat());
-    command
+    command(&[&["partition", "--json"], flags].concat())
 }
 
 /// What was found out about a part that is as expected.
 async fn shown(flags: &[&str]) -> Value {
+    let _cpu = reserve(Share::Core).await;
     found(partition(flags)).await["parts"][0].clone()
 }
 
@@ -109,14 +113,14 @@ async fn nodes_run_in_network_namespaces() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn node_restarts_without_its_data() {
-    let flags = ["--part", "restart", "--via", "proxy", "--ttl", "6s", "--restart-delay", "6s"];
+    let flags = ["--part", "restart", "--via", "proxy", "--ttl", "30s", "--restart-delay", "30s"];
     let part = &shown(&flags).await;
     assert_eq!(met(part, "control: without a restart delay, two buyers"), ["yes"]);
     assert_eq!(met(part, "the second buyer cannot acquire the lock"), ["yes"]);
     let control = recorded(part, "restart_delay_ms", &json!(0));
     assert_eq!((orders(control, "granted"), orders(control, "written")), (2, 2), "of one unit");
     assert_eq!(control["audit"]["overlaps"]["grants"], 1);
-    let guarded = recorded(part, "restart_delay_ms", &json!(6_000));
+    let guarded = recorded(part, "restart_delay_ms", &json!(30_000));
     assert_eq!((orders(guarded, "granted"), orders(guarded, "written")), (1, 1));
     assert_eq!(list(&part["pictures"][0], "lanes").len(), 2);
 }
@@ -125,7 +129,7 @@ async fn node_restarts_without_its_data() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn missing_restart_delay_fails_the_expectation() {
-    let flags = ["--part", "restart", "--via", "proxy", "--ttl", "6s", "--restart-delay", "0"];
+    let flags = ["--part", "restart", "--via", "proxy", "--ttl", "30s", "--restart-delay", "0"];
     let (code, report) = read(&measured(partition(&flags)).await);
     assert_eq!(code, 1, "{report:#}");
     let part = &report["parts"][0];
@@ -137,7 +141,7 @@ async fn missing_restart_delay_fails_the_expectation() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn paused_server_oversells_without_fencing() {
-    let part = &shown(&["--part", "pause", "--via", "proxy"]).await;
+    let part = &shown(&["--part=pause", "--via=proxy", "--zookeeper-session-timeout=5s"]).await;
     assert_eq!(met(part, "`safe` (no fencing), the stale write is accepted"), ["yes"]);
     assert_eq!(met(part, "`redlock` (no fencing), the stale write is accepted"), ["yes"]);
     for lock in ["safe", "redlock"] {
@@ -158,7 +162,7 @@ async fn paused_server_oversells_without_fencing() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn delayed_write_oversells_without_fencing() {
-    let part = &shown(&["--part", "ghost"]).await;
+    let part = &shown(&[&["--part", "ghost"][..], &SHORT_REDIS_TIMEOUT].concat()).await;
     assert_eq!(met(part, "the stale write is accepted and oversells"), ["yes"; 2]);
     assert_eq!(met(part, "the stale write is rejected"), ["yes"]);
     assert_eq!(met(part, "the write never arrives"), ["yes"]);
@@ -169,14 +173,14 @@ async fn delayed_write_oversells_without_fencing() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn clock_jump_gives_two_holders() {
-    let flags = ["--part", "clock", "--via", "proxy", "--ttl", "4s", "--restart-delay", "4s"];
+    let flags = ["--part", "clock", "--via", "proxy", "--ttl", "30s", "--restart-delay", "0"];
     let part = &shown(&flags).await;
-    assert_eq!(met(part, "when one node's clock jumps by 9000 ms, two buyers"), ["yes"]);
+    assert_eq!(met(part, "when one node's clock jumps by 35000 ms, two buyers"), ["yes"]);
     assert_eq!(
         met(part, "control: without a clock jump, the second buyer cannot acquire"),
         ["yes"]
     );
-    let stepped = recorded(part, "step_ms", &json!(9_000));
+    let stepped = recorded(part, "step_ms", &json!(35_000));
     assert_eq!((orders(stepped, "granted"), orders(stepped, "written")), (2, 2), "of one unit");
     let control = recorded(part, "step_ms", &json!(0));
     assert_eq!((orders(control, "granted"), orders(control, "written")), (1, 1));
@@ -188,58 +192,59 @@ async fn clock_jump_gives_two_holders() {
     }
 }
 
-/// One of three goes away in every way, the leader too, and everything is sold; under etcd, at the
-/// first try of each buyer. When too many are away, nothing is sold. An ensemble of ZooKeeper takes
-/// long to start, and to notice: there, servers only stop.
-#[tokio::test]
-#[ignore = "slow"]
-async fn one_of_three_servers_down() {
-    let etcd =
-        ("etcd-member", "no purchase fails", &["paused", "killed", "partitioned"][..], "all");
-    let zookeeper = ("zookeeper-server", "purchases continue", &["paused"][..], "stop");
-    for (name, claim, hows, flag) in [etcd, zookeeper] {
-        // On a busy machine, an election may take longer than the 3 s that a lease lasts otherwise.
-        let mut flags = vec!["--part", name, "--purchases", "12"];
-        flags.extend(["--ttl", "10s", "--restart-delay", "10s"]);
-        flags.extend((flag != "all").then_some(["--how", flag]).iter().flatten());
-        let part = &shown(&flags).await;
-        for how in hows {
-            for who in ["the connected server", "the leader"] {
-                assert_eq!(met(part, &format!("when {who} is {how}, ")), ["yes"; 2], "{name}");
-            }
+/// Runs a part in which one of three servers fails, and then a majority. `states` are the failures
+/// that `flags` select.
+async fn assert_minority_is_tolerated(flags: &[&str], claim: &str, states: &[&str]) {
+    // A lease must outlast an election.
+    let common = ["--purchases=12", "--ttl=10s", "--restart-delay=10s"];
+    let part = &shown(&[flags, &common].concat()).await;
+    for state in states {
+        for who in ["the connected server", "the leader"] {
+            assert_eq!(met(part, &format!("when {who} is {state}, ")), ["yes"; 2]);
         }
-        assert_eq!(met(part, claim), vec!["yes"; 2 * hows.len()], "{name}");
-        assert_eq!(met(part, "control: "), vec!["yes"; hows.len()], "{name}");
-        assert_eq!(list(part, "figures").len(), 2 * hows.len());
-        for recorded in &list(part, "evidence")[1..] {
-            assert_eq!(orders(recorded, "written"), 12, "{recorded:#}");
-            assert_eq!(recorded["audit"]["ok"], true, "{recorded:#}");
-        }
+    }
+    assert_eq!(met(part, claim), vec!["yes"; 2 * states.len()]);
+    assert_eq!(met(part, "control: "), vec!["yes"; states.len()]);
+    assert_eq!(list(part, "figures").len(), 2 * states.len());
+    for recorded in &list(part, "evidence")[1..] {
+        assert_eq!(orders(recorded, "written"), 12, "{recorded:#}");
+        assert_eq!(recorded["audit"]["ok"], true, "{recorded:#}");
     }
 }
 
-/// A part that cannot be shown takes nothing away from those before it.
+#[tokio::test]
+#[ignore = "slow"]
+async fn etcd_tolerates_a_killed_member() {
+    let flags = ["--part=etcd-member", "--how=kill"];
+    assert_minority_is_tolerated(&flags, "no purchase fails", &["killed"]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_etcd_tolerates_a_paused_or_partitioned_member() {
+    let flags = ["--part=etcd-member", "--how=stop", "--how=cut", "--etcd-timeout=5s"];
+    assert_minority_is_tolerated(&flags, "no purchase fails", &["paused", "partitioned"]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_zookeeper_tolerates_a_paused_server() {
+    let flags = ["--part=zookeeper-server", "--how=stop", "--zookeeper-timeout", SHORT_TIMEOUT];
+    assert_minority_is_tolerated(&flags, "purchases continue", &["paused"]).await;
+}
+
+/// A part that cannot run does not discard the results of earlier parts.
 #[tokio::test]
 #[ignore = "slow"]
 async fn partial_results_are_reported_after_an_error() {
-    // Such a lease is over before its node has been started again, and nothing can be shown.
-    let flags = ["--part", "ghost", "--part", "restart", "--via", "proxy", "--ttl", "1ms"];
-    let run = async || output(command(&[&["partition", "--json"], &flags[..]].concat())).await;
-    let mut ended = run().await;
-    for _ in 0..2 {
-        // A busy machine may keep the first part from being measured, too: then both run again.
-        let report: Value = serde_json::from_slice(&ended.stdout).unwrap_or_default();
-        let first = &report["parts"][0];
-        if first.is_object() && met(first, "the scenario runs to completion").is_empty() {
-            break;
-        }
-        ended = run().await;
-    }
-    let (code, report) = read(&ended);
+    let parts = ["partition", "--json", "--part=restart", "--part=etcd-member"];
+    let flags = ["--via=proxy", "--ttl=30s", "--restart-delay=30s"];
+    let (partition, _folder) = command_instead("etcd", "exit 1", &[&parts[..], &flags].concat());
+    let (code, report) = read(&measured(partition).await);
     let [shown, failed] = list(&report, "parts") else { panic!("{report:#}") };
-    assert_eq!(list(shown, "checks").len(), 4, "{shown:#}");
+    assert_eq!(met(shown, ""), ["yes"; 2], "{shown:#}");
     assert_eq!(met(failed, "the scenario runs to completion"), ["unknown"], "{failed:#}");
-    assert_ne!(code, 0);
+    assert_eq!(code, 2);
 }
 
 /// What is not installed is not measured; what makes no sense is refused.

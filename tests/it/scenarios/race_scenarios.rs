@@ -11,6 +11,7 @@ use serde_json::Value;
 use crate::support::{
     backends::Farm,
     binary::{command, list, measured, output, read, refused, text},
+    cpu_budget::{Share, reserve},
     locklab_server::until,
     shared_servers,
 };
@@ -64,7 +65,7 @@ async fn expectation_decides_the_exit_code() {
         (&["--lock=none,safe", "--expect=listed"], 0),
         // As many units as buyers: an oversell could not show.
         (&["--lock=none", "--expect=oversell", "--stock=50"], 2),
-        (&["--lock=mutex", "--processes=2", "--expect=oversell"], 0),
+        (&["--lock=mutex", "--processes=2", "--delay=100ms", "--expect=oversell"], 0),
         (&["--lock=mutex"], 0),
         (
             &[
@@ -158,7 +159,7 @@ async fn export_failure_is_reported() {
     let folder = tempfile::tempdir().unwrap();
     fs::create_dir(folder.path().join("safe_r.json")).unwrap();
     let file = format!("--output={}", folder.path().join("r.json").display());
-    let flags = ["oversell", "--lock=atomic,safe", "--json", "--command-timeout=10s", &file];
+    let flags = ["oversell", "--lock=atomic,safe", "--json", &file];
     let (code, report) = read(&output(command(&flags)).await);
     assert_eq!((code, list(&report, "runs").len()), (2, 2), "{report:#}");
     let lost = checks(&report).find(|it| it["claim"] == "every run is written to its file");
@@ -170,8 +171,10 @@ async fn export_failure_is_reported() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_strategy_behaves_as_registered() {
+    let _cpu = reserve(Share::Core).await;
     for processes in ["1", "3"] {
-        let flags = ["oversell", "--all", "--concurrency=12", "--processes", processes];
+        let flags =
+            ["oversell", "--all", "--concurrency=12", "--delay=50ms", "--processes", processes];
         let report = shown(&flags).await;
         let runs = list(&report, "runs");
         assert_eq!(runs.len(), locklab_shop::strategy::StrategyId::names().len());
@@ -255,10 +258,13 @@ async fn too_short_lease_is_not_a_failure() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn opposite_lock_order_deadlocks_and_sorted_does_not() {
+    let _cpu = reserve(Share::Core).await;
     let locks = "--lock=safe,fenced,postgres-row,mysql-row,optimistic";
     shown(&["deadlock", "--ttl=1000", locks]).await;
+    shown(&["deadlock", "--lock=atomic,postgres-atomic"]).await;
     let sorted = shown(&["deadlock", "--ttl=30000", "--mitigate", locks]).await;
-    for run in list(&sorted, "runs") {
+    let five = shown(&["deadlock", "--ttl=30000", "--mitigate", "--processes=5"]).await;
+    for run in list(&sorted, "runs").iter().chain(list(&five, "runs")) {
         assert!(list(run, "entries").iter().all(|entry| entry["success"] == true), "{run:#}");
     }
     let three = shown(&["deadlock", "--ttl=1000", "--processes=3"]).await;
@@ -315,12 +321,12 @@ async fn work_outlasting_its_lease_oversells_unless_fenced() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn stale_holder_writes_unless_fenced() {
-    let report = shown(&["pause", "--lock=safe,watchdog,fenced,etcd,layered,atomic"]).await;
+    let report = shown(&["pause", "--lock=safe,watchdog,redlock,fenced,etcd,layered,atomic"]).await;
     for run in list(&report, "runs") {
         let [ghost, other] = list(run, "entries") else { panic!("{run:#}") };
         assert_ne!(ghost["pid"], other["pid"]);
         match run["strategy"].as_str().unwrap() {
-            "safe" | "watchdog" => assert_eq!(run["units_oversold"], 1, "{run:#}"),
+            "safe" | "watchdog" | "redlock" => assert_eq!(run["units_oversold"], 1, "{run:#}"),
             "fenced" | "etcd" => assert_eq!(ghost["outcome"], "fenced", "{run:#}"),
             _ => assert_eq!(run["sold"], 1, "{run:#}"),
         }

@@ -46,7 +46,7 @@ fn a_pipe_gets_no_colours_unless_it_asks_for_them() {
             "{shown}"
         );
         assert!(!shown.contains('\x1b'), "{variables:?}: {shown:?}");
-        // On a busy machine it takes long enough to be told what is being done.
+        // A run of more than two seconds prints progress lines.
         let said = text(&output.stderr);
         assert!(said.lines().all(|line| line.starts_with("locklab: ")), "{said:?}");
         assert!(!said.contains('\x1b'), "{said:?}");
@@ -138,7 +138,7 @@ fn html_page_is_written_along_with_the_text() {
 }
 
 /// A race without a lock, which oversells.
-const OVERSELL: [&str; 4] = ["oversell", "--lock=none", "--concurrency=2", "--command-timeout=10s"];
+const OVERSELL: [&str; 3] = ["oversell", "--lock=none", "--concurrency=2"];
 
 /// Runs [`OVERSELL`] with more flags.
 async fn oversell(flags: &[&str]) -> Output {

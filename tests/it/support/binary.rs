@@ -4,9 +4,11 @@ mod deadline;
 
 use std::{
     env,
-    fs::{self, Permissions},
+    fs::{self, File, Permissions},
+    io::Write,
     os::unix::fs::PermissionsExt,
     process::{Command, Output, Stdio},
+    thread,
 };
 
 use serde_json::Value;
@@ -14,6 +16,10 @@ use tempfile::TempDir;
 use tokio::task;
 
 use crate::support::timeouts::timeout_variables;
+
+/// The log of all retries, which CI prints at its end.
+const RETRY_LOG: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/retries.txt");
+const RETRIES_MAX: usize = 2;
 
 /// The binary under test, with an environment of its own.
 pub fn command(arguments: &[&str]) -> Command {
@@ -61,31 +67,51 @@ pub async fn output(mut command: Command) -> Output {
     task::spawn_blocking(move || command.output().unwrap()).await.unwrap()
 }
 
-/// Runs a scenario to completion. Exit code 2 means inconclusive, as happens on a loaded machine,
-/// so it is retried up to twice.
+/// Runs a scenario to completion. This is the only retry in the tests: a run that is inconclusive
+/// because of a measured stall is repeated at most twice, and each retry is logged.
 pub async fn measured(mut scenario: Command) -> Output {
-    let run = move || measured_by(|| scenario.output().unwrap());
+    let test = test_name();
+    let arguments: Vec<_> = scenario.get_args().map(|it| it.to_string_lossy()).collect();
+    let arguments = arguments.join(" ");
+    let run = move || retry_stalls(&test, &arguments, || scenario.output().unwrap());
     task::spawn_blocking(run).await.unwrap()
 }
 
 /// Like `measured`, for a scenario that needs a custom runner, such as an interactive one.
-pub fn measured_by(mut run: impl FnMut() -> Output) -> Output {
+pub fn measured_by(run: impl FnMut() -> Output) -> Output {
+    retry_stalls(&test_name(), "(custom runner)", run)
+}
+
+/// The test harness names each test's thread after it.
+fn test_name() -> String {
+    thread::current().name().unwrap_or("unnamed test").to_owned()
+}
+
+fn retry_stalls(test: &str, arguments: &str, mut run: impl FnMut() -> Output) -> Output {
     let mut output = run();
-    for _ in 0..2 {
-        if output.status.code() != Some(2) {
-            break;
-        }
-        eprintln!("inconclusive, retrying:\n{}{}", text(&output.stderr), inconclusive(&output));
+    for _ in 0..RETRIES_MAX {
+        let Some(stall) = reported_stall(&output) else { break };
+        let line = format!("{test}: locklab {arguments}: {stall}").replace(['\n', '\r'], " ");
+        let mut log = File::options().create(true).append(true).open(RETRY_LOG).unwrap();
+        // A single write, so that the lines of concurrent tests do not interleave.
+        log.write_all(format!("{line}\n").as_bytes()).unwrap();
         output = run();
     }
     output
 }
 
-/// The inconclusive checks of a JSON report, or all of a text report.
-fn inconclusive(output: &Output) -> String {
-    let Ok(report) = serde_json::from_slice(&output.stdout) else { return text(&output.stdout) };
-    let checks = list(&report, "parts").iter().flat_map(|part| list(part, "checks"));
-    checks.filter(|it| it["met"] == "unknown").map(|it| format!("{it}\n")).collect()
+/// The stall that an inconclusive run reports, such as "stalled for 620 ms".
+pub fn reported_stall(output: &Output) -> Option<String> {
+    if output.status.code() != Some(2) {
+        return None;
+    }
+    let printed = text(&[&output.stdout[..], &output.stderr].concat());
+    // A text report may wrap anywhere.
+    let words: Vec<&str> = printed.split_whitespace().collect();
+    words.windows(3).find_map(|words| match words {
+        ["stalled", "for", ms] => Some(format!("stalled for {} ms", ms.parse::<u64>().ok()?)),
+        _ => None,
+    })
 }
 
 /// A command's output as text.

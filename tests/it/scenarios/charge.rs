@@ -1,0 +1,23 @@
+//! `locklab charge`: reserve, then pay, in every store.
+
+use serde_json::json;
+
+use crate::support::{
+    binary::{command, found, list},
+    shared_servers,
+};
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn every_unit_is_paid_for_or_back_in_stock() {
+    let servers = shared_servers::servers(&["postgres-atomic", "mysql-atomic"]).await.unwrap();
+    let mut charge = command(&["charge", "--seed=7", "--json"]);
+    shared_servers::tell(&mut charge, &servers);
+    let report = found(charge).await;
+    let parts = list(&report, "parts");
+    assert_eq!(parts.len(), 3, "{report:#}");
+    for (part, store) in parts.iter().zip(["postgres", "mysql", "redis"]) {
+        assert_eq!(part["locks"], json!({ store: "sold_exactly" }));
+        assert_eq!(list(part, "checks").len(), 3, "{part:#}");
+    }
+}
