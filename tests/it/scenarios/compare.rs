@@ -107,7 +107,9 @@ async fn strategy_without_its_server_is_unknown() {
     let closed = ["--redlock-urls", "redis://127.0.0.1:1,redis://127.0.0.1:2,redis://127.0.0.1:3"];
     let load =
         ["--lock", "safe,redlock", "--retry", "notify", "--runs", "1", "--duration", "100ms"];
-    let (code, report) = read(&compare(&[&load[..], &closed, &["--json"]].concat()).await);
+    // The start waits for several node timeouts.
+    let more = ["--redlock-timeout=100ms", "--json"];
+    let (code, report) = read(&compare(&[&load[..], &closed, &more].concat()).await);
     assert_eq!(code, 2, "{report:#}");
     let met = |part: &Value| list(part, "checks")[0]["met"].clone();
     let [safe, redlock, _] = list(&report, "parts") else { panic!("{report:#}") };

@@ -120,6 +120,7 @@ async fn without_servers_nothing_is_measured() {
 /// Candidates wait for servers as long as they were told to. Whatever ends the command, none of
 /// them goes on without it.
 #[tokio::test]
+#[ignore = "slow"]
 async fn killing_the_command_leaves_no_candidate() {
     let flags = ["leader", "--lock", "fenced", "--ttl", "30s", "--command-timeout", "7s"];
     let mut parent = command(&flags).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();

@@ -14,6 +14,7 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     locklab_server::until,
     shared_servers,
+    timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// A subcommand, and the servers that it is told to use.
@@ -233,7 +234,7 @@ async fn server_crash_gives_partial_results() {
     let redis = crate::support::redis_server::Redis::start().await;
     let flags = ["oversell", "--lock=safe", "--delay=8s", "--ttl=60s", "--json"];
     let mut command = command(&flags);
-    command.args(["--redis-url", &redis.url()]);
+    command.args(["--redis-url", &redis.url()]).args(SHORT_REDIS_TIMEOUT);
     let output = tokio::task::spawn_blocking(move || command.output().unwrap());
     let is_held = async || !redis.send::<Vec<String>>(&["KEYS", "lock:*"]).await.is_empty();
     until("a buyer has the lock", is_held).await;
