@@ -111,7 +111,7 @@ async fn exhaustive_postgres_failover_loses_advisory_locks() {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn exhaustive_quorum_locks_survive_their_leader() {
+async fn quorum_locks_survive_their_leader() {
     let part = run_part("quorum", &[], 2).await;
     assert_eq!(part["locks"], json!({ "etcd": "sold_exactly", "zookeeper": "sold_exactly" }));
 }
