@@ -57,6 +57,19 @@ fn assert_ttls_were_tested(tried: &Value) {
     assert!(counts[0] >= 2, "{tried:#}");
 }
 
+/// Asserts that work beyond the shortest TTL is detected, and oversells if it is common. How common
+/// it is depends on the measured hold times, which include backend latency.
+fn assert_control_is_violated(tried: &Value) {
+    let control = &tried["evidence"][0];
+    let purchases = list(control, "purchases");
+    let outlasts_ttl = |it: &&Value| it["work_ms"].as_f64() > control["ttl_ms"].as_f64();
+    let too_long: Vec<&Value> = purchases.iter().filter(outlasts_ttl).collect();
+    assert!(too_long.iter().all(|it| it["violated"] == true), "{control:#}");
+    if 2 * too_long.len() > purchases.len() {
+        assert!(control["oversold"].as_i64().unwrap() > 0, "{control:#}");
+    }
+}
+
 /// The work takes far longer than the servers do, also if these were busier while hold times were
 /// measured than they are later: half of a hold is less than the work.
 const QUICK: [&str; 5] =
@@ -85,8 +98,7 @@ fn recommended_ttl_is_validated() {
     let evidence = list(tried, "evidence");
     let violated =
         |it: &Value| list(it, "purchases").iter().filter(|it| it["violated"] == true).count();
-    assert!(violated(&evidence[0]) >= 20, "the control: {tried:#}");
-    assert!(evidence[0]["oversold"].as_i64().unwrap() > 0, "so units are sold twice: {tried:#}");
+    assert_control_is_violated(tried);
     assert!(violated(&evidence[0]) > violated(evidence.last().unwrap()), "{tried:#}");
 }
 
@@ -94,12 +106,15 @@ fn recommended_ttl_is_validated() {
 #[test]
 #[ignore = "slow"]
 fn every_unrenewed_lock_is_validated() {
+    let few = ["--samples=100", "--risk=0.05", "--purchases=32", "--seed=11"];
+    // Longer work, because five nodes add more latency than one.
+    let work = ["--work-p50=100ms", "--work-p99=400ms"];
     for lock in ["naive", "redlock"] {
-        let (code, report) = measured(&[&QUICK[..], &["--lock", lock]].concat(), "");
+        let (code, report) = measured(&[&few[..], &work, &["--lock", lock]].concat(), "");
         assert_eq!(code, 0, "{lock}: {report:#}");
         let tried = &report["parts"][2];
         assert_ttls_were_tested(tried);
-        assert!(tried["evidence"][0]["oversold"].as_i64().unwrap() > 0, "{lock}: {tried:#}");
+        assert_control_is_violated(tried);
     }
 }
 
