@@ -6,6 +6,7 @@
 
 mod connection_url;
 mod error;
+mod fifo_pool;
 mod heartbeat;
 mod literals;
 mod mysql_timeouts;
@@ -34,7 +35,10 @@ pub use self::{
     session_settings::{GRACE, Isolation},
 };
 use self::{
-    connection_url::Target, pool::Pool, session_settings::Settings, supervisor::Supervisor,
+    connection_url::Target,
+    pool::{Pool, SqlConnector},
+    session_settings::Settings,
+    supervisor::Supervisor,
 };
 use crate::{
     clients::{
@@ -141,7 +145,8 @@ impl SqlClient {
         let target = Target::parse(dialect, &options.url)?;
         let (needs, pool_size) = (options.needs, options.pool_size.max(1));
         let timeout = duration::timeout(options.timeout);
-        let pool = Pool::new(&target, pool_size, timeout, needs);
+        let connector = SqlConnector::new(target.clone(), needs, timeout);
+        let pool = Pool::new(connector, pool_size as usize, timeout);
         let settings = Arc::<Settings>::default();
         let client_state = ClientState::new(metrics);
         let health = Health::new(&client_state);

@@ -14,12 +14,12 @@ use tokio::{
 };
 use tokio_util::task::AbortOnDropHandle;
 
-use super::{pool::Lent, probe::Connection};
+use super::{pool::ErasedConnection, probe::Connection};
 
 const INTERVAL: Duration = Duration::from_secs(4);
 
 /// A connection that a session shares with its heartbeat. It is closed on drop unless it was taken.
-pub(super) struct SharedLink(pub(super) Option<Box<dyn Lent>>);
+pub(super) struct SharedLink(pub(super) Option<Box<dyn ErasedConnection>>);
 
 /// Pings the server whenever the connection is idle, until the result is dropped.
 pub(super) fn start(link: &Arc<Mutex<SharedLink>>) -> AbortOnDropHandle<()> {
@@ -32,8 +32,8 @@ async fn run(link: Weak<Mutex<SharedLink>>) {
         let Some(link) = link.upgrade() else { return };
         // `wait_timeout` does not apply while a statement runs.
         let Ok(mut link) = link.try_lock() else { continue };
-        let Some(link) = link.0.as_mut().map(|link| link.link()) else { return };
-        let Connection::MySql(connection) = &mut link.connection else { return };
+        let Some(link) = link.0.as_mut().map(|link| link.pooled()) else { return };
+        let Connection::MySql(connection) = &mut link.inner.connection else { return };
         // No timeout: the session's next statement has one, and reports a broken connection.
         // Not COM_PING, which proxies such as ProxySQL answer themselves.
         if connection.execute("DO 0").await.is_err() {

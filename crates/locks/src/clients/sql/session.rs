@@ -18,7 +18,7 @@ use super::{
     heartbeat::{self, SharedLink},
     literals::{self, Value},
     mysql_timeouts::Timeouts,
-    pool::Link,
+    pool::PooledConnection,
     prepared::{arguments, numbered},
     probe::Connection,
     session_settings,
@@ -75,11 +75,11 @@ pub struct Session {
 }
 
 impl Session {
-    pub(super) fn new(link: Link, client: Arc<SqlClient>) -> Self {
+    pub(super) fn new(link: PooledConnection, client: Arc<SqlClient>) -> Self {
         client.sessions.lock().change(1);
         let mut session = Self {
-            is_dedicated: link.is_dedicated,
-            timeouts: link.timeouts,
+            is_dedicated: link.inner.is_dedicated,
+            timeouts: link.inner.timeouts,
             link: Arc::new(Mutex::new(SharedLink(Some(Box::new(link))))),
             heartbeat: None,
             client,
@@ -436,10 +436,10 @@ impl Session {
         let link = &self.link;
         let reply = async move {
             let mut link = link.lock().await;
-            let link = link.0.as_mut().ok_or(sqlx::Error::PoolClosed)?.link();
+            let link = link.0.as_mut().ok_or(sqlx::Error::PoolClosed)?.pooled();
             let reply = tokio::select! {
                 biased;
-                reply = send(&mut link.connection) => reply,
+                reply = send(&mut link.inner.connection) => reply,
                 // A wait for a row may be long, and looks the same if the server has vanished.
                 () = client.health.until(false), if matches!(op, Op::LockRow) => {
                     Err(sqlx::Error::Io(std::io::Error::other(client_state.reason().to_string())))
@@ -471,8 +471,8 @@ impl Drop for Session {
             if !self.deferred.is_empty() {
                 self.forget_timeouts();
             }
-            link.link().timeouts = self.timeouts;
-            link.give_back();
+            link.pooled().inner.timeouts = self.timeouts;
+            link.check_in();
         }
     }
 }
