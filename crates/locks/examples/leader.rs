@@ -16,6 +16,7 @@ use std::{env, error::Error, sync::LazyLock};
 
 use locklab_locks::{
     Locks,
+    clients::redis::RedisOptions,
     lease::{Lease, renewal::HOLD_TTLS_MAX},
 };
 use redis::{AsyncConnectionConfig, Client, RedisError, Script};
@@ -53,12 +54,14 @@ type Failure = Box<dyn Error + Send + Sync>;
 async fn main() -> Result<(), Failure> {
     let mut args = env::args().skip(1);
     let url = args.next().unwrap_or_else(|| "redis://127.0.0.1:6379".to_owned());
-    let ttl = args.next().map_or(Ok(5_000), |text| text.parse())?;
+    let ttl = Duration::from_millis(args.next().map_or(Ok(5_000), |text| text.parse())?);
+    // A reply is useful for as long as the lease lasts.
+    let options = RedisOptions { timeout: ttl, ..RedisOptions::new(&url) };
 
     let candidate = Candidate {
-        locks: Locks::fenced(&url).await?,
+        locks: Locks::fenced(options).await?,
         store: Client::open(url)?,
-        ttl: Duration::from_millis(ttl),
+        ttl,
         unwilling: CancellationToken::new(),
     };
     let interrupt = async {

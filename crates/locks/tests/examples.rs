@@ -89,7 +89,7 @@ async fn a_job_runs_once_at_each_tick() {
         said.len() == 2 && said.iter().any(|said| said.starts_with("done under token "))
     };
     while ticks.values().filter(|said| is_done(said)).count() < TICKS {
-        // On a busy machine, a tick may be over before its job is done.
+        // The example skips a tick that ends before its job does.
         assert!(ticks.len() < TICKS_MAX, "hardly any tick is done: {ticks:?}");
         let [one, two] = &mut servers;
         let line = tokio::select! { line = one.next() => line, line = two.next() => line };
@@ -120,12 +120,6 @@ async fn a_job_runs_once_at_each_tick() {
         assert!(server.interrupt().await.success());
     }
 }
-
-/// What a leader says of a lease that it released when Redis did not answer within the half second
-/// that it has, as on a busy machine. Then the leader has to leave its office once more.
-const UNANSWERED: &str = "; the lease was Unknown";
-/// How often a leader leaves its office in one way, at most.
-const TRIES: usize = 5;
 
 #[tokio::test]
 async fn one_leads_until_it_dies_loses_its_lease_or_resigns() {
@@ -163,32 +157,19 @@ async fn one_leads_until_it_dies_loses_its_lease_or_resigns() {
     }
 
     // The lock is taken away: the leader notices, stops, and is elected again.
-    let mut terms = vec![next];
-    loop {
-        let _: i64 = redis.send(&["DEL", "lock:leader"]).await;
-        let why = other.says("leads no more, for ").await;
-        terms.push(other.says("leads under token ").await.parse().unwrap());
-        if terms.len() > TRIES || !why.ends_with(UNANSWERED) {
-            assert_eq!(why, "the lease is lost; the lease was Expired");
-            break;
-        }
-    }
-    assert!(terms.is_sorted_by(|term, later| term < later), "each has a higher token: {terms:?}");
+    let _: i64 = redis.send(&["DEL", "lock:leader"]).await;
+    let reason = other.says("leads no more, for ").await;
+    assert_eq!(reason, "the lease is lost; the lease was Expired");
+    let last: u64 = other.says("leads under token ").await.parse().unwrap();
+    assert!(last > next, "{last} follows {next}");
 
     // The leader resigns, so a successor would not have to wait.
-    for tries in 1.. {
-        assert!(other.interrupt().await.success());
-        let why = other.says("leads no more, for ").await;
-        if tries == TRIES || !why.ends_with(UNANSWERED) {
-            assert_eq!(why, "it was interrupted; the lease was Released");
-            break;
-        }
-        other = Example::start("leader", &[&redis.url, "6000"]);
-        other.says("leads under token ").await;
-    }
+    assert!(other.interrupt().await.success());
+    let reason = other.says("leads no more, for ").await;
+    assert_eq!(reason, "it was interrupted; the lease was Released");
     assert_eq!(redis.send::<i64>(&["EXISTS", "lock:leader"]).await, 0);
 
     let acts: Vec<u64> = redis.send(&["LRANGE", "leader:acts", "0", "-1"]).await;
-    assert!(acts.is_sorted(), "nobody wrote after a newer leader: {acts:?}");
+    assert!(acts.is_sorted(), "no stale leader wrote after a newer one: {acts:?}");
     assert_eq!((acts.first(), acts.contains(&next)), (Some(&token), true));
 }

@@ -23,15 +23,15 @@ use tokio::{
 
 use self::own_redis::{HANGS, Redis};
 
-/// The ttl of a lease that lasts until somebody ends it, on a machine however slow.
+/// The TTL of a lease that outlasts the test.
 const LONG: Duration = Duration::from_secs(3_600);
-/// The ttl of a lease that is renewed soon.
-const SHORT: Duration = Duration::from_secs(1);
+/// The TTL of a lease that is renewed during the test.
+const SHORT: Duration = Duration::from_secs(6);
 /// What is locked, and the key of that lock.
 const NAME: &str = "report-7";
 const KEY: &str = "lock:report-7";
 
-/// Like [`Locks::fenced`], with a longer timeout for a busy machine.
+/// Like [`Locks::fenced`], with the timeout of these tests.
 async fn locks(redis: &Redis) -> Locks {
     let options = RedisOptions { timeout: HANGS, ..RedisOptions::new(&redis.url) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
