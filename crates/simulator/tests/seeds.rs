@@ -1,4 +1,4 @@
-//! Runs each strategy on a thousand seeds: the safe cases must stay correct, and the unsafe ones
+//! Runs each strategy on many seeds: the safe cases must stay correct, and the unsafe ones
 //! must fail.
 #![allow(clippy::unwrap_used, clippy::panic, reason = "these are tests")]
 
@@ -6,8 +6,10 @@ use std::{env, process::Command, thread};
 
 use locklab_simulator::{Met, cases, explain, schedule::Case, search, simulation::play};
 
-/// How many seeds each strategy gets here. `cargo run --package locklab-simulator` takes more.
-const SEEDS: u64 = 1_000;
+/// How many seeds each case gets on every change.
+const SEEDS: u64 = 100;
+/// How many it gets daily. `cargo run --package locklab-simulator` takes more.
+const EXHAUSTIVE_SEEDS: u64 = 1_000;
 
 /// Fails unless all seeds of all cases are without findings.
 fn clean(cases: &[Case], seeds: u64) -> Met {
@@ -28,15 +30,32 @@ fn safe_cases_stay_correct() {
 }
 
 #[test]
-fn waiters_are_served_promptly() {
-    let met = clean(&cases::calm().collect::<Vec<_>>(), SEEDS / 10);
+#[ignore = "slow"]
+fn exhaustive_safe_cases_stay_correct() {
+    assert_eq!(clean(cases::EXACT, EXHAUSTIVE_SEEDS).lacks(), None);
+}
+
+fn assert_waiters_are_served_promptly(seeds: u64) {
+    let met = clean(&cases::calm().collect::<Vec<_>>(), seeds);
     assert_eq!(met.lacks(), Some("no lease expired during a purchase"));
+}
+
+#[test]
+fn waiters_are_served_promptly() {
+    assert_waiters_are_served_promptly(SEEDS / 10);
+}
+
+#[test]
+#[ignore = "slow"]
+fn exhaustive_waiters_are_served_promptly() {
+    assert_waiters_are_served_promptly(EXHAUSTIVE_SEEDS / 10);
 }
 
 #[test]
 fn unsafe_cases_fail() {
     for case in cases::BROKEN {
-        assert!(search(case, SEEDS, None).unwrap().found.is_some(), "{case} never fails");
+        // The search stops at the first failure.
+        assert!(search(case, EXHAUSTIVE_SEEDS, None).unwrap().found.is_some(), "{case} never fails");
     }
 }
 
