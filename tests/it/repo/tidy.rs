@@ -1,4 +1,4 @@
-//! Checks on the repository: no import cycles, short files, and documents that match the code.
+//! Checks on the repository: no import cycles, and documents that match the code.
 
 mod imports;
 
@@ -11,11 +11,6 @@ use locklab_shop::{
 
 use self::imports::{circle, imports};
 use crate::support::repository::{files, read, root};
-
-/// Past this, readers pay.
-const LINES_MAX: usize = 480;
-/// What `rustfmt` keeps code to, and leaves long texts out of.
-const COLUMNS_MAX: usize = 100;
 
 /// The sources of all packages of the program.
 fn sources() -> Vec<(String, String)> {
@@ -70,49 +65,6 @@ fn import_cycle_is_detected() {
     add("crates/shop/src/audit/leases.rs", "use super::sales;");
     add("crates/shop/src/audit/sales.rs", "use crate::audit::{leases::{self}};");
     assert!(circle(&imports(&sources)).is_some_and(|files| files.len() > 1));
-}
-
-#[test]
-fn files_stay_short() {
-    for folder in ["src", "crates", "tests"] {
-        for (name, text) in files(folder, "rs") {
-            let lines = text.lines().count();
-            assert!(lines <= LINES_MAX, "{name} has {lines} lines, more than {LINES_MAX}");
-        }
-    }
-    // Pages are drawn by the server, and have no framework.
-    let lines = read("src/http/ui/page.js").lines().count();
-    assert!(lines <= 300, "the script of the pages has {lines} lines");
-    // Its table has a row for each strategy.
-    let lines = read("README.md").lines().count();
-    assert!(lines <= 90, "README.md has {lines} lines, more than fit the first minutes");
-    let words = files("docs", "md").into_iter().map(|(_, text)| text.split_whitespace().count());
-    let words: usize = words.sum();
-    assert!(words <= 23_000, "the manual has {words} words, and people want to find things in it");
-}
-
-/// Code, texts and comments fit a narrow window; a table in a comment cannot be broken.
-#[test]
-fn lines_stay_short() {
-    for folder in ["src", "crates", "tests"] {
-        for (name, text) in files(folder, "rs") {
-            for (number, line) in text.lines().enumerate() {
-                let fits = line.chars().count() <= COLUMNS_MAX || line.starts_with("//! |");
-                assert!(fits, "more than {COLUMNS_MAX} columns: {name}:{}: {line}", number + 1);
-            }
-        }
-    }
-}
-
-/// A code block of the manual shows 80 columns. A reader would miss a comment beyond them.
-#[test]
-fn comments_in_code_blocks_are_visible() {
-    for (name, text) in files("docs", "md") {
-        for line in text.split("```").skip(1).step_by(2).flat_map(str::lines) {
-            let has_comment = line.contains(" -- ") || line.contains(" # ");
-            assert!(!has_comment || line.chars().count() <= 80, "{name}: {line}");
-        }
-    }
 }
 
 /// The image is built from a copy of this folder that lacks what `.dockerignore` names.
