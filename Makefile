@@ -1,6 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
-  install-current install-check install-bench run run-all servers build test-build test test-slow test-current test-all lint \
-  kubernetes-check kubernetes-rules compose-check nemesis soak fuzz docs bench bench-locks bench-databases bench-scaling
+  install-current install-check install-bench run run-all servers build test-build test test-slow test-current test-all \
+  test-exhaustive test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
+  soak fuzz docs bench bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
 
@@ -8,11 +9,9 @@
 # not in the PATH of non-root users.
 export PATH := $(PATH):$(CURDIR)/.venv/bin:/usr/sbin
 
-# Test parallelism. Tests mostly wait for leases to expire and for servers to start.
+# Most tests wait for servers. Heavy ones share the budget in tests/it/support/cpu_budget.rs.
 TESTS_PER_CORE := 3
 export RUST_TEST_THREADS ?= $(shell expr $(TESTS_PER_CORE) '*' $$(getconf _NPROCESSORS_ONLN))
-# Slow tests run many processes each. More of them would saturate the CPU, and leases would expire early.
-test-slow test-current: TESTS_PER_CORE := 2
 
 # A failed test prints only its location. For a backtrace: make test RUST_BACKTRACE=1
 export RUST_BACKTRACE := 0
@@ -75,13 +74,10 @@ install-test: install-backends install-browser
 	@scripts/need curl curl
 	@scripts/need jq jq
 	@scripts/need ps procps
-	@scripts/need shellcheck shellcheck
 	@scripts/pypi redis redis==8.1.0
 	@scripts/pypi redlock redlock-py==1.0.8
 	@scripts/pypi kazoo kazoo==2.11.0
 	@scripts/pypi schemathesis schemathesis==4.32.5
-	@scripts/pypi ruff ruff==0.17.5
-	@scripts/pypi mypy mypy==2.4.1
 
 # The lock libraries that the slow tests of `locklab check` run.
 install-check:
@@ -96,6 +92,9 @@ install-check:
 
 install-test-all: install-test install-kubernetes install-check
 	@scripts/k6
+	@scripts/need shellcheck shellcheck
+	@scripts/pypi ruff ruff==0.17.5
+	@scripts/pypi mypy mypy==2.4.1
 	@scripts/conda-forge oxlint oxlint=1.2.0 https://oxc.rs/docs/guide/usage/linter.html
 	@scripts/conda-forge cargo-deny cargo-deny=0.19.0 https://embarkstudios.github.io/cargo-deny/
 
@@ -127,12 +126,9 @@ run-all:
 	$(MAKE) run EMBED=all
 servers: install-servers
 
-# One build both lints and produces the binaries under test.
-test-build test test-slow test-current: export RUSTC_WORKSPACE_WRAPPER := $(CURDIR)/scripts/lint
-
 # The timeout keeps a test binary from hanging forever.
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
-test test-slow: export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
+test test-slow test-exhaustive: export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 
 # Also makes target/debug/locklab. `cargo build` would compile the dependencies again, with fewer features.
 test-build: install-build
@@ -140,37 +136,39 @@ test-build: install-build
 
 # Only the command line sets this: a variable in the environment must not skip tests.
 ONLY :=
-test: install-test test-build ## check formatting and lints, and run unit tests and most integration tests on real servers. ONLY selects tests by name
-	cargo fmt --all --check
-	scripts/lint-scripts
+test: install-test test-build ## run unit tests and most integration tests, on real servers. ONLY selects any test by name
 	@scripts/test '$(ONLY)'
 
 test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
 
-# These tests run alone, because the others saturate the CPU. The first needs a successful scrape every second.
-# The second starts dozens of workers, whose libraries have their own timeouts.
-ALONE := observability::dashboards_show_data:: check::docs::the_table_of_libraries_is_current
-test-slow: install-test-all kubernetes-check ## run the slow tests, JavaScript lints, licence checks, and two minutes of nemesis
-	oxlint --quiet
-	cargo deny --locked check bans licenses sources
-	cargo test --quiet --locked --workspace --test it -- --ignored $(addprefix --skip ,$(ALONE))
-	cargo test --quiet --locked --workspace --test it -- --ignored --test-threads 1 $(ALONE)
-	@echo 'locklab nemesis: one thing after the other breaks, for two minutes'
-	@# A busy machine may make a run inconclusive (exit code 2). It is retried at most twice.
-	@for try in 1 2 3; do \
-	  target/debug/locklab nemesis --for 120s --rate 100 --seed 1 >target/nemesis.txt 2>&1; code=$$?; \
-	  [ $$code -eq 2 ] || break; \
-	done; \
-	if [ $$code -eq 0 ]; then grep '^nemesis: ' target/nemesis.txt; else cat target/nemesis.txt; exit $$code; fi
+test-slow: install-test-all ## run the slow tests
+	cargo test --quiet --locked --workspace --test it -- --ignored --skip exhaustive_
+
+test-exhaustive: install-test-all ## run the daily tests: more seeds, libraries and variants
+	cargo test --quiet --locked --workspace --tests --no-fail-fast -- --ignored exhaustive_
+
+test-nemesis: install-backends test-build ## run two minutes of nemesis, with the build of the tests
+	target/debug/locklab nemesis --for 120s --rate 100 --seed 1
 
 test-current: install-current ## run the version-dependent tests on current MySQL, PostgreSQL, Valkey and etcd
 	@scripts/test-current
 
-lint: install-build ## check what `make test-all` does not: rustdoc, each cargo feature alone, and packaging
-	RUSTDOCFLAGS="--deny warnings" cargo doc --quiet --locked --workspace --no-deps
-	cargo clippy --quiet --locked --no-default-features -- --deny warnings
+# .ci/run sets this to `--deny warnings`.
+LINT_FLAGS ?=
+lint: lint-sources lint-features ## run clippy and all other lints
+	cargo clippy --quiet --locked --workspace --all-targets -- $(LINT_FLAGS)
+
+lint-sources: install-test-all kubernetes-check ## check formatting, scripts, licences, Kubernetes manifests and rustdoc
+	cargo fmt --all --check
+	scripts/lint-scripts
+	oxlint --quiet
+	cargo deny --locked check bans licenses sources
+	RUSTDOCFLAGS='$(LINT_FLAGS)' cargo doc --quiet --locked --workspace --no-deps
+
+lint-features: install-build ## lint each cargo feature alone, and check packaging
+	cargo clippy --quiet --locked --no-default-features -- $(LINT_FLAGS)
 	for server in redis etcd zookeeper postgres mysql; do cargo clippy --quiet --locked --package locklab-locks \
-	  --no-default-features --features $$server -- --deny warnings || exit 1; done
+	  --no-default-features --features $$server -- $(LINT_FLAGS) || exit 1; done
 	cargo package --quiet --locked --workspace --no-verify --allow-dirty
 
 kubernetes-check: install-kubernetes ## validate deploy/kubernetes against the Kubernetes schemas, without a cluster

@@ -1,34 +1,76 @@
-# What `make test` and the other checks say, on the Debian that they are written for.
+# `.ci/run` on every change, and the stages of `.ci/run --all` daily and before a release.
 
 name: test
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "23 3 * * *"
+  workflow_dispatch:
   # By release.yml.
   workflow_call:
 permissions:
   contents: read
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
+env:
+  # As in .ci/run, so that the cache key covers them.
+  CARGO_INCREMENTAL: 0
+  CARGO_PROFILE_DEV_DEBUG: false
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    container:
+    timeout-minutes: 45
+    container: &debian
       image: rust:1.95-bookworm
       # Tests make networks and file systems of their own.
       options: --privileged
     steps:
-      - uses: actions/checkout@v7
+      - &checkout
+        uses: actions/checkout@v7
       # The image has the compiler alone.
-      - run: rustup component add clippy rustfmt
+      - &components
+        run: rustup component add clippy rustfmt
       # For the programs that Debian lacks.
-      - uses: mamba-org/setup-micromamba@v2
+      - &micromamba
+        uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
+      - uses: Swatinem/rust-cache@v2
+        with: {shared-key: test}
       - run: .ci/run
+
+  daily:
+    if: &is-daily github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [test-exhaustive, test-nemesis, test-current, compose-check, lint-features, bare-machine]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: *debian
+    steps:
+      - *checkout
+      - *components
+      - *micromamba
+      - uses: Swatinem/rust-cache@v2
+        with: {shared-key: test, save-if: false}
+      - run: .ci/run ${{ matrix.stage }}
+
+  # The oldest supported Rust: `rust-version` in Cargo.toml.
+  oldest-rust:
+    if: *is-daily
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container:
+      image: rust:1.94-bookworm
+      options: --privileged
+    steps:
+      - *checkout
+      - uses: Swatinem/rust-cache@v2
+      - run: make test
 
   # `make compose-check` does without the images that the compose file names. This job uses them.
   compose:
