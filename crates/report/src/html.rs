@@ -12,6 +12,7 @@ use super::{
     Check, CheckResult, Figure, Host, LockOutcome, Part, Picture, Report, Table, Timeline,
     headline::{Headline, quoted},
     sentence::sentence,
+    subject::Subject,
     summary::{Summary, short},
     svg,
     svg::narrow,
@@ -36,7 +37,7 @@ pub fn page(report: &Report) -> String {
             body {
                 h1 { "locklab " (report.scenario) }
                 (result(report, false))
-                p class={ "verdict " (class(report.met())) } { (report.passed()) }
+                p class={ "verdict " (class(report.met(), report.subject())) } { (report.passed()) }
                 (provenance(report))
                 (raw(report))
             }
@@ -47,7 +48,8 @@ pub fn page(report: &Report) -> String {
 
 /// The worst lock outcome, or the check result if there is none.
 fn in_short(report: &Report) -> &'static str {
-    report.locks().first().map_or_else(|| report.met().words(), |(did, _)| did.words())
+    let label = report.subject().label(report.met());
+    report.locks().first().map_or(label, |(did, _)| did.words())
 }
 
 /// Renders the result for a file or a served page. Only served pages link to other pages.
@@ -73,7 +75,7 @@ fn together(report: &Report, parts: Vec<&Part>, is_served: bool) -> Markup {
     let (raced, others): (Vec<&Part>, Vec<&Part>) =
         parts.into_iter().partition(|part| race::is_about_one(part));
     html! {
-        @if raced.is_empty() { @for part in &others { (section(part)) } } @else {
+        @if raced.is_empty() { @for part in &others { (section_about(part, report.subject())) } } @else {
             (race::summary(report, &raced, View::Report))
             (race::details(report, &raced, &others, is_served))
         }
@@ -114,8 +116,12 @@ pub fn colour(did: LockOutcome) -> &'static str {
 }
 
 /// The CSS class of a check. Its words say the same as its colour.
-fn class(met: CheckResult) -> &'static str {
-    if met == CheckResult::Yes { "passed" } else { "not-passed" }
+fn class(met: CheckResult, subject: Subject) -> &'static str {
+    match met {
+        CheckResult::Yes => "passed",
+        CheckResult::No if subject == Subject::UserCode => "failed",
+        CheckResult::No | CheckResult::Unknown => "not-passed",
+    }
 }
 
 fn provenance(report: &Report) -> Markup {
@@ -148,8 +154,12 @@ fn provenance(report: &Report) -> Markup {
     }
 }
 
-/// A part of a report.
+/// A part of an experiment's report.
 pub fn section(part: &Part) -> Markup {
+    section_about(part, Subject::Experiment)
+}
+
+fn section_about(part: &Part, subject: Subject) -> Markup {
     html! {
         section {
             h2 { (prose(&part.title)) }
@@ -157,7 +167,7 @@ pub fn section(part: &Part) -> Markup {
                 p class={ "mark " (colour(*did)) } { (prose(&quoted(lock))) ": " (did.words()) }
             }
             @for picture in &part.pictures { (card(picture)) }
-            (checks(&part.checks))
+            (checks_about(&part.checks, subject))
             @for table in &part.tables { (side_by_side(table)) }
             (measured(part.figures.iter()))
         }
@@ -173,14 +183,18 @@ pub fn prose(text: &str) -> Markup {
     }
 }
 
-/// Renders the expected and observed result of each check.
+/// Renders the expected and observed result of each check of an experiment.
 pub fn checks(checks: &[Check]) -> Markup {
+    checks_about(checks, Subject::Experiment)
+}
+
+fn checks_about(checks: &[Check], subject: Subject) -> Markup {
     html! {
         @if !checks.is_empty() {
             ul.checks {
                 @for Check { claim, seen, met } in checks {
-                    li class=(class(*met)) {
-                        span.mark { (met.words()) }
+                    li class=(class(*met, subject)) {
+                        span.mark { (subject.label(*met)) }
                         span {
                             (prose(&sentence(claim))) br; span.seen { (prose(&sentence(seen))) }
                         }

@@ -11,6 +11,7 @@ mod race_run;
 mod safety_result;
 mod section;
 mod sentence;
+mod subject;
 pub mod summary;
 pub mod svg;
 mod table;
@@ -22,6 +23,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use self::subject::Subject;
 pub use self::{
     headline::{Headline, called},
     picture::Picture,
@@ -83,6 +85,10 @@ impl Report {
         }
     }
 
+    fn subject(&self) -> Subject {
+        if self.scenario == "check" { Subject::UserCode } else { Subject::Experiment }
+    }
+
     fn checks(&self) -> impl Iterator<Item = &Check> {
         self.parts.iter().flat_map(|part| &part.checks)
     }
@@ -94,7 +100,7 @@ impl Report {
     }
 
     /// How many checks had the expected result, in words. A demonstration may expect an oversell,
-    /// so the text never says "passed".
+    /// so only a report on the user's own code says "passed".
     #[must_use]
     pub fn passed(&self) -> String {
         let count = |met| self.checks().filter(|check| check.met == met).count();
@@ -106,7 +112,11 @@ impl Report {
         };
         let failed = others(CheckResult::No, "failed");
         let unknown = others(CheckResult::Unknown, "not measured");
-        format!("{} of {all} {checks} as expected{failed}{unknown}", count(CheckResult::Yes))
+        let passed = match self.subject() {
+            Subject::Experiment => "as expected",
+            Subject::UserCode => "passed",
+        };
+        format!("{} of {all} {checks} {passed}{failed}{unknown}", count(CheckResult::Yes))
     }
 
     /// The lock outcomes, worst first, each with the names of its locks. A lock appears several
@@ -153,7 +163,7 @@ pub use self::timeline::from_history as held;
 mod tests {
     use super::*;
 
-    fn report(met: &[CheckResult]) -> Report {
+    pub(crate) fn report(met: &[CheckResult]) -> Report {
         let mut part = Part::new("a part");
         for &met in met {
             part.checks.push(Check { claim: "it holds".to_owned(), seen: "so".to_owned(), met });
@@ -166,6 +176,14 @@ mod tests {
         assert_eq!(report(&[CheckResult::Yes]).passed(), "1 of 1 check as expected");
         let mixed = report(&[CheckResult::No, CheckResult::Unknown, CheckResult::Yes]);
         assert_eq!(mixed.passed(), "1 of 3 checks as expected, 1 failed, 1 not measured");
+    }
+
+    #[test]
+    fn checks_of_user_code_are_counted_as_passed() {
+        let mut results = [CheckResult::Yes; 6];
+        results[2] = CheckResult::No;
+        let report = Report { scenario: "check", ..report(&results) };
+        assert_eq!(report.passed(), "5 of 6 checks passed, 1 failed");
     }
 
     #[test]

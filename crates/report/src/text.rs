@@ -8,6 +8,7 @@ use anstyle::{AnsiColor, Style};
 use super::{
     Check, CheckResult, LockOutcome, Part, Picture, Report,
     headline::{Headline, quoted},
+    subject::Subject,
     word_wrap::wrap,
 };
 
@@ -29,10 +30,10 @@ impl Display for Text<'_> {
                 let is_fine = part.checks.iter().all(|check| check.met == CheckResult::Yes);
                 if !part.checks.is_empty() && (self.quiet || !is_fine) {
                     write_title(f, part)?;
-                    write_checks(f, part)?;
+                    write_checks(f, part, report.subject())?;
                 }
             } else {
-                write_part(f, part)?;
+                write_part(f, part, report.subject())?;
                 writeln!(f)?;
             }
         }
@@ -68,15 +69,15 @@ fn write_result(f: &mut fmt::Formatter<'_>, report: &Report) -> fmt::Result {
         write!(f, "{style}{first}{style:#}: ")?;
         wrap(f, first.chars().count() + 2, &rest)?;
     }
-    let style = style(report.met());
+    let style = style(report.met(), report.subject());
     write!(f, "{}: {style}", report.scenario)?;
     wrap(f, report.scenario.len() + 2, &report.passed())?;
     writeln!(f, "{style:#}")
 }
 
-fn write_part(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
+fn write_part(f: &mut fmt::Formatter<'_>, part: &Part, subject: Subject) -> fmt::Result {
     write_title(f, part)?;
-    write_checks(f, part)?;
+    write_checks(f, part, subject)?;
     for figure in &part.figures {
         write!(f, "  ")?;
         wrap(f, 2, &figure.to_string())?;
@@ -103,7 +104,7 @@ fn write_title(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
     write!(f, "{bold:#}")
 }
 
-fn write_checks(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
+fn write_checks(f: &mut fmt::Formatter<'_>, part: &Part, subject: Subject) -> fmt::Result {
     for (lock, did) in &part.locks {
         let style = colour(*did);
         let lock = format!("  {}: ", quoted(lock));
@@ -112,7 +113,8 @@ fn write_checks(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
         write!(f, "{style:#}")?;
     }
     for Check { claim, seen, met } in &part.checks {
-        let (mark, style) = (met.words(), style(*met));
+        let mark = subject.label(*met);
+        let style = style(*met, subject);
         write!(f, "  {style}{mark}{style:#}: ")?;
         wrap(f, mark.len() + 4, claim)?;
         write!(f, "    ")?;
@@ -126,10 +128,11 @@ fn colour(did: LockOutcome) -> Style {
     if did.is_right() { AnsiColor::Green.on_default() } else { AnsiColor::Red.on_default().bold() }
 }
 
-/// The colour for a check: yellow unless its result was as expected.
-fn style(met: CheckResult) -> Style {
+/// The colour for a check: red for a bug in the user's code, yellow for any other surprise.
+fn style(met: CheckResult, subject: Subject) -> Style {
     match met {
         CheckResult::Yes => Style::new(),
+        CheckResult::No if subject == Subject::UserCode => AnsiColor::Red.on_default().bold(),
         CheckResult::No => AnsiColor::Yellow.on_default().bold(),
         CheckResult::Unknown => AnsiColor::Yellow.on_default(),
     }
@@ -193,6 +196,30 @@ mod tests {
             let text = plain(format!("{:width$}", Text { report: &report, quiet: false }));
             let widest = text.lines().map(|line| line.chars().count()).max();
             assert_eq!(widest, Some(width.min(WIDTH)), "{text}");
+        }
+    }
+
+    #[test]
+    fn only_checks_of_user_code_pass_or_are_red() {
+        let results = [CheckResult::Yes, CheckResult::No, CheckResult::Unknown];
+        let yellow = AnsiColor::Yellow.on_default();
+        for (scenario, label, summary, colour) in [
+            ("check", "pass", "passed", AnsiColor::Red),
+            ("crash", "as expected", "as expected", AnsiColor::Yellow),
+        ] {
+            let report = Report { scenario, ..crate::tests::report(&results) };
+            let failed = colour.on_default().bold();
+            for quiet in [false, true] {
+                let text = Text { report: &report, quiet }.to_string();
+                for expected in [
+                    format!("{scenario}: {failed}1 of 3 checks {summary}, 1 failed"),
+                    format!("  {label}: it holds"),
+                    format!("  {failed}FAIL"),
+                    format!("  {yellow}not measured"),
+                ] {
+                    assert!(text.contains(&expected), "{expected:?}\n{text:?}");
+                }
+            }
         }
     }
 

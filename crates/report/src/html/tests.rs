@@ -48,6 +48,29 @@ fn a_page_says_everything() {
     }
 }
 
+#[test]
+fn only_checks_of_user_code_pass_or_are_red() {
+    let results = [CheckResult::Yes, CheckResult::No, CheckResult::Unknown];
+    for (scenario, label, summary, class) in [
+        ("check", "pass", "passed", "failed"),
+        ("crash", "as expected", "as expected", "not-passed"),
+    ] {
+        let render = |results| page(&Report { scenario, ..crate::tests::report(results) });
+        let title = format!("<title>locklab {scenario}: {label}</title>");
+        assert!(render(&results[..1]).contains(&title), "{title}");
+        let page = render(&results);
+        for text in [
+            format!("<title>locklab {scenario}: FAIL</title>"),
+            format!("<p class=\"verdict {class}\">1 of 3 checks {summary}, 1 failed"),
+            format!("<li class=\"passed\"><span class=\"mark\">{label}<"),
+            format!("<li class=\"{class}\"><span class=\"mark\">FAIL<"),
+            "<li class=\"not-passed\"><span class=\"mark\">not measured<".to_owned(),
+        ] {
+            assert!(page.contains(&text), "{text}\n{page}");
+        }
+    }
+}
+
 /// Timelines have a text alternative. Two buyers may arrive within a few µs.
 #[test]
 fn a_page_tells_timelines_in_words() {
