@@ -1,5 +1,5 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
-  install-current install-check install-bench run run-all servers build test-build test test-slow test-current test-all \
+  install-current install-check install-examples install-bench run run-all servers build test-build test test-slow test-current test-all \
   test-exhaustive test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   soak fuzz docs bench bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
@@ -85,10 +85,18 @@ install-check:
 	@php -m | grep -qx redis || scripts/need - php-redis
 	@scripts/need /usr/share/php/Illuminate/Cache php-illuminate-cache
 	@scripts/need /usr/share/php/Illuminate/Redis php-illuminate-redis
+	@scripts/need /usr/share/php/Illuminate/Foundation php-laravel-framework
 	@scripts/need /usr/share/php/Symfony/Component/Lock php-symfony-lock
 	@scripts/pypi redis redis==8.1.0
 	@scripts/pypi redis_lock python-redis-lock==4.0.1
 	@scripts/npm
+
+# The languages of the example workers that only the daily tests run.
+install-examples:
+	@scripts/need ruby ruby
+	@ruby -e 'require "redis"' 2>/dev/null || scripts/need - ruby-redis
+	@scripts/need go golang-go
+	@scripts/need /usr/share/gocode/src/gopkg.in/redis.v5 golang-gopkg-redis.v5-dev
 
 install-test-all: install-test install-kubernetes install-check
 	@scripts/k6
@@ -144,7 +152,7 @@ test-all: install-test-all test test-slow ## run `make test` and `make test-slow
 test-slow: install-test-all ## run the slow tests
 	cargo test --quiet --locked --workspace --test it -- --ignored --skip exhaustive_
 
-test-exhaustive: install-test-all ## run the daily tests: more seeds, libraries and variants
+test-exhaustive: install-test-all install-examples ## run the daily tests: more seeds, libraries and variants
 	cargo test --quiet --locked --workspace --tests --no-fail-fast -- --ignored exhaustive_
 
 test-nemesis: install-backends test-build ## run two minutes of nemesis, with the build of the tests
