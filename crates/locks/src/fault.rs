@@ -245,8 +245,10 @@ impl Faults {
 
     /// Sleeps for `length`, or until all pauses are ended.
     async fn pause(&self, asked: &Asked, length: Duration) {
+        // Before it is counted, so that a caller who sees the count can end this pause.
+        let mut ended = asked.metrics.ended.subscribe();
         self.count(Kind::Pause);
-        let (mut ended, _active) = (asked.metrics.ended.subscribe(), asked.metrics.paused());
+        let _active = asked.metrics.paused();
         let since = time::Instant::now();
         time::timeout(length, ended.changed()).await.ok();
         asked.paused.fetch_add(since.elapsed().as_micros() as u64, Ordering::Relaxed);
