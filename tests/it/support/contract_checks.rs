@@ -133,7 +133,11 @@ pub async fn conserve_units(server: &Server, rows: &[&Strategy]) {
 
 /// Checks the strategies against lease expiry, with the stock at this Redis.
 pub async fn outlast_the_ttl(farm: &Farm, redis_url: &str, rows: &[&Strategy]) {
-    let servers = [farm.server_at(redis_url, &[]), farm.server_at(redis_url, &[])];
+    let mut servers = [farm.server_at(redis_url, &[]), farm.server_at(redis_url, &[])];
+    for server in &mut servers {
+        // The URL that a server prints has no login.
+        redis_url.clone_into(&mut server.redis);
+    }
     for row in rows {
         for server in &servers {
             server.offers(row.name).await;
