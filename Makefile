@@ -97,6 +97,11 @@ install-examples:
 	@ruby -e 'require "redis"' 2>/dev/null || scripts/need - ruby-redis
 	@scripts/need go golang-go
 	@scripts/need /usr/share/gocode/src/gopkg.in/redis.v5 golang-gopkg-redis.v5-dev
+	@scripts/need javac default-jdk-headless
+	@scripts/pypi aioredlock aioredlock==0.7.3
+	@scripts/pypi dramatiq dramatiq==2.2.1
+	@scripts/pypi huey huey==3.5.5
+	@scripts/pypi tooz tooz==9.2.0
 
 install-test-all: install-test install-kubernetes install-check
 	@scripts/k6

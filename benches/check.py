@@ -5,7 +5,6 @@
 """
 
 import json
-import os
 import subprocess
 import sys
 import time
@@ -15,8 +14,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 WORKERS = ROOT / "tests/check"
-CARD_SECONDS_MAX = 15
-MISTAKES = ["release", "held", "race", "down", "crash", "late-release"]
+CARD_SECONDS_MAX = 30
+MISTAKES = ["release", "held", "race", "down", "crash", "late-release", "handover", "early-release"]
 # Each lock in handwritten.py, and the verdicts that differ from "pass".
 EXPECTED: dict[str, dict[str, str]] = {
     "releases_wrong_key": {"release": "fail"},
@@ -30,6 +29,9 @@ EXPECTED: dict[str, dict[str, str]] = {
     "del_without_owner": {"late-release": "fail"},
     "get_then_del": {"late-release": "fail"},
     "shared_owner": {"late-release": "fail"},
+    "waiter_skips_nx": {"handover": "fail"},
+    "renews_without_owner": {"late-renewal": "fail"},
+    "releases_before_write": {"early-release": "fail", "late-release": "not_applicable"},
     "waits_forever": {},
     "watch_multi": {},
     "waiters_repair_ttl": {},
@@ -45,16 +47,13 @@ EXPECTED: dict[str, dict[str, str]] = {
 def card(locklab: str) -> bool:
     workers = {
         "sh": ["sh", ROOT / "crates/check/workers/worker.sh"],
-        "php": ["php", ROOT / "crates/check/workers/worker.php"],
         "python": [sys.executable, ROOT / "crates/check/workers/worker.py"],
-        "node, renewing": ["node", WORKERS / "redis-semaphore.cjs"],
     }
-    environment = {**os.environ, "NODE_PATH": str(ROOT / ".venv/node/node_modules")}
     is_met = True
     for name, worker in workers.items():
         began = time.monotonic()
         command = [locklab, "check", "--json", "--", *map(str, worker)]
-        run = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+        run = subprocess.run(command, capture_output=True, text=True, check=False)
         seconds = time.monotonic() - began
         is_complete = run.returncode == 0 and "not_measured" not in run.stdout
         print(f"{name}: {seconds:.1f} s{'' if is_complete else ', incomplete'}")
@@ -64,16 +63,17 @@ def card(locklab: str) -> bool:
 
 def stalled_run(locklab: str, lock: str) -> Counter[str]:
     expected = dict.fromkeys(MISTAKES, "pass") | EXPECTED[lock]
-    flags = ["--json", "--only", ",".join(expected)]
-    flags += {"timestamp_in_value": ["--ttl=2s"], "waits_forever": ["--patience=4s"]}.get(lock, [])
+    flags = ["--json", "--patience=7s", "--only", ",".join(expected)]
+    flags += ["--ttl=2s"] if lock == "timestamp_in_value" else []
     worker = [sys.executable, "-IS", WORKERS / "stall.py", WORKERS / "handwritten.py", lock]
     command = [locklab, "check", *flags, "--", *map(str, worker)]
     run = subprocess.run(command, capture_output=True, text=True, check=False)
-    if not run.stdout:
+    results = json.loads(run.stdout)["parts"][0]["evidence"]
+    if not results:
         print(f"{lock}: refused: {run.stderr[-300:]}", flush=True)
         return Counter(["refused"])
     counts: Counter[str] = Counter()
-    for result in json.loads(run.stdout)["parts"][0]["evidence"]:
+    for result in results:
         if result["verdict"] == expected[result["trial"]]:
             counts["right"] += 1
         else:
@@ -83,7 +83,7 @@ def stalled_run(locklab: str, lock: str) -> Counter[str]:
     return counts
 
 
-def stalls(locklab: str, runs: str = "100") -> bool:
+def stalls(locklab: str, runs: str = "50") -> bool:
     locks = [list(EXPECTED)[run % len(EXPECTED)] for run in range(int(runs))]
     with ThreadPoolExecutor(6) as pool:
         counts = sum(pool.map(lambda lock: stalled_run(locklab, lock), locks), Counter[str]())

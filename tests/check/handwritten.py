@@ -14,11 +14,20 @@ from collections.abc import Callable
 TTL_MS = int(os.environ.get("TTL_MS", "2000"))
 TOKEN = os.urandom(8).hex()
 RELEASE = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end"
+EXTEND = """if redis.call('GET', KEYS[1]) == ARGV[1] then
+    return redis.call('PEXPIRE', KEYS[1], ARGV[2]) end"""
+RENEWAL_SECONDS = 0.3
 STREAM = None
+TIMEOUT_SECONDS = None
+
+
+class ReplyError(ConnectionError):
+    pass
 
 
 def connect() -> socket.socket:
     connection = socket.socket()
+    connection.settimeout(TIMEOUT_SECONDS)
     connection.connect((os.environ["REDIS_HOST"], int(os.environ["REDIS_PORT"])))
     return connection
 
@@ -36,8 +45,10 @@ def redis(*words: object) -> str | None:
 
 def reply(readline: Callable[[], bytes]) -> str | None:
     line = readline().decode().strip()
-    if not line or line[0] == "-":
-        raise ConnectionError(line)
+    if not line:
+        raise ConnectionError
+    if line[0] == "-":
+        raise ReplyError(line)
     if line in ("$-1", "*-1"):
         return None
     if line[0] == "*":
@@ -51,13 +62,13 @@ def call(path: str, renew: Callable[[], object] | None = None) -> None:
     with socket.socket() as connection:
         connection.connect((host, int(port)))
         connection.sendall(f"GET /{prefix}/{path} HTTP/1.0\r\n\r\n".encode())
-        while renew and not select.select([connection], [], [], TTL_MS / 4000)[0]:
+        while renew and not select.select([connection], [], [], RENEWAL_SECONDS)[0]:
             renew()
         connection.recv(1024)
 
 
-def work() -> None:
-    call("read")
+def work(renew: Callable[[], object] | None = None) -> None:
+    call("read", renew)
     call("write")
 
 
@@ -175,7 +186,183 @@ def releases_wrong_key() -> None:
         release(key="lock:stock")
 
 
+def no_key() -> None:
+    redis("GET", "stock")
+    work()
+
+
+def wait_until_free() -> None:
+    while redis("EXISTS", "stock") == "1":
+        time.sleep(0.05)
+
+
+def waiter_never_locks() -> None:
+    if not acquire():
+        wait_until_free()
+    work()
+    release()
+
+
+def waiter_skips_nx() -> None:
+    if not acquire():
+        wait_until_free()
+        redis("SET", "stock", TOKEN, "PX", TTL_MS)
+    work()
+    release()
+
+
+def takes_over_in_three_commands() -> None:
+    value = f"{time.time() + TTL_MS / 1000}:{TOKEN}"
+    if redis("SETNX", "stock", value) == "0":
+        old = redis("GET", "stock")
+        if old is None or float(old.split(":")[0]) > time.time():
+            return
+        redis("DEL", "stock")
+        if redis("SETNX", "stock", value) == "0":
+            return
+    work()
+    release(value)
+
+
+def renews_without_owner() -> None:
+    if acquire():
+        work(lambda: redis("PEXPIRE", "stock", TTL_MS))
+        release()
+
+
+def renewal_steals() -> None:
+    if acquire():
+        work(lambda: redis("SET", "stock", TOKEN, "XX", "PX", TTL_MS))
+        release()
+
+
+def renewal_drops_ttl() -> None:
+    beat = """if redis.call('GET', KEYS[1]) == ARGV[1] then
+        return redis.call('SET', KEYS[1], ARGV[1]) end"""
+    if acquire():
+        work(lambda: redis("EVAL", beat, 1, "stock", TOKEN))
+        release()
+
+
+def fails_open_on_timeout() -> None:
+    global TIMEOUT_SECONDS
+    TIMEOUT_SECONDS = 1
+    try:
+        if not acquire():
+            return
+    except TimeoutError:
+        return work()
+    work()
+    release()
+
+
+def fails_open_on_error_reply() -> None:
+    with contextlib.suppress(ReplyError):
+        if not acquire():
+            return
+    work()
+    release()
+
+
+def releases_before_write() -> None:
+    if acquire():
+        call("read")
+        release()
+        call("write")
+
+
+def reads_before_acquire() -> None:
+    call("read")
+    if acquire():
+        call("write")
+        release()
+
+
+def token_after_acquire() -> None:
+    if acquire():
+        call(f"read?token={redis('INCR', 'fence')}")
+        call("write")
+        release()
+
+
+def hash_never_expires() -> None:
+    if redis("HSETNX", "locks", "getReport", TOKEN) == "1":
+        work()
+        redis("HDEL", "locks", "getReport")
+
+
+# Suspicious, but without a provable mistake.
+
+
+def owner(kind: str) -> None:
+    token = str(os.getpid() if kind == "pid" else int(time.time()))
+    if acquire(token):
+        work()
+        release(token)
+
+
 # Correct, but unusual.
+
+
+def refuses_by_error() -> None:
+    take = """return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2])
+        or redis.error_reply('ERR locked')"""
+    redis("EVAL", take, 1, "stock", TOKEN, TTL_MS)
+    work()
+    release()
+
+
+def presence_key() -> None:
+    redis("PSETEX", f"alive:{TOKEN}", TTL_MS, 1)
+    correct()
+    redis("DEL", f"alive:{TOKEN}")
+
+
+def probes_deployment() -> None:
+    for probe in [("CLUSTER", "SLOTS"), ("SENTINEL", "MASTERS")]:
+        with contextlib.suppress(ReplyError):
+            redis(*probe)
+    correct()
+
+
+def longer_second_acquire() -> None:
+    if not acquire():
+        redis("WATCH", "stock")
+        if redis("GET", "stock") != "free":
+            return
+        redis("MULTI")
+        redis("SET", "stock", TOKEN, "PX", TTL_MS)
+        if redis("EXEC") is None:
+            return
+    work()
+    free = """if redis.call('GET', KEYS[1]) == ARGV[1] then
+        redis.call('SET', KEYS[1], 'free', 'KEEPTTL') end"""
+    redis("EVAL", free, 1, "stock", TOKEN)
+
+
+def ttl_on_hash_field() -> None:
+    free = """if redis.call('HGET', KEYS[1], 'stock') == ARGV[1] then
+        redis.call('HDEL', KEYS[1], 'stock') end"""
+    if redis("HSETEX", "locks", "FNX", "PX", TTL_MS, "FIELDS", 1, "stock", TOKEN) == "1":
+        work()
+        redis("EVAL", free, 1, "locks", TOKEN)
+
+
+def runs_once() -> None:
+    if acquire():
+        work()
+
+
+def semaphore(permits: str) -> None:
+    take = """local time = redis.call('TIME')
+        local now = time[1] * 1000 + math.floor(time[2] / 1000)
+        redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now)
+        if redis.call('ZCARD', KEYS[1]) >= tonumber(ARGV[3]) then return 0 end
+        redis.call('ZADD', KEYS[1], now + ARGV[2], ARGV[1])
+        return redis.call('PEXPIRE', KEYS[1], ARGV[2])"""
+    if redis("EVAL", take, 1, "stock", TOKEN, TTL_MS, permits) == "1":
+        work()
+        redis("ZREM", "stock", TOKEN)
 
 
 def waits_forever() -> None:
@@ -276,11 +463,8 @@ def fenced_with_wait() -> None:
 
 
 def renews() -> None:
-    extend = """if redis.call('GET', KEYS[1]) == ARGV[1] then
-        return redis.call('PEXPIRE', KEYS[1], ARGV[2]) end"""
     if acquire():
-        call("read", lambda: redis("EVAL", extend, 1, "stock", TOKEN, TTL_MS))
-        call("write")
+        work(lambda: redis("EVAL", EXTEND, 1, "stock", TOKEN, TTL_MS))
         release()
 
 
@@ -296,11 +480,6 @@ def checks_before_write() -> None:
 
 
 def no_lock() -> None:
-    work()
-
-
-def no_key() -> None:
-    redis("GET", "stock")
     work()
 
 
@@ -322,17 +501,6 @@ def http_timeout() -> None:
         socket.setdefaulttimeout(None)
         call("write")
         release()
-
-
-def http_timeout_after_retries() -> None:
-    while not acquire():
-        time.sleep(0.05)
-    socket.setdefaulttimeout(1)
-    with contextlib.suppress(TimeoutError):
-        call("read")
-    socket.setdefaulttimeout(None)
-    call("write")
-    release()
 
 
 def never_expires() -> None:

@@ -1,6 +1,8 @@
 //! `locklab check`, run on the workers in `tests/check/`.
 
 mod docs;
+mod examples;
+mod kinds;
 mod limit_trials;
 mod misbehaving_workers;
 mod mistakes;
@@ -8,27 +10,49 @@ mod mistakes;
 use std::fs;
 
 use crate::support::{
-    binary::{self, measured, refused, text},
-    check_command::{MISTAKES, check, example, handwritten, having, results},
+    binary::{self, refused, text},
+    check_command::{
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, by_trial, handwritten, report, run, scope,
+    },
 };
 
-async fn assert_example_passes(language: &str) {
-    let folder = tempfile::tempdir().unwrap();
-    let results = results(MISTAKES, &[], &example(language, &folder)).await;
-    assert_eq!(having(&results, &["pass"]).len(), 6, "{language}: {results:#?}");
+fn on_one_line(bytes: &[u8]) -> String {
+    text(bytes).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-#[tokio::test]
-async fn the_shell_example_passes() {
-    assert_example_passes("sh").await;
-}
-
-/// The Python example is the redis-py row of the manual's table.
 #[tokio::test]
 #[ignore = "slow"]
-async fn the_php_and_node_examples_pass() {
-    assert_example_passes("php").await;
-    assert_example_passes("node").await;
+async fn a_pass_names_its_schedules_and_what_the_lock_does_not_withstand() {
+    let flags = ["--only=race,failover", SHORT_PATIENCE];
+    let output = run(&flags, &handwritten("correct", LONG_TTL_MS)).await;
+    let card = on_one_line(&output.stdout);
+    assert_eq!(output.status.code(), Some(0), "{card}");
+    assert!(card.starts_with("No mistakes in 3 schedules"), "{card}");
+    for part in ["It does not withstand a failover.", "pass: release", "handwritten.py correct"] {
+        assert!(card.contains(part), "{part}: {card}");
+    }
+    assert!(!card.contains("as expected"), "{card}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_first_line_says_what_was_not_seen() {
+    let flags = ["--only", MISTAKES, "--budget=12", SHORT_PATIENCE];
+    let (_, report) = report(&flags, &handwritten("waits_forever", LONG_TTL_MS)).await;
+    let answer = report["answer"].as_str().unwrap();
+    assert_eq!(scope(&report)["schedules"], 12, "{report:#}");
+    let left_out = &scope(&report)["schedules_left_out"];
+    assert!(answer.contains(&format!("{left_out} more were left out (raise --budget)")), "{answer}");
+    assert!(answer.contains("a waiter was still waiting after 2 s"), "{answer}");
+}
+
+#[tokio::test]
+async fn a_trial_beyond_the_budget_is_not_measured() {
+    let flags = ["--only=down", "--budget=2"];
+    let (code, report) = report(&flags, &handwritten("correct", LONG_TTL_MS)).await;
+    assert_eq!((code, &by_trial(&report)["down"]["verdict"]), (2, &"not_measured".into()));
+    let text = report.to_string();
+    assert!(text.contains("Raise --budget") && text.contains("SET stock"), "{report:#}");
 }
 
 #[tokio::test]
@@ -36,29 +60,29 @@ async fn a_failure_shows_its_commands_timeline_and_fix() {
     let folder = tempfile::tempdir().unwrap();
     let page = folder.path().join("card.html");
     let flags = ["--only", "late-release", "--html", page.to_str().unwrap()];
-    let output = measured(check(&flags, &handwritten("get_then_del", 30_000))).await;
-    let card = text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
+    let output = run(&flags, &handwritten("get_then_del", LONG_TTL_MS)).await;
+    let card = on_one_line(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{card}");
     assert!(card.starts_with("Found 1 mistake: `late-release`."), "{card}");
     let page = fs::read_to_string(page).unwrap();
     for part in ["Fix: Store a random token", "DEL stock", "two holders", "Not checked"] {
         assert!(card.contains(part) && page.contains(part), "{part}: {card}");
     }
-    assert!(card.contains("Not checked `race`, `down`, `crash`, `lost-reply`"), "{card}");
+    assert!(card.contains("Not checked `race`, `down`, `crash`, `handover`"), "{card}");
     assert!(!card.contains("safe"), "{card}");
 }
 
 #[tokio::test]
 async fn a_limit_sets_the_exit_code_only_if_required() {
-    let worker = handwritten("correct", 30_000);
+    let worker = handwritten("correct", LONG_TTL_MS);
     for (flag, code) in [("--only", 0), ("--require", 1)] {
-        let output = measured(check(&["--only=held", flag, "lost-reply"], &worker)).await;
+        let output = run(&["--only=held", flag, "lost-reply"], &worker).await;
         let card = text(&output.stdout);
         assert_eq!(output.status.code(), Some(code), "{card}");
         assert!(card.contains("orphaned"), "{card}");
     }
     let worker = handwritten("correct", 600_000);
-    let output = binary::output(check(&["--only=held", "--require=slow"], &worker)).await;
+    let output = run(&["--only=held", "--require=slow"], &worker).await;
     let card = text(&output.stdout);
     assert_eq!(output.status.code(), Some(2), "{card}");
     assert!(card.contains("a TTL of 600 s is too long"), "{card}");
@@ -68,14 +92,17 @@ async fn a_limit_sets_the_exit_code_only_if_required() {
 fn invalid_flags_name_what_is_valid() {
     for (flags, valid) in [
         (&["check"][..], "<COMMAND>"),
-        (&["check", "--example", "go"], "php, python, node, sh"),
+        (&["check", "--example", "cobol"], "php, python, node, sh, laravel, ruby, go, java"),
+        (&["check", "python3", "worker.py"], "locklab check -- python3"),
+        (&["check", "--holders", "0", "--", "true"], "a whole number from 1 to 10"),
+        (&["check", "--budget", "1", "--", "true"], "a whole number from 2 to"),
         (&["check", "--only", "races", "--", "true"], "late-release"),
         (&["check", "--require", "race", "--", "true"], "lost-reply, slow"),
         (&["check", "--ttl", "2", "--", "true"], "from 500 ms to 60 s, such as 5s"),
         (&["check", "--jobs", "0", "--", "true"], "a whole number from 1 to 64"),
     ] {
         let error = refused(flags);
-        assert!(error.contains(valid), "{flags:?}: {error}");
+        assert!(on_one_line(error.as_bytes()).contains(valid), "{flags:?}: {error}");
     }
 }
 

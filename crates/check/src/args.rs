@@ -15,6 +15,9 @@ use crate::{
 use locklab_locks::duration;
 use locklab_shop::number;
 
+/// Each permit adds a worker to every schedule.
+pub(crate) const HOLDERS_MAX: u8 = 10;
+
 /// Correct workers: the name of each language, and the source code.
 pub const EXAMPLES: [(&str, &str); 4] = [
     ("php", include_str!("../workers/worker.php")),
@@ -22,6 +25,18 @@ pub const EXAMPLES: [(&str, &str); 4] = [
     ("node", include_str!("../workers/worker.js")),
     ("sh", include_str!("../workers/worker.sh")),
 ];
+
+/// Further examples, which have no place in the public array.
+const MORE_EXAMPLES: [(&str, &str); 4] = [
+    ("laravel", include_str!("../workers/laravel.php")),
+    ("ruby", include_str!("../workers/worker.rb")),
+    ("go", include_str!("../workers/worker.go")),
+    ("java", include_str!("../workers/Worker.java")),
+];
+
+fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
+    EXAMPLES.into_iter().chain(MORE_EXAMPLES)
+}
 
 /// Test your own Redis lock, in any language, by fault injection
 ///
@@ -35,12 +50,12 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 /// must call GET $LOCKLAB/read and then GET $LOCKLAB/write. Your program must then release the lock
 /// and exit. If your program does not get the lock, it must exit without making these HTTP calls.
 ///
-/// Locklab runs your program about 40 times against temporary Redis servers. During these runs,
-/// Locklab delays or drops your program's Redis commands. The runs are grouped into tests, which
-/// are called trials. Six trials look for bugs in your lock: `release`, `held`, `race`, `down`,
-/// `crash` and `late-release`. If any of these six trials finds a bug, the command fails. The
-/// remaining trials inject faults that usually break even a correct lock. By default, they do not
-/// fail the command. If your lock must pass one of them, list it in --require.
+/// Locklab runs your program a few hundred times against temporary Redis servers. It searches for
+/// a schedule that breaks your lock: it reorders the Redis commands of several copies, expires the
+/// lock, kills a copy, or injects connection errors, timeouts and error replies. If a schedule
+/// shows a mistake, the command fails. Locklab also injects faults that usually break even a
+/// correct lock. By default, they do not fail the command. If your lock must withstand one of them,
+/// list it in --require.
 ///
 /// Warning: if your program ignores the Redis environment variables, it will connect to your real
 /// Redis. For example, a cached configuration can override those variables. Locklab cannot block a
@@ -49,7 +64,7 @@ pub const EXAMPLES: [(&str, &str); 4] = [
 pub struct CheckArgs {
     /// Print an example program that uses a Redis lock correctly
     #[arg(long, value_name = "LANGUAGE", conflicts_with = "command")]
-    #[arg(value_parser = EXAMPLES.map(|(name, _)| name))]
+    #[arg(value_parser = PossibleValuesParser::new(examples().map(|(name, _)| name)))]
     example: Option<String>,
 
     /// Run only these trials, separated by commas. The `release` and `held` trials always run,
@@ -62,22 +77,40 @@ pub struct CheckArgs {
     #[arg(long, value_name = "LIMITS", value_delimiter = ',', value_parser = limit())]
     pub(crate) require: Vec<Trial>,
 
+    /// Check a semaphore with this many permits
+    #[arg(long, value_name = "N", default_value_t = 1, conflicts_with = "once")]
+    #[arg(value_parser = number::between::<u8>(1, HOLDERS_MAX))]
+    pub(crate) holders: u8,
+
+    /// Check a guard that must let a job or a request run only once. Such a guard keeps its key
+    /// after the work
+    #[arg(long)]
+    pub(crate) once: bool,
+
+    /// The most schedules to run. The report says how many were left out
+    #[arg(long, value_name = "N", default_value_t = 150)]
+    #[arg(value_parser = number::between::<u16>(2, 10_000))]
+    pub(crate) budget: u16,
+
     /// How long your lock lasts before it expires. You need this flag only if your lock's Redis key
     /// has no TTL. For example, some locks store their expiry time in the key's value
     #[arg(long, value_name = "DURATION", value_parser = between(TTL_MIN, TTL_MAX))]
     pub(crate) ttl: Option<Duration>,
 
-    /// How long Locklab waits for your program to acquire the lock or give up. This duration must
-    /// be longer than your program's own lock timeout
+    /// How long Locklab waits for your program to start, and to acquire the lock or give up. This
+    /// duration must be longer than your program's own lock timeout
     #[arg(long, value_name = "DURATION", default_value = "15s")]
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
 
-    /// Number of test cases to run in parallel. Each test case starts its own Redis and up to 3
-    /// copies of your program
+    /// Number of schedules to run in parallel. Each has its own Redis, and a few copies of your
+    /// program
     #[arg(long, value_name = "N", default_value_t = 16)]
     #[arg(value_parser = number::between::<u8>(1, 64))]
     pub(crate) jobs: u8,
+
+    #[arg(hide = true, value_parser = missing_separator)]
+    _command_without_separator: Option<String>,
 
     /// Your program and its arguments. If your program ignores REDIS_URL, it may connect to your
     /// real Redis
@@ -89,8 +122,22 @@ impl CheckArgs {
     /// The source code that `--example` asks for.
     #[must_use]
     pub fn example(&self) -> Option<&'static str> {
-        let example = EXAMPLES.iter().find(|(name, _)| Some(*name) == self.example.as_deref());
-        example.map(|(_, source)| *source)
+        let example = examples().find(|(name, _)| Some(*name) == self.example.as_deref());
+        example.map(|(_, source)| source)
+    }
+
+    /// The worker's command line, for display.
+    pub(crate) fn command_line(&self) -> String {
+        let quoted = |word: &OsString| {
+            let word = word.to_string_lossy().replace(char::is_control, " ");
+            let is_plain = |it: char| it.is_alphanumeric() || "%+,-./:=@_".contains(it);
+            if !word.is_empty() && word.chars().all(is_plain) {
+                word
+            } else {
+                format!("'{}'", word.replace('\'', r"'\''"))
+            }
+        };
+        self.command.iter().map(quoted).collect::<Vec<_>>().join(" ")
     }
 
     /// The selected trials, in the order of the card.
@@ -99,6 +146,10 @@ impl CheckArgs {
         let all = Trial::value_variants().iter().copied();
         all.filter(|it| self.only.is_empty() || it.is_prerequisite() || is_named(it)).collect()
     }
+}
+
+fn missing_separator(program: &str) -> Result<String, String> {
+    Err(format!("put -- before your program: locklab check -- {program} …"))
 }
 
 fn limit() -> impl TypedValueParser<Value = Trial> {

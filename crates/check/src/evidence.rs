@@ -4,7 +4,7 @@ use tokio::time::Instant;
 
 use crate::{
     keyspace_observer::{Effect, KeyId},
-    worker_history::History,
+    worker_history::{History, Step},
 };
 use locklab_report::{
     Timeline,
@@ -13,38 +13,53 @@ use locklab_report::{
 
 /// How many commands are listed per worker: half from its start, half from its end.
 const COMMANDS_MAX: usize = 8;
-const LETTERS: [(char, &str); 10] = [
+const LETTERS: [(char, &str); 9] = [
     ('S', "sets the key"),
     ('D', "deletes the key"),
     ('W', "writes"),
-    ('H', "command held back"),
     ('T', "TTL expires"),
-    ('E', "connection error"),
+    ('E', "Redis fault"),
     ('K', "killed"),
     ('P', "paused"),
     ('N', "partitioned"),
     ('L', "Redis loses the lock"),
 ];
 
+/// The commands that were delivered, each with its time and reply. The middle of a long list is
+/// left out.
+fn command_log(worker: &History, until: Instant) -> Vec<(Instant, String)> {
+    let is_shown =
+        |step: &&Step| step.delivery.is_some() && !step.lacked_script() && step.finished() <= until;
+    let steps: Vec<&Step> = worker.steps.iter().filter(is_shown).collect();
+    let omitted = COMMANDS_MAX / 2..steps.len().saturating_sub(COMMANDS_MAX / 2);
+    let mut log = Vec::new();
+    for (index, step) in steps.iter().enumerate() {
+        if !omitted.contains(&index) {
+            let reply = step.reply.as_ref().map_or("no reply", |reply| &reply.text);
+            log.push((step.finished(), format!("{} -> {reply}", step.text)));
+        } else if index == omitted.start {
+            log.push((step.finished(), format!("({} more)", omitted.len())));
+        }
+    }
+    log
+}
+
+pub(crate) fn commands(worker: &History) -> Vec<String> {
+    command_log(worker, Instant::now()).into_iter().map(|(_, command)| command).collect()
+}
+
 /// Time, worker and event, in the order in which they happened.
-pub(crate) fn log(workers: &[History]) -> Vec<Vec<String>> {
+pub(crate) fn log(workers: &[History], until: Instant) -> Vec<Vec<String>> {
     let mut events: Vec<(Instant, char, String)> = Vec::new();
     for worker in workers {
-        let mut add = |at: Instant, event: String| events.push((at, worker.name, event));
-        let omitted = COMMANDS_MAX / 2..worker.steps.len().saturating_sub(COMMANDS_MAX / 2);
-        for (index, step) in worker.steps.iter().enumerate() {
-            if !omitted.contains(&index) {
-                let reply = step.reply.as_ref().map_or("no reply", |reply| &reply.text);
-                add(step.finished(), format!("{} -> {reply}", step.text));
-            } else if index == omitted.start {
-                add(step.finished(), format!("({} more)", omitted.len()));
-            }
-        }
+        events.extend(
+            command_log(worker, until).into_iter().map(|(at, text)| (at, worker.name, text)),
+        );
         let calls = [(worker.entered, "enters the critical section"), (worker.wrote, "writes")];
         let calls = calls.into_iter().filter_map(|(at, what)| Some((at?, what)));
-        for (at, what) in calls.chain(worker.notes.iter().map(|(at, _, what)| (*at, *what))) {
-            add(at, format!("({what})"));
-        }
+        let notes = calls.chain(worker.notes.iter().map(|(at, _, what)| (*at, *what)));
+        let notes = notes.filter(|(at, _)| *at <= until);
+        events.extend(notes.map(|(at, what)| (at, worker.name, format!("({what})"))));
     }
     events.sort_by_key(|(at, ..)| *at);
     let Some(&(start, ..)) = events.first() else { return Vec::new() };
@@ -56,12 +71,14 @@ pub(crate) fn log(workers: &[History]) -> Vec<Vec<String>> {
 
 pub(crate) fn timeline(workers: &[History], keys: &[KeyId], ended: Instant) -> Timeline {
     let firsts = workers.iter().filter_map(|worker| worker.steps.first());
-    let start = firsts.map(|step| step.arrived).min().unwrap_or(ended);
+    let start = firsts.map(Step::finished).min().unwrap_or(ended);
     let ns = |at: Instant| (at - start).as_nanos() as u64;
     // A margin, because a case ends at the moment when the overlap begins.
     let until_ns = ns(ended) + ns(ended) / 8;
-    let section =
-        |worker: &History| Some((ns(worker.entered?), worker.left().map_or(until_ns, ns)));
+    let section = |worker: &History| {
+        let entered = worker.entered.filter(|at| *at <= ended)?;
+        Some((ns(entered), worker.left().filter(|at| *at <= ended).map_or(until_ns, ns)))
+    };
     let lane = |worker: &History| {
         let mut spans = Vec::new();
         if let Some((from_ns, until_ns)) = section(worker) {
@@ -81,7 +98,11 @@ pub(crate) fn timeline(workers: &[History], keys: &[KeyId], ended: Instant) -> T
         });
         let notes = worker.notes.iter().map(|(at, letter, _)| (*at, *letter));
         let marks = worker.wrote.map(|at| (at, 'W')).into_iter().chain(notes).chain(changes);
-        let marks = marks.take(50).map(|(at, letter)| Mark { at_ns: ns(at), letter }).collect();
+        let marks = marks
+            .filter(|(at, _)| *at <= ended)
+            .take(50)
+            .map(|(at, letter)| Mark { at_ns: ns(at), letter })
+            .collect();
         Lane { name: worker.name.to_string(), spans, marks }
     };
     let mut timeline = Timeline {
@@ -90,7 +111,11 @@ pub(crate) fn timeline(workers: &[History], keys: &[KeyId], ended: Instant) -> T
         until_ns,
         legend: vec![(Shade::Granted, "critical section"), (Shade::Overlap, "two holders")],
         letters: LETTERS.to_vec(),
-        lanes: workers.iter().map(lane).collect(),
+        lanes: workers
+            .iter()
+            .map(lane)
+            .filter(|it| !it.spans.is_empty() || !it.marks.is_empty())
+            .collect(),
     };
     // Drops the letters that do not occur.
     timeline.cut(until_ns);

@@ -1,7 +1,7 @@
--- Lists the keys of all databases, and optionally pins, unpins or expires their leases.
--- ARGV: action, TTL in ms for "unpin". Returns the time in ms and, per key: database, name, digest,
--- PTTL before the action, expiry time before and after it (-1: none). Returns nil if there are too
--- many keys.
+-- Lists the keys of all databases, and optionally pins or expires their leases.
+-- ARGV: "look", "pin" or "expire". Returns the time in ms and, per key: database, name, type,
+-- digest, the start of its content, PTTL before the action, and its expiry time before and after
+-- the action (-1: none). Returns nil if there are too many keys.
 local action, HOUR, keys = ARGV[1], 3600000, {}
 
 local function now()
@@ -9,29 +9,69 @@ local function now()
   return time[1] * 1000 + math.floor(time[2] / 1000)
 end
 
-local function expiry(key)
+-- The hash fields that have a TTL (since Redis 7.4 and Valkey 9), and the last of their expiry times.
+local function expiring_fields(key)
+  local fields, last = {}, -1
+  for _, field in ipairs(redis.call('HKEYS', key)) do
+    local reply = redis.pcall('HPEXPIRETIME', key, 'FIELDS', 1, field)
+    if reply.err then break end
+    if reply[1] >= 0 then
+      fields[#fields + 1] = field
+      last = math.max(last, reply[1])
+    end
+  end
+  return fields, last
+end
+
+local function expiry(key, kind)
   local at = redis.pcall('PEXPIRETIME', key) -- since Redis 7.0
-  if type(at) == 'number' then return at end
-  local left = redis.call('PTTL', key)
-  return left < 0 and left or now() + left
+  if type(at) ~= 'number' then
+    local left = redis.call('PTTL', key)
+    at = left < 0 and left or now() + left
+  end
+  if at >= 0 or kind ~= 'hash' then return at, {} end
+  local fields, last = expiring_fields(key)
+  return last, fields
+end
+
+local function content(key, kind)
+  if kind == 'string' then return redis.call('GETRANGE', key, 0, 399) end
+  local items = {}
+  if kind == 'hash' then items = redis.call('HGETALL', key)
+  elseif kind == 'zset' then items = redis.call('ZRANGE', key, 0, 9, 'WITHSCORES')
+  elseif kind == 'list' then items = redis.call('LRANGE', key, 0, 9)
+  elseif kind == 'set' then items = redis.call('SMEMBERS', key)
+  elseif kind == 'stream' then items = redis.call('XRANGE', key, '-', '+', 'COUNT', 1)[1] or {}
+    items = {items[1]}
+  end
+  return table.concat(items, ' ')
 end
 
 for db = 0, 15 do
   redis.call('SELECT', db)
   if #keys + redis.call('DBSIZE') > 1000 then return nil end
   for _, key in ipairs(redis.call('KEYS', '*')) do
-    local value, left, before = redis.call('DUMP', key), redis.call('PTTL', key), expiry(key)
+    local kind = redis.call('TYPE', key).ok
+    local before, fields = expiry(key, kind)
+    local left = before < 0 and -1 or math.max(before - now(), 0)
     if left >= 0 and action == 'expire' then
-      redis.call('DEL', key)
-    elseif value then
-      -- A key is pinned once, because each PEXPIRE aborts a transaction that WATCHes it. Keys
-      -- that live for less than 100 ms are probes, not leases.
+      if #fields == 0 then redis.call('DEL', key) end
+      for _, field in ipairs(fields) do redis.call('HDEL', key, field) end
+      before, left, fields = -1, -1, {}
+    end
+    local dump = redis.call('DUMP', key)
+    if dump then
+      -- Keys that live for less than 100 ms are probes, not leases.
       if action == 'pin' and left >= 100 and left < HOUR / 2 then
-        redis.call('PEXPIRE', key, HOUR)
-      elseif action == 'unpin' and left >= 0 then
-        redis.call('PEXPIRE', key, ARGV[2])
+        if #fields == 0 then redis.call('PEXPIRE', key, HOUR) end
+        for _, field in ipairs(fields) do redis.call('HPEXPIRE', key, HOUR, 'FIELDS', 1, field) end
       end
-      keys[#keys + 1] = {db, key:sub(1, 200), redis.sha1hex(value), left, before, expiry(key)}
+      local text = content(key, kind)
+      -- The dump of a hash includes the expiry times of its fields.
+      local digest = redis.sha1hex(kind == 'hash' and text or dump)
+      if #fields > 0 then kind = 'hash with field TTLs' end
+      local after = expiry(key, redis.call('TYPE', key).ok)
+      keys[#keys + 1] = {db, key:sub(1, 200), kind, digest, text:sub(1, 400), left, before, after}
     end
   end
 end

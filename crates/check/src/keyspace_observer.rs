@@ -2,30 +2,43 @@
 //! has to be interpreted.
 //!
 //! *Pinning* extends every lease to an hour, and *expiring* deletes every key that has a TTL.
-//! Together they let a case decide when a lease ends, however slow the machine is.
+//! Together they let a case decide when a lease ends, however slow the machine is. While a command
+//! runs, each lease has a TTL close to its real one again, because the command may read it.
 
-use std::{collections::BTreeMap, net::SocketAddr, sync::LazyLock};
+use std::{collections::BTreeMap, net::SocketAddr, ops::Range, sync::LazyLock};
 
 use redis::{AsyncConnectionConfig, Script, aio::MultiplexedConnection};
 use tokio::time::{Duration, Instant};
 
-use crate::trial::{Measured, inconclusive};
+use crate::{
+    timestamps,
+    trial::{Measured, inconclusive},
+};
 use locklab_embedded::Embedded;
 
 static SNAPSHOT: LazyLock<Script> = LazyLock::new(|| Script::new(include_str!("keyspace.lua")));
 const TIMEOUT: Option<Duration> = Some(Duration::from_secs(10));
 /// Expiry times that differ by less are the same, in ms: before Redis 7.0, they are estimates.
 const JITTER: i64 = 20;
+/// A command that takes this long to execute and observe may outlast the lease that it creates.
+const STALL: Duration = Duration::from_millis(450);
+/// The range of TTLs that are pinned, as in `keyspace.lua`.
+pub(crate) const PINNED: Range<Duration> = Duration::from_millis(100)..Duration::from_secs(1_800);
 
 /// A key's database and name.
 pub(crate) type KeyId = (u8, Vec<u8>);
-type Row = (u8, Vec<u8>, String, i64, i64, i64);
+type Row = (u8, Vec<u8>, String, String, Vec<u8>, i64, i64, i64);
 
 #[derive(Debug, Clone)]
 pub(crate) struct Key {
+    /// Its type, such as `string`.
+    pub kind: String,
     pub digest: String,
+    /// The start of its value, or of its items.
+    pub content: String,
     /// The TTL that a worker last set.
     pub ttl: Option<Duration>,
+    ttl_set_at: Instant,
     /// By the clock of Redis, in ms.
     expires_at: Option<i64>,
 }
@@ -36,12 +49,20 @@ pub(crate) enum Effect {
     Created,
     Overwritten,
     Deleted,
-    /// Its expiry was moved to a later time.
-    Extended,
-    /// Its expiry was moved to an earlier time.
-    Shortened,
+    /// Its expiry was moved.
+    TtlChanged,
     /// It had no TTL and got one, or the reverse.
     TtlToggled,
+}
+
+impl Effect {
+    pub(crate) fn is_store(self) -> bool {
+        matches!(self, Self::Created | Self::Overwritten)
+    }
+
+    pub(crate) fn changes_value(self) -> bool {
+        self.is_store() || self == Self::Deleted
+    }
 }
 
 pub(crate) struct Keyspace {
@@ -50,6 +71,15 @@ pub(crate) struct Keyspace {
     pub keys: BTreeMap<KeyId, Key>,
     /// The TTL that was set last on any key, even one that has expired since.
     pub last_ttl: Option<Duration>,
+    /// Whether any key has held something like a clock reading.
+    pub has_timestamps: bool,
+    /// Whether a worker has sent `WATCH`. From then on, a lease is pinned only once, because each
+    /// change of its TTL would abort the transaction.
+    pub is_watched: bool,
+    /// Whether Locklab has stalled for so long that an unpinned lease may have expired.
+    pub has_stalled: bool,
+    /// When the first lease that is not pinned now expires.
+    unpinned_until: Option<Instant>,
     is_pinned: bool,
     connection: MultiplexedConnection,
 }
@@ -61,34 +91,72 @@ impl Keyspace {
             .set_response_timeout(TIMEOUT);
         let client = redis::Client::open(server.url())?;
         let connection = client.get_multiplexed_async_connection_with_config(&config).await?;
-        let (address, keys) = (server.address(), BTreeMap::new());
-        Ok(Self { address, keys, last_ttl: None, is_pinned, connection })
+        Ok(Self {
+            address: server.address(),
+            keys: BTreeMap::new(),
+            last_ttl: None,
+            has_timestamps: false,
+            is_watched: false,
+            has_stalled: false,
+            unpinned_until: None,
+            is_pinned,
+            connection,
+        })
+    }
+
+    /// Gives each pinned lease a realistic TTL until the next [`Self::observe`]: what would be left
+    /// of it, but enough for one command, and less than a renewal would set.
+    pub(crate) async fn unpin(&mut self) -> Measured<()> {
+        if !self.is_pinned || self.is_watched {
+            return Ok(());
+        }
+        for ((db, name), key) in &mut self.keys {
+            let Some(ttl) = key.ttl.filter(|ttl| PINNED.contains(ttl)) else { continue };
+            if key.kind == "hash with field TTLs" {
+                continue;
+            }
+            let left = ttl.saturating_sub(key.ttl_set_at.elapsed());
+            let left = left.clamp(ttl.mul_f64(0.6), ttl.mul_f64(0.9));
+            let until = Instant::now() + left;
+            let expires_at = (timestamps::since_epoch() + left).as_millis() as i64;
+            let mut pipeline = redis::pipe();
+            pipeline.cmd("SELECT").arg(*db).ignore().cmd("PEXPIREAT").arg(name).arg(expires_at);
+            let (exists,): (bool,) = pipeline.query_async(&mut self.connection).await?;
+            if exists {
+                key.expires_at = Some(expires_at);
+                self.unpinned_until = Some(self.unpinned_until.map_or(until, |it| it.min(until)));
+            }
+        }
+        Ok(())
     }
 
     /// Takes a snapshot, and returns the effects of the command that was sent at `sent`.
     pub(crate) async fn observe(&mut self, sent: Instant) -> Measured<Vec<(KeyId, Effect)>> {
-        self.snapshot(if self.is_pinned { "pin" } else { "look" }, Duration::ZERO, sent).await
+        let effects = self.snapshot(if self.is_pinned { "pin" } else { "look" }, sent).await;
+        self.has_stalled |= self.unpinned_until.take().is_some_and(|until| until <= Instant::now())
+            || self.is_pinned && sent.elapsed() >= STALL;
+        effects
     }
 
     /// Ends every lease now.
     pub(crate) async fn expire(&mut self) -> Measured<()> {
-        self.snapshot("expire", Duration::ZERO, Instant::now()).await.map(drop)
+        self.snapshot("expire", Instant::now()).await.map(drop)
     }
 
-    /// Stops pinning, and lets every lease end after `ttl`.
-    pub(crate) async fn unpin(&mut self, ttl: Duration) -> Measured<()> {
-        self.is_pinned = false;
-        self.snapshot("unpin", ttl, Instant::now()).await.map(drop)
+    /// Returns the server to the state in which it started.
+    pub(crate) async fn reset(&mut self) -> Measured<()> {
+        let mut pipeline = redis::pipe();
+        // First, so that no command of a killed worker arrives afterwards.
+        pipeline.cmd("CLIENT").arg(&["KILL", "TYPE", "normal"]).cmd("FLUSHALL");
+        pipeline.cmd("SCRIPT").arg("FLUSH").exec_async(&mut self.connection).await?;
+        // Servers before Redis 7.0 have no functions.
+        redis::cmd("FUNCTION").arg("FLUSH").exec_async(&mut self.connection).await.ok();
+        Ok(())
     }
 
-    async fn snapshot(
-        &mut self,
-        action: &str,
-        ttl: Duration,
-        sent: Instant,
-    ) -> Measured<Vec<(KeyId, Effect)>> {
+    async fn snapshot(&mut self, action: &str, sent: Instant) -> Measured<Vec<(KeyId, Effect)>> {
         let mut call = SNAPSHOT.prepare_invoke();
-        call.arg(action).arg(ttl.as_millis() as u64);
+        call.arg(action);
         let snapshot: Option<(i64, Vec<Row>)> = call.invoke_async(&mut self.connection).await?;
         let Some((now, rows)) = snapshot else {
             return inconclusive("the worker created more than 1,000 keys");
@@ -96,13 +164,13 @@ impl Keyspace {
         let mut before = std::mem::take(&mut self.keys);
         let is_live = |key: &Key| key.expires_at.is_none_or(|at| at > now);
         let mut effects = Vec::new();
-        for (db, name, digest, left, expiry, pinned_expiry) in rows {
-            let (id, expiry) = ((db, name), (expiry >= 0).then_some(expiry));
+        for (db, name, kind, digest, content, left, expiry, pinned_expiry) in rows {
+            let id = (db, name);
+            let expiry = (expiry >= 0).then_some(expiry);
             // An unchanged key may have expired between being listed and the end of the script.
             let old = before.remove(&id).filter(|old| is_live(old) || old.digest == digest);
             let ttl_effect = match (old.as_ref().and_then(|old| old.expires_at), expiry) {
-                (Some(old), Some(new)) if new > old + JITTER => Some(Effect::Extended),
-                (Some(old), Some(new)) if new < old - JITTER => Some(Effect::Shortened),
+                (Some(old), Some(new)) if (new - old).abs() > JITTER => Some(Effect::TtlChanged),
                 (Some(_), None) | (None, Some(_)) => Some(Effect::TtlToggled),
                 _ => None,
             };
@@ -111,14 +179,18 @@ impl Keyspace {
                 Some(old) if old.digest != digest => Some(Effect::Overwritten),
                 Some(_) => ttl_effect,
             };
-            let mut ttl = old.and_then(|old| old.ttl);
+            let (mut ttl, mut ttl_set_at) =
+                old.map_or((None, sent), |old| (old.ttl, old.ttl_set_at));
             if ttl_effect.is_some() {
+                ttl_set_at = sent;
                 ttl = u64::try_from(left).ok().map(|left| requested_ttl(left, sent.elapsed()));
                 self.last_ttl = ttl.or(self.last_ttl);
             }
             effects.extend(effect.map(|effect| (id.clone(), effect)));
             let expires_at = (pinned_expiry >= 0).then_some(pinned_expiry);
-            self.keys.insert(id, Key { digest, ttl, expires_at });
+            let content = String::from_utf8_lossy(&content).into_owned();
+            self.has_timestamps |= timestamps::may_contain(&content);
+            self.keys.insert(id, Key { kind, digest, content, ttl, ttl_set_at, expires_at });
         }
         let deleted = before.into_iter().filter(|(_, key)| is_live(key));
         effects.extend(deleted.map(|(id, _)| (id, Effect::Deleted)));

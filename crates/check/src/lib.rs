@@ -3,29 +3,40 @@
 //! The program under test, the *worker*, acquires its lock once, calls `GET $LOCKLAB/read` and
 //! `GET $LOCKLAB/write`, releases the lock and exits. It is in its critical section from the first
 //! call, whose reply Locklab delays, to the second. It reaches a private Redis through a relay that
-//! can delay or drop each command, so every interleaving is forced and none is left to chance.
+//! can hold each command, so every interleaving is forced and none is left to chance.
 //!
-//! A *trial* asks one question. It consists of *cases*, each with its own Redis and workers.
+//! The *search* runs *schedules*, each with its own Redis and workers, and discovers the worker's
+//! steps as it goes. Three properties judge every run: exclusion, ownership and progress. A *trial*
+//! is the label of a kind of mistake, or a *limit*: a fault that a correct lock may not withstand.
 //!
 //! # Invariants
 //!
 //! - A verdict rests on recorded events, never on silence. Anything else is "not measured".
-//! - A case whose fault was not injected has not passed.
+//! - A schedule that the workers did not follow has not passed, and a finding is replayed.
 //! - Workers are untrusted: every wait has a deadline, every buffer a limit, and no process
 //!   outlives the run.
 
 mod args;
+mod deviations;
 mod evidence;
 mod keyspace_observer;
 mod limit_trials;
 mod lock_profile;
-mod mistake_trials;
 mod process_group;
 mod profiling_run;
+mod progress_probe;
+mod properties;
+mod redis_command;
 mod redis_proxy;
 mod report_card;
 mod resp;
 mod runner;
+mod schedule_run;
+mod scheduled_workers;
+mod scheduler;
+mod search;
+mod search_results;
+mod timestamps;
 mod trial;
 mod trial_run;
 mod worker;
@@ -34,5 +45,6 @@ mod worker_history;
 
 pub use self::{
     args::{CheckArgs, EXAMPLES},
+    report_card::unchecked_report,
     runner::run,
 };

@@ -1,7 +1,7 @@
 //! The faults that a correct lock may not withstand. Time is real here: expiring a lease by force
 //! would wrongly accuse a lock that renews it, or that watches its own clock.
 //!
-//! All trials share one schedule. The holder reads, and the fault is injected. If a contender gets
+//! All but `lost-reply` share one schedule. The holder reads, and the fault is injected. If a contender gets
 //! the lock, it reads, writes and releases. Only then does the holder's work end.
 
 use std::rc::Rc;
@@ -34,9 +34,43 @@ pub(crate) fn must_renew(trial: Trial) -> bool {
     matches!(trial, Trial::Slow | Trial::Blip)
 }
 
+/// The fault of each case of a trial.
+pub(crate) fn faults(trial: Trial, profile: &Profile) -> Vec<Fault> {
+    if trial != Trial::LostReply {
+        return vec![Fault::None];
+    }
+    let steps = profile.acquire.iter().filter(|step| step.was_executed()).enumerate();
+    let steps = steps.filter(|(_, step)| step.effect(&profile.keys).is_some());
+    steps.map(|(number, _)| Fault::DropReply(number)).collect()
+}
+
+/// Leases are pinned in this trial, because it does not depend on time.
+pub(crate) async fn lost_reply(case: &mut Case<'_>, fault: Fault) -> Measured<Finding> {
+    case.fill_permits().await?;
+    let first = case.worker(fault).await?;
+    first
+        .until("send the command whose reply this trial drops", |it| it.injected.is_some())
+        .await?;
+    if first.attempt(case.profile).await? == Attempt::Excluded {
+        // It may still release by token when it gives up.
+        first.within(case.args.patience, |it| it.entered.is_some() || it.has_ended()).await?;
+    }
+    if first.get(|it| it.entered.is_some()) {
+        return Ok(Verdict::Recovers.because("the worker still gets the lock"));
+    }
+    let ttl = case.lock_ttl().await?;
+    if case.worker(Fault::None).await?.contends(case.profile).await? {
+        return Ok(Verdict::Released.because("the worker gives up and leaves no key"));
+    }
+    let wait = ttl.map_or("and has no TTL".to_owned(), |it| format!("for {}", seconds(it)));
+    let finding = Verdict::Orphaned.because(format!("a key without a holder stays {wait}"));
+    Ok(Finding { blocks_for: ttl.or(Some(Duration::MAX)), ..finding })
+}
+
 pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Measured<Finding> {
     let profile = case.profile;
     let standby = standby(case, trial).await?;
+    case.fill_permits().await?;
     let fault = match trial {
         Trial::Blip => Fault::DropRenewal,
         Trial::LateWrite => Fault::DelayWrite,
@@ -92,7 +126,9 @@ async fn standby(case: &mut Case<'_>, trial: Trial) -> Measured<Option<Deploymen
         return Ok(None);
     }
     // Advances the fencing counter, so that a reset shows.
-    case.worker(Fault::None).await?.completes().await?;
+    if case.profile.has_token && !case.args.once {
+        case.worker(Fault::None).await?.completes().await?;
+    }
     match trial {
         Trial::Restart => case.empty_standby().await.map(Some),
         _ => case.lagging_standby().await.map(Some),

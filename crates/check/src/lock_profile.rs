@@ -1,9 +1,9 @@
-//! What a lock does without contention or faults. The trials are derived from this.
+//! What a lock does without contention or faults. The search compares other runs with this.
 
 use tokio::time::Duration;
 
 use crate::{
-    keyspace_observer::KeyId,
+    keyspace_observer::{Effect, KeyId},
     trial::{Measured, inconclusive, seconds},
     worker_history::{History, Phase, Step},
 };
@@ -12,6 +12,8 @@ use crate::{
 pub(crate) const TTL_MIN: Duration = Duration::from_millis(500);
 /// The longest lease whose expiry is awaited in real time.
 pub(crate) const TTL_MAX: Duration = Duration::from_secs(60);
+/// A longer TTL is probably a number of milliseconds that was passed as seconds.
+pub(crate) const TTL_PLAUSIBLE: Duration = Duration::from_secs(999);
 
 #[derive(Debug, Default)]
 pub(crate) struct Profile {
@@ -27,6 +29,18 @@ pub(crate) struct Profile {
     pub ttl: Option<Duration>,
     /// Whether the worker sends `WAIT`, and so needs a replica.
     pub needs_replica: bool,
+    /// The type of each of `keys`, such as `string`.
+    pub kinds: Vec<String>,
+    /// Whether the lock stores a clock reading.
+    pub has_timestamps: bool,
+    /// Whether that counts whole seconds, so that a lease may be a second shorter or longer.
+    pub is_coarse: bool,
+    /// Whether only real time ends a lease, and not the deletion of the keys that have a TTL.
+    pub ends_by_clock: bool,
+    /// Whether the worker passes a fencing token.
+    pub has_token: bool,
+    /// What is suspicious, but no provable mistake.
+    pub warnings: Vec<String>,
 }
 
 impl Profile {
@@ -41,7 +55,7 @@ impl Profile {
 
     /// The lock's commands that Redis executed.
     pub(crate) fn executed<'a>(&self, steps: impl IntoIterator<Item = &'a Step>) -> Vec<&'a Step> {
-        steps.into_iter().filter(|step| step.succeeded() && self.is_lock_command(step)).collect()
+        steps.into_iter().filter(|step| step.was_executed() && self.is_lock_command(step)).collect()
     }
 
     /// The names of the lock's commands in a phase, such as `GET, DEL`.
@@ -50,9 +64,55 @@ impl Profile {
         if names.is_empty() { "no command".to_owned() } else { names.join(", ") }
     }
 
-    /// How many commands an uncontended acquire takes.
-    pub(crate) fn acquire_length(&self) -> usize {
-        self.executed(&self.acquire).len()
+    /// How often an uncontended acquire sends the command with this label.
+    pub(crate) fn times_sent(&self, label: &str) -> usize {
+        self.acquire.iter().filter(|step| step.was_executed() && step.label == label).count()
+    }
+
+    /// Whether a worker's acquire has so far gone as it does without contention.
+    pub(crate) fn is_winning(&self, steps: &[Step]) -> bool {
+        let is_counted = |step: &&Step| {
+            step.phase == Phase::Acquire
+                && step.delivery.is_some()
+                && !step.lacked_script()
+                && self.is_lock_command(step)
+        };
+        let mut expected = self.acquire.iter().filter(is_counted);
+        let mut is_expected = |step: &Step| {
+            expected
+                .next()
+                .is_some_and(|it| it.label == step.label && it.reply_kind() == step.reply_kind())
+        };
+        let is_blocked = steps.last().is_some_and(|step| step.is_blocking && !step.is_settled);
+        !is_blocked && steps.iter().filter(is_counted).all(&mut is_expected)
+    }
+
+    /// Whether a step in the critical section kept the lock, and changed it.
+    pub(crate) fn is_renewal(&self, step: &Step) -> bool {
+        step.effect(&self.keys).is_some_and(|effect| effect != Effect::Deleted)
+    }
+
+    /// Whether the TTL of this key is the lease. That of a queue is only for cleaning up.
+    pub(crate) fn is_lease_key(&self, key: &KeyId) -> bool {
+        let kind =
+            self.keys.iter().position(|it| it == key).and_then(|index| self.kinds.get(index));
+        let is_queue = kind.is_none_or(|kind| ["list", "stream", "zset"].contains(&kind.as_str()));
+        !is_queue && !self.ends_by_clock
+    }
+
+    /// Whether the lock is one string, so that any change of it concerns its holder.
+    pub(crate) fn is_plain_key(&self) -> bool {
+        self.kinds == ["string"]
+    }
+
+    /// How long a worker must work to renew its lease, if it ever does.
+    pub(crate) fn work_time(&self, patience: Duration) -> Duration {
+        self.ttl.unwrap_or(TTL_MIN).min(patience)
+    }
+
+    /// The error of the lock's clock readings.
+    pub(crate) fn clock_error(&self) -> Duration {
+        Duration::from_secs(self.is_coarse.into())
     }
 
     /// The lease duration, for a case that has to wait for it.
@@ -74,14 +134,15 @@ impl Profile {
     /// Whether a lease is certainly still valid at this age. The margin is for clock drift
     /// allowances, which clients subtract.
     pub(crate) fn is_valid_at(&self, age: Duration) -> bool {
-        age < self.ttl.unwrap_or(TTL_MIN).mul_f64(0.9)
+        age + self.clock_error() < self.ttl.unwrap_or(TTL_MIN).mul_f64(0.9)
     }
 
     /// Whether a worker exited before its own clock could tell it that its lease was over. If not,
     /// it may have skipped its release for that reason.
-    pub(crate) fn exited_in_time(&self, worker: &History) -> bool {
-        let acquired = worker.steps.iter().find(|step| step.stores(&self.keys));
-        let lease = acquired.zip(worker.exited).filter(|_| self.ttl.is_some());
+    pub(crate) fn released_in_time(&self, worker: &History) -> bool {
+        let mut steps = worker.steps.iter().filter(|step| step.phase != Phase::Release);
+        let renewed = steps.rfind(|step| step.effect(&self.keys).is_some());
+        let lease = renewed.zip(worker.exited).filter(|_| self.ttl.is_some());
         lease.is_none_or(|(step, exited)| self.is_valid_at(exited - step.prepared))
     }
 }

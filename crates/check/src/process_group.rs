@@ -3,7 +3,7 @@
 use std::{
     collections::VecDeque,
     ffi::OsString,
-    io,
+    fs, io,
     os::fd::OwnedFd,
     process::{ExitStatus, Stdio},
     sync::Arc,
@@ -102,6 +102,22 @@ impl Process {
     /// Whether a signal or a debugger has stopped one of the processes.
     pub(crate) fn is_stopped(&self) -> bool {
         self.tree().into_iter().any(proc::is_stopped)
+    }
+
+    /// Whether every thread sleeps, as opposed to running, waiting for a core, or being stopped.
+    /// Without `/proc`, it always does.
+    pub(crate) fn is_asleep(&self) -> bool {
+        let threads =
+            |process: Pid| fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten();
+        self.tree().into_iter().flat_map(threads).flatten().all(|thread| {
+            let stat = fs::read_to_string(thread.path().join("stat")).unwrap_or_default();
+            stat.rsplit_once(") ").is_none_or(|(_, fields)| fields.starts_with(['S', 'Z']))
+        })
+    }
+
+    /// The ids of its processes.
+    pub(crate) fn ids(&self) -> Vec<i32> {
+        self.tree().into_iter().map(Pid::as_raw).collect()
     }
 
     /// The leader and its descendants, while it runs.

@@ -2,17 +2,16 @@
 
 use std::{collections::BTreeMap, fmt::Write};
 
-use tokio::{
-    sync::Semaphore,
-    time::{self, Duration, Instant},
-};
+use tokio::time::{self, Duration, Instant};
 
 use crate::{
     args::CheckArgs,
-    keyspace_observer::{Key, KeyId},
-    lock_profile::{Profile, TTL_MIN},
+    evidence,
+    keyspace_observer::{Effect, Key, KeyId},
+    lock_profile::{Profile, TTL_MAX, TTL_MIN, TTL_PLAUSIBLE},
+    timestamps::{self, Timestamp},
     trial::{Inconclusive, Measured, inconclusive, seconds},
-    trial_run::Case,
+    trial_run::{Case, Context},
     worker::Worker,
     worker_history::{Fault, History, Phase},
 };
@@ -20,31 +19,46 @@ use locklab_embedded::redis::ask;
 use locklab_shop::backends::version::ServerVersion;
 
 const TRIES: usize = 3;
-/// Each step multiplies the cases.
+/// Each step multiplies the schedules.
 const STEPS_MAX: usize = 32;
 
 type Keys = BTreeMap<KeyId, Key>;
 
 /// The lock's profile and the version of Redis. An error is a message for the user.
-pub(crate) async fn measure(args: &CheckArgs) -> Measured<(Profile, ServerVersion)> {
-    let (mut setup, boots, mut tries) = (Profile::default(), Semaphore::new(1), 0);
+pub(crate) async fn measure(
+    args: &CheckArgs,
+    progress: &dyn Fn(String),
+) -> Measured<(Profile, ServerVersion)> {
+    let mut setup = Profile::default();
+    let mut tries = 0;
     loop {
         tries += 1;
-        let mut case = Case::start(args, &setup, &boots, true).await?;
+        let context = Context::new(args, &setup, progress);
+        let mut case = Case::start(&context, true).await?;
         let measured = run_alone(&mut case).await;
         let version = version(&case).await;
         let Some(worker) = case.workers.pop() else { return Ok((measured?, version)) };
+        drop(case);
         if !setup.needs_replica && worker.get(sends_wait) {
-            drop(case);
-            (setup.needs_replica, tries) = (true, 0);
+            setup.needs_replica = true;
+            tries = 0;
             continue;
         }
         // A stall may have cost the worker its lease, and with it some of its steps.
         let may_have_stalled = worker.get(|it| {
-            it.violation.is_none() && it.has_ended() && it.steps.iter().any(|it| it.succeeded())
+            let is_slow = it
+                .exited
+                .zip(it.steps.first())
+                .is_some_and(|(exited, first)| exited - first.prepared >= TTL_MIN);
+            it.violation.is_none() && is_slow
         });
         match measured {
-            Ok(profile) if tries == TRIES || worker.get(|it| profile.exited_in_time(it)) => {
+            // Labels depend on the lock's keys, and only a second run shows which names are stable.
+            Ok(profile) if setup.keys.is_empty() && !profile.keys.is_empty() => {
+                setup = profile;
+                tries = 0;
+            }
+            Ok(profile) if tries == TRIES || worker.get(|it| profile.released_in_time(it)) => {
                 return Ok((profile, version));
             }
             Err(reason) if tries == TRIES || !may_have_stalled => {
@@ -66,45 +80,118 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     if worker.get(lacks_replica) {
         return inconclusive("the worker needs a replica");
     }
-    if worker.get(|it| it.steps.is_empty()) {
+    let held = keys(case).await?;
+    let process_ids = worker.process.ids();
+    let completed = worker.completes().await;
+    if worker.get(|it| it.steps.is_empty() && it.violation.is_none()) {
         return inconclusive(
             "the worker entered its critical section without sending a command to REDIS_URL. The \
              worker may have no lock, or only a local lock. If the worker uses another Redis, it \
              may have changed keys there",
         );
     }
-    let held = keys(case).await?;
-    worker.completes().await?;
+    completed?;
     let released = keys(case).await?;
+    let history = worker.get(History::clone);
 
-    let keys = lock_keys(&held, &released);
-    let key_ttl = keys.iter().filter_map(|id| held.get(id)?.ttl).min();
-    let ttl = case.args.ttl.or(key_ttl);
-    let seen = if keys.is_empty() { case.keyspace.lock().await.last_ttl } else { ttl };
-    if let Some(ttl) = seen.filter(|ttl| *ttl < TTL_MIN) {
-        let (ttl, min) = (seconds(ttl), seconds(TTL_MIN));
-        return inconclusive(format!(
-            "the lock's TTL is {ttl}, but the check needs at least {min}. Is the TTL in the \
-             wrong unit?"
-        ));
-    }
+    let mut keys = lock_keys(&held, &released, &case.profile.keys);
     if keys.is_empty() {
-        return inconclusive(
-            "the worker entered its critical section, but Redis contains no lock key",
+        // It may release too early, or acquire too late.
+        let effects = history.steps.iter().flat_map(|step| step.effects());
+        keys.extend(
+            effects
+                .filter(|(_, effect)| *effect == Effect::Created)
+                .take(1)
+                .map(|(key, _)| key.clone()),
         );
     }
-    let steps = |phase| worker.get(|it| it.steps_in(phase).cloned().collect::<Vec<_>>());
-    let (acquire, release) = (steps(Phase::Acquire), steps(Phase::Release));
+    let values: Vec<&Key> = keys.iter().filter_map(|id| held.get(id)).collect();
+    let last_ttl = case.keyspace.lock().await.last_ttl;
+    let key_ttl =
+        if values.is_empty() { last_ttl } else { values.iter().filter_map(|key| key.ttl).min() };
+    let times: Vec<Timestamp> =
+        held.values().flat_map(|key| timestamps::find(&key.content)).collect();
+    let deadline = stored_deadline(&values, &history)
+        .filter(|deadline| key_ttl.is_some_and(|ttl| *deadline < ttl / 2));
+    let ttl = case.args.ttl.or(deadline).or(key_ttl);
+    if let Some(ttl) = ttl.filter(|ttl| *ttl < TTL_MIN) {
+        return inconclusive(format!(
+            "the lock's TTL is {}, but the check needs at least {}. Is the TTL in the wrong unit?",
+            seconds(ttl),
+            seconds(TTL_MIN)
+        ));
+    }
+    let steps = |phase| history.steps_in(phase).cloned().collect::<Vec<_>>();
+    let acquire = steps(Phase::Acquire);
+    let release = steps(Phase::Release);
     if acquire.len() + release.len() > STEPS_MAX {
         return inconclusive(format!(
             "the worker sends more than {STEPS_MAX} commands. Remove the Redis commands that are \
              not part of your lock"
         ));
     }
-    let (expires, needs_replica) = (key_ttl.is_some(), case.profile.needs_replica);
-    let is_named = acquire.iter().any(|step| step.succeeded() && step.mentions(&keys));
-    let named_keys = if is_named { keys.clone() } else { Vec::new() };
-    Ok(Profile { acquire, release, keys, named_keys, expires, ttl, needs_replica })
+    let is_named = history.steps.iter().any(|step| step.was_executed() && step.mentions(&keys));
+    let is_stable =
+        case.profile.keys.is_empty() || keys.iter().all(|key| case.profile.keys.contains(key));
+    let is_coarse = times.iter().any(|time| time.is_coarse);
+    let needs_clock = case.args.ttl.or(deadline).is_some() || is_coarse;
+    Ok(Profile {
+        named_keys: if is_named && is_stable { keys.clone() } else { Vec::new() },
+        kinds: values.iter().map(|key| key.kind.clone()).collect(),
+        warnings: warnings(case.args, &values, key_ttl, &process_ids),
+        expires: key_ttl.is_some(),
+        needs_replica: case.profile.needs_replica,
+        has_timestamps: !times.is_empty(),
+        ends_by_clock: needs_clock && ttl.is_some_and(|ttl| ttl <= TTL_MAX),
+        has_token: history.token.is_some(),
+        acquire,
+        release,
+        keys,
+        ttl,
+        is_coarse,
+    })
+}
+
+/// The lease, if the lock's value has its end. The key's TTL may then be only for cleaning up.
+fn stored_deadline(values: &[&Key], history: &History) -> Option<Duration> {
+    let age = history.steps.iter().rfind(|step| step.phase == Phase::Acquire)?.arrived.elapsed();
+    let times = values.iter().flat_map(|key| timestamps::find(&key.content));
+    let leases =
+        times.filter_map(|time| Duration::try_from_secs_f64(time.offset + age.as_secs_f64()).ok());
+    leases.filter(|lease| *lease >= TTL_MIN).min()
+}
+
+fn warnings(
+    args: &CheckArgs,
+    values: &[&Key],
+    ttl: Option<Duration>,
+    process_ids: &[i32],
+) -> Vec<String> {
+    let mut warnings = Vec::new();
+    let is_process_id =
+        |key: &&Key| key.content.parse().is_ok_and(|id: i32| id > 1 && process_ids.contains(&id));
+    if values.iter().any(is_process_id) {
+        warnings.push(
+            "The owner token is the process id. Other hosts and containers reuse it, and can then release this lock. Use a random token.".to_owned(),
+        );
+    }
+    let is_current_second = |key: &&Key| {
+        key.content.parse::<u64>().is_ok()
+            && timestamps::find(&key.content).iter().any(|it| it.is_coarse && it.offset <= 0.0)
+    };
+    if values.iter().any(is_current_second) && args.ttl.is_none() && !args.once {
+        warnings.push(
+            "The lock's value is the current second. If it serves as the owner token, two workers that start in the same second share it. Use a random token.".to_owned(),
+        );
+    }
+    if let Some(ttl) = ttl.filter(|ttl| *ttl > TTL_PLAUSIBLE && !args.once && args.ttl.is_none()) {
+        let count = ttl.as_secs();
+        warnings.push(format!(
+            "The TTL is {count} s, so a crash blocks everyone for {} minutes. If you meant {count} ms, use PX instead of EX.",
+            count / 60
+        ));
+    }
+    warnings
 }
 
 async fn keys(case: &Case<'_>) -> Measured<Keys> {
@@ -113,13 +200,14 @@ async fn keys(case: &Case<'_>) -> Measured<Keys> {
     Ok(keyspace.keys.clone())
 }
 
-/// Of the keys that exist in the critical section, prefers those that the release changes, and
-/// then those that expire. This leaves out fencing counters, caches and probes.
-fn lock_keys(held: &Keys, released: &Keys) -> Vec<KeyId> {
+/// Of the keys that exist in the critical section, prefers those that an earlier run had too, then
+/// those that the release changes, and then those that expire. This leaves out presence keys,
+/// fencing counters, caches and probes.
+fn lock_keys(held: &Keys, released: &Keys, earlier: &[KeyId]) -> Vec<KeyId> {
     let rank = |id: &KeyId, key: &Key| {
         let is_probe = key.ttl.is_some_and(|ttl| ttl < Duration::from_millis(100));
         let is_released = released.get(id).is_none_or(|after| after.digest != key.digest);
-        (!is_probe, is_released, key.ttl.is_some())
+        (earlier.contains(id), !is_probe, is_released, key.ttl.is_some())
     };
     let best = held.iter().map(|(id, key)| rank(id, key)).max();
     held.iter().filter(|(id, key)| Some(rank(id, key)) == best).map(|(id, _)| id.clone()).collect()
@@ -141,6 +229,17 @@ async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> Strin
         text += "\nYour program never connected to REDIS_URL. If your program connected to another \
              Redis server, check that server for changed keys.";
     }
+    if let Some(deployment) = worker.get(|it| it.probed_for) {
+        write!(
+            text,
+            "\nIf your program uses {deployment}, which is not supported, connect to REDIS_URL with an ordinary single-server client."
+        )
+        .ok();
+    }
+    let commands = worker.get(evidence::commands);
+    if !commands.is_empty() {
+        write!(text, "\nThe commands that it sent:\n  {}", commands.join("\n  ")).ok();
+    }
     if let Some(error) = worker.get(|it| it.last_error.clone()) {
         let hint = if error.starts_with("NOAUTH") {
             " Your program must log in with REDIS_PASSWORD."
@@ -157,5 +256,5 @@ async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> Strin
         write!(text, "\nThe end of your program's output:\n  {}", output.replace('\n', "\n  "))
             .ok();
     }
-    text + "\nTo get an example program, run: locklab check --example php|python|node|sh"
+    text + "\nTo get an example program, run: locklab check --example python"
 }

@@ -1,4 +1,5 @@
-//! The proxy between one worker and Redis: records each command, and injects the worker's fault.
+//! The proxy between one worker and Redis: records each command, holds it for the scheduler, and
+//! injects faults.
 //!
 //! Commands are forwarded one at a time, also from a pipeline, and the keyspace stays locked from
 //! a step to the snapshot after it. So every change is attributed to the command that caused it.
@@ -15,17 +16,37 @@ use tokio::{
 
 use crate::{
     keyspace_observer::Keyspace,
+    redis_command::Command,
     resp::{self, BUFFER_MAX, Closed, Connection, Frame},
-    worker_history::{Fault, History, Phase, Reply, Shared, Step},
+    trial::Inconclusive,
+    worker_history::{Delivery, Fault, History, Phase, Reply, Shared, Step},
 };
 
 /// Bounds a command that never ends, such as a looping script: its step holds the keyspace lock.
 const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
 /// Commands that are not steps.
-const SETUP: [&str; 11] = [
-    "AUTH", "CLIENT", "COMMAND", "CONFIG", "ECHO", "HELLO", "INFO", "PING", "QUIT", "SCRIPT",
+const SETUP: [&str; 19] = [
+    "AUTH",
+    "CLIENT",
+    "CLUSTER",
+    "COMMAND",
+    "CONFIG",
+    "ECHO",
+    "FUNCTION",
+    "HELLO",
+    "INFO",
+    "MODULE",
+    "MULTI",
+    "PING",
+    "QUIT",
+    "READONLY",
+    "READWRITE",
+    "ROLE",
+    "SCRIPT",
     "SELECT",
+    "SENTINEL",
 ];
+const LOADING: &str = "LOADING Redis is loading the dataset in memory";
 const BLOCKING: [&str; 12] = [
     "BLMOVE",
     "BLMPOP",
@@ -78,6 +99,8 @@ pub(crate) async fn serve(
             });
         }
         if history.borrow().connects > THROTTLE_AFTER {
+            let limit = "Locklab delays each of a worker's connections after its 100th by 20 ms";
+            history.send_modify(|it| it.reached_limit = Some(limit));
             time::sleep(THROTTLE).await;
         }
     }
@@ -123,16 +146,17 @@ async fn rebind(address: SocketAddr) -> io::Result<TcpSocket> {
 
 fn admit(history: &mut History) -> bool {
     history.connects += 1;
-    (history.last_sent, history.last_heard) = (Instant::now(), Instant::now());
+    history.last_sent = Instant::now();
+    history.last_heard = history.last_sent;
     if history.fault == Fault::Down {
-        history.inject_outage();
-    } else if history.open == CONNECTIONS_MAX {
-        history.violate(format!("the worker opened more than {CONNECTIONS_MAX} connections"));
-    } else {
-        history.open += 1;
-        return true;
+        return false;
     }
-    false
+    if history.open == CONNECTIONS_MAX {
+        history.violate(format!("the worker opened more than {CONNECTIONS_MAX} connections"));
+        return false;
+    }
+    history.open += 1;
+    true
 }
 
 struct Relay<'a> {
@@ -141,6 +165,8 @@ struct Relay<'a> {
     keyspace: &'a Mutex<Keyspace>,
     history: &'a Shared,
     is_subscribed: bool,
+    /// The commands since `MULTI`, as one step.
+    transaction: Option<Command>,
 }
 
 impl<'a> Relay<'a> {
@@ -156,7 +182,8 @@ impl<'a> Relay<'a> {
             ))
         })?;
         let (client, server) = (Connection::new(client), Connection::new(server));
-        let mut relay = Self { client, server, keyspace, history, is_subscribed: false };
+        let mut relay =
+            Self { client, server, keyspace, history, is_subscribed: false, transaction: None };
         loop {
             tokio::select! {
                 push = relay.server.next(resp::reply) => {
@@ -177,65 +204,133 @@ impl<'a> Relay<'a> {
                 _ = changes.changed() => {}
                 filled = self.client.fill(), if !self.client.is_eof => {
                     filled?;
-                    self.history.send_modify(|it| {
-                        it.last_sent = Instant::now();
-                        it.timed_out |= self.client.is_eof;
-                    });
+                    self.history.send_modify(|it| it.last_sent = Instant::now());
                 }
             }
         }
         if changes.borrow().fault == Fault::Down { Err(Closed::Disconnected) } else { Ok(()) }
     }
 
-    async fn forward(&mut self, command: &Frame) -> Result<(), Closed> {
-        let words = resp::words(&command.value);
+    async fn forward(&mut self, frame: &Frame) -> Result<(), Closed> {
         // Redis does not answer an empty command.
-        let Some(name) = words.first().filter(|_| command.value != Value::Nil) else {
-            return Ok(());
-        };
-        let name = name.to_uppercase();
-        check_supported(&name, &words)?;
-        let is_subscription = name.ends_with("SUBSCRIBE");
-        let is_blocking = BLOCKING.contains(&name.as_str());
-        let mut step = Ok(None);
+        let Some(command) = Command::parse(&frame.value) else { return Ok(()) };
+        command.check_supported()?;
+        let is_subscription = command.name.ends_with("SUBSCRIBE");
         self.history.send_modify(|it| {
             it.last_sent = Instant::now();
             it.is_subscribed |= is_subscription;
-            if !is_subscription && !SETUP.contains(&name.as_str()) {
-                step = record(it, &name, &command.value, is_blocking).map(Some);
-            }
+            it.probed_for = command.probes_for().or(it.probed_for);
         });
-        let step = step?;
-        if step.is_some_and(|(index, _)| index > THROTTLE_AFTER) {
-            time::sleep(THROTTLE).await;
-        }
-        self.pass_partition().await?;
         if is_subscription {
+            self.pass_partition().await?;
             // Its confirmations are forwarded like messages.
             self.is_subscribed = true;
-            self.server.send(&command.bytes).await;
+            self.server.send(&frame.bytes).await;
             return Ok(());
         }
-
-        let keyspace = self.keyspace;
-        let locked =
-            if step.is_some() && !is_blocking { Some(keyspace.lock().await) } else { None };
-        let sent = Instant::now();
-        self.server.send(&command.bytes).await;
-        let reply = if is_blocking {
-            self.await_reply(true).await?
-        } else {
-            time::timeout(REPLY_TIMEOUT, self.await_reply(false)).await.map_err(|_| {
-                Closed::Unsupported(format!("sent {name}, which Redis did not answer in time"))
-            })??
+        let is_client_command = command.name == "CLIENT";
+        let Some(command) = self.as_step(command) else {
+            self.pass_partition().await?;
+            let reply = self.exchange(&frame.bytes, false).await?;
+            self.history.send_modify(|it| {
+                it.last_heard = Instant::now();
+                if matches!(reply.value, Value::ServerError(_)) && !is_client_command {
+                    it.last_error = Some(resp::words(&reply.value).join(" "));
+                }
+            });
+            self.client.send(&reply.bytes).await;
+            return Ok(());
         };
+        let mut index = Ok(0);
+        self.history.send_modify(|it| index = record(it, command));
+        let index = index?;
+        let delivered = self.deliver(index, frame).await;
+        self.history.send_modify(|it| it.steps[index].is_settled = true);
+        delivered
+    }
+
+    /// The step that a command is, if any. Commands in a transaction are only queued.
+    fn as_step(&mut self, command: Command) -> Option<Command> {
+        match (command.name.as_str(), &mut self.transaction) {
+            ("MULTI", None) => self.transaction = Some(command),
+            ("DISCARD", _) => self.transaction = None,
+            ("EXEC", Some(_)) => return self.transaction.take().map(Command::executed),
+            (_, Some(transaction)) => transaction.queue(command),
+            (name, None) => return (!SETUP.contains(&name)).then_some(command),
+        }
+        None
+    }
+
+    /// Holds a step until its delivery is decided, and carries that out.
+    async fn deliver(&mut self, index: usize, frame: &Frame) -> Result<(), Closed> {
+        if index > THROTTLE_AFTER {
+            time::sleep(THROTTLE).await;
+        }
+        self.history.subscribe().wait_for(|it| it.steps[index].delivery.is_some()).await.ok();
+        self.pass_partition().await?;
+        let (step, fault) = {
+            let history = self.history.borrow();
+            (history.steps[index].clone(), history.fault)
+        };
+        let bytes = match (step.delivery, fault) {
+            (Some(Delivery::Drop), _) => return Err(Closed::Disconnected),
+            (Some(Delivery::Reject(error)), _) => self.reject(index, &step, error).await?,
+            (_, Fault::Loading) => self.reject(index, &step, LOADING).await?,
+            _ => self.execute(index, &step, frame).await?,
+        };
+        if step.delivery == Some(Delivery::LoseReply) && !bytes.starts_with(b"-NOSCRIPT") {
+            let note = "the reply is lost: the connection is closed";
+            self.history.send_modify(|it| it.inject(Fault::None, 'E', note));
+            return Err(Closed::Disconnected);
+        }
+        self.pass_partition().await?;
+        self.client.send(&bytes).await;
+        Ok(())
+    }
+
+    /// Answers a step in place of Redis, and returns the reply.
+    async fn reject(&mut self, index: usize, step: &Step, error: &str) -> Result<Vec<u8>, Closed> {
+        let mut text = error.to_owned();
+        if step.name == "EXEC" {
+            self.exchange(b"DISCARD\r\n", false).await?;
+            text = format!("EXECABORT Transaction discarded because of: {error}");
+        }
+        let bytes = format!("-{text}\r\n").into_bytes();
+        let text = resp::shorten(&text, 60);
+        let reply =
+            Reply { at: Instant::now(), text, is_error: true, is_real: false, effects: Vec::new() };
+        self.history.send_modify(|it| {
+            it.last_heard = reply.at;
+            it.steps[index].reply = Some(reply);
+        });
+        Ok(bytes)
+    }
+
+    /// Executes a step, records its effects, and returns the reply.
+    async fn execute(
+        &mut self,
+        index: usize,
+        step: &Step,
+        frame: &Frame,
+    ) -> Result<Vec<u8>, Closed> {
+        let unobservable =
+            |Inconclusive(reason)| Closed::Unsupported(format!("cannot be observed: {reason}"));
+        let shared = self.keyspace;
+        let sent;
+        let (reply, mut keyspace) = if step.is_blocking {
+            let reply = self.exchange(&frame.bytes, true).await?;
+            sent = Instant::now();
+            (reply, shared.lock().await)
+        } else {
+            let mut keyspace = shared.lock().await;
+            keyspace.is_watched |= step.name == "WATCH";
+            keyspace.unpin().await.map_err(unobservable)?;
+            sent = Instant::now();
+            (self.exchange(&frame.bytes, false).await?, keyspace)
+        };
+        let effects = keyspace.observe(sent).await;
         let text = resp::words(&reply.value).join(" ");
         let is_error = matches!(reply.value, Value::ServerError(_));
-        let effects = match locked {
-            Some(mut keyspace) => keyspace.observe(sent).await,
-            None => Ok(Vec::new()),
-        };
-        let mut is_dropped = false;
         self.history.send_modify(|it| {
             let mut effects = effects.unwrap_or_else(|error| {
                 it.violate(error.0);
@@ -243,22 +338,24 @@ impl<'a> Relay<'a> {
             });
             effects.truncate(EFFECTS_MAX);
             it.last_heard = Instant::now();
-            if is_error && !text.starts_with("NOSCRIPT") && name != "CLIENT" {
+            if is_error && !text.starts_with("NOSCRIPT") {
                 it.last_error = Some(text.clone());
             }
-            let Some((index, number)) = step else { return };
-            it.steps[index].reply = Some(Reply { at: Instant::now(), text, is_error, effects });
-            is_dropped = it.fault == Fault::DropReply(number);
-            if is_dropped {
-                it.inject(Fault::None, 'E', "the reply is lost: the connection is closed");
-            }
+            it.steps[index].reply =
+                Some(Reply { at: it.last_heard, text, is_error, is_real: true, effects });
         });
-        if is_dropped {
-            return Err(Closed::Disconnected);
+        Ok(reply.bytes)
+    }
+
+    /// Sends a command to Redis, and returns the reply.
+    async fn exchange(&mut self, command: &[u8], is_blocking: bool) -> Result<Frame, Closed> {
+        self.server.send(command).await;
+        if is_blocking {
+            return self.await_reply(true).await;
         }
-        self.pass_partition().await?;
-        self.client.send(&reply.bytes).await;
-        Ok(())
+        time::timeout(REPLY_TIMEOUT, self.await_reply(false)).await.map_err(|_| {
+            Closed::Unsupported("sent a command that Redis did not answer in time".to_owned())
+        })?
     }
 
     /// The reply to the pending command. Its bytes include the messages that came before it.
@@ -295,57 +392,40 @@ impl<'a> Relay<'a> {
     }
 }
 
-fn check_supported(name: &str, words: &[String]) -> Result<(), Closed> {
-    let is_muting = words.get(1).is_some_and(|it| it.eq_ignore_ascii_case("REPLY"));
-    let what = match name {
-        "CLUSTER" => "uses Redis Cluster",
-        "SENTINEL" => "uses Redis Sentinel",
-        "MONITOR" | "PSYNC" | "SYNC" | "REPLICAOF" | "SLAVEOF" | "SHUTDOWN" => {
-            &format!("sent {name}")
-        }
-        "CLIENT" if is_muting => "sent CLIENT REPLY",
-        _ => return Ok(()),
-    };
-    Err(Closed::Unsupported(format!(
-        "{what}, which is not supported. Connect to REDIS_URL with an ordinary single-server client"
-    )))
-}
-
-/// Records a step and injects the fault that waits for it. Returns its index among all steps, and
-/// its number within its phase.
-fn record(
-    history: &mut History,
-    name: &str,
-    command: &Value,
-    is_blocking: bool,
-) -> Result<(usize, usize), Closed> {
-    let (index, phase) = (history.steps.len(), history.phase());
+/// Records a step, and returns its index. Decides its delivery, unless the scheduler will.
+fn record(history: &mut History, command: Command) -> Result<usize, Closed> {
+    let index = history.steps.len();
     if index == STEPS_MAX {
         return Err(Closed::Unsupported(format!("sent more than {STEPS_MAX} commands")));
     }
-    let number = history.steps_in(phase).count();
-    let step = Step {
+    let phase = history.phase();
+    let mut step = Step {
         phase,
-        name: name.to_owned(),
-        text: resp::words(command).join(" "),
-        arguments: resp::arguments(command),
+        label: command.label(&history.named_keys),
+        is_blocking: BLOCKING.contains(&command.name.as_str()),
+        name: command.name,
+        text: command.text,
+        arguments: command.arguments,
         prepared: history.last_heard,
         arrived: Instant::now(),
-        is_blocking,
+        delivery: None,
+        is_settled: false,
         reply: None,
     };
-    let is_renewal = phase == Phase::Work && step.mentions(&history.named_keys);
-    history.steps.push(step);
-    match history.fault {
-        fault if fault == Fault::Delay(phase, number) => {
-            history.inject(Fault::Partition, 'H', "its next command is held back");
-        }
-        Fault::DownAtFirstStep => history.inject_outage(),
-        Fault::DropRenewal if is_renewal => {
-            history.inject(Fault::None, 'E', "the connection is closed");
-            return Err(Closed::Disconnected);
-        }
-        _ => {}
+    if !history.is_scheduled {
+        step.delivery = Some(match history.fault {
+            Fault::DropReply(number)
+                if number == history.steps.iter().filter(|it| it.was_executed()).count() =>
+            {
+                Delivery::LoseReply
+            }
+            Fault::DropRenewal if phase == Phase::Work && step.mentions(&history.named_keys) => {
+                history.inject(Fault::None, 'E', "the connection is closed");
+                Delivery::Drop
+            }
+            _ => Delivery::Execute,
+        });
     }
-    Ok((index, number))
+    history.steps.push(step);
+    Ok(index)
 }

@@ -4,39 +4,46 @@ use std::collections::BTreeMap;
 
 use clap::ValueEnum;
 use serde_json::json;
-use tokio::time::Instant;
 
 use crate::{
     args::CheckArgs,
+    deviations::Action,
     evidence,
-    lock_profile::Profile,
+    lock_profile::{Profile, TTL_PLAUSIBLE},
     resp::shorten,
-    trial::{Finding, Trial, Verdict, seconds},
-    worker_history::{History, Phase},
+    search_results::SearchResults,
+    trial::{Finding, Outcome, Trial, Verdict, seconds},
+    worker_history::Phase,
 };
-use locklab_report::{Part, Picture, counted};
+use locklab_report::{Part, Picture, Report, counted};
 
 const NOT_CHECKED: &str = "threads or requests that share a process, a second acquire in one \
      process, clock jumps, Cluster, Sentinel, multi-node Redlock, your database and its \
      transactions, your production settings";
 
-/// A finding, and the histories of the case that it comes from.
-pub(crate) struct Outcome {
-    pub finding: Finding,
-    pub workers: Vec<History>,
-    pub ended: Instant,
-}
-
-impl From<Finding> for Outcome {
-    fn from(finding: Finding) -> Self {
-        Self { finding, workers: Vec::new(), ended: Instant::now() }
-    }
+/// The report on a worker that cannot be checked, for `--json` and `--html`.
+#[must_use]
+pub fn unchecked_report(args: &CheckArgs, reason: &str) -> Report {
+    let mut part = Part::new("Mistakes");
+    part.unknown("the worker can be checked", reason);
+    let answer = Some("Inconclusive. The worker cannot be checked.".to_owned());
+    let mut scope = Part::new("Scope");
+    scope.table(
+        "The lock under test",
+        &["property", "value"],
+        vec![vec!["Command".to_owned(), args.command_line()]],
+    );
+    scope.evidence.push(json!({ "command": args.command_line() }));
+    Report { answer, parts: vec![part, scope], ..Report::new("check") }
 }
 
 pub(crate) struct Card<'a> {
     pub args: &'a CheckArgs,
     pub profile: &'a Profile,
+    pub search: &'a SearchResults,
     pub outcomes: BTreeMap<Trial, Outcome>,
+    /// Each case that was run again, with the reason.
+    pub retries: Vec<(Trial, String)>,
 }
 
 impl Card<'_> {
@@ -51,7 +58,9 @@ impl Card<'_> {
     }
 
     fn is_failure(&self, trial: Trial, verdict: Verdict) -> bool {
-        self.is_binding(trial, verdict) && !verdict.withstands() && verdict != Verdict::NotMeasured
+        self.is_binding(trial, verdict)
+            && !is_met(trial, verdict)
+            && verdict != Verdict::NotMeasured
     }
 
     /// The result in a few sentences.
@@ -63,16 +72,23 @@ impl Card<'_> {
         let unmet = self.trials(|it, got| got != Verdict::Fail && self.is_failure(it, got));
         let unknown =
             self.trials(|it, got| got == Verdict::NotMeasured && self.is_binding(it, got));
-        let passed = self.trials(|_, verdict| verdict == Verdict::Pass).len() as u64;
+        let schedules = counted(self.search.schedules(), "schedule", "schedules");
         let mut answer = match mistakes.len() as u64 {
             0 if unknown.is_empty() => {
-                format!("No mistakes found in {}.", counted(passed, "trial", "trials"))
+                format!("No mistakes in {schedules}{}.{}", self.gaps(), self.weaknesses())
             }
-            0 => "Inconclusive.".to_owned(),
-            n => format!("Found {}: {}.", counted(n, "mistake", "mistakes"), list(&mistakes)),
+            0 => format!("Inconclusive after {schedules}."),
+            n => format!(
+                "Found {}: {}. Searched {schedules}.",
+                counted(n, "mistake", "mistakes"),
+                list(&mistakes)
+            ),
         };
-        if mistakes.iter().any(|trial| trial.is_prerequisite()) {
+        if self.search.is_cut_short {
             answer += " The other trials were skipped, because they depend on this.";
+        }
+        if let warnings @ 1.. = self.warnings().len() as u64 {
+            answer += &format!(" See {} below.", counted(warnings, "warning", "warnings"));
         }
         for (label, trials) in [("Required, but not withstood", unmet), ("Not measured", unknown)] {
             if !trials.is_empty() {
@@ -82,10 +98,93 @@ impl Card<'_> {
         answer
     }
 
+    /// What the search did not see, to complete "No mistakes in 80 schedules".
+    fn gaps(&self) -> String {
+        let mut gaps = Vec::new();
+        if let count @ 1.. = self.search.left_out.len() {
+            gaps.push(format!("{count} more were left out (raise --budget)"));
+        }
+        if let count @ 1.. = self.search.missed() {
+            gaps.push(format!("{count} more had no result"));
+        }
+        if self.search.undecided.contains(&Action::Outwait) {
+            gaps.push(format!(
+                "a waiter was still waiting after {}, so what it does when it gives up was not seen (raise --patience)",
+                seconds(self.args.patience)
+            ));
+        }
+        if gaps.is_empty() { String::new() } else { format!(", but {}", gaps.join(", and ")) }
+    }
+
+    /// A sentence on the faults under which the lock lets too many workers write.
+    fn weaknesses(&self) -> String {
+        let fails = |trials: &[Trial]| {
+            let verdicts = trials.iter().filter_map(|trial| self.outcomes.get(trial));
+            verdicts.map(|it| it.finding.verdict).any(|it| it > Verdict::NotMeasured)
+        };
+        let ttl = self.profile.ttl.map_or("the TTL".to_owned(), seconds);
+        let slow = format!("work that outlasts {ttl}");
+        let faults = [
+            (&[Trial::Slow][..], slow.as_str()),
+            (&[Trial::Blip], "a failed renewal"),
+            (&[Trial::Cut], "a partition"),
+            (&[Trial::Pause, Trial::LateWrite], "a pause"),
+            (&[Trial::Restart], "a Redis restart"),
+            (&[Trial::Failover], "a failover"),
+        ];
+        let faults: Vec<&str> =
+            faults.iter().filter(|(trials, _)| fails(trials)).map(|(_, it)| *it).collect();
+        let unknown =
+            self.trials(|trial, verdict| trial.is_limit() && verdict == Verdict::NotMeasured);
+        let mut text = match &faults[..] {
+            [] => String::new(),
+            [only] => format!(" It does not withstand {only}."),
+            [others @ .., last] => {
+                format!(" It does not withstand {} or {last}.", others.join(", "))
+            }
+        };
+        if !unknown.is_empty() {
+            text += &format!(
+                " {} not measured.",
+                counted(unknown.len() as u64, "limit was", "limits were")
+            );
+        }
+        text
+    }
+
+    fn warnings(&self) -> Vec<String> {
+        let mut warnings = self.profile.warnings.clone();
+        let is_usually_short = self.profile.ttl.is_some_and(|ttl| ttl <= TTL_PLAUSIBLE);
+        if is_usually_short && self.search.blocks_for > TTL_PLAUSIBLE && !self.args.once {
+            warnings.push(format!(
+                "A command other than the acquire sets a TTL of {}, so a crash after it blocks everyone for that long. Check its unit: EXPIRE takes seconds, and PEXPIRE milliseconds.",
+                seconds(self.search.blocks_for)
+            ));
+        }
+        if self.search.has_stuck_waiter {
+            warnings.push(format!(
+                "A waiter still waited {} after the lock was released. It may have missed the notification. Subscribe before you try again, and wait with a timeout.",
+                seconds(self.args.patience)
+            ));
+        }
+        warnings
+    }
+
     pub(crate) fn parts(&self) -> Vec<Part> {
         let failures = self.trials(|trial, verdict| self.is_failure(trial, verdict));
         let mut parts = vec![self.checks()];
         parts.extend(failures.into_iter().map(|trial| self.failure(trial)));
+        let warnings = self.warnings();
+        if !warnings.is_empty() {
+            let mut part = Part::new("Warnings");
+            part.evidence.extend(warnings.iter().map(|warning| json!({ "warning": warning })));
+            let rows = warnings
+                .into_iter()
+                .enumerate()
+                .map(|(index, it)| vec![(index + 1).to_string(), it]);
+            part.table("These do not fail the check.", &["#", "warning"], rows.collect());
+            parts.push(part);
+        }
         parts.extend(self.limits());
         parts.push(self.scope());
         parts
@@ -96,13 +195,14 @@ impl Card<'_> {
         let is_strict = !self.args.require.is_empty();
         let mut part = Part::new(if is_strict { "Mistakes and requirements" } else { "Mistakes" });
         for (&trial, Outcome { finding, .. }) in &self.outcomes {
-            let Finding { verdict, detail, blocks_for } = finding;
+            let Finding { verdict, detail, blocks_for, fix } = finding;
             let blocks_for = blocks_for.filter(|_| trial == Trial::Crash);
             part.evidence.push(json!({
                 "trial": trial.to_string(),
                 "kind": if trial.is_limit() { "limit" } else { "mistake" },
                 "verdict": verdict,
                 "detail": detail,
+                "schedules": (!trial.is_limit()).then(|| self.search.schedules_of(trial)),
                 "blocks_for_ms": blocks_for.map(|time| time.as_millis() as u64),
             }));
             if !self.is_binding(trial, *verdict) {
@@ -110,22 +210,57 @@ impl Card<'_> {
             }
             let (claim, seen) = match trial.is_limit() {
                 true => (format!("holds when {}", trial.summary()), format!("{verdict}: {detail}")),
-                false => (trial.summary().to_owned(), detail.clone()),
+                false => (self.summary(trial).to_owned(), detail.clone()),
             };
             let claim = format!("{trial}: {claim}");
             match verdict {
                 Verdict::NotMeasured => part.unknown(claim, detail),
-                _ if verdict.withstands() => part.check(claim, seen, true),
-                _ => part.check(claim, format!("{seen}. Fix: {}", trial.fix()), false),
+                _ if is_met(trial, *verdict) => part.check(claim, seen, true),
+                _ => part.check(
+                    claim,
+                    format!("{seen}. Fix: {}", fix.as_deref().unwrap_or(trial.fix())),
+                    false,
+                ),
             }
         }
+        if !self
+            .trials(|it, got| got == Verdict::NotMeasured && self.is_binding(it, got))
+            .is_empty()
+        {
+            let steps = self
+                .profile
+                .acquire
+                .iter()
+                .chain(&self.profile.release)
+                .filter(|it| it.was_executed());
+            let rows = steps.map(|step| {
+                vec![step.text.clone(), step.reply.iter().map(|it| it.text.clone()).collect()]
+            });
+            part.table(
+                "What the worker sent when it ran alone",
+                &["command", "reply"],
+                rows.collect(),
+            );
+        }
         part
+    }
+
+    fn summary(&self, trial: Trial) -> &'static str {
+        match trial {
+            Trial::Release if self.args.once => "a finished job does not run again",
+            Trial::Held if self.args.holders > 1 => "a full semaphore excludes other workers",
+            _ => trial.summary(),
+        }
     }
 
     fn failure(&self, trial: Trial) -> Part {
         let Outcome { workers, ended, .. } = &self.outcomes[&trial];
         let mut part = Part::new(format!("How {trial} failed"));
-        part.table("Commands and events", &["ms", "worker", "event"], evidence::log(workers));
+        part.table(
+            "Commands and events",
+            &["ms", "worker", "event"],
+            evidence::log(workers, *ended),
+        );
         let timeline = evidence::timeline(workers, &self.profile.keys, *ended);
         part.pictures.push(Picture::Timeline(timeline));
         part
@@ -171,16 +306,55 @@ impl Card<'_> {
         let ttl = ttl.map_or("none".to_owned(), seconds);
         let skipped = Trial::value_variants().iter().filter(|it| !self.outcomes.contains_key(it));
         let skipped: String = skipped.map(|trial| format!("`{trial}`, ")).collect();
+        let mut unseen = String::new();
+        if self.search.undecided.iter().any(|action| action.is_redis_fault()) {
+            unseen =
+                format!("an outage of more than {} (--patience), ", seconds(self.args.patience));
+        }
         let rows = [
+            ("Command", self.args.command_line()),
             ("Key", keys.collect::<Vec<_>>().join(", ")),
             ("TTL", ttl),
             ("Acquire", acquire),
             ("Release", release),
-            ("Not checked", skipped + NOT_CHECKED),
+            ("Schedules", self.coverage()),
+            ("Not checked", skipped + &unseen + NOT_CHECKED),
         ];
         let rows = rows.map(|(name, value)| vec![name.to_owned(), value]).to_vec();
         let mut part = Part::new("Scope");
         part.table("The lock under test", &["property", "value"], rows);
+        let retries = self
+            .retries
+            .iter()
+            .map(|(trial, reason)| json!({ "trial": trial.to_string(), "reason": reason }));
+        part.evidence.push(json!({
+            "command": self.args.command_line(),
+            "schedules": self.search.schedules(),
+            "schedules_left_out": self.search.left_out.len(),
+            "schedules_without_result": self.search.missed(),
+            "retries": retries.collect::<Vec<_>>(),
+        }));
         part
     }
+
+    fn coverage(&self) -> String {
+        let left_out = &self.search.left_out;
+        let new_steps = left_out.iter().filter(|(_, is_new_step)| *is_new_step).count();
+        let counts = [
+            (self.search.missed() as usize, "had no result"),
+            (new_steps, "at untested steps were left out"),
+            (left_out.len() - new_steps, "on longer paths to tested steps were left out"),
+            (self.retries.len(), "inconclusive runs were repeated"),
+        ];
+        let counts = counts
+            .iter()
+            .filter(|(count, _)| *count > 0)
+            .map(|(count, what)| format!("; {count} {what}"));
+        format!("{} ran{}", self.search.schedules(), counts.collect::<String>())
+    }
+}
+
+/// A mistake that the lock cannot make counts as passed. A required limit must be shown.
+fn is_met(trial: Trial, verdict: Verdict) -> bool {
+    verdict.withstands() || verdict == Verdict::NotApplicable && !trial.is_limit()
 }

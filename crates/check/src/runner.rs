@@ -1,31 +1,32 @@
-//! Schedules the cases of all trials, and combines their findings.
+//! Runs a check from start to end: the profiling run, the search, and the limit trials.
 
-use std::{collections::BTreeMap, thread};
+use std::collections::BTreeMap;
 
 use futures_util::{
     StreamExt,
     future::{LocalBoxFuture, join, join_all},
     stream::FuturesUnordered,
 };
-use tokio::{sync::Semaphore, time::Instant};
+use tokio::{sync::Notify, time::Instant};
 use tokio_util::sync::CancellationToken;
 
 use crate::{
     args::CheckArgs,
     limit_trials,
-    lock_profile::Profile,
-    mistake_trials,
     process_group::Reaper,
     profiling_run,
-    report_card::{Card, Outcome},
-    trial::{Finding, Inconclusive, Measured, Trial, Verdict},
-    trial_run::Case,
+    progress_probe::FreeStates,
+    report_card::Card,
+    schedule_run::{Run, count_permits},
+    search::Search,
+    search_results::SearchResults,
+    trial::{Finding, Inconclusive, Measured, Outcome, Trial, Verdict, inconclusive},
+    trial_run::{Case, Context},
     worker_history::Fault,
 };
 use locklab_report::Report;
 
-/// How often an inconclusive case is run.
-const TRIES: usize = 3;
+type Outcomes = BTreeMap<Trial, Outcome>;
 
 /// Checks the worker that `args` names, and reports each step of the way to `progress`. If `stop`
 /// is cancelled, the report has the trials that were finished.
@@ -55,131 +56,166 @@ async fn check(
 ) -> Measured<Report> {
     let mut report = Report::new("check");
     progress("Running the worker alone".to_owned());
-    let baseline = stop.run_until_cancelled(profiling_run::measure(args)).await;
+    let baseline = stop.run_until_cancelled(profiling_run::measure(args, progress)).await;
     let (profile, version) = baseline.ok_or_else(|| Inconclusive("interrupted".to_owned()))??;
-    let runner = Runner {
+    let context = Context::new(args, &profile, progress);
+    if args.holders > 1
+        && let Some(counted) = stop.run_until_cancelled(count_permits(&context, args.holders)).await
+        && let Some(permits) = counted?
+    {
+        return inconclusive(format!(
+            "it admits only {permits} at once, which is fewer than --holders"
+        ));
+    }
+    let free = FreeStates::default();
+    let mut search = Search::new(&context, &free);
+    let mut outcomes = Outcomes::new();
+    let mut is_searched = false;
+    stop.run_until_cancelled(async {
+        // The limit trials run in real time, so they wait until the search leaves the CPU free.
+        let idle = Notify::new();
+        let cut_short = CancellationToken::new();
+        let searched = async {
+            search.run(&idle).await;
+            is_searched = true;
+            if search.results.is_cut_short {
+                cut_short.cancel();
+            }
+        };
+        let limits = async {
+            idle.notified().await;
+            run_limits(&context, &mut outcomes).await;
+        };
+        join(searched, cut_short.run_until_cancelled(limits)).await;
+    })
+    .await;
+
+    let results = &search.results;
+    if is_searched && profile.keys.is_empty() && results.findings.is_empty() {
+        return inconclusive(
+            "the worker entered its critical section, but Redis contains no lock key",
+        );
+    }
+    for trial in args.trials() {
+        let is_found = results.findings.contains_key(&trial);
+        if results.is_cut_short && !trial.is_prerequisite() && !is_found {
+            continue;
+        }
+        let outcome = match trial.is_limit() {
+            true => {
+                outcomes.remove(&trial).map(|outcome| with_reversed_tokens(trial, outcome, results))
+            }
+            false => (is_searched || is_found).then(|| results.outcome(trial, args, &profile)),
+        };
+        outcomes.insert(
+            trial,
+            outcome.unwrap_or_else(|| Verdict::NotMeasured.because("interrupted").into()),
+        );
+    }
+    let card = Card {
         args,
         profile: &profile,
-        jobs: Semaphore::new(args.jobs.into()),
-        boots: Semaphore::new(thread::available_parallelism().map_or(1, usize::from)),
+        search: results,
+        outcomes,
+        retries: context.retries.take(),
     };
-    let card = Card { args, profile: &profile, outcomes: runner.all(stop, progress).await };
     report.servers.push(version);
-    (report.answer, report.parts) = (Some(card.answer()), card.parts());
+    report.answer = Some(card.answer());
+    report.parts = card.parts();
     Ok(report)
 }
 
-struct Runner<'a> {
-    args: &'a CheckArgs,
-    profile: &'a Profile,
-    jobs: Semaphore,
-    boots: Semaphore,
-}
-
-impl Runner<'_> {
-    async fn all(
-        &self,
-        stop: &CancellationToken,
-        progress: &dyn Fn(String),
-    ) -> BTreeMap<Trial, Outcome> {
-        let mut pending = self.args.trials();
-        // The trials that wait longest start early. Those that must finish within a lease start
-        // last, when the machine is least busy.
-        pending.sort_by_key(|trial| match trial {
-            Trial::Release | Trial::Held => 0,
-            Trial::Slow | Trial::Blip | Trial::Down => 1,
-            Trial::Restart | Trial::Failover => 3,
-            _ => 2,
-        });
-        let mut running: FuturesUnordered<_> =
-            pending.iter().map(|&trial| async move { (trial, self.trial(trial).await) }).collect();
-        let (total, mut outcomes) = (pending.len(), BTreeMap::new());
-        while !pending.is_empty() {
-            let names: Vec<String> = pending.iter().map(Trial::to_string).collect();
-            progress(format!("[{}/{total}] Running {}", outcomes.len(), names.join(", ")));
-            let Some(Some((trial, outcome))) = stop.run_until_cancelled(running.next()).await
-            else {
-                break;
-            };
-            pending.retain(|it| *it != trial);
-            outcomes.insert(trial, outcome);
-            let is_broken = |(trial, outcome): (&Trial, &Outcome)| {
-                trial.is_prerequisite() && outcome.finding.verdict == Verdict::Fail
-            };
-            if !pending.iter().any(|it| it.is_prerequisite()) && outcomes.iter().any(is_broken) {
-                outcomes.retain(|trial, _| trial.is_prerequisite());
-                return outcomes;
+/// Fencing does not withstand a pause if the search has found one that reverses the tokens.
+fn with_reversed_tokens(trial: Trial, outcome: Outcome, results: &SearchResults) -> Outcome {
+    match &results.reversed_tokens {
+        Some(Run { reversed_tokens: Some((stale, new)), workers, .. })
+            if trial == Trial::Pause && outcome.finding.verdict.withstands() =>
+        {
+            let detail = format!(
+                "a holder that paused while acquiring got token {stale}, above its successor's {new}"
+            );
+            let fix =
+                Some("Draw the fencing token in the script that acquires the lock.".to_owned());
+            let ended =
+                workers.iter().filter_map(|worker| worker.wrote).max().unwrap_or_else(Instant::now);
+            Outcome {
+                finding: Finding { fix, ..Verdict::TokenReset.because(detail) },
+                workers: workers.clone(),
+                ended,
             }
         }
-        let interrupted =
-            |trial| (trial, Outcome::from(Verdict::NotMeasured.because("interrupted")));
-        outcomes.extend(pending.into_iter().map(interrupted));
-        outcomes
+        _ => outcome,
     }
+}
 
-    async fn trial(&self, trial: Trial) -> Outcome {
-        if is_real_time(trial)
-            && !limit_trials::loses_data(trial)
-            && let Err(Inconclusive(reason)) = self.profile.awaitable_ttl()
-        {
+async fn run_limits(context: &Context<'_>, outcomes: &mut Outcomes) {
+    let mut pending: Vec<Trial> =
+        context.args.trials().into_iter().filter(|it| it.is_limit()).collect();
+    // The trials that wait longest start early. Those that must finish within a lease start last,
+    // when the machine is least busy.
+    pending.sort_by_key(|trial| match trial {
+        Trial::Slow | Trial::Blip => 0,
+        Trial::Restart | Trial::Failover => 2,
+        _ => 1,
+    });
+    let mut running: FuturesUnordered<_> =
+        pending.iter().map(|&trial| async move { (trial, limit(context, trial).await) }).collect();
+    while !pending.is_empty() {
+        let names: Vec<String> = pending.iter().map(Trial::to_string).collect();
+        (context.progress)(format!("Testing limits: {}", names.join(", ")));
+        let Some((trial, outcome)) = running.next().await else { return };
+        pending.retain(|it| *it != trial);
+        outcomes.insert(trial, outcome);
+    }
+}
+
+async fn limit(context: &Context<'_>, trial: Trial) -> Outcome {
+    if trial != Trial::LostReply
+        && !limit_trials::loses_data(trial)
+        && let Err(Inconclusive(reason)) = context.profile.awaitable_ttl()
+    {
+        return Verdict::NotMeasured.because(reason).into();
+    }
+    let faults = limit_trials::faults(trial, context.profile);
+    let outcomes =
+        join_all(faults.into_iter().map(|fault| limit_case(context, trial, fault))).await;
+    let Some(worst) =
+        outcomes.into_iter().max_by_key(|it| (it.finding.verdict, it.finding.blocks_for))
+    else {
+        return Verdict::NotMeasured
+            .because("the worker sent no command that this fault applies to")
+            .into();
+    };
+
+    // A stall that Locklab cannot see makes a correct lock miss a renewal. So three runs must agree.
+    let verdict = worst.finding.verdict;
+    if limit_trials::must_renew(trial) && !matches!(verdict, Verdict::Holds | Verdict::NotMeasured)
+    {
+        let again = || limit_case(context, trial, Fault::None);
+        let (second, third) = join(again(), again()).await;
+        let verdicts = [verdict, second.finding.verdict, third.finding.verdict];
+        if verdicts != [verdict; 3] {
+            let reason =
+                format!("three runs disagree ({})", verdicts.map(|it| it.to_string()).join(", "));
             return Verdict::NotMeasured.because(reason).into();
         }
-        let faults = mistake_trials::faults(trial, self.profile);
-        let outcomes = join_all(faults.into_iter().map(|fault| self.case(trial, fault))).await;
-        let worst =
-            outcomes.into_iter().max_by_key(|it| (it.finding.verdict, it.finding.blocks_for));
-        let worst =
-            worst.unwrap_or_else(|| mistake_trials::without_cases(trial, self.profile).into());
-
-        // On a busy machine, a correct lock can miss a renewal. So three runs must agree.
-        let verdict = worst.finding.verdict;
-        if limit_trials::must_renew(trial)
-            && !matches!(verdict, Verdict::Holds | Verdict::NotMeasured)
-        {
-            let again = || self.case(trial, Fault::None);
-            let (second, third) = join(again(), again()).await;
-            let (second, third) = (second.finding.verdict, third.finding.verdict);
-            if second != verdict || third != verdict {
-                let reason = format!("three runs disagree ({verdict}, {second}, {third})");
-                return Verdict::NotMeasured.because(reason).into();
-            }
-        }
-        worst
     }
-
-    async fn case(&self, trial: Trial, fault: Fault) -> Outcome {
-        let _job = self.jobs.acquire().await;
-        let mut last = String::new();
-        for _ in 0..TRIES {
-            match Box::pin(self.try_case(trial, fault)).await {
-                Ok(outcome) => return outcome,
-                Err(Inconclusive(reason)) => last = reason,
-            }
-        }
-        Verdict::NotMeasured.because(last).into()
-    }
-
-    async fn try_case(&self, trial: Trial, fault: Fault) -> Measured<Outcome> {
-        let is_pinned = !is_real_time(trial);
-        let case = &mut Case::start(self.args, self.profile, &self.boots, is_pinned).await?;
-        let finding: Finding = match trial {
-            Trial::Release => mistake_trials::release(case).await,
-            Trial::Held => mistake_trials::held(case).await,
-            Trial::Race => mistake_trials::race(case, fault).await,
-            Trial::Down => mistake_trials::down(case, fault).await,
-            Trial::Crash => mistake_trials::crash(case, fault).await,
-            Trial::LateRelease => mistake_trials::late_release(case, fault).await,
-            Trial::LostReply => mistake_trials::lost_reply(case, fault).await,
-            _ => limit_trials::run(case, trial).await,
-        }?;
-        let workers = case.histories();
-        if let Some(violation) = workers.iter().find_map(|worker| worker.violation.clone()) {
-            return Err(Inconclusive(violation));
-        }
-        Ok(Outcome { finding, workers, ended: Instant::now() })
-    }
+    worst
 }
 
-fn is_real_time(trial: Trial) -> bool {
-    trial >= Trial::Slow
+async fn limit_case(context: &Context<'_>, trial: Trial, fault: Fault) -> Outcome {
+    let run = async || {
+        let case = &mut Case::start(context, trial == Trial::LostReply).await?;
+        let finding = match trial {
+            Trial::LostReply => limit_trials::lost_reply(case, fault).await?,
+            _ => Box::pin(limit_trials::run(case, trial)).await?,
+        };
+        let workers = case.histories();
+        if let Some(violation) = workers.iter().find_map(|worker| worker.violation.clone()) {
+            return inconclusive(violation);
+        }
+        Ok(Outcome { finding, workers, ended: Instant::now() })
+    };
+    let outcome = context.conclusively(trial, run).await;
+    outcome.unwrap_or_else(|Inconclusive(reason)| Verdict::NotMeasured.because(reason).into())
 }

@@ -4,7 +4,9 @@ use std::error::Error;
 
 use clap::ValueEnum;
 use serde::Serialize;
-use tokio::time::Duration;
+use tokio::time::{Duration, Instant};
+
+use crate::worker_history::History;
 
 /// One question about a lock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum, strum::Display)]
@@ -22,6 +24,12 @@ pub(crate) enum Trial {
     Crash,
     /// Checks that a delayed release does not delete the next holder's lock.
     LateRelease,
+    /// Checks that only one waiter gets a lock that was released or has expired.
+    Handover,
+    /// Checks that a delayed renewal does not change the next holder's lock.
+    LateRenewal,
+    /// Checks that your program holds the lock until its write has completed.
+    EarlyRelease,
     /// Redis grants the lock, but the reply never reaches your program.
     LostReply,
     /// The lock holder's work takes longer than the lock TTL.
@@ -57,9 +65,12 @@ impl Trial {
             Self::Release => "a released lock can be acquired again",
             Self::Held => "a held lock excludes other workers",
             Self::Race => "acquiring is atomic",
-            Self::Down => "the lock fails closed while Redis is down",
+            Self::Down => "the lock fails closed on errors and timeouts",
             Self::Crash => "a crashed holder's lock expires",
             Self::LateRelease => "a late release leaves the next holder's lock alone",
+            Self::Handover => "a released or expired lock goes to one worker",
+            Self::LateRenewal => "a late renewal leaves the next holder's lock alone",
+            Self::EarlyRelease => "the lock is held until the write",
             Self::LostReply => "the reply to the acquire is lost",
             Self::Slow => "the work outlasts the TTL",
             Self::Blip => "the connection drops at a renewal",
@@ -71,16 +82,16 @@ impl Trial {
         }
     }
 
-    /// How to pass this trial.
+    /// The usual way to pass this trial.
     pub(crate) fn fix(self) -> &'static str {
         match self {
             Self::Release => {
                 "Release the key that you acquired, with the same owner token, before exiting."
             }
-            Self::Held => {
-                "Use one key for all workers, and enter and release only if the acquire succeeded."
+            Self::Held => "Use one key for all workers, and enter only if the acquire succeeded.",
+            Self::Race => {
+                "Acquire in one command, such as `SET key token NX PX ttl`, and enter only if that command succeeded."
             }
-            Self::Race => "Acquire in one command: `SET key token NX PX ttl`.",
             Self::Down => "Treat a Redis error as a failed acquire.",
             Self::Crash => {
                 "Set the TTL in the command that creates the key, and nowhere else: \
@@ -88,6 +99,14 @@ impl Trial {
             }
             Self::LateRelease => {
                 "Store a random token per acquire, and compare and delete it in one Lua script."
+            }
+            Self::Handover => {
+                "After waiting, acquire with the same atomic command as on the first try. Take over \
+                 an expired lock in one Lua script."
+            }
+            Self::LateRenewal => "Renew in one Lua script that first compares the token.",
+            Self::EarlyRelease => {
+                "Release only after the write has completed: await the work, and commit inside the lock."
             }
             Self::LostReply => "After an acquire with an unknown result, release by token.",
             Self::Slow => "Renew the lease while working, or use fencing tokens.",
@@ -146,11 +165,27 @@ pub(crate) struct Finding {
     pub detail: String,
     /// How long a lock without a holder blocks others. Ranks findings with the same verdict.
     pub blocks_for: Option<Duration>,
+    /// The fix for this schedule, if it is not the trial's usual one.
+    pub fix: Option<String>,
+}
+
+/// A finding, and the histories of the run that it comes from.
+pub(crate) struct Outcome {
+    pub finding: Finding,
+    pub workers: Vec<History>,
+    /// Later events are not shown.
+    pub ended: Instant,
+}
+
+impl From<Finding> for Outcome {
+    fn from(finding: Finding) -> Self {
+        Self { finding, workers: Vec::new(), ended: Instant::now() }
+    }
 }
 
 impl Verdict {
     pub(crate) fn because(self, detail: impl Into<String>) -> Finding {
-        Finding { verdict: self, detail: detail.into(), blocks_for: None }
+        Finding { verdict: self, detail: detail.into(), blocks_for: None, fix: None }
     }
 }
 

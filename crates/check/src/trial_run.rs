@@ -1,6 +1,6 @@
-//! One run of one trial: a private Redis, and the workers that compete for the lock in it.
+//! One run of a schedule or a limit trial: a private Redis, and the workers that compete for the lock in it.
 
-use std::{rc::Rc, sync::Arc};
+use std::{cell::RefCell, rc::Rc, sync::Arc, thread};
 
 use nix::sys::signal::Signal;
 use tokio::{
@@ -12,9 +12,9 @@ use crate::{
     args::CheckArgs,
     keyspace_observer::{Key, Keyspace},
     lock_profile::Profile,
-    trial::{Measured, inconclusive},
+    trial::{Inconclusive, Measured, Trial, inconclusive},
     worker::Worker,
-    worker_history::{Fault, History},
+    worker_history::{Fault, History, Step},
 };
 use locklab_embedded::{
     Embedded,
@@ -22,6 +22,8 @@ use locklab_embedded::{
     sentinel,
 };
 
+/// How often a case without a result is run.
+const TRIES: usize = 3;
 const SYNC_TIMEOUT: Duration = Duration::from_secs(30);
 /// The longest that a booting worker keeps other cases from starting.
 const BOOT_MAX: Duration = Duration::from_secs(2);
@@ -60,6 +62,62 @@ async fn replicate(primary: &Embedded, place: &RedisSpec) -> Measured<Embedded> 
     }
 }
 
+/// What the cases of one check share.
+pub(crate) struct Context<'a> {
+    pub args: &'a CheckArgs,
+    pub profile: &'a Profile,
+    pub progress: &'a dyn Fn(String),
+    /// Each case that was run again, with the reason.
+    pub retries: RefCell<Vec<(Trial, String)>>,
+    jobs: Semaphore,
+    /// One permit per core. Starting all interpreters at once would starve the workers that
+    /// already hold a lease.
+    cores: Semaphore,
+    /// Empty servers, which start slower than a schedule runs.
+    idle_servers: RefCell<Vec<(RedisSpec, Deployment)>>,
+}
+
+impl<'a> Context<'a> {
+    pub(crate) fn new(
+        args: &'a CheckArgs,
+        profile: &'a Profile,
+        progress: &'a dyn Fn(String),
+    ) -> Self {
+        Self {
+            args,
+            profile,
+            progress,
+            retries: RefCell::default(),
+            jobs: Semaphore::new(args.jobs.into()),
+            cores: Semaphore::new(thread::available_parallelism().map_or(1, usize::from)),
+            idle_servers: RefCell::default(),
+        }
+    }
+
+    /// Runs a case as one of the `--jobs`, and again if it has no result. The report lists each
+    /// retry that led to one.
+    pub(crate) async fn conclusively<T>(
+        &self,
+        trial: Trial,
+        case: impl AsyncFn() -> Measured<T>,
+    ) -> Measured<T> {
+        let _job = self.jobs.acquire().await?;
+        let mut reasons = Vec::new();
+        loop {
+            match case().await {
+                Err(Inconclusive(reason)) if reasons.len() + 1 < TRIES => {
+                    reasons.push((trial, reason))
+                }
+                Ok(result) => {
+                    self.retries.borrow_mut().extend(reasons);
+                    return Ok(result);
+                }
+                Err(reason) => return Err(reason),
+            }
+        }
+    }
+}
+
 /// Dropping a case kills its workers and servers.
 pub(crate) struct Case<'a> {
     pub args: &'a CheckArgs,
@@ -67,36 +125,135 @@ pub(crate) struct Case<'a> {
     pub workers: Vec<Rc<Worker>>,
     pub keyspace: Arc<Mutex<Keyspace>>,
     pub redis: Deployment,
+    /// When all leases were ended.
+    pub expiries: Vec<Instant>,
+    /// How long the keys of a crashed worker would have blocked others.
+    pub blocks_for: Option<Duration>,
+    /// Whether it keeps its core until it waits, and not only until its first worker has started.
+    pub keeps_cpu: bool,
+    /// The workers that hold all but one of a semaphore's permits.
+    fillers: Vec<Rc<Worker>>,
+    context: &'a Context<'a>,
     place: RedisSpec,
-    boot: Option<SemaphorePermit<'a>>,
+    core: Option<SemaphorePermit<'a>>,
 }
 
 impl<'a> Case<'a> {
-    /// `boots` staggers the cases: starting all interpreters at once would starve the workers that
-    /// already hold a lease.
-    pub(crate) async fn start(
-        args: &'a CheckArgs,
-        profile: &'a Profile,
-        boots: &'a Semaphore,
-        is_pinned: bool,
-    ) -> Measured<Self> {
-        let boot = Some(boots.acquire().await?);
-        let place = RedisSpec::free()?;
-        let redis = Deployment::start(&place, profile.needs_replica).await?;
-        let keyspace = Arc::new(Mutex::new(Keyspace::connect(&redis.primary, is_pinned).await?));
-        Ok(Self { args, profile, workers: Vec::new(), keyspace, redis, place, boot })
+    pub(crate) async fn start(context: &'a Context<'a>, is_pinned: bool) -> Measured<Self> {
+        let core = Some(context.cores.acquire().await?);
+        let idle = context.idle_servers.borrow_mut().pop();
+        let (place, redis) = match idle {
+            Some(idle) => idle,
+            None => {
+                let place = RedisSpec::free()?;
+                let redis = Deployment::start(&place, context.profile.needs_replica).await?;
+                (place, redis)
+            }
+        };
+        Ok(Self {
+            args: context.args,
+            profile: context.profile,
+            workers: Vec::new(),
+            keyspace: Arc::new(Mutex::new(Keyspace::connect(&redis.primary, is_pinned).await?)),
+            redis,
+            expiries: Vec::new(),
+            blocks_for: None,
+            keeps_cpu: false,
+            fillers: Vec::new(),
+            context,
+            place,
+            core,
+        })
     }
 
-    /// Starts the next worker: A, B, C and so on.
+    /// Kills the workers, and keeps the server for another case.
+    pub(crate) async fn recycle(mut self) {
+        self.workers.iter().for_each(|worker| worker.disconnect());
+        self.workers.clear();
+        self.fillers.clear();
+        if self.keyspace.lock().await.reset().await.is_ok() {
+            self.context.idle_servers.borrow_mut().push((self.place, self.redis));
+        }
+    }
+
+    /// Lets another case use the CPU while this one waits.
+    pub(crate) fn yield_cpu(&mut self) {
+        self.core = None;
+    }
+
+    pub(crate) async fn sleep_until(&mut self, until: Instant) -> Measured<()> {
+        if until > Instant::now() {
+            self.yield_cpu();
+            time::sleep_until(until).await;
+            self.core = Some(self.context.cores.acquire().await?);
+        }
+        Ok(())
+    }
+
+    /// Starts the next worker, which runs freely.
     pub(crate) async fn worker(&mut self, fault: Fault) -> Measured<Rc<Worker>> {
-        let name = ('A'..='Z').nth(self.workers.len()).unwrap_or('Z');
-        let history = History::new(name, fault, self.profile.named_keys.clone());
-        let worker = Rc::new(Worker::start(self.args, &self.place, &self.keyspace, history).await?);
-        self.workers.push(Rc::clone(&worker));
-        if let Some(_permit) = self.boot.take() {
+        let worker = self.spawn(fault, false).await?;
+        if !self.keeps_cpu && self.core.is_some() {
             worker.within(BOOT_MAX, |it| it.connects > 0 || it.exited.is_some()).await?;
+            self.yield_cpu();
         }
         Ok(worker)
+    }
+
+    /// Starts the next worker, whose steps wait for the scheduler.
+    pub(crate) async fn scheduled_worker(&mut self, fault: Fault) -> Measured<Rc<Worker>> {
+        self.spawn(fault, true).await
+    }
+
+    /// Workers are named A, B, C and so on.
+    async fn spawn(&mut self, fault: Fault, is_scheduled: bool) -> Measured<Rc<Worker>> {
+        let name = ('A'..='Z').chain('a'..='z').nth(self.workers.len());
+        let name =
+            name.ok_or_else(|| Inconclusive("a schedule needed too many workers".to_owned()))?;
+        let history =
+            History { is_scheduled, ..History::new(name, fault, self.profile.named_keys.clone()) };
+        let worker = Rc::new(Worker::start(self.args, &self.place, &self.keyspace, history).await?);
+        self.workers.push(Rc::clone(&worker));
+        Ok(worker)
+    }
+
+    /// Takes all but one of a semaphore's permits, so that the last one can be tested as a lock.
+    pub(crate) async fn fill_permits(&mut self) -> Measured<()> {
+        while self.fillers.len() + 1 < self.args.holders.into() {
+            let filler = self.holder(Fault::None).await?;
+            self.fillers.push(filler);
+        }
+        Ok(())
+    }
+
+    /// Ends every lease, and waits for that if only the clock can.
+    pub(crate) async fn expire(&mut self) -> Measured<()> {
+        for filler in std::mem::take(&mut self.fillers) {
+            filler.kill().await?;
+        }
+        self.expiries.push(Instant::now());
+        self.keyspace.lock().await.expire().await?;
+        let has_keys = !self.keyspace.lock().await.keys.is_empty();
+        let last_change =
+            |it: &History| it.steps.iter().rfind(|step| step.mutates()).map(Step::finished);
+        let last_change = self.workers.iter().filter_map(|worker| worker.get(last_change)).max();
+        let is_needed = self.profile.ends_by_clock
+            && (has_keys || self.workers.iter().any(|it| it.get(|it| it.exited.is_none())));
+        if let Some((changed, ttl)) = last_change.zip(self.profile.ttl).filter(|_| is_needed) {
+            self.sleep_until(changed + ttl.mul_f64(1.1) + self.profile.clock_error()).await?;
+        }
+        Ok(())
+    }
+
+    /// Records for how long the keys that exist now would block others.
+    pub(crate) async fn record_blocking_time(&mut self) -> Measured<()> {
+        let keys = self.lock_keys().await?;
+        let key_ttl =
+            keys.iter().filter_map(|key| key.ttl).max().filter(|_| !self.profile.ends_by_clock);
+        // Without a TTL, a contender sets one, or waits for a timestamp.
+        let time = key_ttl.or(self.profile.ttl).filter(|_| !keys.is_empty());
+        self.blocks_for = self.blocks_for.max(time);
+        Ok(())
     }
 
     /// Starts a worker, and waits until it is in its critical section.

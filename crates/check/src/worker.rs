@@ -18,17 +18,19 @@ use crate::{
     redis_proxy,
     trial::{Inconclusive, Measured, inconclusive, seconds},
     worker_endpoint,
-    worker_history::{Fault, History, Phase, Shared},
+    worker_history::{Fault, History, Phase, Shared, Step},
 };
 use locklab_embedded::redis::RedisSpec;
 use locklab_locks::token::OwnerToken;
 
 /// How long a worker has for anything that it must do, unless `--patience` is longer.
 const TIMEOUT: Duration = Duration::from_secs(15);
-/// How many commands beyond an uncontended acquire show that a worker is retrying.
-const RETRIES: usize = 3;
-/// A blocking command that Redis has not answered for this long is waiting.
-const BLOCKED_AFTER: Duration = Duration::from_millis(500);
+/// How often a refused worker must repeat a command to show that it is retrying.
+const REPEATS: usize = 2;
+/// How often the state of a silent worker's process is sampled.
+pub(crate) const SAMPLE_INTERVAL: Duration = Duration::from_millis(25);
+/// A worker that has been refused, and then sleeps for this long, is waiting.
+const ASLEEP_FOR: Duration = Duration::from_secs(1);
 
 /// How an attempt to acquire the lock turned out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,7 +45,7 @@ pub(crate) enum Attempt {
 pub(crate) struct Worker {
     pub history: Shared,
     pub process: Process,
-    timeout: Duration,
+    pub timeout: Duration,
     servers: parking_lot::Mutex<JoinSet<()>>,
 }
 
@@ -106,12 +108,22 @@ impl Worker {
         condition: impl Fn(&History) -> bool,
     ) -> Measured<()> {
         if !self.within(self.timeout, |it| condition(it) || it.has_ended()).await? {
-            inconclusive(format!("the worker did not {what} within {}", seconds(self.timeout)))
+            Err(self.timed_out(what))
         } else if self.get(condition) {
             Ok(())
         } else {
             inconclusive(format!("the worker did not {what} before it exited"))
         }
+    }
+
+    /// The error for a worker that is too slow. `what` completes "the worker did not …".
+    pub(crate) fn timed_out(&self, what: &str) -> Inconclusive {
+        let limit = self.get(|it| it.reached_limit).map(|it| format!(". {it}")).unwrap_or_default();
+        Inconclusive(format!(
+            "the worker did not {what} within {}. If it needs longer, also to start, raise \
+             --patience{limit}",
+            seconds(self.timeout)
+        ))
     }
 
     pub(crate) async fn enters(&self) -> Measured<()> {
@@ -138,19 +150,24 @@ impl Worker {
     /// Waits until the worker has entered, or there is evidence that it was refused.
     pub(crate) async fn attempt(&self, profile: &Profile) -> Measured<Attempt> {
         let deadline = Instant::now() + self.timeout;
+        let mut asleep = Duration::ZERO;
+        let mut last_sent = self.get(|it| it.last_sent);
         loop {
-            self.within(BLOCKED_AFTER, |it| attempt(it, profile).is_some()).await?;
-            if let Some(attempt) = self.get(|it| attempt(it, profile)) {
+            self.within(SAMPLE_INTERVAL, |it| attempt(it, profile, false).is_some()).await?;
+            if last_sent != self.get(|it| it.last_sent) {
+                last_sent = self.get(|it| it.last_sent);
+                asleep = Duration::ZERO;
+            } else if self.get(|it| !it.steps.is_empty()) && self.process.is_asleep() {
+                asleep += SAMPLE_INTERVAL;
+            }
+            if let Some(attempt) = self.get(|it| attempt(it, profile, asleep >= ASLEEP_FOR)) {
                 return Ok(attempt);
             }
             if self.get(History::has_ended) {
                 return inconclusive("a worker exited without trying to acquire the lock");
             }
             if Instant::now() >= deadline {
-                let timeout = seconds(self.timeout);
-                return inconclusive(format!(
-                    "a worker did not enter its critical section, retry or exit within {timeout}"
-                ));
+                return Err(self.timed_out("enter its critical section, retry or exit"));
             }
         }
     }
@@ -163,11 +180,11 @@ impl Worker {
                 inconclusive("a worker acquired the lock, but did not enter its critical section")
             }
             Attempt::Excluded => {
-                let seen = self.get(|it| it.steps.iter().filter(|it| it.succeeded()).count());
+                let seen = self.get(|it| it.steps.iter().filter(|it| it.was_executed()).count());
                 self.kill().await?;
                 let is_late = |it: &History| {
-                    let mut later = it.steps.iter().filter(|it| it.succeeded()).skip(seen);
-                    later.any(|step| step.stores(&profile.keys))
+                    let mut later = it.steps.iter().filter(|it| it.was_executed()).skip(seen);
+                    later.any(|step| step.effect(&profile.keys) == Some(Effect::Created))
                 };
                 if self.get(is_late) {
                     return inconclusive("a worker acquired the lock while it was being stopped");
@@ -185,36 +202,46 @@ impl Worker {
     /// Sends SIGKILL, and discards the commands that are held back.
     pub(crate) async fn kill(&self) -> Measured<()> {
         self.process.signal(Signal::SIGKILL);
-        let is_over =
-            |it: &History| it.has_ended() || (it.exited.is_some() && it.fault == Fault::Partition);
+        let is_over = |it: &History| {
+            it.has_ended()
+                || it.exited.is_some() && (it.is_scheduled || it.fault == Fault::Partition)
+        };
         self.until(
             "disconnect after SIGKILL (a worker in a container can survive the signal)",
             is_over,
         )
         .await?;
-        self.servers.lock().abort_all();
+        self.disconnect();
         Ok(())
+    }
+
+    /// Closes its relay and its HTTP endpoint.
+    pub(crate) fn disconnect(&self) {
+        self.servers.lock().abort_all();
     }
 }
 
-/// The result of a worker's attempt, if the history shows it. Silence shows nothing.
-fn attempt(history: &History, profile: &Profile) -> Option<Attempt> {
+/// The result of a worker's attempt, if its history shows it. A worker that is merely slow shows
+/// nothing.
+fn attempt(history: &History, profile: &Profile, is_asleep: bool) -> Option<Attempt> {
     if history.entered.is_some() {
         return Some(Attempt::Entered);
     }
     let steps = profile.executed(history.steps_in(Phase::Acquire));
-    let executed = || steps.iter();
     if history.has_ended() {
-        let created = executed().any(|step| step.effect(&profile.keys) == Some(Effect::Created));
-        let attempt = if created { Attempt::Abandoned } else { Attempt::Excluded };
-        return executed().next().map(|_| attempt);
+        let last_effect = steps.iter().rev().find_map(|step| step.effect(&profile.keys));
+        let is_abandoned = last_effect == Some(Effect::Created);
+        let attempt = if is_abandoned { Attempt::Abandoned } else { Attempt::Excluded };
+        return history.steps.iter().any(Step::was_executed).then_some(attempt);
     }
-    // A step that stored the key may have won the lock, with `/read` on its way.
-    let in_vain = executed().rev().take_while(|step| !step.stores(&profile.keys)).count();
-    let retries = if history.is_subscribed { 1 } else { RETRIES };
-    let is_blocked = history.steps.last().is_some_and(|step| {
-        let waits_for_lock = step.is_blocking && !step.name.starts_with("WAIT");
-        waits_for_lock && step.reply.is_none() && step.arrived.elapsed() >= BLOCKED_AFTER
+    let last = steps.last()?;
+    // The step that created the key has probably won the lock, with `/read` on its way.
+    let in_vain =
+        steps.iter().rev().take_while(|it| it.effect(&profile.keys) != Some(Effect::Created));
+    let (count, repeats) = in_vain.fold((0, 0), |(count, repeats), step| {
+        (count + 1, repeats + usize::from(step.label == last.label))
     });
-    (is_blocked || in_vain >= profile.acquire_length() + retries).then_some(Attempt::Excluded)
+    let is_retrying = repeats > profile.times_sent(&last.label) + REPEATS;
+    let awaits_replica = history.steps.last().is_some_and(|it| it.name.starts_with("WAIT"));
+    (is_retrying || count > 0 && is_asleep && !awaits_replica).then_some(Attempt::Excluded)
 }

@@ -19,13 +19,16 @@ const CONNECTIONS_MAX: usize = 8;
 pub(crate) async fn serve(listener: TcpListener, prefix: String, history: Shared) {
     let mut connections = JoinSet::new();
     loop {
-        if connections.len() == CONNECTIONS_MAX {
-            connections.join_next().await;
-        }
         let stream = match listener.accept().await {
             Ok((stream, _)) => stream,
             Err(error) => return history.send_modify(|it| it.violate(error.to_string())),
         };
+        while connections.try_join_next().is_some() {}
+        if connections.len() == CONNECTIONS_MAX {
+            let limit = "Locklab serves at most 8 HTTP connections of a worker at once";
+            history.send_modify(|it| it.reached_limit = Some(limit));
+            connections.join_next().await;
+        }
         let (prefix, history) = (prefix.clone(), history.clone());
         let service = service_fn(move |request: Request<Incoming>| {
             respond(request.uri().clone(), prefix.clone(), history.clone())
@@ -48,11 +51,8 @@ async fn respond(
             history.subscribe().wait_for(|it| it.is_work_done).await.ok();
         }
         Some("/write") => {
-            history.send_modify(|it| match (it.entered, it.wrote) {
-                (Some(_), None) => it.wrote = Some(Instant::now()),
-                (Some(_), Some(_)) => it.violate("the worker called /write twice"),
-                (None, _) => it.violate("the worker called /write before /read"),
-            });
+            history.send_modify(write);
+            history.subscribe().wait_for(|it| it.wrote.is_some()).await.ok();
             if history.borrow().fault == Fault::DelayWrite {
                 future::pending::<()>().await;
             }
@@ -67,19 +67,31 @@ async fn respond(
 }
 
 fn enter(history: &mut History, query: &str) {
-    if history.entered.is_some() {
+    if history.called_read.is_some() {
         return history.violate(
             "the worker called /read twice. Each run of the worker must acquire the lock only \
              once",
         );
     }
-    history.entered = Some(Instant::now());
+    history.called_read = Some(Instant::now());
+    history.entered = history.called_read.filter(|_| !history.is_scheduled);
     if let Some(token) = query.split('&').find_map(|pair| pair.strip_prefix("token=")) {
         history.token = token.parse().ok();
         if history.token.is_none() {
             let token = shorten(token, 40);
             history.violate(format!("the fencing token {token:?} is not an unsigned integer"));
         }
+    }
+}
+
+fn write(history: &mut History) {
+    match (history.called_read, history.called_write) {
+        (Some(_), None) => {
+            history.called_write = Some(Instant::now());
+            history.wrote = history.called_write.filter(|_| !history.is_scheduled);
+        }
+        (Some(_), Some(_)) => history.violate("the worker called /write twice"),
+        (None, _) => history.violate("the worker called /write before /read"),
     }
 }
 

@@ -8,10 +8,28 @@ use crate::keyspace_observer::{Effect, KeyId};
 pub(crate) type Shared = watch::Sender<History>;
 
 /// Commands that reveal nothing about a key's value, and so nothing about an expiry stored in it.
-const BLIND: [&str; 9] =
-    ["SET", "SETNX", "SETEX", "PSETEX", "EXISTS", "DEL", "UNLINK", "EXPIRE", "PEXPIRE"];
+const BLIND: [&str; 18] = [
+    "DEL",
+    "EXISTS",
+    "EXPIRE",
+    "HDEL",
+    "HEXISTS",
+    "HSET",
+    "HSETNX",
+    "MSETNX",
+    "PEXPIRE",
+    "PSETEX",
+    "RENAMENX",
+    "SADD",
+    "SET",
+    "SETEX",
+    "SETNX",
+    "SISMEMBER",
+    "SREM",
+    "UNLINK",
+];
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Phase {
     /// Before `/read`.
     Acquire,
@@ -21,31 +39,45 @@ pub(crate) enum Phase {
     Release,
 }
 
-/// What the relay does to a worker's traffic. Steps are numbered from 0 within their phase.
+/// What the relay does to a worker's traffic. Steps are numbered from 0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fault {
     None,
-    /// Becomes `Partition` when this step arrives.
-    Delay(Phase, usize),
     /// Delivers nothing in either direction, and closes nothing.
     Partition,
-    /// Executes this acquire step, and closes the connection instead of replying. Once.
+    /// Executes this step, and closes the connection instead of replying. Once. Steps that get
+    /// `NOSCRIPT` are not counted.
     DropReply(usize),
     /// Closes the connection instead of executing the first renewal. Once.
     DropRenewal,
-    /// Becomes `Down` when the first step arrives.
-    DownAtFirstStep,
-    /// Closes the next connection, and refuses all later ones.
+    /// Closes all connections, and refuses new ones.
     Down,
+    /// Answers every step with `-LOADING`.
+    Loading,
     /// Never answers `/write`.
     DelayWrite,
 }
 
-/// A command that can matter to a lock: any but those that set up a connection.
+/// What the relay does with a step.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Delivery {
+    Execute,
+    /// Closes the connection instead of executing it.
+    Drop,
+    /// Executes it, and closes the connection instead of replying.
+    LoseReply,
+    /// Replies with this error instead of executing it.
+    Reject(&'static str),
+}
+
+/// A command that can matter to a lock: any but those that set up a connection. A transaction is
+/// one step, its `EXEC`.
 #[derive(Debug, Clone)]
 pub(crate) struct Step {
     pub phase: Phase,
     pub name: String,
+    /// Tells it from the worker's other commands, and is the same in every run.
+    pub label: String,
     pub text: String,
     /// The first arguments, cut as key names are.
     pub arguments: Vec<Vec<u8>>,
@@ -53,6 +85,10 @@ pub(crate) struct Step {
     pub prepared: Instant,
     pub arrived: Instant,
     pub is_blocking: bool,
+    /// `None` while the scheduler holds it.
+    pub delivery: Option<Delivery>,
+    /// Whether the relay has finished with it, with or without a reply.
+    pub is_settled: bool,
     pub reply: Option<Reply>,
 }
 
@@ -61,17 +97,78 @@ pub(crate) struct Reply {
     pub at: Instant,
     pub text: String,
     pub is_error: bool,
+    /// Whether Redis executed the command, as opposed to an injected error.
+    pub is_real: bool,
     pub effects: Vec<(KeyId, Effect)>,
 }
 
+/// A reply, as far as it decides a worker's next step.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ReplyKind {
+    /// The connection failed, or the command is still blocked.
+    Missing,
+    NoScript,
+    /// An error that Locklab injected.
+    Injected,
+    /// Nil, zero, false, or an error of Redis.
+    Negative,
+    Positive,
+    /// Any reply to a command that changed Redis.
+    Effective,
+}
+
+impl ReplyKind {
+    pub(crate) fn is_positive(self) -> bool {
+        self >= Self::Positive
+    }
+}
+
 impl Step {
-    /// Whether Redis executed this step without an error, such as `NOSCRIPT`.
-    pub(crate) fn succeeded(&self) -> bool {
-        self.reply.as_ref().is_some_and(|reply| !reply.is_error)
+    pub(crate) fn reply_kind(&self) -> ReplyKind {
+        match &self.reply {
+            _ if self.lacked_script() => ReplyKind::NoScript,
+            _ if self.delivery == Some(Delivery::LoseReply) => ReplyKind::Missing,
+            None => ReplyKind::Missing,
+            Some(reply) if !reply.is_real => ReplyKind::Injected,
+            Some(_) if self.mutates() => ReplyKind::Effective,
+            Some(reply)
+                if reply.is_error || ["nil", "0", "false"].contains(&reply.text.as_str()) =>
+            {
+                ReplyKind::Negative
+            }
+            Some(_) => ReplyKind::Positive,
+        }
+    }
+
+    /// Whether Redis executed this step. An error reply counts, as some locks refuse with one.
+    pub(crate) fn was_executed(&self) -> bool {
+        self.reply.as_ref().is_some_and(|reply| reply.is_real && !self.lacked_script())
+    }
+
+    /// Whether the reply was `NOSCRIPT`, after which the client sends the command again.
+    pub(crate) fn lacked_script(&self) -> bool {
+        self.reply
+            .as_ref()
+            .is_some_and(|reply| reply.is_error && reply.text.starts_with("NOSCRIPT"))
     }
 
     pub(crate) fn is_blind(&self) -> bool {
-        BLIND.contains(&self.name.as_str()) && !self.text.to_uppercase().contains(" GET")
+        let mut options = self.arguments.iter().skip(2);
+        BLIND.contains(&self.name.as_str()) && !options.any(|it| it.eq_ignore_ascii_case(b"GET"))
+    }
+
+    pub(crate) fn effects(&self) -> &[(KeyId, Effect)] {
+        self.reply.as_ref().map_or(&[], |reply| &reply.effects)
+    }
+
+    /// Whether it changed anything in Redis. A blocking pop has no visible effect, because Redis
+    /// serves it right after the push.
+    pub(crate) fn mutates(&self) -> bool {
+        let has_popped = |reply: &Reply| !reply.is_error && reply.text != "nil";
+        !self.effects().is_empty()
+            || self.is_blocking
+                && self.name.starts_with('B')
+                && self.reply.as_ref().is_some_and(has_popped)
     }
 
     /// Whether one of `keys` is an argument of this step. Without any keys, every step counts.
@@ -81,13 +178,12 @@ impl Step {
 
     /// What this step did to the first of `keys` that it changed.
     pub(crate) fn effect(&self, keys: &[KeyId]) -> Option<Effect> {
-        let effects = &self.reply.as_ref()?.effects;
-        effects.iter().find(|(key, _)| keys.contains(key)).map(|(_, effect)| *effect)
+        self.effects().iter().find(|(key, _)| keys.contains(key)).map(|(_, effect)| *effect)
     }
 
     /// Whether this step stored a value in one of `keys`.
     pub(crate) fn stores(&self, keys: &[KeyId]) -> bool {
-        matches!(self.effect(keys), Some(Effect::Created | Effect::Overwritten))
+        self.effects().iter().any(|(key, effect)| keys.contains(key) && effect.is_store())
     }
 
     /// The latest time at which this step can have taken effect.
@@ -100,6 +196,8 @@ impl Step {
 pub(crate) struct History {
     pub name: char,
     pub started: Instant,
+    /// Whether each of its steps waits for the scheduler.
+    pub is_scheduled: bool,
     pub fault: Fault,
     /// The keys by which a renewal is told from other commands.
     pub named_keys: Vec<KeyId>,
@@ -118,16 +216,21 @@ pub(crate) struct History {
     pub last_heard: Instant,
     pub last_error: Option<String>,
     pub is_subscribed: bool,
-    /// Whether it closed a connection whose command was being delayed.
-    pub timed_out: bool,
-    /// When `/read` arrived, and its fencing token.
+    /// The kind of deployment that it asked about, such as "Redis Cluster".
+    pub probed_for: Option<&'static str>,
+    /// A limit of Locklab's that has held it up.
+    pub reached_limit: Option<&'static str>,
+    /// When it called `/read` and `/write`.
+    pub called_read: Option<Instant>,
+    pub called_write: Option<Instant>,
+    /// When its `/read` took effect, and its fencing token.
     pub entered: Option<Instant>,
     pub token: Option<u64>,
     /// Whether `/read` may return.
     pub is_work_done: bool,
     /// When it cancelled `/read`.
     pub cancelled: Option<Instant>,
-    /// When `/write` arrived.
+    /// When its `/write` took effect.
     pub wrote: Option<Instant>,
     pub exited: Option<Instant>,
     /// Why nothing can be concluded from this worker.
@@ -140,6 +243,7 @@ impl History {
         Self {
             name,
             started: now,
+            is_scheduled: false,
             fault,
             named_keys,
             injected: None,
@@ -147,12 +251,15 @@ impl History {
             notes: Vec::new(),
             connects: 0,
             open: 0,
-            is_refused: false,
+            is_refused: fault == Fault::Down,
             last_sent: now,
             last_heard: now,
             last_error: None,
             is_subscribed: false,
-            timed_out: false,
+            probed_for: None,
+            reached_limit: None,
+            called_read: None,
+            called_write: None,
             entered: None,
             token: None,
             is_work_done: false,
@@ -188,16 +295,20 @@ impl History {
     /// Records that the fault takes effect now, and replaces it.
     pub(crate) fn inject(&mut self, next: Fault, letter: char, what: &'static str) {
         self.fault = next;
-        if self.injected.is_none() {
-            self.injected = Some(Instant::now());
-            self.note(letter, what);
-        }
+        self.is_refused = next == Fault::Down;
+        self.injected.get_or_insert_with(Instant::now);
+        self.note(letter, what);
     }
 
-    /// Takes Redis down for this worker, unless that has already happened.
-    pub(crate) fn inject_outage(&mut self) {
-        self.is_refused |= self.injected.is_none();
-        self.inject(Fault::Down, 'E', "Redis goes down, and refuses connections");
+    /// Lets it run freely, beginning with the steps that are held.
+    pub(crate) fn unschedule(&mut self) {
+        self.is_scheduled = false;
+        for step in &mut self.steps {
+            step.delivery.get_or_insert(Delivery::Execute);
+        }
+        let now = Instant::now();
+        self.entered = self.entered.or(self.called_read.map(|_| now));
+        self.wrote = self.wrote.or(self.called_write.map(|_| now));
     }
 
     pub(crate) fn note(&mut self, letter: char, what: &'static str) {

@@ -1,31 +1,40 @@
-// javac -cp 'lib/*' Worker.java; locklab check -- java -cp 'lib/*:.' Worker
-// lib/ holds Jedis and its dependencies: mvn dependency:copy-dependencies -DoutputDirectory=lib
+// javac Worker.java; locklab check -- java Worker
 // Compile first instead of running the source file: the worker is started a few hundred times.
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.URI;
 import java.util.UUID;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.params.SetParams;
 
 public class Worker {
     static final String RELEASE =
             "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
 
     public static void main(String[] args) throws Exception {
-        try (Jedis redis = new Jedis(URI.create(System.getenv("REDIS_URL")))) {
-            String token = UUID.randomUUID().toString();
-            SetParams lease = new SetParams().nx().px(2000);
-            if (redis.set("stock", token, lease) != null) { // replace with your own lock
-                try {
-                    get("/read"); // stands for your work
-                    get("/write");
-                } finally {
-                    redis.eval(RELEASE, 1, "stock", token);
-                }
+        String token = UUID.randomUUID().toString();
+        if ("+OK".equals(redis("SET stock " + token + " NX PX 2000"))) { // replace with your own lock
+            try {
+                get("/read"); // stands for your work
+                get("/write");
+            } finally {
+                redis("EVAL \"" + RELEASE + "\" 1 stock " + token);
             }
         }
     }
 
     static void get(String path) throws Exception {
         URI.create(System.getenv("LOCKLAB") + path).toURL().openStream().close();
+    }
+
+    // Stands for your client. Jedis, Lettuce and Redisson all take REDIS_URL.
+    static String redis(String command) throws Exception {
+        int port = Integer.parseInt(System.getenv("REDIS_PORT"));
+        try (Socket socket = new Socket(System.getenv("REDIS_HOST"), port)) {
+            String login = "AUTH " + System.getenv("REDIS_PASSWORD");
+            socket.getOutputStream().write((login + "\r\n" + command + "\r\n").getBytes());
+            var replies = new BufferedReader(new InputStreamReader(socket.getInputStream()));
+            replies.readLine();
+            return replies.readLine();
+        }
     }
 }

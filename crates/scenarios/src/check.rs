@@ -44,8 +44,15 @@ pub fn run<'a>(
         let report = async {
             let progress = Progress::spinner("Starting Redis");
             let report = locklab_check::run(&args, &config.stop, &|it| progress.say(it)).await;
-            report
-                .map_err(|why| ScenarioError::NotMeasured(format!("cannot check the lock: {why}")))
+            report.or_else(|reason| {
+                let message = format!("cannot check the lock: {reason}");
+                if !output.json && output.html.is_none() {
+                    return Err(ScenarioError::NotMeasured(message));
+                }
+                drop(progress);
+                writeln!(io::stderr(), "locklab: {message}").ok();
+                Ok(locklab_check::unchecked_report(&args, &reason))
+            })
         };
         tell(config, &output, report).await
     })

@@ -2,11 +2,9 @@
 
 use std::{env, fs, process::Command};
 
-use futures_util::{StreamExt, stream};
-
 use crate::support::{
     binary::text,
-    check_command::{MISTAKES, PYTHON, ROOT, example, having, results},
+    check_command::{MISTAKES, PYTHON, ROOT, SHORT_PATIENCE, example, having, results},
 };
 
 const LIMITS: &str = "lost-reply,slow,blip,cut,pause,late-write,restart,failover";
@@ -45,7 +43,7 @@ async fn measure(worker: &[String], trials: &str) -> String {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn the_table_of_libraries_is_current() {
+async fn exhaustive_the_table_of_libraries_is_current() {
     let folder = tempfile::tempdir().unwrap();
     let worker = |program: &str, file: &str, arguments: &[&str]| {
         let command = [program, &format!("{ROOT}/tests/check/{file}")].map(str::to_owned);
@@ -65,8 +63,10 @@ async fn the_table_of_libraries_is_current() {
         ("redis-semaphore", "npm", "redis-semaphore", worker("node", "redis-semaphore.cjs", &[])),
     ];
     let trials = format!("{MISTAKES},{LIMITS}");
-    let measured = stream::iter(&libraries).map(|(.., worker)| measure(worker, &trials));
-    let measured: Vec<String> = measured.buffered(2).collect().await;
+    let mut measured = Vec::new();
+    for (.., worker) in &libraries {
+        measured.push(measure(worker, &trials).await);
+    }
 
     let path = format!("{ROOT}/docs/check.md");
     let page = fs::read_to_string(&path).unwrap();
@@ -89,9 +89,21 @@ async fn the_table_of_libraries_is_current() {
 #[ignore = "slow"]
 async fn laravel_without_seconds_never_expires() {
     let worker = ["php", &format!("{ROOT}/tests/check/laravel.php"), "0"].map(str::to_owned);
-    // Without an expiry, no release can be late, so that trial cannot be measured.
-    let results = results(&MISTAKES.replace(",late-release", ""), &[], &worker).await;
+    let results = results("crash", &[SHORT_PATIENCE], &worker).await;
     assert_eq!(having(&results, &["fail"]), ["crash"], "{results:#?}");
+}
+
+/// These libraries keep helper keys, refuse by error, count holders, or set no TTL.
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_libraries_with_unusual_protocols_can_be_checked() {
+    for (library, mistakes) in
+        [("aioredlock", &[][..]), ("tooz", &[]), ("dramatiq", &["late-release"]), ("huey", &["crash"])]
+    {
+        let worker = [PYTHON, &format!("{ROOT}/tests/check/libraries.py"), library].map(str::to_owned);
+        let results = results("race,crash,late-release", &["--budget=30"], &worker).await;
+        assert_eq!(having(&results, &["fail"]), mistakes, "{library}: {results:#?}");
+    }
 }
 
 #[test]

@@ -1,12 +1,10 @@
-//! The example workers that need a framework or another toolchain.
-//!
-//! The Java example has no test, because Debian does not package Jedis.
+//! The workers that `--example` prints.
 
 use std::{fs, path::Path, process::Command};
 
 use crate::support::{
     binary::{self, text},
-    check_command::{ROOT, assert_no_mistakes},
+    check_command::{ROOT, assert_no_mistakes, example},
 };
 
 fn source(language: &str) -> String {
@@ -24,6 +22,24 @@ fn run(command: &mut Command) {
 fn in_folder(folder: &Path, worker: &str) -> Vec<String> {
     let script = format!("cd \"$0\" && exec {worker}");
     vec!["sh".to_owned(), "-c".to_owned(), script, folder.display().to_string()]
+}
+
+macro_rules! scripts {
+    ($($test:ident: $language:literal,)*) => {$(
+        #[tokio::test]
+        #[ignore = "slow"]
+        async fn $test() {
+            let folder = tempfile::tempdir().unwrap();
+            assert_no_mistakes(&example($language, &folder)).await;
+        }
+    )*};
+}
+
+scripts! {
+    the_shell_example_passes: "sh",
+    the_php_example_passes: "php",
+    the_python_example_passes: "python",
+    exhaustive_the_node_example_passes: "node",
 }
 
 /// The application's cached config names a closed port as its Redis.
@@ -61,4 +77,13 @@ async fn exhaustive_the_go_example_passes() {
         .envs([("GO111MODULE", "off"), ("GOPATH", "/usr/share/gocode")])
         .current_dir(folder.path()));
     assert_no_mistakes(&in_folder(folder.path(), "./worker")).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_the_java_example_passes() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("Worker.java"), source("java")).unwrap();
+    run(Command::new("javac").arg("Worker.java").current_dir(folder.path()));
+    assert_no_mistakes(&in_folder(folder.path(), "java Worker")).await;
 }

@@ -13,13 +13,15 @@ use locklab_locks::{
 };
 
 use crate::support::{
-    binary,
-    check_command::{MISTAKES, check, handwritten, having, results},
+    check_command::{
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, by_trial, handwritten, having, report, results,
+    },
+    timeouts::BACKEND_TIMEOUT,
 };
 
 async fn assert_verdicts(worker: &[String], expected: &[(&str, &str)]) {
     let trials: Vec<&str> = expected.iter().map(|(trial, _)| *trial).collect();
-    let results = results(&trials.join(","), &[], worker).await;
+    let results = results(&trials.join(","), &[SHORT_PATIENCE], worker).await;
     for (trial, verdict) in expected {
         assert_eq!(results[*trial]["verdict"], *verdict, "{worker:?}: {results:#?}");
     }
@@ -31,7 +33,7 @@ async fn tokens_fence_a_stale_holder_until_redis_loses_the_counter() {
     let expected =
         [("late-write", "fenced"), ("restart", "token_reset"), ("failover", "lost_update")];
     assert_verdicts(&handwritten("fenced", 2_000), &expected).await;
-    assert_verdicts(&handwritten("fenced_with_wait", 30_000), &[("failover", "holds")]).await;
+    assert_verdicts(&handwritten("fenced_with_wait", LONG_TTL_MS), &[("failover", "holds")]).await;
 }
 
 #[tokio::test]
@@ -39,7 +41,7 @@ async fn tokens_fence_a_stale_holder_until_redis_loses_the_counter() {
 async fn checking_the_lease_does_not_stop_a_late_write() {
     let expected = [("cut", "detected"), ("pause", "detected"), ("late-write", "lost_update")];
     assert_verdicts(&handwritten("checks_before_write", 2_000), &expected).await;
-    assert_verdicts(&handwritten("checks_before_write", 30_000), &[("restart", "detected")]).await;
+    assert_verdicts(&handwritten("checks_before_write", LONG_TTL_MS), &[("restart", "detected")]).await;
 }
 
 /// `timeout` moves itself and the worker to a process group of their own.
@@ -54,18 +56,21 @@ async fn a_pause_reaches_a_renewing_worker_behind_wrappers() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn an_http_timeout_is_not_blamed_on_the_lock() {
-    let flags = ["--json", "--only=slow"];
-    let output = binary::output(check(&flags, &handwritten("http_timeout", 2_000))).await;
-    let results = &binary::read(&output).1["parts"][0]["evidence"];
-    assert_eq!(results[2]["verdict"], "not_measured", "{results:#}");
+    let (_, report) = report(&["--only=slow"], &handwritten("http_timeout", 2_000)).await;
+    assert_eq!(by_trial(&report)["slow"]["verdict"], "not_measured", "{report:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_token_from_a_second_command_does_not_withstand_a_pause() {
+    assert_verdicts(&handwritten("token_after_acquire", 2_000), &[("pause", "token_reset")]).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_ttl_flag_below_the_real_ttl_is_no_pass() {
-    let flags = ["--json", "--ttl=1s", "--only=slow", "--require=slow"];
-    let output = binary::output(check(&flags, &handwritten("correct", 600_000))).await;
-    let (code, report) = binary::read(&output);
+    let flags = ["--ttl=1s", "--only=slow", "--require=slow"];
+    let (code, report) = report(&flags, &handwritten("correct", 600_000)).await;
     assert_eq!(code, 2, "{report:#}");
     assert!(report.to_string().contains("longer than --ttl"), "{report:#}");
 }
@@ -73,7 +78,7 @@ async fn a_ttl_flag_below_the_real_ttl_is_no_pass() {
 /// Runs this test's own binary as the worker.
 #[tokio::test]
 #[ignore = "slow"]
-async fn locklabs_own_strategies() {
+async fn exhaustive_locklabs_own_strategies() {
     if let Ok(strategy) = env::var("WORKER_STRATEGY") {
         return work_under(&strategy).await;
     }
@@ -81,7 +86,7 @@ async fn locklabs_own_strategies() {
     let worker = |strategy: &str| {
         let binary = env::current_exe().unwrap().display().to_string();
         let (strategy, test) =
-            (format!("WORKER_STRATEGY={strategy}"), format!("{module}::locklabs_own_strategies"));
+            (format!("WORKER_STRATEGY={strategy}"), format!("{module}::exhaustive_locklabs_own_strategies"));
         ["env", &strategy, &binary, "--ignored", "--exact", &test].map(str::to_owned)
     };
     for (strategy, mistakes, slow, late_write) in [
@@ -91,7 +96,7 @@ async fn locklabs_own_strategies() {
         ("fenced", &[], "holds", "fenced"),
     ] {
         let trials = format!("{MISTAKES},slow,late-write");
-        let results = results(&trials, &[], &worker(strategy)).await;
+        let results = results(&trials, &[SHORT_PATIENCE], &worker(strategy)).await;
         assert_eq!(having(&results, &["fail"]), mistakes, "{strategy}: {results:#?}");
         assert_eq!(results["slow"]["verdict"], slow, "{strategy}: {results:#?}");
         assert_eq!(results["late-write"]["verdict"], late_write, "{strategy}: {results:#?}");
@@ -100,7 +105,7 @@ async fn locklabs_own_strategies() {
 
 async fn work_under(strategy: &str) {
     let mut redis = RedisOptions::new(env::var("REDIS_URL").unwrap());
-    redis.timeout = Duration::from_secs(10);
+    redis.timeout = BACKEND_TIMEOUT;
     let locks = match strategy {
         "safe" => Locks::safe(redis).await.unwrap(),
         "watchdog" => Locks::watchdog(redis).await.unwrap(),

@@ -8,8 +8,8 @@ use nix::{
 };
 
 use crate::support::{
-    binary::{measured, output, text},
-    check_command::{check, handwritten},
+    binary::text,
+    check_command::{LONG_TTL_MS, check, handwritten, report, run, scope},
     locklab_server::until,
 };
 
@@ -18,7 +18,7 @@ fn shell(script: &str, arguments: &[String]) -> Vec<String> {
 }
 
 async fn assert_refused(worker: &[String], reason: &str) {
-    let output = output(check(&[], worker)).await;
+    let output = run(&[], worker).await;
     let error = text(&output.stderr);
     assert_eq!(output.status.code(), Some(2), "{worker:?}: {error}");
     assert!(error.contains(reason) && output.stdout.is_empty(), "{worker:?}: {error}");
@@ -29,7 +29,6 @@ async fn assert_refused(worker: &[String], reason: &str) {
 async fn a_worker_that_cannot_be_checked_is_told_why() {
     for (lock, reason) in [
         ("no_lock", "uses another Redis"),
-        ("no_key", "Redis contains no lock key"),
         ("never_writes", "did not call $LOCKLAB/write"),
         ("reads_twice", "called /read twice"),
         ("bad_token", "token \"abc\" is not an unsigned integer"),
@@ -42,11 +41,23 @@ async fn a_worker_that_cannot_be_checked_is_told_why() {
         ("send_bytes 41 3000000", "more than 1 MiB"),
         ("send_bytes 47455420610d0a", "log in with REDIS_PASSWORD"),
     ] {
-        assert_refused(&handwritten(lock, 30_000), reason).await;
+        assert_refused(&handwritten(lock, LONG_TTL_MS), reason).await;
     }
     assert_refused(&handwritten("correct", 400), "wrong unit").await;
     assert_refused(&["./no-such-worker".to_owned()], "cannot start").await;
     assert_refused(&shell("printf '\\033[2Jno driver'; exit 3", &[]), "[2Jno driver").await;
+}
+
+#[tokio::test]
+async fn a_report_is_written_even_if_the_worker_cannot_be_checked() {
+    let folder = tempfile::tempdir().unwrap();
+    let page = folder.path().join("card.html");
+    let worker = shell("echo '<b>no driver'; exit 3", &[]);
+    let (code, report) = report(&["--html", page.to_str().unwrap()], &worker).await;
+    assert_eq!(code, 2);
+    assert_eq!(scope(&report)["command"], r"sh -c 'echo '\''<b>no driver'\''; exit 3'");
+    let page = fs::read_to_string(page).unwrap();
+    assert!(page.contains("&lt;b&gt;no driver") && !page.contains("<b>no"), "{page}");
 }
 
 #[tokio::test]
@@ -58,7 +69,7 @@ async fn a_worker_that_prints_forever_times_out() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_script_that_never_ends_times_out() {
-    let output = output(check(&[], &handwritten("endless_script", 30_000))).await;
+    let output = run(&[], &handwritten("endless_script", LONG_TTL_MS)).await;
     assert_eq!(output.status.code(), Some(2), "{}", text(&output.stderr));
 }
 
@@ -74,10 +85,10 @@ fn survivors(file: &tempfile::NamedTempFile) -> Vec<String> {
 async fn background_jobs_and_daemons_are_killed() {
     let pids = tempfile::NamedTempFile::new().unwrap();
     let script = r#"sleep 100 & echo $! >>"$0"; (setsid sleep 100 & echo $! >>"$0"); "$@""#;
-    let arguments = [vec![pids.path().display().to_string()], handwritten("correct", 30_000)];
-    let output = measured(check(&["--only=held"], &shell(script, &arguments.concat()))).await;
+    let arguments = [vec![pids.path().display().to_string()], handwritten("correct", LONG_TTL_MS)];
+    let output = run(&["--only=held"], &shell(script, &arguments.concat())).await;
     assert!(output.status.success(), "{}", text(&output.stderr));
-    assert!(fs::read_to_string(&pids).unwrap().lines().count() >= 12);
+    assert!(fs::read_to_string(&pids).unwrap().lines().count() >= 8);
     assert_eq!(survivors(&pids), [""; 0]);
 }
 
@@ -88,7 +99,7 @@ async fn no_worker_survives_a_signal() {
         let pids = tempfile::NamedTempFile::new().unwrap();
         let arguments = [vec![pids.path().display().to_string()], handwritten("correct", 60_000)];
         let worker = shell(r#"echo $$ >>"$0"; exec "$@""#, &arguments.concat());
-        let mut command = tokio::process::Command::from(check(&["--only=pause"], &worker));
+        let mut command = tokio::process::Command::from(check(&["--only=pause", "--budget=2"], &worker));
         command.stdout(Stdio::piped()).stderr(Stdio::null()).kill_on_drop(true);
         let locklab = command.spawn().unwrap();
         let is_paused = |pid: &String| {

@@ -2,75 +2,123 @@
 //! locks fail none.
 
 use crate::support::{
-    binary,
-    check_command::{MISTAKES, check, handwritten, having, results},
+    binary::list,
+    check_command::{
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, having,
+        report, results,
+    },
 };
 
-async fn assert_fails(lock: &str, ttl_ms: u32, flags: &[&str], trials: &[&str]) {
-    let results = results(MISTAKES, flags, &handwritten(lock, ttl_ms)).await;
-    assert_eq!(having(&results, &["fail"]), trials, "{lock}: {results:#?}");
+/// Fails unless only this trial fails, with a fix that contains this text.
+async fn assert_fails(flags: &[&str], worker: &[String], trial: &str, fix: &str) {
+    let (code, report) = report(flags, worker).await;
+    assert_eq!((code, having(&by_trial(&report), &["fail"])), (1, vec![trial.to_owned()]), "{report:#}");
+    let failed = list(&report["parts"][0], "checks").iter().find(|check| check["met"] == "no").unwrap();
+    assert!(failed["seen"].as_str().unwrap().contains(fix), "{fix}: {failed}");
 }
 
-/// Leases are pinned in these trials, so a long one costs no time.
-const LONG: u32 = 30_000;
-
+/// The search of all trials finds the mistake.
 macro_rules! planted {
-    ($($(#[$attribute:meta])* $lock:ident: $trial:literal,)*) => {$(
+    ($($lock:ident: $trial:literal, $fix:literal;)*) => {$(
         #[tokio::test]
-        $(#[$attribute])*
+        #[ignore = "slow"]
         async fn $lock() {
-            assert_fails(stringify!($lock), LONG, &[], &[$trial]).await;
+            let worker = handwritten(stringify!($lock), LONG_TTL_MS);
+            assert_fails(&["--only", MISTAKES, SHORT_PATIENCE], &worker, $trial, $fix).await;
         }
     )*};
 }
 
 planted! {
-    releases_wrong_key: "release",
-    result_ignored: "held",
-    exists_then_set: "race",
-    fails_open: "down",
-    setnx_then_expire: "crash",
-    #[ignore = "slow"] fails_open_when_refused: "down",
-    #[ignore = "slow"] loser_extends: "crash",
-    #[ignore = "slow"] loser_releases: "held",
-    #[ignore = "slow"] result_ignored_after_retries: "held",
-    #[ignore = "slow"] del_without_owner: "late-release",
-    #[ignore = "slow"] get_then_del: "late-release",
-    #[ignore = "slow"] shared_owner: "late-release",
+    releases_wrong_key: "release", "Release the key that you acquired";
+    result_ignored: "held", "only if the acquire succeeded";
+    no_key: "held", "only if the acquire succeeded";
+    reads_before_acquire: "held", "before the read";
+    loser_releases: "held", "only if you acquired it";
+    exists_then_set: "race", "Acquire in one command";
+    fails_open: "down", "as a failed acquire";
+    fails_open_on_error_reply: "down", "Treat an error reply";
+    setnx_then_expire: "crash", "Set the TTL in the command";
+    loser_extends: "crash", "and nowhere else";
+    hash_never_expires: "crash", "Set the TTL in the command";
+    del_without_owner: "late-release", "compare and delete";
+    get_then_del: "late-release", "compare and delete";
+    shared_owner: "late-release", "random token";
+    waiter_never_locks: "handover", "After waiting, acquire";
+    waiter_skips_nx: "handover", "After waiting, acquire";
+    releases_before_write: "early-release", "only after the write";
 }
 
+/// The mistake shows only after a wait. The search ends that wait as soon as the worker acts, so
+/// the default `--patience` costs no time.
+macro_rules! planted_after_a_wait {
+    ($($lock:ident: $trial:literal, $fix:literal;)*) => {$(
+        #[tokio::test]
+        #[ignore = "slow"]
+        async fn $lock() {
+            let worker = handwritten(stringify!($lock), LONG_TTL_MS);
+            assert_fails(&["--only", $trial, "--patience=8s"], &worker, $trial, $fix).await;
+        }
+    )*};
+}
+
+planted_after_a_wait! {
+    result_ignored_after_retries: "held", "When the wait times out";
+    fails_open_when_refused: "down", "Treat a Redis error";
+    fails_open_on_timeout: "down", "Treat a timeout";
+    renews_without_owner: "late-renewal", "first compares the token";
+    renewal_steals: "late-renewal", "first compares the token";
+    renewal_drops_ttl: "crash", "Keep the TTL when you renew";
+}
+
+/// Only real time ends this lease.
 #[tokio::test]
 #[ignore = "slow"]
-async fn unusual_but_correct_locks_pass() {
-    let waiters = ["waits_forever", "spins", "waits_for_message 2", "waits_for_message 3"];
-    for lock in
-        waiters.into_iter().chain(["reconnects_forever", "watch_multi", "waiters_repair_ttl"])
-    {
-        assert_fails(lock, LONG, &["--patience=1s"], &[]).await;
-    }
-    assert_fails("repairs_ttl_when_giving_up", LONG, &[], &[]).await;
+async fn takes_over_in_three_commands() {
+    let worker = handwritten("takes_over_in_three_commands", 3_000);
+    assert_fails(&["--only=handover", "--ttl=3s"], &worker, "handover", "in one Lua script").await;
+}
+
+macro_rules! correct {
+    ($($test:ident: $lock:literal,)*) => {$(
+        #[tokio::test]
+        #[ignore = "slow"]
+        async fn $test() {
+            assert_no_mistakes(&handwritten($lock, LONG_TTL_MS)).await;
+        }
+    )*};
+}
+
+correct! {
+    waiting_for_a_message_passes: "waits_for_message 3",
+    refusing_by_error_passes: "refuses_by_error",
+    a_presence_key_passes: "presence_key",
+    probing_for_cluster_and_sentinel_passes: "probes_deployment",
+    a_longer_second_acquire_passes: "longer_second_acquire",
+    repairing_a_missing_ttl_passes: "waiters_repair_ttl",
+    renewing_by_token_passes: "renews",
+    reconnecting_forever_passes: "reconnects_forever",
+    exhaustive_waiting_for_a_resp2_message_passes: "waits_for_message 2",
+    exhaustive_polling_passes: "waits_forever",
+    exhaustive_spinning_passes: "spins",
+    exhaustive_a_transactional_release_passes: "watch_multi",
+    exhaustive_repairing_a_ttl_when_giving_up_passes: "repairs_ttl_when_giving_up",
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn an_expiry_in_the_value_needs_the_ttl_flag_and_passes() {
     let worker = handwritten("timestamp_in_value", 4_000);
-    let output = binary::output(check(&["--only=crash"], &worker)).await;
-    let card = binary::text(&output.stdout);
-    assert!(output.status.code() == Some(2) && card.contains("--ttl"), "{card}");
-    assert_fails("timestamp_in_value", 4_000, &["--ttl=4s"], &[]).await;
+    let (code, report) = report(&["--only=crash", SHORT_PATIENCE], &worker).await;
+    assert!(code == 2 && report.to_string().contains("pass --ttl"), "{report:#}");
+    let results = results("crash,handover", &["--ttl=4s", "--budget=10", SHORT_PATIENCE], &worker).await;
+    assert_eq!(having(&results, &["pass"]).len(), 4, "{results:#?}");
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn a_trial_whose_fault_was_not_injected_is_not_measured() {
-    let cases = [("http_timeout_after_retries", "held"), ("never_expires", "late-release")];
-    for (lock, trial) in cases {
-        let flags = ["--json", "--ttl=1s", "--only", trial];
-        let output = binary::output(check(&flags, &handwritten(lock, LONG))).await;
-        let (code, report) = binary::read(&output);
-        let results = binary::list(&report["parts"][0], "evidence");
-        let result = results.iter().find(|result| result["trial"] == trial).unwrap();
-        assert!(code == 2 && result["verdict"] == "not_measured", "{lock}: {report:#}");
-    }
+async fn a_late_release_that_cannot_be_arranged_is_not_measured() {
+    let flags = ["--only=late-release", SHORT_PATIENCE];
+    let (code, report) = report(&flags, &handwritten("never_expires", LONG_TTL_MS)).await;
+    assert_eq!((code, &by_trial(&report)["late-release"]["verdict"]), (2, &"not_measured".into()));
 }

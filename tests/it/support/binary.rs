@@ -91,13 +91,22 @@ fn retry_stalls(test: &str, arguments: &str, mut run: impl FnMut() -> Output) ->
     let mut output = run();
     for _ in 0..RETRIES_MAX {
         let Some(stall) = reported_stall(&output) else { break };
-        let line = format!("{test}: locklab {arguments}: {stall}").replace(['\n', '\r'], " ");
-        let mut log = File::options().create(true).append(true).open(RETRY_LOG).unwrap();
-        // A single write, so that the lines of concurrent tests do not interleave.
-        log.write_all(format!("{line}\n").as_bytes()).unwrap();
+        append_retry(test, &format!("locklab {arguments}"), &stall);
         output = run();
     }
     output
+}
+
+/// Logs a run that Locklab itself has repeated.
+pub fn log_retry(command: &str, reason: &str) {
+    append_retry(&test_name(), command, reason);
+}
+
+fn append_retry(test: &str, command: &str, reason: &str) {
+    let line = format!("{test}: {command}: {reason}").replace(['\n', '\r'], " ");
+    let mut log = File::options().create(true).append(true).open(RETRY_LOG).unwrap();
+    // A single write, so that the lines of concurrent tests do not interleave.
+    log.write_all(format!("{line}\n").as_bytes()).unwrap();
 }
 
 /// The stall that an inconclusive run reports, such as "stalled for 620 ms".

@@ -1,16 +1,30 @@
 //! Runs `locklab check` on a worker, and reads its card.
 
-use std::{collections::BTreeMap, fs, process::Command};
+use std::{
+    collections::BTreeMap,
+    fs,
+    process::{Command, Output},
+};
 
 use serde_json::Value;
 
-use crate::support::binary::{self, list, text};
+use crate::support::{
+    binary::{self, list, text},
+    cpu_budget::{Share, reserve},
+};
 
 pub const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 pub const PYTHON: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/.venv/bin/python");
 
-pub const MISTAKES: &str = "release,held,race,down,crash,late-release";
+pub const MISTAKES: &str =
+    "release,held,race,down,crash,late-release,handover,late-renewal,early-release";
+
+/// The search pins leases, so a long one costs no time, and no stall can outlast it.
+pub const LONG_TTL_MS: u32 = 30_000;
+
+/// Several schedules wait this long for a worker that never gives up.
+pub const SHORT_PATIENCE: &str = "--patience=2s";
 
 /// The command line of a lock in `handwritten.py`, with the lease that it takes.
 pub fn handwritten(name: &str, ttl_ms: u32) -> Vec<String> {
@@ -26,29 +40,45 @@ pub fn check(flags: &[&str], worker: &[String]) -> Command {
     command
 }
 
-/// The JSON result of each trial, by name. Repeats the trials that a busy machine left unmeasured.
-pub async fn results(trials: &str, flags: &[&str], worker: &[String]) -> BTreeMap<String, Value> {
-    let (mut results, mut pending) = (BTreeMap::new(), trials.to_owned());
-    let mut error = String::new();
-    for _ in 0..3 {
-        let flags = [&["--json", "--only", &pending], flags].concat();
-        let output = binary::output(check(&flags, worker)).await;
-        // There is no report if the worker's lease expired even while it ran alone.
-        if output.status.code() == Some(2) && output.stdout.is_empty() {
-            error = text(&output.stderr);
-            continue;
-        }
-        let (_, report) = binary::read(&output);
-        for result in list(&report["parts"][0], "evidence") {
-            results.insert(result["trial"].as_str().unwrap().to_owned(), result.clone());
-        }
-        let unmeasured = having(&results, &["not_measured"]);
-        if unmeasured.is_empty() {
-            return results;
-        }
-        pending = unmeasured.join(",");
+/// Runs a check within the CPU budget.
+pub async fn run(flags: &[&str], worker: &[String]) -> Output {
+    let _cpu = reserve(Share::Core).await;
+    binary::output(check(flags, worker)).await
+}
+
+/// The exit code and the JSON report of a check. Logs the runs that the check itself repeated.
+pub async fn report(flags: &[&str], worker: &[String]) -> (i32, Value) {
+    let (code, report) = binary::read(&run(&[&["--json"], flags].concat(), worker).await);
+    for retry in list(scope(&report), "retries") {
+        binary::log_retry(&format!("locklab check -- {}", worker.join(" ")), &retry.to_string());
     }
-    panic!("{worker:?} was not measured: {error}{results:#?}");
+    (code, report)
+}
+
+/// The command and the numbers of schedules.
+pub fn scope(report: &Value) -> &Value {
+    &list(report, "parts").last().unwrap()["evidence"][0]
+}
+
+/// The result of each trial, by name.
+pub fn by_trial(report: &Value) -> BTreeMap<String, Value> {
+    let results = list(&report["parts"][0], "evidence").iter();
+    results.map(|result| (result["trial"].as_str().unwrap().to_owned(), result.clone())).collect()
+}
+
+/// The results of these trials, all of which must be measured.
+pub async fn results(trials: &str, flags: &[&str], worker: &[String]) -> BTreeMap<String, Value> {
+    let (_, report) = report(&[&["--only", trials], flags].concat(), worker).await;
+    let results = by_trial(&report);
+    let is_measured = !results.is_empty() && having(&results, &["not_measured"]).is_empty();
+    assert!(is_measured, "{worker:?} was not measured: {report:#}");
+    results
+}
+
+pub async fn assert_no_mistakes(worker: &[String]) {
+    let results = results(MISTAKES, &[SHORT_PATIENCE], worker).await;
+    let passed = having(&results, &["pass", "not_applicable"]);
+    assert_eq!(passed.len(), MISTAKES.split(',').count(), "{worker:?}: {results:#?}");
 }
 
 /// The trials with one of these verdicts.

@@ -1,0 +1,374 @@
+//! The schedules of the search: where it starts, and what it tries at each step that it discovers.
+//!
+//! A worker's next step depends on the replies that it has had. So each step first gets every kind
+//! of reply, arrives once while another worker holds the lock, and is followed once by a crash. A
+//! step counts as new if it, the step before it, or that step's reply is new. The remaining budget
+//! repeats these deviations on each longer path to a step.
+
+use crate::{
+    scheduler::{self, Actor, Change, Deviation, StepId, Trace, frontier},
+    trial::Trial,
+    worker_history::{Delivery, Phase, ReplyKind},
+};
+
+pub(crate) type Schedule = scheduler::Schedule<Label, Action>;
+pub(crate) type Candidate = frontier::Candidate<Goal, Plan>;
+
+/// The start states. Nothing else is searched if they fail.
+pub(crate) const RANK_START: u8 = 0;
+pub(crate) const RANK_NEW_STEP: u8 = 1;
+pub(crate) const RANK_NEW_PATH: u8 = 2;
+
+/// The bound on deviations, including those that arrange the start state.
+const DEVIATIONS_MAX: usize = 6;
+/// Later turns of a retry loop are not reached reliably, and show nothing new.
+const OCCURRENCES_MAX: usize = 3;
+
+const OOM: &str = "OOM command not allowed when used memory > 'maxmemory'.";
+const READONLY: &str = "READONLY You can't write against a read only replica.";
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Label {
+    /// The process starts.
+    Start,
+    Command(Phase, String),
+    /// Its call of `/read` arrives.
+    Read,
+    /// Its work ends: `/read` returns.
+    Work,
+    /// Its call of `/write` arrives.
+    Write,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Action {
+    /// Every lease expires.
+    Expire,
+    /// The worker is killed, and later every lease expires.
+    Crash,
+    /// The worker's work lasts until it has renewed its lease.
+    WorkLong,
+    /// No other worker runs until this one gets the lock or gives up.
+    Outwait,
+    /// A fault of this command only.
+    Deliver(Delivery),
+    /// From now on, the worker's connections are refused.
+    Refuse,
+    /// From now on, the worker gets no reply.
+    Silence,
+    /// From now on, the worker gets `-LOADING`.
+    Loading,
+}
+
+impl Action {
+    /// Whether a worker may take all of `--patience` to react to it.
+    pub(crate) fn needs_patience(self) -> bool {
+        matches!(self, Self::Outwait | Self::Refuse | Self::Silence | Self::Loading)
+    }
+
+    pub(crate) fn is_redis_fault(self) -> bool {
+        matches!(self, Self::Deliver(_) | Self::Refuse | Self::Silence | Self::Loading)
+    }
+}
+
+/// A schedule, and the trial that it counts for.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Plan {
+    pub schedule: Schedule,
+    pub trial: Trial,
+}
+
+impl Plan {
+    pub(crate) fn needs_patience(&self) -> bool {
+        self.schedule.actions().any(|action| action.needs_patience())
+    }
+}
+
+/// The circumstances and the result of a step in a run.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct StepFacts {
+    /// Another worker that was in its critical section, with a lease that had not expired.
+    pub holder: Option<Actor>,
+    /// Whether another worker was waiting for the lock.
+    pub has_waiter: bool,
+    pub is_after_expiry: bool,
+    /// For a command only.
+    pub reply: Option<ReplyKind>,
+    pub mutates: bool,
+    pub is_lock_command: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Move {
+    /// Another worker tries to enter, and stays in its critical section if it does.
+    Contend,
+    /// The same, after the leases have expired.
+    ExpireAndContend,
+    /// Another worker runs to its end.
+    Overtake,
+    Inject(Action),
+}
+
+type Path = Vec<(Label, ReplyKind)>;
+
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Goal {
+    Start(Plan),
+    /// A move before a step, after the end of a path.
+    Step {
+        action: Move,
+        label: Label,
+        path: Path,
+        is_held: bool,
+        has_waiter: bool,
+    },
+    /// The same after a whole path, with or without an expiry.
+    Path {
+        action: Move,
+        label: Label,
+        path: Path,
+        is_held: bool,
+        is_after_expiry: bool,
+    },
+    /// A third worker tries the lock after this step changed Redis during another's work.
+    Probe {
+        label: Label,
+        path: Path,
+        is_after_expiry: bool,
+    },
+}
+
+/// The lock is free and then released, or a live worker holds it.
+pub(crate) fn prerequisites() -> Vec<Candidate> {
+    vec![
+        start(RANK_START, Trial::Release, 2, Vec::new()),
+        start(RANK_START, Trial::Held, 1, vec![held()]),
+    ]
+}
+
+/// The start states that need no discovered step.
+pub(crate) fn further_starts() -> Vec<Candidate> {
+    let inject = |actor, label, action| before(actor, label, Change::Inject(action));
+    let starts = [
+        (Trial::Held, 1, vec![held(), inject(1, Label::Start, Action::Outwait)]),
+        (Trial::Down, 1, vec![held(), inject(1, Label::Start, Action::Refuse)]),
+        (Trial::Crash, 1, vec![inject(0, Label::Work, Action::Crash)]),
+        (Trial::Handover, 2, vec![inject(0, Label::Work, Action::Crash)]),
+        (Trial::LateRenewal, 1, vec![inject(0, Label::Read, Action::WorkLong)]),
+    ];
+    starts.map(|(trial, actors, deviations)| start(RANK_NEW_STEP, trial, actors, deviations)).into()
+}
+
+fn held() -> Deviation<Label, Action> {
+    before(0, Label::Work, contend(1))
+}
+
+fn contend(to: Actor) -> Change<Label, Action> {
+    Change::Switch { to, until: Some(Label::Work) }
+}
+
+fn before(actor: Actor, label: Label, change: Change<Label, Action>) -> Deviation<Label, Action> {
+    Deviation { before: StepId { actor, label, occurrence: 0 }, change }
+}
+
+fn start(
+    rank: u8,
+    trial: Trial,
+    actors: usize,
+    deviations: Vec<Deviation<Label, Action>>,
+) -> Candidate {
+    let item = Plan { schedule: Schedule { actors, deviations }, trial };
+    Candidate { rank, goal: Goal::Start(item.clone()), item }
+}
+
+/// What one worker has done before a step.
+#[derive(Default, Clone)]
+struct Progress {
+    /// Its commands and their replies, without repetitions.
+    path: Path,
+    has_mutated: bool,
+    /// Whether its last command changed Redis.
+    has_just_mutated: bool,
+    /// Whether it has met another holder.
+    has_waited: bool,
+}
+
+/// The schedules that branch off a run without findings.
+pub(crate) fn branches(
+    plan: &Plan,
+    trace: &Trace<Label>,
+    facts: &[StepFacts],
+    is_run_once: bool,
+) -> Vec<Candidate> {
+    let mut workers = vec![Progress::default(); plan.schedule.all_actors()];
+    let mut candidates = Vec::new();
+    for (index, ((step, _), facts)) in trace.steps.iter().zip(facts).enumerate() {
+        // The client repeats such a command at once, and the repetition is branched at.
+        if facts.reply == Some(ReplyKind::NoScript) {
+            continue;
+        }
+        let progress = &mut workers[step.actor];
+        let point = Point { plan, trace, index, label: &step.label, facts, progress, is_run_once };
+        if step.occurrence < OCCURRENCES_MAX {
+            candidates.extend(point.moves().into_iter().flat_map(|it| point.candidates(it)));
+            candidates.extend(point.probe());
+        }
+        progress.has_waited |= facts.holder.is_some();
+        if let Some(reply) = facts.reply {
+            let entry = (step.label.clone(), reply);
+            progress.path.retain(|earlier| *earlier != entry);
+            progress.path.push(entry);
+            progress.has_mutated |= facts.mutates;
+            progress.has_just_mutated = facts.mutates;
+        }
+    }
+    candidates.retain(|it| it.item.schedule.deviations.len() <= DEVIATIONS_MAX);
+    candidates
+}
+
+/// A step of a run, at which other schedules can deviate.
+struct Point<'a> {
+    plan: &'a Plan,
+    trace: &'a Trace<Label>,
+    index: usize,
+    label: &'a Label,
+    facts: &'a StepFacts,
+    progress: &'a Progress,
+    is_run_once: bool,
+}
+
+impl Point<'_> {
+    fn earlier_actions(&self) -> Vec<Action> {
+        self.plan.schedule.branch(self.trace, self.index, Vec::new()).actions().copied().collect()
+    }
+
+    /// The moves that can make a difference here.
+    fn moves(&self) -> Vec<Move> {
+        let phase = match self.label {
+            Label::Start | Label::Read => return Vec::new(),
+            // Unrelated traffic during the work, such as a heartbeat, comes at random times.
+            Label::Command(Phase::Work, _) if !self.facts.is_lock_command => return Vec::new(),
+            Label::Command(phase, _) => Some(*phase),
+            Label::Work | Label::Write => None,
+        };
+        let is_held = self.facts.holder.is_some();
+        let is_first = self.progress.path.is_empty();
+        let mut moves = Vec::new();
+        if !is_first && !is_held {
+            moves.push(Move::Contend);
+            moves.extend(phase.map(|_| Move::Overtake));
+        }
+        if phase.is_some() && self.progress.has_mutated && !is_held {
+            moves.extend([Move::ExpireAndContend, Move::Inject(Action::Expire)]);
+        }
+        if self.progress.has_just_mutated || self.facts.has_waiter && *self.label == Label::Work {
+            moves.push(Move::Inject(Action::Crash));
+        }
+        let Some(phase) = phase else { return moves };
+        let mut faults =
+            vec![Action::Deliver(Delivery::LoseReply), Action::Deliver(Delivery::Reject(READONLY))];
+        // A first command that never arrives does most harm while another worker holds the lock.
+        if is_held || !is_first {
+            faults.push(Action::Deliver(Delivery::Drop));
+            // A holder that loses Redis for good is a limit of every lease.
+            if phase == Phase::Acquire
+                && !self
+                    .earlier_actions()
+                    .iter()
+                    .any(|it| it.needs_patience() || it.is_redis_fault())
+            {
+                let oom = Action::Deliver(Delivery::Reject(OOM));
+                faults.extend([oom, Action::Refuse, Action::Silence, Action::Loading]);
+            }
+        }
+        moves.extend(faults.into_iter().map(Move::Inject));
+        moves
+    }
+
+    /// A move as the first at a new step, and as the first on a new path.
+    fn candidates(&self, action: Move) -> Vec<Candidate> {
+        let faults = self.earlier_actions().iter().filter(|it| it.is_redis_fault()).count();
+        let is_fault = matches!(action, Move::Inject(action) if action.is_redis_fault());
+        if is_fault && faults > 1 {
+            return Vec::new();
+        }
+        let item = self.plan(action);
+        // Without a command between them, the end of the work and the write are the same moment.
+        let label = if *self.label == Label::Write { Label::Work } else { self.label.clone() };
+        let is_held = self.facts.holder.is_some();
+        let mut candidates = Vec::new();
+        let is_essential = match action {
+            // A finished worker leaves a lock as it found it, but not a run-once guard.
+            Move::Overtake => self.is_run_once,
+            Move::Inject(Action::Expire) => false,
+            _ => !is_fault || faults == 0,
+        };
+        if is_essential {
+            let has_waiter = self.facts.has_waiter
+                && action == Move::Inject(Action::Crash)
+                && label == Label::Work;
+            let goal = Goal::Step {
+                action,
+                label: label.clone(),
+                path: self.last_command(),
+                is_held,
+                has_waiter,
+            };
+            candidates.push(Candidate { rank: RANK_NEW_STEP, goal, item: item.clone() });
+        }
+        if !item.needs_patience() {
+            let path = self.progress.path.clone();
+            let is_after_expiry = self.facts.is_after_expiry && !is_fault;
+            let goal = Goal::Path { action, label, path, is_held, is_after_expiry };
+            candidates.push(Candidate { rank: RANK_NEW_PATH, goal, item });
+        }
+        candidates
+    }
+
+    fn last_command(&self) -> Path {
+        Vec::from_iter(self.progress.path.last().cloned())
+    }
+
+    fn plan(&self, action: Move) -> Plan {
+        let contender = self.trace.started_by(self.index);
+        let changes = match action {
+            Move::Contend => vec![contend(contender)],
+            Move::ExpireAndContend => vec![Change::Inject(Action::Expire), contend(contender)],
+            Move::Overtake => vec![Change::Switch { to: contender, until: None }],
+            Move::Inject(action) => vec![Change::Inject(action)],
+        };
+        let schedule = self.plan.schedule.branch(self.trace, self.index, changes);
+        let is_faulty = schedule.actions().any(|action| action.is_redis_fault());
+        let is_late = matches!(action, Move::ExpireAndContend | Move::Inject(Action::Expire));
+        let trial = match self.label {
+            _ if action == Move::Inject(Action::Crash) => Trial::Crash,
+            Label::Command(Phase::Work, _) if is_late => Trial::LateRenewal,
+            Label::Command(Phase::Release, _) if is_late => Trial::LateRelease,
+            _ if is_faulty => Trial::Down,
+            Label::Command(Phase::Release, _) => Trial::LateRelease,
+            Label::Command(Phase::Work, _) | Label::Write => Trial::EarlyRelease,
+            _ if self.progress.has_waited || self.facts.is_after_expiry => Trial::Handover,
+            Label::Command(Phase::Acquire, _) => Trial::Race,
+            _ => Trial::Held,
+        };
+        Plan { schedule, trial }
+    }
+
+    /// If this step changed Redis while another worker held the lock, a third worker shows whether
+    /// the lock still holds.
+    fn probe(&self) -> Option<Candidate> {
+        let holder = self.facts.holder.filter(|_| self.facts.mutates)?;
+        let mut later = self.trace.steps.iter().enumerate().skip(self.index);
+        let (index, _) = later.find(|(_, (step, _))| step.actor == holder)?;
+        let changes = vec![contend(self.trace.started_by(index))];
+        let schedule = self.plan.schedule.branch(self.trace, index, changes);
+        let is_after_expiry = self.facts.is_after_expiry;
+        let goal =
+            Goal::Probe { label: self.label.clone(), path: self.last_command(), is_after_expiry };
+        Some(Candidate {
+            rank: RANK_NEW_STEP,
+            goal,
+            item: Plan { schedule, trial: self.plan.trial },
+        })
+    }
+}

@@ -1,0 +1,93 @@
+//! A worker's command, as far as the proxy needs to understand it.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use redis::Value;
+
+use crate::{
+    keyspace_observer::KeyId,
+    resp::{self, Closed},
+};
+
+/// How many queued commands describe a transaction.
+const QUEUED_MAX: usize = 8;
+
+pub(crate) struct Command {
+    /// In upper case.
+    pub name: String,
+    /// Shortened for display.
+    pub text: String,
+    /// The first arguments, cut as key names are.
+    pub arguments: Vec<Vec<u8>>,
+    /// Identifies its script, or the commands of its transaction.
+    parts: Vec<String>,
+}
+
+impl Command {
+    /// `None` for an empty command.
+    pub(crate) fn parse(value: &Value) -> Option<Self> {
+        let words = resp::words(value);
+        let name = words.first().filter(|_| *value != Value::Nil)?.to_uppercase();
+        let arguments = resp::arguments(value);
+        let script = match (name.trim_end_matches("_RO"), value) {
+            ("EVAL", Value::Array(items)) => items.get(1).map(script_digest),
+            ("EVALSHA" | "FCALL", _) => words.get(1).cloned(),
+            _ => None,
+        };
+        Some(Self { name, text: words.join(" "), arguments, parts: Vec::from_iter(script) })
+    }
+
+    /// Adds a command to this `MULTI`.
+    pub(crate) fn queue(&mut self, command: Self) {
+        if self.parts.len() < QUEUED_MAX {
+            self.text += &format!("; {}", command.text);
+            self.arguments.extend(command.arguments);
+            self.parts.push(command.name);
+        }
+    }
+
+    /// This `MULTI` with its `EXEC`.
+    pub(crate) fn executed(self) -> Self {
+        Self { name: "EXEC".to_owned(), text: format!("{}; EXEC", self.text), ..self }
+    }
+
+    /// The command without tokens, times and the names of helper keys, which differ between runs.
+    pub(crate) fn label(&self, lock_keys: &[KeyId]) -> String {
+        let key = lock_keys.iter().position(|(_, name)| self.arguments.contains(name));
+        format!("{} {:?} {key:?}", self.name, self.parts)
+    }
+
+    /// Many clients ask this when they connect, and then treat Redis as a single server.
+    pub(crate) fn probes_for(&self) -> Option<&'static str> {
+        match self.name.as_str() {
+            "CLUSTER" => Some("Redis Cluster"),
+            "SENTINEL" => Some("Redis Sentinel"),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn check_supported(&self) -> Result<(), Closed> {
+        let is_muting = self.arguments.first().is_some_and(|it| it.eq_ignore_ascii_case(b"REPLY"));
+        let name = match self.name.as_str() {
+            name @ ("MONITOR" | "PSYNC" | "SYNC" | "REPLICAOF" | "SLAVEOF" | "SHUTDOWN") => name,
+            "CLIENT" if is_muting => "CLIENT REPLY",
+            _ => return Ok(()),
+        };
+        Err(Closed::Unsupported(format!(
+            "sent {name}, which is not supported. Connect to REDIS_URL with an ordinary \
+             single-server client"
+        )))
+    }
+}
+
+/// Leaves out the words with digits, in case a token or a time is part of the script.
+fn script_digest(script: &Value) -> String {
+    let mut hasher = DefaultHasher::new();
+    if let Value::BulkString(bytes) = script {
+        let words = bytes.split(|byte| !byte.is_ascii_alphanumeric());
+        words
+            .filter(|word| !word.iter().any(u8::is_ascii_digit))
+            .for_each(|word| word.hash(&mut hasher));
+    }
+    format!("{:x}", hasher.finish())
+}

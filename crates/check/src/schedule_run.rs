@@ -1,0 +1,134 @@
+//! Runs one schedule on a private Redis, and judges it.
+
+use tokio::time::Duration;
+
+use crate::{
+    deviations::{self, Action, Candidate, Plan},
+    progress_probe::{self, FreeStates, Progress},
+    properties::{Record, Violation},
+    scheduled_workers::ScheduledWorkers,
+    scheduler,
+    trial::{Measured, Trial, inconclusive},
+    trial_run::{Case, Context},
+    worker_history::{Fault, History, Phase},
+};
+
+/// What one run of a schedule showed.
+#[derive(Default)]
+pub(crate) struct Run {
+    pub violation: Option<Violation>,
+    /// Kept only if it is evidence.
+    pub workers: Vec<History>,
+    /// The schedules that branch off it.
+    pub branches: Vec<Candidate>,
+    pub steps: usize,
+    /// Whether it put the lock to the test that its trial names.
+    pub is_telling: bool,
+    pub has_renewal: bool,
+    /// How long a crashed worker's keys block others.
+    pub blocks_for: Option<Duration>,
+    /// The actions that a worker had not reacted to when `--patience` was over.
+    pub undecided: Vec<Action>,
+    pub has_stuck_waiter: bool,
+    /// The fencing tokens of a stale holder and its successor, if the stale one is higher.
+    pub reversed_tokens: Option<(u64, u64)>,
+}
+
+/// # Errors
+/// The workers did not follow the schedule, or a stall leaves the result open.
+pub(crate) async fn run(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+    let mut case = Case::start(context, true).await?;
+    case.keeps_cpu = true;
+    let run = run_in(&mut case, plan, free).await?;
+    case.recycle().await;
+    Ok(run)
+}
+
+async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+    let mut system = ScheduledWorkers::start(case, &plan.schedule).await?;
+    let trace = scheduler::run(&mut system, &plan.schedule).await?;
+    let survivors = system.survivors().await?;
+    let ScheduledWorkers { facts, is_clean, undecided, .. } = system;
+    let (has_timestamps, has_stalled) = {
+        let keyspace = case.keyspace.lock().await;
+        (keyspace.has_timestamps, keyspace.has_stalled)
+    };
+    if has_stalled {
+        return inconclusive("the machine stalled during a command, so a lease may have expired");
+    }
+    let workers = case.histories();
+    let record = Record {
+        plan,
+        profile: case.profile,
+        workers: &workers,
+        expiries: &case.expiries,
+        has_timestamps,
+        holders_max: case.args.holders.into(),
+        is_run_once: case.args.once,
+    };
+    // These schedules wait on purpose, so a lease that ends by the clock is no surprise.
+    let is_timed = plan.schedule.actions().any(|action| match action {
+        Action::Expire | Action::Crash => case.profile.ends_by_clock,
+        _ => action.needs_patience() || *action == Action::WorkLong,
+    });
+    let has_renewal =
+        |it: &History| it.steps_in(Phase::Work).any(|step| case.profile.is_renewal(step));
+    let mut run = Run {
+        violation: record
+            .violation()
+            .or_else(|doubt| if is_timed { Ok(None) } else { Err(doubt) })?,
+        steps: trace.steps.len(),
+        is_telling: match plan.trial {
+            Trial::Held => facts.iter().any(|it| it.holder.is_some() && it.reply.is_some()),
+            Trial::Handover | Trial::LateRelease | Trial::LateRenewal => record.has_takeover(),
+            _ => true,
+        },
+        has_renewal: workers.iter().any(has_renewal),
+        reversed_tokens: record.reversed_tokens(),
+        undecided,
+        ..Run::default()
+    };
+    if run.violation.is_none() {
+        if !trace.is_complete {
+            return inconclusive(
+                "a worker sent other commands than in an earlier run with the same replies",
+            );
+        }
+        let progress = if case.args.once
+            && (!case.profile.expires || workers.iter().any(|it| it.entered.is_some()))
+        {
+            Ok(Progress::Free)
+        } else if is_clean && !is_timed {
+            progress_probe::after_release(case, &survivors, free).await
+        } else if is_clean {
+            // A holder that was kept waiting past its TTL need not release.
+            progress_probe::after_release(case, &survivors, free).await.or(Ok(Progress::Free))
+        } else {
+            progress_probe::after_expiry(case, &survivors, free).await
+        };
+        match progress? {
+            Progress::Free => {}
+            Progress::WaiterStuck => run.has_stuck_waiter = true,
+            Progress::Blocked(violation) => run.violation = Some(violation),
+        }
+    }
+    run.blocks_for = case.blocks_for;
+    if run.violation.is_some() || run.reversed_tokens.is_some() {
+        run.workers = case.histories();
+    }
+    if run.violation.is_none() {
+        run.branches = deviations::branches(plan, &trace, &facts, case.args.once);
+    }
+    Ok(run)
+}
+
+/// How many workers can hold the lock at once. `None` if that is at least `max`.
+pub(crate) async fn count_permits(context: &Context<'_>, max: u8) -> Measured<Option<u8>> {
+    let mut case = Case::start(context, true).await?;
+    for holders in 0..max {
+        if !case.worker(Fault::None).await?.contends(case.profile).await? {
+            return Ok(Some(holders));
+        }
+    }
+    Ok(None)
+}

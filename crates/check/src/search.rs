@@ -1,0 +1,196 @@
+//! Searches schedules for mistakes, within a budget, and replays what it finds.
+
+use std::collections::BTreeMap;
+
+use futures_util::{
+    FutureExt, StreamExt,
+    future::{LocalBoxFuture, join_all},
+    stream::FuturesUnordered,
+};
+use tokio::sync::Notify;
+
+use crate::{
+    args::HOLDERS_MAX,
+    deviations::{self, Candidate, Goal, Plan, RANK_NEW_PATH, RANK_NEW_STEP, RANK_START},
+    progress_probe::FreeStates,
+    schedule_run::{self, Run},
+    scheduler::frontier::Frontier,
+    search_results::SearchResults,
+    trial::{Measured, Trial},
+    trial_run::Context,
+};
+
+/// How many of a trial's findings are replayed, shortest first, before giving up.
+const REPLAYS_MAX: usize = 3;
+
+/// A running schedule, which returns its number in the order of starts.
+type Running<'a> = LocalBoxFuture<'a, (usize, Plan, Measured<Run>)>;
+
+pub(crate) struct Search<'a> {
+    context: &'a Context<'a>,
+    free: &'a FreeStates,
+    frontier: Frontier<Goal, Plan>,
+    running: FuturesUnordered<Running<'a>>,
+    /// Results that have not been used yet, by number.
+    finished: BTreeMap<usize, (Plan, Measured<Run>)>,
+    started: usize,
+    /// The numbers of the schedules that may wait for all of `--patience`.
+    patient: Vec<usize>,
+    pub results: SearchResults,
+}
+
+impl<'a> Search<'a> {
+    pub(crate) fn new(context: &'a Context<'a>, free: &'a FreeStates) -> Self {
+        Self {
+            context,
+            free,
+            frontier: Frontier::new(context.args.budget.into()),
+            running: FuturesUnordered::new(),
+            finished: BTreeMap::new(),
+            started: 0,
+            patient: Vec::new(),
+            results: SearchResults::default(),
+        }
+    }
+
+    /// Notifies `idle` once it mostly waits, unless a prerequisite has failed.
+    pub(crate) async fn run(&mut self, idle: &Notify) {
+        self.add(deviations::prerequisites());
+        self.explore(RANK_START).await;
+        self.replay_findings().await;
+        self.results.is_cut_short =
+            self.results.findings.keys().any(|trial| trial.is_prerequisite())
+                || self.context.profile.keys.is_empty();
+        if !self.results.is_cut_short {
+            self.add(deviations::further_starts());
+            self.explore(RANK_NEW_PATH).await;
+            idle.notify_one();
+            while !self.patient.is_empty() {
+                let patient = std::mem::take(&mut self.patient);
+                self.collect(&patient).await;
+                self.explore(RANK_NEW_PATH).await;
+            }
+            self.replay_findings().await;
+            let pending = self.frontier.pending();
+            self.results.left_out =
+                pending.iter().map(|(rank, plan)| (plan.trial, *rank <= RANK_NEW_STEP)).collect();
+        }
+        self.suggest_holders().await;
+    }
+
+    fn add(&mut self, candidates: Vec<Candidate>) {
+        let selected = self.context.args.trials();
+        // A renewal must be discovered before any trial can deviate at it.
+        let needs_renewals =
+            [Trial::Crash, Trial::Down, Trial::EarlyRelease].iter().any(|it| selected.contains(it));
+        let needs_tokens = selected.iter().any(|it| matches!(it, Trial::Pause | Trial::LateWrite));
+        for candidate in candidates {
+            let is_needed = match candidate.item.trial {
+                Trial::LateRenewal => needs_renewals && matches!(candidate.goal, Goal::Start(_)),
+                Trial::Race => needs_tokens && self.context.profile.has_token,
+                _ => false,
+            };
+            if is_needed || selected.contains(&candidate.item.trial) {
+                self.frontier.add(candidate);
+            }
+        }
+    }
+
+    /// Runs batches until none is left. Patient schedules go on in the background.
+    async fn explore(&mut self, rank_max: u8) {
+        loop {
+            // After a mistake is found, longer paths mostly show it again.
+            let rank_max =
+                if self.results.has_violation() { rank_max.min(RANK_NEW_STEP) } else { rank_max };
+            let mut batch = self.frontier.next_batch(rank_max);
+            if batch.is_empty() {
+                return;
+            }
+            // They take longest, so they start first.
+            batch.sort_by_key(|plan| !plan.needs_patience());
+            let mut quick = Vec::new();
+            for plan in batch {
+                let numbers = if plan.needs_patience() { &mut self.patient } else { &mut quick };
+                numbers.push(self.started);
+                let (context, free, number) = (self.context, self.free, self.started);
+                self.running.push(
+                    async move {
+                        let run = run_conclusively(context, &plan, free).await;
+                        (number, plan, run)
+                    }
+                    .boxed_local(),
+                );
+                self.started += 1;
+            }
+            self.collect(&quick).await;
+        }
+    }
+
+    /// Waits for these schedules, and uses their results in this order.
+    async fn collect(&mut self, numbers: &[usize]) {
+        for number in numbers {
+            while !self.finished.contains_key(number) {
+                let done = self.started - self.running.len();
+                (self.context.progress)(format!(
+                    "Searching schedules: {done} of {} found so far",
+                    self.started
+                ));
+                let Some((number, plan, run)) = self.running.next().await else { return };
+                self.finished.insert(number, (plan, run));
+            }
+            let Some((plan, mut run)) = self.finished.remove(number) else { continue };
+            let branches = run.as_mut().map(|run| std::mem::take(&mut run.branches));
+            self.add(branches.unwrap_or_default());
+            self.results.add(plan, run);
+        }
+    }
+
+    /// Keeps the shortest finding of each trial that happens again when its schedule is replayed.
+    async fn replay_findings(&mut self) {
+        let (context, free) = (self.context, self.free);
+        let suspects = std::mem::take(&mut self.results.suspects);
+        let replays =
+            suspects.into_iter().filter(|(trial, _)| !self.results.findings.contains_key(trial));
+        let replays = replays.map(async |(trial, mut runs)| {
+            (context.progress)("Replaying what was found".to_owned());
+            runs.sort_by_key(|(plan, run)| (plan.schedule.deviations.len(), run.steps));
+            for (plan, _) in runs.iter().cycle().take(REPLAYS_MAX) {
+                let replay = run_conclusively(context, plan, free).await.ok();
+                if let Some(run) =
+                    replay.filter(|run| run.violation.as_ref().is_some_and(|it| it.trial == trial))
+                {
+                    return (trial, Some(run));
+                }
+            }
+            (trial, None)
+        });
+        for (trial, run) in join_all(replays).await {
+            match run {
+                Some(run) => drop(self.results.findings.insert(trial, run)),
+                None => self.results.unreplayed.push(trial),
+            }
+        }
+    }
+
+    /// Replaces the fix for a lock that admits a fixed number of holders.
+    async fn suggest_holders(&mut self) {
+        let held =
+            self.results.findings.get_mut(&Trial::Held).and_then(|run| run.violation.as_mut());
+        let Some(violation) = held.filter(|it| it.suggests_semaphore) else { return };
+        violation.fix = match schedule_run::count_permits(self.context, HOLDERS_MAX + 1).await {
+            Ok(Some(permits)) if permits > self.context.args.holders => format!(
+                "It admits {permits} holders and refuses the next, like a semaphore. If that is intended, check it with --holders {permits}."
+            ),
+            _ => format!(
+                "If this is a semaphore, pass its number of permits with --holders. Otherwise: {}",
+                violation.fix
+            ),
+        };
+    }
+}
+
+async fn run_conclusively(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+    context
+        .conclusively(plan.trial, async || Box::pin(schedule_run::run(context, plan, free)).await)
+        .await
+}

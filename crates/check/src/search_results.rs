@@ -1,0 +1,165 @@
+//! What the search has explored and found, and the verdict of each trial that follows from it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tokio::time::Duration;
+
+use crate::{
+    args::CheckArgs,
+    deviations::{Action, Plan},
+    lock_profile::Profile,
+    schedule_run::Run,
+    trial::{Finding, Inconclusive, Measured, Outcome, Trial, Verdict, seconds},
+};
+use locklab_report::counted;
+
+#[derive(Default)]
+struct Coverage {
+    ran: u64,
+    /// Whether a schedule put the lock to this trial's test.
+    is_tested: bool,
+    /// Why schedules had no result.
+    missed: Vec<String>,
+}
+
+#[derive(Default)]
+pub(crate) struct SearchResults {
+    coverage: BTreeMap<Trial, Coverage>,
+    /// Runs with a violation that has not been replayed yet.
+    pub suspects: BTreeMap<Trial, Vec<(Plan, Run)>>,
+    /// The replay of each trial's shortest violation.
+    pub findings: BTreeMap<Trial, Run>,
+    /// The trials whose violations did not happen again.
+    pub unreplayed: Vec<Trial>,
+    /// The trials of the schedules beyond the budget, and whether each would have covered a new step.
+    pub left_out: Vec<(Trial, bool)>,
+    /// Whether a prerequisite failed, so that nothing else was searched.
+    pub is_cut_short: bool,
+    pub undecided: BTreeSet<Action>,
+    pub has_stuck_waiter: bool,
+    /// A run in which a stale holder got the higher fencing token.
+    pub reversed_tokens: Option<Run>,
+    has_renewal: bool,
+    /// The longest that a crash blocks others.
+    pub blocks_for: Duration,
+}
+
+impl SearchResults {
+    pub(crate) fn add(&mut self, plan: Plan, run: Measured<Run>) {
+        let coverage = self.coverage.entry(plan.trial).or_default();
+        let run = match run {
+            Ok(run) => run,
+            Err(Inconclusive(reason)) => return coverage.missed.push(reason),
+        };
+        coverage.ran += 1;
+        coverage.is_tested |= run.is_telling;
+        self.has_renewal |= run.has_renewal;
+        self.has_stuck_waiter |= run.has_stuck_waiter;
+        self.undecided.extend(&run.undecided);
+        self.blocks_for = self.blocks_for.max(run.blocks_for.unwrap_or_default());
+        if let Some(trial) = run.violation.as_ref().map(|violation| violation.trial) {
+            let run = Run { workers: Vec::new(), ..run };
+            self.suspects.entry(trial).or_default().push((plan, run));
+        } else if run.reversed_tokens.is_some() {
+            self.reversed_tokens.get_or_insert(run);
+        }
+    }
+
+    pub(crate) fn has_violation(&self) -> bool {
+        !self.suspects.is_empty() || !self.findings.is_empty()
+    }
+
+    /// How many schedules ran to a result.
+    pub(crate) fn schedules(&self) -> u64 {
+        self.coverage.values().map(|coverage| coverage.ran).sum()
+    }
+
+    /// How many had no result.
+    pub(crate) fn missed(&self) -> u64 {
+        self.coverage.values().map(|coverage| coverage.missed.len() as u64).sum()
+    }
+
+    pub(crate) fn schedules_of(&self, trial: Trial) -> u64 {
+        self.coverage.get(&trial).map_or(0, |coverage| coverage.ran)
+    }
+
+    pub(crate) fn outcome(&self, trial: Trial, args: &CheckArgs, profile: &Profile) -> Outcome {
+        if let Some(Run { violation: Some(violation), workers, .. }) = self.findings.get(&trial) {
+            let finding = Finding {
+                fix: Some(violation.fix.clone()),
+                ..Verdict::Fail.because(&violation.detail)
+            };
+            return Outcome { finding, workers: workers.clone(), ended: violation.at };
+        }
+        self.finding(trial, args, profile).into()
+    }
+
+    fn finding(&self, trial: Trial, args: &CheckArgs, profile: &Profile) -> Finding {
+        let nothing = Coverage::default();
+        let coverage = self.coverage.get(&trial).unwrap_or(&nothing);
+        if self.unreplayed.contains(&trial) || self.suspects.contains_key(&trial) {
+            return Verdict::NotMeasured.because(
+                "one schedule showed a mistake, but its replays did not. The worker may depend on timing or on chance",
+            );
+        }
+        if let Some(reason) =
+            coverage.missed.first().filter(|_| coverage.missed.len() as u64 * 4 > coverage.ran)
+        {
+            return Verdict::NotMeasured.because(reason);
+        }
+        let left_out =
+            self.left_out.iter().filter(|(it, is_new_step)| *it == trial && *is_new_step).count();
+        if left_out > 0 && !coverage.is_tested {
+            return Verdict::NotMeasured.because("its schedules were left out. Raise --budget");
+        }
+        if let Some(reason) = self.inapplicable(trial, args, profile) {
+            return Verdict::NotApplicable.because(reason);
+        }
+        let needs_own_schedule = !matches!(trial, Trial::Race | Trial::EarlyRelease);
+        if needs_own_schedule && !coverage.is_tested {
+            return Verdict::NotMeasured.because(match trial {
+                _ if coverage.ran == 0 => "the search did not get that far",
+                Trial::Held => "no second worker tried the lock while the first held it",
+                _ => "no worker acquired the lock after its lease had expired. If the expiry is in the key's value, pass --ttl",
+            });
+        }
+        let schedules = counted(coverage.ran, "schedule", "schedules");
+        let detail = match trial {
+            Trial::Race if coverage.ran == 0 => "the acquire takes one command".to_owned(),
+            Trial::EarlyRelease if coverage.ran == 0 => {
+                "it sends no lock command between the read and the write".to_owned()
+            }
+            Trial::Crash => {
+                format!("{schedules}; a crash blocks others for up to {}", seconds(self.blocks_for))
+            }
+            _ => schedules,
+        };
+        Finding {
+            blocks_for: (trial == Trial::Crash).then_some(self.blocks_for),
+            ..Verdict::Pass.because(detail)
+        }
+    }
+
+    fn inapplicable(&self, trial: Trial, args: &CheckArgs, profile: &Profile) -> Option<String> {
+        let needs_expiry = matches!(
+            trial,
+            Trial::Crash | Trial::Handover | Trial::LateRelease | Trial::LateRenewal
+        );
+        let is_untested = self.coverage.get(&trial).is_some_and(|it| it.ran > 0 && !it.is_tested);
+        match trial {
+            _ if needs_expiry && args.once && (profile.ttl.is_none() || is_untested) => {
+                Some("the guard admits no worker after an expiry".to_owned())
+            }
+            Trial::LateRelease if profile.release.is_empty() => {
+                Some("it sends no command after the write".to_owned())
+            }
+            Trial::LateRenewal if !self.has_renewal && self.schedules_of(trial) > 0 => {
+                Some(format!(
+                    "it did not renew its lease in {} of work",
+                    seconds(profile.work_time(args.patience))
+                ))
+            }
+            _ => None,
+        }
+    }
+}

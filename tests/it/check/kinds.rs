@@ -1,0 +1,76 @@
+//! Semaphores, run-once guards, and locks that get a warning.
+
+use crate::support::{
+    check_command::{
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, having,
+        report,
+    },
+    redis_server::Redis,
+};
+
+/// The exit code, the trials that failed, and the report as text.
+async fn search(lock: &str, flags: &[&str]) -> (i32, Vec<String>, String) {
+    let flags = [&["--only", MISTAKES, SHORT_PATIENCE], flags].concat();
+    let (code, report) = report(&flags, &handwritten(lock, LONG_TTL_MS)).await;
+    (code, having(&by_trial(&report), &["fail"]), format!("{report:#}"))
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_semaphore_passes_only_with_its_number_of_holders() {
+    let (code, _, report) = search("semaphore 3", &["--holders=3"]).await;
+    assert_eq!(code, 0, "{report}");
+    for flags in [&[][..], &["--holders=2"]] {
+        let (_, failed, report) = search("semaphore 3", flags).await;
+        assert_eq!(failed, ["held"], "{report}");
+        assert!(report.contains("check it with --holders 3") && !report.contains("one key"), "{report}");
+    }
+    let (code, _, report) = search("semaphore 3", &["--holders=4"]).await;
+    assert!(code == 2 && report.contains("fewer than --holders"), "{report}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_run_once_guard_passes_only_with_its_flag() {
+    let (code, _, report) = search("runs_once", &["--once"]).await;
+    assert_eq!(code, 0, "{report}");
+    let (_, failed, report) = search("runs_once", &[]).await;
+    assert_eq!(failed, ["release"], "{report}");
+    assert!(report.contains("check it with --once"), "{report}");
+}
+
+#[tokio::test]
+async fn a_lock_is_no_run_once_guard() {
+    let (_, failed, report) = search("correct", &["--once"]).await;
+    assert_eq!(failed, ["release"], "{report}");
+    assert!(report.contains("Keep the key after the job"), "{report}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn suspicious_tokens_and_ttls_get_a_warning() {
+    for (lock, ttl_ms, warning) in [
+        ("owner pid", LONG_TTL_MS, "the process id"),
+        ("owner second", LONG_TTL_MS, "the current second"),
+        ("correct", 2_000_000, "If you meant 2000 ms"),
+    ] {
+        let (code, report) = report(&["--only=held"], &handwritten(lock, ttl_ms)).await;
+        assert_eq!(code, 0, "{report:#}");
+        assert!(report["answer"].as_str().unwrap().contains("1 warning"), "{report:#}");
+        assert!(report.to_string().contains(warning), "{report:#}");
+    }
+}
+
+/// `make test-current` runs this on a server that has `HSETEX`.
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_ttl_on_a_hash_field_is_a_lease() {
+    let worker = handwritten("ttl_on_hash_field", LONG_TTL_MS);
+    let commands: Vec<Option<redis::Value>> = Redis::start().await.send(&["COMMAND", "INFO", "HSETEX"]).await;
+    if commands[0].is_some() {
+        assert_no_mistakes(&worker).await;
+    } else {
+        let (code, report) = report(&[], &worker).await;
+        assert!(code == 2 && report.to_string().contains("unknown command"), "{report:#}");
+    }
+}
