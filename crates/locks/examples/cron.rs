@@ -63,10 +63,11 @@ type Failure = Box<dyn Error + Send + Sync>;
 async fn main() -> Result<(), Failure> {
     let mut args = env::args().skip(1);
     let url = args.next().unwrap_or_else(|| "redis://127.0.0.1:6379".to_owned());
-    let every = args.next().map_or(Ok(5_000), |text| text.parse::<u64>())?;
+    let interval = args.next().map_or(Ok(5_000), |text| text.parse::<u64>())?;
 
     let locks = Locks::fenced(&url).await?;
-    let server = Server { locks, store: Client::open(url)?, every: Duration::from_millis(every) };
+    let server =
+        Server { locks, store: Client::open(url)?, interval: Duration::from_millis(interval) };
     tokio::select! {
         result = server.run() => result?,
         interrupted = signal::ctrl_c() => interrupted?,
@@ -80,48 +81,48 @@ async fn main() -> Result<(), Failure> {
 struct Server {
     locks: Locks,
     store: Client,
-    every: Duration,
+    interval: Duration,
 }
 
 impl Server {
     /// Takes part in every tick, beginning with the next.
     async fn run(&self) -> Result<(), Failure> {
-        let every = self.every.as_millis();
-        let mut last = UNIX_EPOCH.elapsed()?.as_millis() / every;
+        let interval = self.interval.as_millis();
+        let mut last = UNIX_EPOCH.elapsed()?.as_millis() / interval;
         loop {
             let now = UNIX_EPOCH.elapsed()?.as_millis();
-            let tick = (last + 1).max(now / every);
+            let tick = (last + 1).max(now / interval);
             let until = |at: u128| Duration::from_millis(at.saturating_sub(now) as u64);
-            let (starts, ends) = (until(tick * every), until((tick + 1) * every));
-            let ends = Instant::now() + ends;
-            time::sleep(starts).await;
-            let said = self.take_part(tick as u64, ends).await;
-            println!("tick {tick}: {}", said.unwrap_or_else(|error| format!("failed: {error}")));
+            let (starts_in, ends_at) = (until(tick * interval), until((tick + 1) * interval));
+            let ends_at = Instant::now() + ends_at;
+            time::sleep(starts_in).await;
+            let message = self.run_tick(tick as u64, ends_at).await;
+            println!("tick {tick}: {}", message.unwrap_or_else(|error| format!("failed: {error}")));
             last = tick;
         }
     }
 
     /// Waits for the lock until the tick is over. The winner holds it until then.
-    async fn take_part(&self, tick: u64, ends: Instant) -> Result<String, Failure> {
+    async fn run_tick(&self, tick: u64, ends_at: Instant) -> Result<String, Failure> {
         // The lease is renewed while its holder lives. If the holder dies at once, the next one has
         // half a tick.
-        let (ttl, wait) = (self.every / 2, ends.saturating_duration_since(Instant::now()));
+        let (ttl, wait) = (self.interval / 2, ends_at.saturating_duration_since(Instant::now()));
         let Some(lease) = self.locks.acquire_within(JOB, ttl, wait).await? else {
             return Ok("another server has it".to_owned());
         };
-        let said = self.do_once(tick, &lease).await;
+        let message = self.run_job(tick, &lease).await;
         // If the lock were released sooner, a server whose clock is behind could get it for the
         // same tick.
         tokio::select! {
-            () = time::sleep_until(ends) => {}
+            () = time::sleep_until(ends_at) => {}
             () = lease.ended() => {}
         }
         let release = lease.release().await;
-        Ok(format!("{}; the lease was {release:?}", said?))
+        Ok(format!("{}; the lease was {release:?}", message?))
     }
 
     /// Does the job, unless it was done in this tick.
-    async fn do_once(&self, tick: u64, lease: &Lease) -> Result<String, Failure> {
+    async fn run_job(&self, tick: u64, lease: &Lease) -> Result<String, Failure> {
         let token = lease.fencing_token().ok_or("this lock has no fencing tokens")?;
         let mut store = self.store.get_multiplexed_async_connection().await?;
         let last: i64 = BEGIN.key(RECORD).arg(token).invoke_async(&mut store).await?;

@@ -27,17 +27,17 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 /// The name that is locked.
-const OFFICE: &str = "leader";
+const LOCK_NAME: &str = "leader";
 /// The key of the highest fencing token that the store has seen.
-const BAR: &str = "leader:bar";
+const FENCE_KEY: &str = "leader:bar";
 /// The key of what leaders have done: a list of the tokens under which they did it.
-const ACTS: &str = "leader:acts";
+const WRITES_KEY: &str = "leader:acts";
 /// Pause between two pieces of work, after a failure, and after a term.
-const PAUSE: Duration = Duration::from_millis(50);
+const INTERVAL: Duration = Duration::from_millis(50);
 
 /// Does a leader's work. KEYS: bar, acts. ARGV: fencing token. Returns 1, or 0 if there is a newer
 /// leader.
-static ACT: LazyLock<Script> = LazyLock::new(|| {
+static FENCED_WRITE: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
         if tonumber(ARGV[1]) < tonumber(redis.call('GET', KEYS[1]) or '0') then return 0 end
@@ -62,11 +62,11 @@ async fn main() -> Result<(), Failure> {
         locks: Locks::fenced(options).await?,
         store: Client::open(url)?,
         ttl,
-        unwilling: CancellationToken::new(),
+        shutdown: CancellationToken::new(),
     };
     let interrupt = async {
         let interrupted = signal::ctrl_c().await;
-        candidate.unwilling.cancel();
+        candidate.shutdown.cancel();
         interrupted
     };
     let (interrupted, ()) = tokio::join!(interrupt, candidate.run());
@@ -82,7 +82,7 @@ struct Candidate {
     store: Client,
     ttl: Duration,
     /// Cancelled when this process does not want to lead any more.
-    unwilling: CancellationToken,
+    shutdown: CancellationToken,
 }
 
 impl Candidate {
@@ -90,18 +90,18 @@ impl Candidate {
     async fn run(&self) {
         println!("stands for election");
         loop {
-            let elected = self.locks.acquire(OFFICE, self.ttl);
-            match self.unwilling.run_until_cancelled(elected).await {
+            let elected = self.locks.acquire(LOCK_NAME, self.ttl);
+            match self.shutdown.run_until_cancelled(elected).await {
                 Some(Ok(Some(lease))) => {
                     self.lead(lease).await;
                     // A store that rejects one leader may reject all of them.
-                    time::sleep(PAUSE).await;
+                    time::sleep(INTERVAL).await;
                 }
                 // Another process leads.
                 Some(Ok(None)) => {}
                 Some(Err(error)) => {
                     println!("cannot stand: {error}");
-                    time::sleep(PAUSE).await;
+                    time::sleep(INTERVAL).await;
                 }
                 None => return,
             }
@@ -114,32 +114,32 @@ impl Candidate {
         let Some(token) = lease.fencing_token() else { return };
         println!("leads under token {token}");
         let term = self.ttl * (HOLD_TTLS_MAX / 2);
-        let why = tokio::select! {
-            refused = self.work(token) => match refused {
+        let reason = tokio::select! {
+            result = self.work(token) => match result {
                 Ok(()) => "the store has seen a newer leader".to_owned(),
                 Err(error) => format!("the store failed: {error}"),
             },
             () = lease.ended() => "the lease is lost".to_owned(),
             () = time::sleep(term) => "its term is over".to_owned(),
-            () = self.unwilling.cancelled() => "it was interrupted".to_owned(),
+            () = self.shutdown.cancelled() => "it was interrupted".to_owned(),
         };
         // If the lease was still valid, this notifies the next leader.
         let release = lease.release().await;
-        println!("leads no more, for {why}; the lease was {release:?}");
+        println!("leads no more, for {reason}; the lease was {release:?}");
     }
 
     /// Works until the store rejects a write. After cancellation, the last write may still land,
     /// but not after the next leader's first write.
     async fn work(&self, token: u64) -> Result<(), RedisError> {
         // By default, a store that is silent for half a second would make the leader resign.
-        let patience = AsyncConnectionConfig::new()
+        let config = AsyncConnectionConfig::new()
             .set_connection_timeout(Some(self.ttl))
             .set_response_timeout(Some(self.ttl));
-        let mut store = self.store.get_multiplexed_async_connection_with_config(&patience).await?;
-        let mut act = ACT.key(BAR);
-        act.key(ACTS).arg(token);
-        while act.invoke_async(&mut store).await? {
-            time::sleep(PAUSE).await;
+        let mut store = self.store.get_multiplexed_async_connection_with_config(&config).await?;
+        let mut write = FENCED_WRITE.key(FENCE_KEY);
+        write.key(WRITES_KEY).arg(token);
+        while write.invoke_async(&mut store).await? {
+            time::sleep(INTERVAL).await;
         }
         Ok(())
     }

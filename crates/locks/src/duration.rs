@@ -12,8 +12,8 @@ pub const TIME_MAX: Duration = Duration::from_secs(100 * 365 * 24 * 3_600);
 
 /// Clamps a client timeout. Some libraries panic on zero, and [`Duration::MAX`] overflows clocks.
 #[must_use]
-pub fn timeout(asked: Duration) -> Duration {
-    asked.clamp(Duration::from_micros(1), TIME_MAX)
+pub fn timeout(requested: Duration) -> Duration {
+    requested.clamp(Duration::from_micros(1), TIME_MAX)
 }
 
 /// The unit of a number that has none. This is milliseconds, except for `delay`: the command line

@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// How long [`Locks::acquire`] waits.
-const WAIT: Duration = Duration::from_secs(10);
+const DEFAULT_WAIT: Duration = Duration::from_secs(10);
 
 /// A client for one kind of lock on one backend. Each kind has a constructor, and all constructors
 /// are cancel-safe.
@@ -94,7 +94,7 @@ impl Locks {
     /// Dropping the future ends the wait. If the lock is granted anyway, it is released in the
     /// background.
     pub async fn acquire(&self, name: &str, ttl: Duration) -> Result<Option<Lease>, AcquireError> {
-        self.acquire_within(name, ttl, WAIT).await
+        self.acquire_within(name, ttl, DEFAULT_WAIT).await
     }
 
     /// Acquires the named lock, waiting for up to `wait`. [`Duration::MAX`] waits indefinitely.
@@ -113,7 +113,7 @@ impl Locks {
         let policy = RetryPolicy::Notify;
         let retry_options =
             RetryOptions { policy, wait, max_retries: u32::MAX, ..RetryOptions::default() };
-        self.ask(name, ttl, &retry_options).await
+        self.acquire_with(name, ttl, &retry_options).await
     }
 
     /// Acquires the named lock if it is free. Returns `None` if it is held, or if another caller
@@ -130,10 +130,10 @@ impl Locks {
         ttl: Duration,
     ) -> Result<Option<Lease>, AcquireError> {
         let policy = RetryPolicy::None;
-        self.ask(name, ttl, &RetryOptions { policy, ..RetryOptions::default() }).await
+        self.acquire_with(name, ttl, &RetryOptions { policy, ..RetryOptions::default() }).await
     }
 
-    async fn ask(
+    async fn acquire_with(
         &self,
         name: &str,
         ttl: Duration,

@@ -135,10 +135,10 @@ impl fmt::Display for Fault {
 
 /// Metrics of injected faults.
 pub struct FaultMetrics {
-    struck: EnumMap<Kind, Counter>,
-    standing: Gauge,
+    injected: EnumMap<Kind, Counter>,
+    active: Gauge,
     pauses: watch::Sender<u64>,
-    ended: watch::Sender<()>,
+    resume: watch::Sender<()>,
 }
 
 impl FaultMetrics {
@@ -146,10 +146,10 @@ impl FaultMetrics {
     #[must_use]
     pub fn new(registry: &Registry) -> Self {
         Self {
-            struck: FAULTS_INJECTED.counters(registry, &[], "fault"),
-            standing: FAULTS_ACTIVE.gauge(registry, &[("fault", Kind::Pause.into())]),
+            injected: FAULTS_INJECTED.counters(registry, &[], "fault"),
+            active: FAULTS_ACTIVE.gauge(registry, &[("fault", Kind::Pause.into())]),
             pauses: watch::Sender::default(),
-            ended: watch::Sender::default(),
+            resume: watch::Sender::default(),
         }
     }
 
@@ -161,21 +161,21 @@ impl FaultMetrics {
 
     /// Resumes all paused purchases.
     pub fn end_pauses(&self) {
-        self.ended.send_replace(());
+        self.resume.send_replace(());
     }
 
     /// Counts a paused purchase until the guard is dropped.
     fn paused(&self) -> GaugeGuard {
         self.pauses.send_modify(|pauses| *pauses += 1);
-        GaugeGuard::one(self.standing.clone())
+        GaugeGuard::one(self.active.clone())
     }
 }
 
 /// The faults of one purchase. Nearly always there are none, and then its clones cost nothing.
 #[derive(Clone, Default)]
-pub struct Faults(Option<Arc<Asked>>);
+pub struct Faults(Option<Arc<FaultsInner>>);
 
-struct Asked {
+struct FaultsInner {
     faults: Vec<Fault>,
     /// The total injected pause time, in µs.
     paused: AtomicU64,
@@ -193,12 +193,12 @@ impl Faults {
     #[must_use]
     pub fn new(faults: Vec<Fault>, metrics: Arc<FaultMetrics>) -> Self {
         let paused = AtomicU64::default();
-        Self((!faults.is_empty()).then(|| Arc::new(Asked { faults, paused, metrics })))
+        Self((!faults.is_empty()).then(|| Arc::new(FaultsInner { faults, paused, metrics })))
     }
 
     /// All faults of the purchase, injected yet or not.
     pub fn iter(&self) -> impl Iterator<Item = &Fault> {
-        self.0.iter().flat_map(|asked| &asked.faults)
+        self.0.iter().flat_map(|inner| &inner.faults)
     }
 
     /// Whether there are no faults.
@@ -228,11 +228,11 @@ impl Faults {
     /// # Errors
     /// [`BackendError::Crashed`]: a crash fault ends the purchase here, without cleanup.
     pub async fn inject(&self, step: Step) -> Result<(), BackendError> {
-        let Some(asked) = &self.0 else { return Ok(()) };
-        for fault in asked.faults.iter().filter(|fault| fault.step == step) {
+        let Some(inner) = &self.0 else { return Ok(()) };
+        for fault in inner.faults.iter().filter(|fault| fault.step == step) {
             match fault.action {
                 // Boxed, so that purchases without faults need no room for it.
-                Action::Pause(length) => Box::pin(self.pause(asked, length)).await,
+                Action::Pause(length) => Box::pin(self.pause(inner, length)).await,
                 Action::Crash => {
                     self.count(Kind::Crash);
                     return Err(BackendError::Crashed { step });
@@ -244,14 +244,14 @@ impl Faults {
     }
 
     /// Sleeps for `length`, or until all pauses are ended.
-    async fn pause(&self, asked: &Asked, length: Duration) {
+    async fn pause(&self, inner: &FaultsInner, length: Duration) {
         // Before it is counted, so that a caller who sees the count can end this pause.
-        let mut ended = asked.metrics.ended.subscribe();
+        let mut resume = inner.metrics.resume.subscribe();
         self.count(Kind::Pause);
-        let _active = asked.metrics.paused();
+        let _active = inner.metrics.paused();
         let since = time::Instant::now();
-        time::timeout(length, ended.changed()).await.ok();
-        asked.paused.fetch_add(since.elapsed().as_micros() as u64, Ordering::Relaxed);
+        time::timeout(length, resume.changed()).await.ok();
+        inner.paused.fetch_add(since.elapsed().as_micros() as u64, Ordering::Relaxed);
     }
 
     /// The reply to a step, unless a fault loses it.
@@ -286,8 +286,8 @@ impl Faults {
     }
 
     fn count(&self, kind: Kind) {
-        if let Some(asked) = &self.0 {
-            asked.metrics.struck[kind].increment(1);
+        if let Some(inner) = &self.0 {
+            inner.metrics.injected[kind].increment(1);
         }
     }
 }

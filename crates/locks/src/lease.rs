@@ -46,18 +46,18 @@ pub struct Lease {
     shared: Arc<Shared>,
     watchdog: Option<Watchdog>,
     /// Whether a write to the store may be in flight.
-    writing: bool,
+    is_writing: bool,
     /// Whether the backend granted the claim.
     granted: bool,
     /// Why the caller proceeds without the lock (fail-open), if it does.
-    forgone: Option<Box<str>>,
+    degraded_reason: Option<Box<str>>,
     /// Whether nothing is left to release here: the claim never was the holder, was released, or
     /// was handed to the release task.
     ended: bool,
     /// Whether the holder has given up the lease: released, abandoned or handed over.
-    given_up: bool,
+    is_cancelled: bool,
     /// Cancelled when the lease is given up. Allocated on demand, because few callers wait for it.
-    on_give_up: OnceLock<CancellationToken>,
+    cancel_token: OnceLock<CancellationToken>,
     /// Keeps the claim in the registry of this process.
     registered: Option<Registered>,
 }
@@ -87,12 +87,12 @@ impl Lease {
             suspended_ns: shared.suspension.total_ns(),
             shared,
             watchdog: None,
-            writing: false,
+            is_writing: false,
             granted: false,
-            forgone: None,
+            degraded_reason: None,
             ended: false,
-            given_up: false,
-            on_give_up: OnceLock::new(),
+            is_cancelled: false,
+            cancel_token: OnceLock::new(),
             registered,
         })
     }
@@ -145,7 +145,7 @@ impl Lease {
     /// another layer protects the work. `None` if the lock was granted.
     #[must_use]
     pub fn degraded_reason(&self) -> Option<&str> {
-        self.forgone.as_deref()
+        self.degraded_reason.as_deref()
     }
 
     /// Checks whether the caller is still the holder, as far as can be known; see
@@ -154,7 +154,7 @@ impl Lease {
     /// # Cancellation
     /// Dropping the future leaves the lease as it is.
     pub async fn confirm(&self) -> bool {
-        self.forgone.is_some() || self.shared.lock.confirm(&self.claim).await
+        self.degraded_reason.is_some() || self.shared.lock.confirm(&self.claim).await
     }
 
     /// When the lease expires unless it is renewed, as far as this process knows. System suspend
@@ -163,7 +163,7 @@ impl Lease {
     pub fn deadline(&self) -> Option<Instant> {
         let suspension = &self.shared.suspension;
         match &self.watchdog {
-            Some(watchdog) => Some(watchdog.term().ends(suspension)),
+            Some(watchdog) => Some(watchdog.term().expires_at(suspension)),
             None => self.grant.deadline.map(|it| suspension.due(it, self.suspended_ns)),
         }
     }
@@ -195,7 +195,7 @@ impl Lease {
     /// deadline has passed, or the lease is being released in the background.
     #[must_use]
     pub fn has_ended(&self) -> bool {
-        self.given_up || self.is_lost() || self.is_past_deadline()
+        self.is_cancelled || self.is_lost() || self.is_past_deadline()
     }
 
     /// Resolves when the holder must stop: the lease has expired, is lost, or was released or
@@ -206,21 +206,21 @@ impl Lease {
     /// Dropping the future changes nothing: the lease lasts as long as it would have.
     pub fn ended(&self) -> impl Future<Output = ()> + use<> {
         let (lost, suspended_ns) = (self.lost(), self.suspended_ns);
-        let fixed = self.grant.deadline.filter(|_| !self.grant.is_renewed());
+        let fixed_deadline = self.grant.deadline.filter(|_| !self.grant.is_renewed());
         let suspension = self.shared.suspension.clone();
-        let given_up = self.on_give_up.get_or_init(CancellationToken::new).clone();
-        if self.given_up {
-            given_up.cancel();
+        let is_cancelled = self.cancel_token.get_or_init(CancellationToken::new).clone();
+        if self.is_cancelled {
+            is_cancelled.cancel();
         }
         let expired = async move {
-            match (lost, fixed) {
+            match (lost, fixed_deadline) {
                 (Some(lost), _) => lost.await,
                 (None, Some(deadline)) => suspension.until(deadline, suspended_ns).await,
                 (None, None) => future::pending().await,
             }
         };
         async move {
-            given_up.run_until_cancelled(expired).await;
+            is_cancelled.run_until_cancelled(expired).await;
         }
     }
 
@@ -247,7 +247,7 @@ impl Lease {
         tokio::select! {
             biased;
             () = self.ended() => None,
-            done = work => Some(done),
+            output = work => Some(output),
         }
     }
 
@@ -255,12 +255,12 @@ impl Lease {
     /// write. If the lease is dropped or released meanwhile, the lock is kept for its TTL, so that
     /// the write can land before the next holder starts.
     pub fn write_begins(&mut self) {
-        self.writing = true;
+        self.is_writing = true;
     }
 
     /// Call this when the store has replied to the write, or when the write was not sent after all.
     pub fn write_ended(&mut self) {
-        self.writing = false;
+        self.is_writing = false;
     }
 
     /// Releases the lock, and reports how the lease ended. While a write may be in flight, the
@@ -269,12 +269,12 @@ impl Lease {
     /// # Cancellation
     /// Dropping this future leaves the claim to the release task.
     pub async fn release(mut self) -> ReleaseOutcome {
-        self.give_up();
-        if self.forgone.is_some() {
+        self.cancel_work();
+        if self.degraded_reason.is_some() {
             self.ended = true;
             return ReleaseOutcome::Released;
         }
-        if self.writing {
+        if self.is_writing {
             self.release_in_background(OrphanCause::WriteUnknown);
             return ReleaseOutcome::Unknown;
         }
@@ -297,7 +297,7 @@ impl Lease {
 
     /// Ends a claim that failed to acquire. If it may hold the lock anyway, the release task takes
     /// it.
-    fn lose(mut self, may_hold: bool) {
+    fn discard(mut self, may_hold: bool) {
         if may_hold {
             self.release_in_background(OrphanCause::Unknown);
         }
@@ -308,7 +308,7 @@ impl Lease {
     /// tests.
     #[doc(hidden)]
     pub fn crash(mut self) {
-        self.give_up();
+        self.cancel_work();
         self.ended = true;
         if let Some(registered) = self.registered.take() {
             registered.abandon();
@@ -323,15 +323,15 @@ impl Lease {
     /// timeout on a backend that has just failed.
     #[doc(hidden)]
     pub fn release_in_background(&mut self, cause: OrphanCause) {
-        self.give_up();
+        self.cancel_work();
         self.orphan(cause);
     }
 
     /// Wakes the futures of [`Self::ended`]. Must precede every step that frees the lock.
-    fn give_up(&mut self) {
-        self.given_up = true;
-        if let Some(given_up) = self.on_give_up.get() {
-            given_up.cancel();
+    fn cancel_work(&mut self) {
+        self.is_cancelled = true;
+        if let Some(is_cancelled) = self.cancel_token.get() {
+            is_cancelled.cancel();
         }
     }
 
@@ -342,7 +342,7 @@ impl Lease {
             if !self.granted {
                 self.shared.metrics.ambiguous.increment(1);
             }
-            let cause = if self.writing { OrphanCause::WriteUnknown } else { cause };
+            let cause = if self.is_writing { OrphanCause::WriteUnknown } else { cause };
             self.shared.metrics.orphans[cause].increment(1);
             let (claim, lock) = (self.claim.clone(), Arc::clone(&self.shared.lock));
             let registered = self.registered.take();

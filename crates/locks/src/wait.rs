@@ -103,15 +103,15 @@ impl RetryOptions {
     /// The delays with jitter are those of Marc Brooker, "Exponential Backoff And Jitter", AWS
     /// Architecture Blog, 2015.
     pub fn delay(&self, retry: u32, previous: Duration, rng: &mut impl Rng) -> Duration {
-        let grown = || self.base.saturating_mul(2_u32.saturating_pow(retry)).min(self.cap);
+        let exponential = || self.base.saturating_mul(2_u32.saturating_pow(retry)).min(self.cap);
         match self.policy {
             RetryPolicy::None => Duration::ZERO,
             RetryPolicy::Fixed | RetryPolicy::Notify | RetryPolicy::Fifo => self.base.min(self.cap),
-            RetryPolicy::Exponential => grown(),
-            RetryPolicy::Jitter => rng.random_range(Duration::ZERO..=grown()),
+            RetryPolicy::Exponential => exponential(),
+            RetryPolicy::Jitter => rng.random_range(Duration::ZERO..=exponential()),
             RetryPolicy::Decorrelated => {
-                let most = previous.saturating_mul(3).max(self.base);
-                rng.random_range(self.base..=most).min(self.cap)
+                let upper_bound = previous.saturating_mul(3).max(self.base);
+                rng.random_range(self.base..=upper_bound).min(self.cap)
             }
         }
     }
@@ -189,14 +189,14 @@ pub async fn retry<T, E, F: Future<Output = Result<Option<T>, E>>>(
     let (mut retries, mut delay) = (0, retry_options.base);
     loop {
         let result = attempt().await;
-        let lost = matches!(result, Ok(None));
-        let left = deadline.saturating_duration_since(Instant::now());
-        if !lost || retries >= retry_options.retries() || left.is_zero() {
+        let is_busy = matches!(result, Ok(None));
+        let remaining = deadline.saturating_duration_since(Instant::now());
+        if !is_busy || retries >= retry_options.retries() || remaining.is_zero() {
             return RetryOutcome { result, retries };
         }
         delay = retry_options.delay(retries, delay, rng);
-        let pause = time::sleep(delay.min(left));
-        if retry_options.gone.run_until_cancelled(pause).await.is_none() {
+        let backoff = time::sleep(delay.min(remaining));
+        if retry_options.gone.run_until_cancelled(backoff).await.is_none() {
             return RetryOutcome { result, retries };
         }
         retries += 1;
@@ -221,12 +221,12 @@ mod tests {
 
     use super::*;
 
-    fn patience(policy: RetryPolicy) -> RetryOptions {
+    fn with_policy(policy: RetryPolicy) -> RetryOptions {
         RetryOptions { policy, ..RetryOptions::default() }
     }
 
     fn millis(policy: RetryPolicy, retries: u32) -> Vec<u128> {
-        let retry_options = patience(policy);
+        let retry_options = with_policy(policy);
         let (mut rng, mut delay) = (StdRng::seed_from_u64(7), retry_options.base);
         let next = |retry| {
             delay = retry_options.delay(retry, delay, &mut rng);
@@ -241,7 +241,7 @@ mod tests {
         assert_eq!(millis(RetryPolicy::Exponential, 7), [100, 200, 400, 800, 1600, 2000, 2000]);
         // 2ⁿ overflows long before that.
         let late =
-            patience(RetryPolicy::Exponential).delay(4_000, Duration::ZERO, &mut rand::rng());
+            with_policy(RetryPolicy::Exponential).delay(4_000, Duration::ZERO, &mut rand::rng());
         assert_eq!(late, Duration::from_secs(2));
         for policy in [RetryPolicy::Jitter, RetryPolicy::Decorrelated] {
             assert_eq!(millis(policy, 20), millis(policy, 20), "the seed decides");
@@ -257,7 +257,7 @@ mod tests {
 
     #[test]
     fn full_jitter_fills_the_whole_range() {
-        let (retry_options, mut rng) = (patience(RetryPolicy::Jitter), StdRng::seed_from_u64(1));
+        let (retry_options, mut rng) = (with_policy(RetryPolicy::Jitter), StdRng::seed_from_u64(1));
         let delays: Vec<Duration> =
             (0..1_000).map(|_| retry_options.delay(2, Duration::ZERO, &mut rng)).collect();
         assert!(delays.iter().all(|delay| *delay <= Duration::from_millis(400)));
@@ -266,9 +266,9 @@ mod tests {
     }
 
     #[test]
-    fn decorrelated_jitter_depends_on_the_delay_before() {
+    fn decorrelated_jitter_depends_on_previous_delay() {
         let (retry_options, mut rng) =
-            (patience(RetryPolicy::Decorrelated), StdRng::seed_from_u64(1));
+            (with_policy(RetryPolicy::Decorrelated), StdRng::seed_from_u64(1));
         let mut previous = retry_options.base;
         for retry in 0..1_000 {
             let delay = retry_options.delay(retry, previous, &mut rng);
@@ -284,7 +284,7 @@ mod tests {
     fn no_delay_exceeds_the_cap() {
         let cap = Duration::from_millis(10);
         for &policy in RetryPolicy::VARIANTS {
-            let retry_options = RetryOptions { cap, ..patience(policy) };
+            let retry_options = RetryOptions { cap, ..with_policy(policy) };
             assert!(
                 retry_options.delay(0, retry_options.base, &mut rand::rng()) <= cap,
                 "{policy:?}"
@@ -292,29 +292,29 @@ mod tests {
         }
     }
 
-    /// Fails `losses` attempts, then succeeds. Returns the result, the retries and the elapsed
+    /// Fails `busy_attempts` attempts, then succeeds. Returns the result, the retries and the elapsed
     /// time.
     async fn run(
         retry_options: &RetryOptions,
-        losses: u32,
+        busy_attempts: u32,
     ) -> (Result<Option<u32>, ()>, u32, Duration) {
         let (started, mut tries) = (Instant::now(), 0);
         let attempt = || {
             tries += 1;
-            std::future::ready(Ok((tries > losses).then_some(tries)))
+            std::future::ready(Ok((tries > busy_attempts).then_some(tries)))
         };
-        let tried = retry(retry_options, &mut rand::rng(), attempt).await;
-        (tried.result, tried.retries, started.elapsed())
+        let outcome = retry(retry_options, &mut rand::rng(), attempt).await;
+        (outcome.result, outcome.retries, started.elapsed())
     }
 
     #[tokio::test(start_paused = true)]
     async fn retry_loop_is_bounded() {
         let ms = Duration::from_millis;
-        let fixed = || patience(RetryPolicy::Fixed);
-        let gone = fixed();
-        gone.gone.cancel();
-        for (why, retry_options, losses, expected) in [
-            ("one try", patience(RetryPolicy::None), 1, (Ok(None), 0, ms(0))),
+        let fixed = || with_policy(RetryPolicy::Fixed);
+        let cancelled = fixed();
+        cancelled.gone.cancel();
+        for (case, retry_options, busy_attempts, expected) in [
+            ("one try", with_policy(RetryPolicy::None), 1, (Ok(None), 0, ms(0))),
             ("the last retry wins", fixed(), 15, (Ok(Some(16)), 15, ms(1_500))),
             ("no pause after the last retry", fixed(), 99, (Ok(None), 15, ms(1_500))),
             (
@@ -324,16 +324,16 @@ mod tests {
                 (Ok(Some(4)), 3, ms(300)),
             ),
             ("a deadline", RetryOptions { wait: ms(250), ..fixed() }, 99, (Ok(None), 3, ms(250))),
-            ("nobody wants the answer", gone, 99, (Ok(None), 0, ms(0))),
+            ("nobody wants the answer", cancelled, 99, (Ok(None), 0, ms(0))),
         ] {
-            assert_eq!(run(&retry_options, losses).await, expected, "{why}");
+            assert_eq!(run(&retry_options, busy_attempts).await, expected, "{case}");
         }
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_failure_ends_the_loop_and_is_kept() {
+    async fn error_stops_retries() {
         let attempt = || std::future::ready(Err::<Option<()>, _>("broken"));
-        let tried = retry(&patience(RetryPolicy::Fixed), &mut rand::rng(), attempt).await;
-        assert_eq!((tried.result, tried.retries), (Err("broken"), 0));
+        let outcome = retry(&with_policy(RetryPolicy::Fixed), &mut rand::rng(), attempt).await;
+        assert_eq!((outcome.result, outcome.retries), (Err("broken"), 0));
     }
 }

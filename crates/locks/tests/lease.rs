@@ -40,18 +40,18 @@ struct Stub {
     /// If set, never answers when it is asked to renew.
     hangs: bool,
     /// If set, cannot be asked to renew before this time, and renews from then on.
-    back_at: Option<Instant>,
+    recovers_at: Option<Instant>,
     /// How much of the ttl is over when a claim is granted.
     spent: Duration,
     /// If set, this machine is suspended for a ttl while a claim is answered.
-    sleeper: Option<Suspension>,
+    suspends: Option<Suspension>,
     /// If set, refuses every claim after a vote. The value says whether that vote is settled.
     is_settled: Option<bool>,
     /// If set, acquires get no reply, and the lock fails open.
-    is_silent: bool,
+    times_out: bool,
     /// If set, does not answer to releases. The value says whether a lock lasts until it is
     /// released, and not for its ttl.
-    keeps: Option<bool>,
+    failing_release_outlives_ttl: Option<bool>,
     releases: AtomicUsize,
 }
 
@@ -60,15 +60,15 @@ impl Waitable for Stub {}
 #[async_trait]
 impl Lock for Stub {
     fn is_dispensable(&self) -> bool {
-        self.is_silent
+        self.times_out
     }
 
     fn outlives_ttl(&self) -> bool {
-        self.keeps == Some(true)
+        self.failing_release_outlives_ttl == Some(true)
     }
 
     async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
-        if self.is_silent {
+        if self.times_out {
             return Err(BackendError::Unknown { backend: "stub", cause: "no answer".into() });
         }
         if let Some(is_settled) = self.is_settled {
@@ -76,7 +76,7 @@ impl Lock for Stub {
             return Ok(Attempt::Outvoted { votes, is_split: false, is_settled });
         }
         let attempt = Attempt::Granted(Grant::until(Instant::now() + claim.ttl - self.spent));
-        if let Some(machine) = &self.sleeper {
+        if let Some(machine) = &self.suspends {
             machine.suspend(TTL);
         }
         Ok(if self.is_renewed { attempt.renewed() } else { attempt })
@@ -86,8 +86,8 @@ impl Lock for Stub {
         if self.hangs {
             future::pending::<()>().await;
         }
-        if let Some(back_at) = self.back_at {
-            if Instant::now() < back_at {
+        if let Some(recovers_at) = self.recovers_at {
+            if Instant::now() < recovers_at {
                 let cause = "it is away".into();
                 return Err(BackendError::Unavailable { backend: "stub", cause });
             }
@@ -98,7 +98,7 @@ impl Lock for Stub {
 
     async fn release(&self, _: &Claim) -> Result<ReleaseOutcome, BackendError> {
         self.releases.fetch_add(1, Relaxed);
-        if self.keeps.is_some() {
+        if self.failing_release_outlives_ttl.is_some() {
             return Err(BackendError::Unknown { backend: "stub", cause: "no answer".into() });
         }
         Ok(ReleaseOutcome::Expired)
@@ -161,7 +161,7 @@ async fn a_renewed_lease_ends_when_it_is_lost() {
 
 /// Even if a renewal hangs, the holder learns that the lease has ended before others can acquire.
 #[tokio::test(start_paused = true)]
-async fn a_renewal_that_hangs_does_not_hide_the_deadline() {
+async fn hung_renewal_does_not_delay_expiry() {
     let since = Instant::now();
     let lease = lease(Stub { is_renewed: true, hangs: true, ..Stub::default() }).await;
     lease.ended().await;
@@ -172,9 +172,9 @@ async fn a_renewal_that_hangs_does_not_hide_the_deadline() {
 /// The backend is down for the second and last renewal before the deadline, and recovers soon
 /// after.
 #[tokio::test(start_paused = true)]
-async fn a_lease_outlives_an_outage_that_ends_before_it() {
-    let back_at = Some(Instant::now() + TTL * 3 / 4);
-    let lease = lease(Stub { is_renewed: true, back_at, ..Stub::default() }).await;
+async fn lease_survives_a_short_outage() {
+    let recovers_at = Some(Instant::now() + TTL * 3 / 4);
+    let lease = lease(Stub { is_renewed: true, recovers_at, ..Stub::default() }).await;
     time::sleep(TTL * 2).await;
     assert!(!lease.has_ended() && lease.renewals() > 0);
 }
@@ -200,8 +200,8 @@ async fn a_lease_ends_while_its_machine_is_suspended() {
 /// The suspend used up part of the lease, so it is renewed immediately.
 #[tokio::test(start_paused = true)]
 async fn lease_is_renewed_on_resume_from_suspend() {
-    let (machine, back_at) = (Suspension::simulated(), Some(Instant::now()));
-    let lease = lease_on(&machine, Stub { is_renewed: true, back_at, ..Stub::default() }).await;
+    let (machine, recovers_at) = (Suspension::simulated(), Some(Instant::now()));
+    let lease = lease_on(&machine, Stub { is_renewed: true, recovers_at, ..Stub::default() }).await;
     time::sleep(TTL / 100).await;
     machine.suspend(TTL * 3 / 4);
     time::sleep(TTL * 2).await;
@@ -211,7 +211,7 @@ async fn lease_is_renewed_on_resume_from_suspend() {
 #[tokio::test(start_paused = true)]
 async fn a_grant_from_before_a_suspension_is_late() {
     let (machine, (releases, _)) = (Suspension::simulated(), release::channel());
-    let lock = Stub { sleeper: Some(machine.clone()), ..Stub::default() };
+    let lock = Stub { suspends: Some(machine.clone()), ..Stub::default() };
     let manager = LockManager::without_metrics(lock, releases).suspended_by(machine);
     let (options, retry_options) = (LeaseOptions::with_ttl(TTL), RetryOptions::default());
     let acquired = manager.acquire(&Name::default(), &options, &retry_options).await.unwrap();
@@ -253,12 +253,13 @@ async fn release_without_ttl_is_retried_until_acknowledged() {
     let (releases, task) = release::channel();
     tokio::spawn(task.run(Default::default()));
     for outlives_ttl in [false, true] {
-        let lock = Arc::new(Stub { keeps: Some(outlives_ttl), ..Stub::default() });
+        let lock =
+            Arc::new(Stub { failing_release_outlives_ttl: Some(outlives_ttl), ..Stub::default() });
         releases.push(orphan(&lock, OrphanCause::BackendDown));
         time::sleep(TTL * 2).await;
-        let tried = lock.releases.load(Relaxed);
+        let attempts = lock.releases.load(Relaxed);
         time::sleep(TTL * 2).await;
-        assert_eq!(lock.releases.load(Relaxed) > tried, outlives_ttl, "{tried} tries before");
+        assert_eq!(lock.releases.load(Relaxed) > attempts, outlives_ttl, "{attempts} tries before");
     }
 }
 
@@ -285,7 +286,7 @@ async fn dropped_mutex_is_released_when_queue_is_full() {
 #[tokio::test(start_paused = true)]
 async fn the_release_task_returns_after_the_last_try() {
     let (releases, task) = release::channel();
-    let lock = Arc::new(Stub { keeps: Some(true), ..Stub::default() });
+    let lock = Arc::new(Stub { failing_release_outlives_ttl: Some(true), ..Stub::default() });
     releases.push(orphan(&lock, OrphanCause::BackendDown));
     let closing = CancellationToken::new();
     closing.cancel();
@@ -338,7 +339,7 @@ async fn claim_with_pending_votes_is_undone() {
 async fn fail_open_claim_is_undone() {
     let (releases, task) = release::channel();
     tokio::spawn(task.run(Default::default()));
-    let lock = Arc::new(Stub { is_silent: true, ..Stub::default() });
+    let lock = Arc::new(Stub { times_out: true, ..Stub::default() });
     let metrics = Arc::new(LeaseMetrics::noop());
     let manager = LockManager::new(Arc::clone(&lock) as Arc<dyn Lock>, releases, metrics);
     let (options, retry_options) = (LeaseOptions::with_ttl(TTL), RetryOptions::default());

@@ -21,7 +21,7 @@ use tokio::{
     time::{self, Duration},
 };
 
-use self::own_redis::{HANGS, Redis};
+use self::own_redis::{Redis, TEST_TIMEOUT};
 
 /// The TTL of a lease that outlasts the test.
 const LONG: Duration = Duration::from_secs(3_600);
@@ -33,7 +33,7 @@ const KEY: &str = "lock:report-7";
 
 /// Like [`Locks::fenced`], with the timeout of these tests.
 async fn locks(redis: &Redis) -> Locks {
-    let options = RedisOptions { timeout: HANGS, ..RedisOptions::new(&redis.url) };
+    let options = RedisOptions { timeout: TEST_TIMEOUT, ..RedisOptions::new(&redis.url) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
     let client = RedisClient::connect(&options, metrics).await.unwrap();
     // The first health check may have timed out; more follow.
@@ -49,7 +49,7 @@ async fn a_lease_is_held_released_dropped_and_lost() {
     let held = ours.acquire(NAME, LONG).await.unwrap().unwrap();
     let token = held.fencing_token();
     assert!(theirs.try_acquire(NAME, LONG).await.unwrap().is_none(), "somebody else has it");
-    let waiting = theirs.acquire_within(NAME, LONG, HANGS);
+    let waiting = theirs.acquire_within(NAME, LONG, TEST_TIMEOUT);
     let (next, release) = tokio::join!(waiting, held.release());
     assert_eq!(release, ReleaseOutcome::Released);
     let next = next.unwrap().unwrap();
@@ -59,7 +59,7 @@ async fn a_lease_is_held_released_dropped_and_lost() {
     theirs.close().await;
     assert_eq!(redis.send::<i64>(&["EXISTS", KEY]).await, 0, "it was released before the end");
 
-    let lost = ours.acquire_within(NAME, SHORT, HANGS).await.unwrap().unwrap();
+    let lost = ours.acquire_within(NAME, SHORT, TEST_TIMEOUT).await.unwrap().unwrap();
     let _: String = redis.send(&["SET", KEY, "somebody"]).await;
     lost.ended().await;
     assert_eq!(lost.release().await, ReleaseOutcome::Stolen);
@@ -71,7 +71,7 @@ async fn all_keys_use_the_configured_prefix() {
     let nodes = [Redis::start().await, Redis::start().await, Redis::start().await];
     let is_locked = async |node: &Redis| node.send::<bool>(&["EXISTS", "shop:lock:report-7"]).await;
 
-    let (prefix, timeout) = ("shop:".parse().unwrap(), HANGS);
+    let (prefix, timeout) = ("shop:".parse().unwrap(), TEST_TIMEOUT);
     let options = RedisOptions { prefix, timeout, ..RedisOptions::new(&nodes[0].url) };
     let locks = Locks::watchdog(options).await.unwrap();
     let lease = locks.acquire(NAME, LONG).await.unwrap().unwrap();

@@ -12,28 +12,34 @@ use crate::schedule::{
     },
 };
 
-const fn of(id: StrategyId, processes: usize, is_hasty: bool, with: &'static [FaultKind]) -> Case {
-    Case { strategy: id, troubles: Cow::Borrowed(with), processes, is_hasty }
+const fn of(
+    id: StrategyId,
+    processes: usize,
+    is_hasty: bool,
+    faults: &'static [FaultKind],
+) -> Case {
+    Case { strategy: id, troubles: Cow::Borrowed(faults), processes, is_hasty }
 }
 
-const fn case(strategy: StrategyId, troubles: &'static [FaultKind]) -> Case {
-    of(strategy, 2, false, troubles)
+const fn case(strategy: StrategyId, faults: &'static [FaultKind]) -> Case {
+    of(strategy, 2, false, faults)
 }
 
 /// Faults that involve neither time nor data loss.
-const USUAL: &[FaultKind] = &[Network, Leavers, Unheard, Deaths, Restarts, Resets];
+const COMMON_FAULTS: &[FaultKind] = &[Network, Leavers, Unheard, Deaths, Restarts, Resets];
 /// Faults under which the stock's server loses no data.
-const ALL: &[FaultKind] = &[Network, Leavers, Unheard, Deaths, Pauses, Clocks, Restarts, Resets];
+const ALL_FAULTS: &[FaultKind] =
+    &[Network, Leavers, Unheard, Deaths, Pauses, Clocks, Restarts, Resets];
 
 /// Strategies that must stay correct under the listed faults.
 pub const EXACT: &[Case] = &[
-    of(StrategyId::Mutex, 1, false, USUAL),
-    case(StrategyId::Safe, USUAL),
-    case(StrategyId::Watchdog, USUAL),
-    case(StrategyId::Fenced, ALL),
+    of(StrategyId::Mutex, 1, false, COMMON_FAULTS),
+    case(StrategyId::Safe, COMMON_FAULTS),
+    case(StrategyId::Watchdog, COMMON_FAULTS),
+    case(StrategyId::Fenced, ALL_FAULTS),
     case(StrategyId::Redlock, &[Network, Leavers, Unheard, Deaths, Restarts, Resets, Amnesia]),
-    case(StrategyId::Optimistic, ALL),
-    case(StrategyId::Atomic, ALL),
+    case(StrategyId::Optimistic, ALL_FAULTS),
+    case(StrategyId::Atomic, ALL_FAULTS),
     case(StrategyId::Queue, &[Network, Leavers, Unheard, Deaths, Clocks, Restarts, Resets]),
 ];
 

@@ -17,17 +17,17 @@ use crate::{
 pub fn shrink(
     case: &Case,
     seed: u64,
-    mistake: Option<Mistake>,
+    mutation: Option<Mistake>,
 ) -> Result<BTreeSet<usize>, Box<dyn Error>> {
-    let (plan, mut left_out) = (case.plan(seed), BTreeSet::new());
+    let (plan, mut excluded) = (case.plan(seed), BTreeSet::new());
     for part in plan.parts() {
-        left_out.insert(part);
-        let seen = play(case, &plan.without(&left_out), seed, mistake, false)?;
-        if seen.findings.is_empty() {
-            left_out.remove(&part);
+        excluded.insert(part);
+        let report = play(case, &plan.without(&excluded), seed, mutation, false)?;
+        if report.findings.is_empty() {
+            excluded.remove(&part);
         }
     }
-    Ok(left_out)
+    Ok(excluded)
 }
 
 /// Explains a seed: the verdict, the violations, the events, the lock timeline and the replay
@@ -38,29 +38,29 @@ pub fn shrink(
 pub fn tell(
     case: &Case,
     seed: u64,
-    left_out: &BTreeSet<usize>,
-    mistake: Option<Mistake>,
+    excluded: &BTreeSet<usize>,
+    mutation: Option<Mistake>,
 ) -> Result<String, Box<dyn Error>> {
-    let plan = case.plan(seed).without(left_out);
-    let seen = play(case, &plan, seed, mistake, false)?;
-    let verdict = if seen.findings.is_empty() { "PASS" } else { "FAIL" };
-    let mut story = format!("{verdict}: {case}, seed {seed}\n\n");
-    match &seen.findings[..] {
-        [] => story.push_str("  No invariant was violated.\n"),
-        findings => findings.iter().try_for_each(|it| writeln!(story, "  {it}"))?,
+    let plan = case.plan(seed).without(excluded);
+    let report = play(case, &plan, seed, mutation, false)?;
+    let verdict = if report.findings.is_empty() { "PASS" } else { "FAIL" };
+    let mut text = format!("{verdict}: {case}, seed {seed}\n\n");
+    match &report.findings[..] {
+        [] => text.push_str("  No invariant was violated.\n"),
+        findings => findings.iter().try_for_each(|it| writeln!(text, "  {it}"))?,
     }
-    writeln!(story, "\n  Initial stock: {}", plan.units)?;
+    writeln!(text, "\n  Initial stock: {}", plan.units)?;
     let events = plan.events.iter().map(|(at_ms, event)| (*at_ms, describe(*event)));
-    let mut happened: Vec<(u64, String)> = events.chain(buyers(&plan, &seen)).collect();
-    happened.sort();
-    for (at_ms, what) in happened {
-        writeln!(story, "  {at_ms:>6} ms  {what}")?;
+    let mut log: Vec<(u64, String)> = events.chain(buyers(&plan, &report)).collect();
+    log.sort();
+    for (at_ms, what) in log {
+        writeln!(text, "  {at_ms:>6} ms  {what}")?;
     }
-    if let Some(timeline) = timeline(case, seed, left_out, mistake)? {
-        write!(story, "\n  {}:\n{timeline}", timeline.title)?;
+    if let Some(timeline) = timeline(case, seed, excluded, mutation)? {
+        write!(text, "\n  {}:\n{timeline}", timeline.title)?;
     }
-    write!(story, "\n\n  To replay: {}\n", command(case, seed, left_out))?;
-    Ok(story)
+    write!(text, "\n\n  To replay: {}\n", command(case, seed, excluded))?;
+    Ok(text)
 }
 
 /// Returns the lock timeline of a seed. `None` if no buyer has a lane, or if recording changes what
@@ -71,13 +71,13 @@ pub fn tell(
 pub fn timeline(
     case: &Case,
     seed: u64,
-    left_out: &BTreeSet<usize>,
-    mistake: Option<Mistake>,
+    excluded: &BTreeSet<usize>,
+    mutation: Option<Mistake>,
 ) -> Result<Option<Timeline>, Box<dyn Error>> {
-    let plan = case.plan(seed).without(left_out);
-    let seen = play(case, &plan, seed, mistake, false)?;
-    let recorded = play(case, &plan, seed, mistake, true)?;
-    let record = recorded.record.filter(|_| recorded.events == seen.events);
+    let plan = case.plan(seed).without(excluded);
+    let report = play(case, &plan, seed, mutation, false)?;
+    let recorded = play(case, &plan, seed, mutation, true)?;
+    let record = recorded.record.filter(|_| recorded.events == report.events);
     Ok(record.and_then(|(evidence, orders)| {
         from_history::timeline(&evidence.tally, &evidence.history, |order| {
             let number = orders.iter().position(|it| it == order)?;
@@ -87,20 +87,20 @@ pub fn timeline(
 }
 
 /// Describes each buyer's arrival, behavior and outcome.
-fn buyers(plan: &Plan, seen: &Seen) -> impl Iterator<Item = (u64, String)> {
-    plan.buyers.iter().zip(&seen.told).enumerate().map(|(number, (buyer, told))| {
+fn buyers(plan: &Plan, report: &Seen) -> impl Iterator<Item = (u64, String)> {
+    plan.buyers.iter().zip(&report.told).enumerate().map(|(number, (buyer, response))| {
         let (number, process, policy) = (number + 1, buyer.process + 1, buyer.policy.name());
-        let fate = match buyer.fault {
+        let fault_text = match buyer.fault {
             Some(fault) if matches!(fault.action, Action::Pause(_)) => {
                 format!(", paused at {}", fault.step.name())
             }
             Some(fault) => format!(", {fault}"),
             None => String::new(),
         };
-        let told = told.as_deref().unwrap_or("disconnected before the response");
+        let response = response.as_deref().unwrap_or("disconnected before the response");
         let work = buyer.work;
-        let how = format!("retry={policy}, work {work:?}{fate}");
-        (buyer.comes_ms, format!("buyer {number} calls process {process} ({how}) → {told}"))
+        let how = format!("retry={policy}, work {work:?}{fault_text}");
+        (buyer.comes_ms, format!("buyer {number} calls process {process} ({how}) → {response}"))
     })
 }
 
@@ -128,12 +128,12 @@ fn describe(event: Event) -> String {
 }
 
 /// The command that replays a seed.
-fn command(case: &Case, seed: u64, left_out: &BTreeSet<usize>) -> String {
+fn command(case: &Case, seed: u64, excluded: &BTreeSet<usize>) -> String {
     let name = case.strategy.row().name;
     let mut command = format!("cargo run --package locklab-simulator -- {name} --seed {seed}");
     if !case.troubles.is_empty() {
-        let troubles: Vec<&str> = case.troubles.iter().map(Into::into).collect();
-        command += &format!(" --with {}", troubles.join(","));
+        let faults: Vec<&str> = case.troubles.iter().map(Into::into).collect();
+        command += &format!(" --with {}", faults.join(","));
     }
     if case.processes != 2 {
         command += &format!(" --processes {}", case.processes);
@@ -141,8 +141,8 @@ fn command(case: &Case, seed: u64, left_out: &BTreeSet<usize>) -> String {
     if case.is_hasty {
         command += " --hasty";
     }
-    if !left_out.is_empty() {
-        let parts: Vec<String> = left_out.iter().map(usize::to_string).collect();
+    if !excluded.is_empty() {
+        let parts: Vec<String> = excluded.iter().map(usize::to_string).collect();
         command += &format!(" --without {}", parts.join(","));
     }
     command

@@ -20,7 +20,7 @@ use self::{
 pub type Connection = u64;
 
 /// The simulation's start, as Unix time in ms.
-const BEGAN_MS: u64 = 1_800_000_000_000;
+const EPOCH_MS: u64 = 1_800_000_000_000;
 
 /// The state that scripts can access too: keys, pub/sub and server info.
 #[derive(Debug, Clone, Default)]
@@ -64,7 +64,7 @@ pub struct Server {
     /// The clock offset, in ms.
     ahead_ms: i64,
     /// The clock drift, in ms per second.
-    gains: i64,
+    drift_per_mille: i64,
 }
 
 /// The state of a connection.
@@ -82,9 +82,9 @@ fn text(text: impl Into<String>) -> Reply {
 
 impl Store {
     /// Executes a command that a script may call, too.
-    pub fn run(&mut self, words: &[String]) -> Reply {
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        match words[..] {
+    pub fn run(&mut self, args: &[String]) -> Reply {
+        let args: Vec<&str> = args.iter().map(String::as_str).collect();
+        match args[..] {
             ["TIME"] => {
                 let (seconds, ms) = (self.data.now_ms / 1_000, self.data.now_ms % 1_000);
                 Reply::List(vec![text(seconds.to_string()), text((ms * 1_000).to_string())])
@@ -93,12 +93,12 @@ impl Store {
             ["PUBLISH", channel, message] => {
                 let listeners = self.channels.get(channel).cloned().unwrap_or_default();
                 for &listener in &listeners {
-                    let words = ["message", channel, message].map(text);
-                    self.messages.push((listener, Reply::List(words.into())));
+                    let args = ["message", channel, message].map(text);
+                    self.messages.push((listener, Reply::List(args.into())));
                 }
                 Reply::Number(listeners.len() as i64)
             }
-            _ => commands::run(&mut self.data, &words).unwrap_or_else(Reply::Error),
+            _ => commands::run(&mut self.data, &args).unwrap_or_else(Reply::Error),
         }
     }
 
@@ -115,16 +115,17 @@ impl Store {
 impl Server {
     /// A new server with this clock offset in ms, and drift in ms per second.
     #[must_use]
-    pub fn new(number: usize, ahead_ms: i64, gains: i64) -> Self {
-        let mut server = Self { ahead_ms, gains, ..Self::default() };
+    pub fn new(number: usize, ahead_ms: i64, drift_per_mille: i64) -> Self {
+        let mut server = Self { ahead_ms, drift_per_mille, ..Self::default() };
         server.store.run_id = format!("{number:08x}{:032}", 0);
         server
     }
 
     /// Advances the clock to this simulation time.
     pub fn tick(&mut self, now_ms: u64) {
-        let gained = now_ms as i64 * self.gains / 1_000;
-        self.store.data.now_ms = (BEGAN_MS + now_ms).saturating_add_signed(gained + self.ahead_ms);
+        let drift_ms = now_ms as i64 * self.drift_per_mille / 1_000;
+        self.store.data.now_ms =
+            (EPOCH_MS + now_ms).saturating_add_signed(drift_ms + self.ahead_ms);
     }
 
     /// Sets the clock forward, or back.
@@ -133,12 +134,12 @@ impl Server {
     }
 
     /// Restarts the server with these keys: its own, none, or those of the promoted replica.
-    pub fn restart(&mut self, mut kept: Data) {
+    pub fn restart(&mut self, mut persisted: Data) {
         self.starts += 1;
         let run_id = format!("{}{:032}", &self.store.run_id[..8], self.starts);
         let (about, started_ms) = (mem::take(&mut self.store.about), self.store.data.now_ms);
-        kept.now_ms = started_ms;
-        self.store = Store { data: kept, about, run_id, started_ms, ..Store::default() };
+        persisted.now_ms = started_ms;
+        self.store = Store { data: persisted, about, run_id, started_ms, ..Store::default() };
         self.scripts.clear();
         self.sessions.clear();
     }
@@ -203,10 +204,11 @@ impl Server {
                 let (commands, watched) = (mem::take(commands), mem::take(&mut session.watched));
                 session.queued = None;
                 let data = &mut self.store.data;
-                let is_as_before = watched.iter().all(|(key, last)| data.last_change(key) == *last);
-                let answers =
-                    is_as_before.then(|| commands.iter().flat_map(|it| self.run(0, it)).collect());
-                vec![answers.map_or(Reply::NoList, Reply::List)]
+                let is_unmodified =
+                    watched.iter().all(|(key, last)| data.last_change(key) == *last);
+                let results =
+                    is_unmodified.then(|| commands.iter().flat_map(|it| self.run(0, it)).collect());
+                vec![results.map_or(Reply::NoList, Reply::List)]
             }
             (_, Some(commands)) => {
                 commands.push(command);
@@ -232,30 +234,30 @@ impl Server {
 
     /// Executes a command. One with several channels has several replies.
     fn run(&mut self, connection: Connection, command: &[String]) -> Vec<Reply> {
-        let words: Vec<&str> = command.iter().map(String::as_str).collect();
+        let args: Vec<&str> = command.iter().map(String::as_str).collect();
         let channels = &mut self.store.channels;
-        let listens = |channels: &BTreeMap<String, BTreeSet<Connection>>| {
+        let subscription_count = |channels: &BTreeMap<String, BTreeSet<Connection>>| {
             let all = channels.values().filter(|listeners| listeners.contains(&connection));
             Reply::Number(all.count() as i64)
         };
-        vec![match words[..] {
-            ["PING"] if listens(channels) != Reply::Number(0) => {
+        vec![match args[..] {
+            ["PING"] if subscription_count(channels) != Reply::Number(0) => {
                 Reply::List(vec![text("pong"), text("")])
             }
             ["PING"] => Reply::Status("PONG".into()),
             ["CLIENT" | "DEBUG", ..] => OK,
             ["SUBSCRIBE" | "UNSUBSCRIBE", ref names @ ..] => {
-                let told = |name: &&str| {
+                let confirmation = |name: &&str| {
                     let listeners = channels.entry((*name).to_owned()).or_default();
-                    if words[0] == "SUBSCRIBE" {
+                    if args[0] == "SUBSCRIBE" {
                         listeners.insert(connection);
                     } else {
                         listeners.remove(&connection);
                     }
-                    let kind = text(words[0].to_lowercase());
-                    Reply::List(vec![kind, text(*name), listens(channels)])
+                    let kind = text(args[0].to_lowercase());
+                    Reply::List(vec![kind, text(*name), subscription_count(channels)])
                 };
-                return names.iter().map(told).collect();
+                return names.iter().map(confirmation).collect();
             }
             ["PUBSUB", "NUMSUB", channel] => {
                 let listeners = channels.get(channel).map_or(0, BTreeSet::len);
@@ -276,12 +278,12 @@ impl Server {
                     lua::run(&mut self.store, code, keys, rest)
                 }
                 (None, _) => {
-                    let why = "NOSCRIPT No matching script. Please use EVAL.";
-                    Reply::Error(why.to_owned())
+                    let message = "NOSCRIPT No matching script. Please use EVAL.";
+                    Reply::Error(message.to_owned())
                 }
                 _ => {
-                    let why = "ERR Number of keys can't be greater than number of args";
-                    Reply::Error(why.to_owned())
+                    let message = "ERR Number of keys can't be greater than number of args";
+                    Reply::Error(message.to_owned())
                 }
             },
             _ => self.store.run(command),

@@ -37,26 +37,26 @@ pub enum LockBug {
 #[derive(Default)]
 pub struct Condition {
     /// When its pause ends. It renews nothing until then.
-    stands_until: Mutex<Option<Instant>>,
+    paused_until: Mutex<Option<Instant>>,
     /// Whether it has relied on a lease for longer than the server keeps the lock.
     pub overstays: AtomicBool,
 }
 
 impl Condition {
     /// Pauses the process for `length`.
-    pub fn stand_still(&self, length: Duration) {
-        *self.stands_until.lock() = Some(Instant::now() + length);
+    pub fn pause_process(&self, length: Duration) {
+        *self.paused_until.lock() = Some(Instant::now() + length);
     }
 
     /// Waits until the process resumes.
-    async fn goes_on(&self) {
-        let until = *self.stands_until.lock();
+    async fn wait_for_resume(&self) {
+        let until = *self.paused_until.lock();
         time::sleep_until(until.unwrap_or_else(Instant::now)).await;
     }
 }
 
 /// A lock wrapper that applies process pauses and an optional injected bug.
-pub struct Troubled {
+pub struct FaultyLock {
     /// The wrapped lock.
     pub lock: Arc<dyn Lock>,
     /// The injected bug, if any.
@@ -67,9 +67,9 @@ pub struct Troubled {
     pub network: Network,
 }
 
-impl Troubled {
-    fn is(&self, blunder: LockBug) -> bool {
-        self.blunder == Some(blunder)
+impl FaultyLock {
+    fn is(&self, bug: LockBug) -> bool {
+        self.blunder == Some(bug)
     }
 
     /// The deadline that the holder relies on. Records if the lock expires earlier on the server.
@@ -90,15 +90,15 @@ impl Troubled {
         // During a renewal, the holder may release the lock, so some nodes may no longer have it.
         if let Some(left) = left.get(needed).filter(|_| is_new || needed == 0) {
             // Allow for bounded clock drift.
-            let kept = Duration::from_millis(left.unsigned_abs()) + claim.ttl / 100;
-            self.condition.overstays.fetch_or(deadline > now + kept, Relaxed);
+            let server_ttl = Duration::from_millis(left.unsigned_abs()) + claim.ttl / 100;
+            self.condition.overstays.fetch_or(deadline > now + server_ttl, Relaxed);
         }
         deadline
     }
 }
 
 #[async_trait]
-impl Lock for Troubled {
+impl Lock for FaultyLock {
     fn lease_ttl(&self, ttl: Duration) -> Duration {
         self.lock.lease_ttl(ttl)
     }
@@ -127,7 +127,7 @@ impl Lock for Troubled {
     }
 
     async fn renew(&self, claim: &Claim) -> Result<Option<Instant>, BackendError> {
-        self.condition.goes_on().await;
+        self.condition.wait_for_resume().await;
         match self.lock.renew(claim).await {
             Err(_) if self.is(LockBug::TrustsSilence) => Ok(Some(Instant::now() + claim.ttl)),
             renewed => Ok(renewed?.map(|it| self.deadline(claim, it, false))),
@@ -155,13 +155,13 @@ impl Lock for Troubled {
 }
 
 #[async_trait]
-impl Waitable for Troubled {
+impl Waitable for FaultyLock {
     async fn subscribe(&self, name: &Name) -> Result<Option<Subscription>, BackendError> {
-        let heard = self.lock.subscribe(name).await?;
+        let subscription = self.lock.subscribe(name).await?;
         if self.is(LockBug::HearsNothing) {
-            return Ok(Some(Subscription::new(Arc::default(), heard)));
+            return Ok(Some(Subscription::new(Arc::default(), subscription)));
         }
-        Ok(heard)
+        Ok(subscription)
     }
 
     async fn waiters(&self, name: &Name) -> Result<u64, BackendError> {

@@ -67,17 +67,21 @@ impl Met {
 ///
 /// # Errors
 /// The simulation could not be set up.
-pub fn search(case: &Case, seeds: u64, mistake: Option<Mistake>) -> Result<Search, Box<dyn Error>> {
+pub fn search(
+    case: &Case,
+    seeds: u64,
+    mutation: Option<Mistake>,
+) -> Result<Search, Box<dyn Error>> {
     let (seeds, search) = (Mutex::new(0..seeds), Mutex::new(Search::default()));
     // Every seed that is taken is run, so the first failure is the same on any number of threads.
     let next = || search.lock().found.is_none().then(|| seeds.lock().next()).flatten();
     let work = || {
         while let Some(seed) = next() {
-            let seen = play(case, &case.plan(seed), seed, mistake, false);
-            let seen = seen.map_err(|error| format!("{case}, seed {seed}: {error}"))?;
+            let report = play(case, &case.plan(seed), seed, mutation, false);
+            let report = report.map_err(|error| format!("{case}, seed {seed}: {error}"))?;
             let mut search = search.lock();
-            search.met.add(seen.met);
-            if !seen.findings.is_empty() {
+            search.met.add(report.met);
+            if !report.findings.is_empty() {
                 search.found = Some(search.found.map_or(seed, |other| other.min(seed)));
             }
         }
@@ -95,13 +99,17 @@ pub fn search(case: &Case, seeds: u64, mistake: Option<Mistake>) -> Result<Searc
 ///
 /// # Errors
 /// The simulation could not be set up.
-pub fn explain(case: &Case, seed: u64, mistake: Option<Mistake>) -> Result<String, Box<dyn Error>> {
-    let seen = play(case, &case.plan(seed), seed, mistake, false)?;
-    let left_out = match seen.findings.is_empty() {
+pub fn explain(
+    case: &Case,
+    seed: u64,
+    mutation: Option<Mistake>,
+) -> Result<String, Box<dyn Error>> {
+    let report = play(case, &case.plan(seed), seed, mutation, false)?;
+    let excluded = match report.findings.is_empty() {
         true => BTreeSet::new(),
-        false => explain::shrink(case, seed, mistake)?,
+        false => explain::shrink(case, seed, mutation)?,
     };
-    explain::tell(case, seed, &left_out, mistake)
+    explain::tell(case, seed, &excluded, mutation)
 }
 
 // Former names, kept for compatibility. Do not use them in new code.

@@ -51,22 +51,26 @@ fn simulated() -> impl TypedValueParser<Value = StrategyId> {
 fn main() -> Result<ExitCode, Box<dyn Error>> {
     let Arguments { strategy, with, processes, hasty, seed, without, seeds } = Arguments::parse();
     let mut out = std::io::stdout();
-    let (troubles, processes) = (Cow::Owned(with), processes.try_into()?);
-    let named = strategy.map(|strategy| Case { strategy, troubles, processes, is_hasty: hasty });
-    if let (Some(seed), Some(case)) = (seed, &named) {
-        let told = match &without[..] {
+    let (faults, processes) = (Cow::Owned(with), processes.try_into()?);
+    let selected =
+        strategy.map(|strategy| Case { strategy, troubles: faults, processes, is_hasty: hasty });
+    if let (Some(seed), Some(case)) = (seed, &selected) {
+        let text = match &without[..] {
             [] => explain(case, seed, None)?,
             _ => explain::tell(case, seed, &without.into_iter().collect(), None)?,
         };
-        write!(out, "{told}")?;
+        write!(out, "{text}")?;
         return Ok(ExitCode::SUCCESS);
     }
-    let (exact, broken) =
-        if named.is_some() { (named.as_slice(), &[][..]) } else { (cases::EXACT, cases::BROKEN) };
-    let (mut met, mut is_shown, mut has_failed) = (Met::default(), true, false);
+    let (exact, broken) = if selected.is_some() {
+        (selected.as_slice(), &[][..])
+    } else {
+        (cases::EXACT, cases::BROKEN)
+    };
+    let (mut coverage, mut all_reproduced, mut has_failed) = (Met::default(), true, false);
     for case in broken {
         let found = search(case, seeds, None)?.found;
-        is_shown &= found.is_some();
+        all_reproduced &= found.is_some();
         match found {
             Some(seed) => writeln!(out, "As expected: {case} fails, first at seed {seed}")?,
             None => writeln!(out, "Inconclusive: {case} should fail, but passed {seeds} seeds")?,
@@ -74,16 +78,16 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
     }
     for case in exact {
         let search = search(case, seeds, None)?;
-        met.add(search.met);
+        coverage.add(search.met);
         has_failed |= search.found.is_some();
         match search.found {
             Some(seed) => writeln!(out, "{}", explain(case, seed, None)?)?,
             None => writeln!(out, "PASS: {case}, no violation in {seeds} seeds")?,
         }
     }
-    let Met { expired, lost, split } = met;
+    let Met { expired, lost, split } = coverage;
     writeln!(out, "Coverage: {expired} expired leases, {lost} lost replies, {split} split votes")?;
-    if !has_failed && named.is_none() && (!is_shown || met.lacks().is_some()) {
+    if !has_failed && selected.is_none() && (!all_reproduced || coverage.lacks().is_some()) {
         writeln!(out, "Inconclusive: coverage is too low. Run more --seeds.")?;
         return Ok(ExitCode::from(2));
     }

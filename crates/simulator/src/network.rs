@@ -22,7 +22,7 @@ use self::sockets::Connector;
 use crate::fake_redis::{Connection, Server, resp};
 
 /// The TCP timeout for unacknowledged data, and the connect timeout, in ms.
-const SILENCE_MAX_MS: u64 = 1_000;
+const TCP_TIMEOUT_MS: u64 = 1_000;
 
 /// Processes from this number on are observers, exempt from faults and latency.
 pub const LOOKERS: usize = 100;
@@ -32,7 +32,7 @@ pub const LOOKERS: usize = 100;
 pub struct Network {
     state: Arc<Mutex<State>>,
     /// Notified when a packet is due before all others.
-    sooner: Arc<Notify>,
+    schedule_changed: Arc<Notify>,
     started: Instant,
 }
 
@@ -70,9 +70,9 @@ pub struct Break {
 
 struct State {
     servers: Vec<Server>,
-    links: BTreeMap<Connection, Link>,
+    sockets: BTreeMap<Connection, Socket>,
     /// Packets in flight, ordered by arrival time and then by send order.
-    coming: BTreeMap<(u64, u64), (Connection, Parcel)>,
+    in_transit: BTreeMap<(u64, u64), (Connection, Packet)>,
     /// The number of packets and connections so far.
     count: u64,
     pace: Pace,
@@ -85,7 +85,7 @@ struct State {
     events: DefaultHasher,
 }
 
-enum Parcel {
+enum Packet {
     Commands(Vec<u8>),
     Replies(Vec<u8>),
     /// The connection is found to be broken.
@@ -93,7 +93,7 @@ enum Parcel {
 }
 
 #[derive(Default)]
-struct Link {
+struct Socket {
     host: usize,
     server: usize,
     /// Bytes at the server that are not yet a complete command.
@@ -103,14 +103,14 @@ struct Link {
     reader: Option<Waker>,
     is_broken: bool,
     /// Whether the server has closed the connection, which the client notices later.
-    is_shut: bool,
+    is_server_closed: bool,
     /// Whether the client has closed the connection.
-    is_left: bool,
+    is_client_closed: bool,
     /// When the last packet arrives: at the server, and at the client.
     last_ms: [u64; 2],
 }
 
-impl Link {
+impl Socket {
     fn end(&mut self) {
         self.is_broken = true;
         self.wake();
@@ -129,8 +129,8 @@ impl Network {
     pub fn new(servers: Vec<Server>, seed: u64) -> Self {
         let state = State {
             servers,
-            links: BTreeMap::new(),
-            coming: BTreeMap::new(),
+            sockets: BTreeMap::new(),
+            in_transit: BTreeMap::new(),
             count: 0,
             pace: Pace { usual_ms: 1, late_ms: 1 },
             random: SmallRng::seed_from_u64(seed),
@@ -139,8 +139,8 @@ impl Network {
             lost: 0,
             events: DefaultHasher::new(),
         };
-        let (state, sooner) = (Arc::new(Mutex::new(state)), Arc::default());
-        Self { state, sooner, started: Instant::now() }
+        let (state, schedule_changed) = (Arc::new(Mutex::new(state)), Arc::default());
+        Self { state, schedule_changed, started: Instant::now() }
     }
 
     /// How many ms have passed since this network began.
@@ -150,12 +150,12 @@ impl Network {
     }
 
     /// Inspects or modifies a server.
-    pub fn with<T>(&self, server: usize, look: impl FnOnce(&mut Server) -> T) -> Option<T> {
+    pub fn with<T>(&self, server: usize, action: impl FnOnce(&mut Server) -> T) -> Option<T> {
         let now_ms = self.now_ms();
         let mut state = self.state.lock();
         let server = state.servers.get_mut(server)?;
         server.tick(now_ms);
-        Some(look(server))
+        Some(action(server))
     }
 
     /// The connector from a process to a server.
@@ -192,15 +192,15 @@ impl Network {
     pub fn hang_up(&self, server: usize, is_all: bool) {
         let listeners = self.with(server, |server| server.listeners()).unwrap_or_default();
         let mut shut = Vec::new();
-        for (connection, link) in &mut self.state.lock().links {
-            if link.server == server && (is_all || listeners.contains(connection)) {
-                link.is_shut = true;
+        for (connection, socket) in &mut self.state.lock().sockets {
+            if socket.server == server && (is_all || listeners.contains(connection)) {
+                socket.is_server_closed = true;
                 shut.push(*connection);
             }
         }
         for connection in shut {
             self.with(server, |server| server.leave(connection));
-            self.send(connection, Parcel::End);
+            self.send(connection, Packet::End);
         }
     }
 
@@ -219,10 +219,10 @@ impl Network {
     /// Delivers packets for as long as the future is polled.
     pub async fn run(self) {
         loop {
-            let sooner = self.sooner.notified();
-            let next = self.state.lock().coming.first_key_value().map(|((at_ms, _), _)| *at_ms);
+            let schedule_changed = self.schedule_changed.notified();
+            let next = self.state.lock().in_transit.first_key_value().map(|((at_ms, _), _)| *at_ms);
             let Some(at_ms) = next else {
-                sooner.await;
+                schedule_changed.await;
                 continue;
             };
             tokio::select! {
@@ -230,35 +230,36 @@ impl Network {
                 () = time::sleep_until(self.started + Duration::from_millis(at_ms)) => {
                     self.state.lock().deliver(self.now_ms());
                 }
-                () = sooner => {}
+                () = schedule_changed => {}
             }
         }
     }
 
-    fn send(&self, connection: Connection, parcel: Parcel) {
-        if self.state.lock().send(connection, parcel, self.now_ms()) {
-            self.sooner.notify_one();
+    fn send(&self, connection: Connection, packet: Packet) {
+        if self.state.lock().send(connection, packet, self.now_ms()) {
+            self.schedule_changed.notify_one();
         }
     }
 }
 
 impl State {
     /// Schedules a packet. Returns whether it is due before all others.
-    fn send(&mut self, connection: Connection, parcel: Parcel, now_ms: u64) -> bool {
-        let Some(link) = self.links.get(&connection) else { return false };
-        let is_reply = usize::from(!matches!(parcel, Parcel::Commands(_)));
-        let (arrives_ms, held_ms) = self.arrival(link.host, link.server, now_ms);
-        let (at_ms, parcel) = match (held_ms, parcel) {
+    fn send(&mut self, connection: Connection, packet: Packet, now_ms: u64) -> bool {
+        let Some(socket) = self.sockets.get(&connection) else { return false };
+        let is_reply = usize::from(!matches!(packet, Packet::Commands(_)));
+        let (arrives_ms, held_ms) = self.arrival(socket.host, socket.server, now_ms);
+        let (at_ms, packet) = match (held_ms, packet) {
             // The client's kernel times out. A server's would keep retransmitting for minutes.
-            (SILENCE_MAX_MS.., Parcel::Commands(_)) => (now_ms + SILENCE_MAX_MS, Parcel::End),
-            (_, parcel) => (arrives_ms, parcel),
+            (TCP_TIMEOUT_MS.., Packet::Commands(_)) => (now_ms + TCP_TIMEOUT_MS, Packet::End),
+            (_, packet) => (arrives_ms, packet),
         };
-        let Some(link) = self.links.get_mut(&connection) else { return false };
-        let at_ms = at_ms.max(link.last_ms[is_reply]);
-        link.last_ms[is_reply] = at_ms;
-        let is_first = self.coming.first_key_value().is_none_or(|((first, _), _)| at_ms < *first);
+        let Some(socket) = self.sockets.get_mut(&connection) else { return false };
+        let at_ms = at_ms.max(socket.last_ms[is_reply]);
+        socket.last_ms[is_reply] = at_ms;
+        let is_first =
+            self.in_transit.first_key_value().is_none_or(|((first, _), _)| at_ms < *first);
         self.count += 1;
-        self.coming.insert((at_ms, self.count), (connection, parcel));
+        self.in_transit.insert((at_ms, self.count), (connection, packet));
         is_first
     }
 
@@ -268,71 +269,71 @@ impl State {
             return (now_ms, 0);
         }
         let Pace { usual_ms, late_ms } = self.pace;
-        let most_ms = if self.random.random_ratio(1, 20) { late_ms } else { usual_ms };
-        let takes_ms = self.random.random_range(1..=most_ms.max(1));
+        let max_ms = if self.random.random_ratio(1, 20) { late_ms } else { usual_ms };
+        let latency_ms = self.random.random_range(1..=max_ms.max(1));
         let is_between = |cut: &&Cut| (cut.host, cut.server) == (host, server);
         let cuts = self.cuts.iter().filter(is_between).map(|cut| cut.until_ms);
         let held_ms = cuts.max().unwrap_or_default().saturating_sub(now_ms);
-        (now_ms + held_ms + takes_ms, held_ms)
+        (now_ms + held_ms + latency_ms, held_ms)
     }
 
     fn deliver(&mut self, now_ms: u64) {
-        while let Some(next) = self.coming.first_entry()
+        while let Some(next) = self.in_transit.first_entry()
             && next.key().0 <= now_ms
         {
-            let ((at_ms, _), (connection, parcel)) = next.remove_entry();
-            let Some(link) = self.links.get_mut(&connection) else { continue };
-            match parcel {
-                Parcel::Commands(bytes) if !link.is_broken && !link.is_shut => {
-                    link.unread.extend(bytes);
-                    self.carry_out(connection, at_ms);
+            let ((at_ms, _), (connection, packet)) = next.remove_entry();
+            let Some(socket) = self.sockets.get_mut(&connection) else { continue };
+            match packet {
+                Packet::Commands(bytes) if !socket.is_broken && !socket.is_server_closed => {
+                    socket.unread.extend(bytes);
+                    self.execute_commands(connection, at_ms);
                 }
-                Parcel::Replies(bytes) if !link.is_broken => {
-                    link.inbox.extend(bytes);
-                    link.wake();
+                Packet::Replies(bytes) if !socket.is_broken => {
+                    socket.inbox.extend(bytes);
+                    socket.wake();
                 }
-                Parcel::End => link.end(),
+                Packet::End => socket.end(),
                 _ => {}
             }
-            if self.links.get(&connection).is_some_and(|link| link.is_left) {
-                self.forget(connection);
+            if self.sockets.get(&connection).is_some_and(|socket| socket.is_client_closed) {
+                self.remove_if_drained(connection);
             }
         }
     }
 
     /// Removes a connection that its client has closed, once no packets to the server are in
     /// flight.
-    fn forget(&mut self, connection: Connection) {
-        let is_coming = |(of, parcel): &(u64, Parcel)| {
-            *of == connection && matches!(parcel, Parcel::Commands(_))
+    fn remove_if_drained(&mut self, connection: Connection) {
+        let is_in_transit = |(of, packet): &(u64, Packet)| {
+            *of == connection && matches!(packet, Packet::Commands(_))
         };
-        if !self.coming.values().any(is_coming)
-            && let Some(link) = self.links.remove(&connection)
-            && let Some(server) = self.servers.get_mut(link.server)
+        if !self.in_transit.values().any(is_in_transit)
+            && let Some(socket) = self.sockets.remove(&connection)
+            && let Some(server) = self.servers.get_mut(socket.server)
         {
             server.leave(connection);
         }
     }
 
     /// Executes the commands that have arrived on a connection, unless it breaks before that.
-    fn carry_out(&mut self, connection: Connection, now_ms: u64) {
-        let Some(link) = self.links.get(&connection) else { return };
-        let (host, to) = (link.host, link.server);
-        let is_it = |one: &Break| (one.host, one.server) == (host, to);
-        let broken = self.breaks.iter().position(is_it).map(|at| self.breaks.remove(at));
-        let mut told: BTreeMap<Connection, Vec<u8>> = BTreeMap::new();
+    fn execute_commands(&mut self, connection: Connection, now_ms: u64) {
+        let Some(socket) = self.sockets.get(&connection) else { return };
+        let (host, to) = (socket.host, socket.server);
+        let matches_route = |one: &Break| (one.host, one.server) == (host, to);
+        let broken = self.breaks.iter().position(matches_route).map(|at| self.breaks.remove(at));
+        let mut outgoing: BTreeMap<Connection, Vec<u8>> = BTreeMap::new();
         while broken.is_none_or(|one| one.is_done)
-            && let Some(link) = self.links.get_mut(&connection)
-            && let Some((command, length)) = resp::command(&link.unread)
+            && let Some(socket) = self.sockets.get_mut(&connection)
+            && let Some((command, length)) = resp::command(&socket.unread)
             && let Some(server) = self.servers.get_mut(to)
         {
-            link.unread.drain(..length);
+            socket.unread.drain(..length);
             if let [debug, sleep, seconds] = &command[..]
                 && [debug, sleep] == ["DEBUG", "SLEEP"]
             {
                 // Only this connection waits, and not the server.
                 let ms = seconds.parse::<f64>().unwrap_or_default() * 1e3;
-                link.last_ms[1] = now_ms + ms as u64;
+                socket.last_ms[1] = now_ms + ms as u64;
             }
             if host < LOOKERS {
                 (now_ms, host, to, &command[0]).hash(&mut self.events);
@@ -341,18 +342,18 @@ impl State {
             let (replies, messages) = server.answer(connection, command);
             // Subscribers get the message before the publisher gets its reply.
             for (listener, message) in messages {
-                message.write(told.entry(listener).or_default());
+                message.write(outgoing.entry(listener).or_default());
             }
-            let out = told.entry(connection).or_default();
+            let out = outgoing.entry(connection).or_default();
             replies.iter().for_each(|reply| reply.write(out));
         }
         if let Some(broken) = broken {
             self.lost += u64::from(broken.is_done);
-            told.remove(&connection);
-            self.links.entry(connection).and_modify(Link::end);
+            outgoing.remove(&connection);
+            self.sockets.entry(connection).and_modify(Socket::end);
         }
-        for (connection, bytes) in told {
-            self.send(connection, Parcel::Replies(bytes), now_ms);
+        for (connection, bytes) in outgoing {
+            self.send(connection, Packet::Replies(bytes), now_ms);
         }
     }
 }

@@ -23,7 +23,7 @@ use locklab_shop::{
 use tokio::time::Duration;
 
 use crate::{
-    faulty_lock::{Condition, LockBug, Troubled},
+    faulty_lock::{Condition, FaultyLock, LockBug},
     network::{LOOKERS, Network},
 };
 
@@ -80,7 +80,8 @@ impl Process {
     ) -> Result<Self, Box<dyn Error>> {
         let registry = &setting.registry;
         let redlock = if setting.strategy.row().backend == Backend::Redlock {
-            let ways: Vec<_> = (1..setting.servers).map(|it| network.way(number, it)).collect();
+            let connectors: Vec<_> =
+                (1..setting.servers).map(|it| network.way(number, it)).collect();
             let urls = (1..setting.servers).map(|_| URL);
             let options = RedlockOptions {
                 timeout: NODE_TIMEOUT,
@@ -88,7 +89,7 @@ impl Process {
                 are_new: true,
                 ..RedlockOptions::new(urls)
             };
-            Ok(Arc::new(RedlockClient::connect_through(&ways, &options, registry).await?))
+            Ok(Arc::new(RedlockClient::connect_through(&connectors, &options, registry).await?))
         } else {
             Err(ABSENT.to_owned())
         };
@@ -117,12 +118,13 @@ impl Process {
         let condition = Arc::<Condition>::default();
         if let Some(manager) = shop.lock_manager(setting.strategy) {
             let lock = Arc::clone(manager.lock());
-            let (blunder, network) = (setting.blunder, network.clone());
-            let lock = Troubled { lock, blunder, condition: Arc::clone(&condition), network };
+            let (bug, network) = (setting.blunder, network.clone());
+            let lock =
+                FaultyLock { lock, blunder: bug, condition: Arc::clone(&condition), network };
             let metrics = Arc::new(LeaseMetrics::new(&**registry, setting.strategy.row().name));
             let manager = LockManager::new(Arc::new(lock), releases, metrics);
             shop = shop.under(setting.strategy, Arc::new(manager));
-            tokio::spawn(stand_still(Arc::clone(&faults), Arc::clone(&condition)));
+            tokio::spawn(pause_process(Arc::clone(&faults), Arc::clone(&condition)));
         }
         Ok(Self { shop: Arc::new(shop), faults, condition })
     }
@@ -146,9 +148,9 @@ async fn clients(network: &Network, number: usize) -> Result<Backends, Box<dyn E
 }
 
 /// Pauses the whole process whenever a fault pauses one of its purchases.
-async fn stand_still(faults: Arc<FaultMetrics>, condition: Arc<Condition>) {
+async fn pause_process(faults: Arc<FaultMetrics>, condition: Arc<Condition>) {
     let mut pauses = faults.pauses();
     while pauses.changed().await.is_ok() {
-        condition.stand_still(crate::schedule::PAUSE);
+        condition.pause_process(crate::schedule::PAUSE);
     }
 }

@@ -67,10 +67,10 @@ impl fmt::Display for Case {
         if self.is_hasty {
             f.write_str(" (no restart delay)")?;
         }
-        let troubles: Vec<&str> = self.troubles.iter().map(Into::into).collect();
-        match &troubles[..] {
+        let faults: Vec<&str> = self.troubles.iter().map(Into::into).collect();
+        match &faults[..] {
             [] => f.write_str(" without faults")?,
-            troubles => write!(f, " with {}", troubles.join(", "))?,
+            faults => write!(f, " with {}", faults.join(", "))?,
         }
         if self.processes == 1 { f.write_str(" in one process") } else { Ok(()) }
     }
@@ -156,8 +156,8 @@ impl Plan {
 }
 
 impl Case {
-    fn has(&self, trouble: FaultKind) -> bool {
-        self.troubles.contains(&trouble)
+    fn has(&self, fault_kind: FaultKind) -> bool {
+        self.troubles.contains(&fault_kind)
     }
 
     /// Whether the plan has no fault that would delay a buyer.
@@ -169,12 +169,12 @@ impl Case {
     /// Generates the plan for a seed.
     #[must_use]
     pub fn plan(&self, seed: u64) -> Plan {
-        let mut random = SmallRng::seed_from_u64(seed);
-        let count = random.random_range(3..=5);
-        let buyers = (0..count).map(|_| self.buyer(&mut random)).collect();
+        let mut rng = SmallRng::seed_from_u64(seed);
+        let count = rng.random_range(3..=5);
+        let buyers = (0..count).map(|_| self.buyer(&mut rng)).collect();
         let nodes = if self.strategy.row().backend == Backend::Redlock { NODES } else { 0 };
         let mut plan = Plan {
-            units: random.random_range(1..count),
+            units: rng.random_range(1..count),
             buyers,
             events: Vec::new(),
             servers: 1 + nodes,
@@ -182,22 +182,24 @@ impl Case {
         };
         // The lock's servers. If they are separate from the stock's, only they lose data: a store
         // that loses sales oversells under any lock.
-        let lockers = if nodes > 0 { 1..=nodes } else { 0..=0 };
-        for trouble in &*self.troubles {
-            for _ in 0..random.random_range(0..=3) {
+        let lock_servers = if nodes > 0 { 1..=nodes } else { 0..=0 };
+        for fault_kind in &*self.troubles {
+            for _ in 0..rng.random_range(0..=3) {
                 let (process, server) =
-                    (random.random_range(0..self.processes), random.random_range(0..plan.servers));
-                let locker = random.random_range(lockers.clone());
-                let event = match trouble {
-                    FaultKind::Network if random.random() => {
-                        Event::Cut(process, server, random.random_range(1..=6_000))
+                    (rng.random_range(0..self.processes), rng.random_range(0..plan.servers));
+                let lock_server = rng.random_range(lock_servers.clone());
+                let event = match fault_kind {
+                    FaultKind::Network if rng.random() => {
+                        Event::Cut(process, server, rng.random_range(1..=6_000))
                     }
-                    FaultKind::Network => Event::Lose(process, server, random.random()),
+                    FaultKind::Network => Event::Lose(process, server, rng.random()),
                     FaultKind::Deafness => Event::Deafen(server),
-                    FaultKind::Clocks => Event::Step(locker, random.random_range(-4_000..=4_000)),
+                    FaultKind::Clocks => Event::Step(lock_server, rng.random_range(-4_000..=4_000)),
                     FaultKind::Restarts => Event::Restart(server),
-                    FaultKind::Amnesia if random.random() => Event::Forget(locker, None),
-                    FaultKind::Amnesia => Event::Forget(locker, Some(random.random_range(1..=200))),
+                    FaultKind::Amnesia if rng.random() => Event::Forget(lock_server, None),
+                    FaultKind::Amnesia => {
+                        Event::Forget(lock_server, Some(rng.random_range(1..=200)))
+                    }
                     FaultKind::Resets => Event::Reset,
                     // These faults apply to buyers.
                     FaultKind::Leavers
@@ -207,50 +209,50 @@ impl Case {
                         continue;
                     }
                 };
-                plan.events.push((random.random_range(0..=1_000), event));
+                plan.events.push((rng.random_range(0..=1_000), event));
             }
         }
         plan.events.sort_by_key(|(at_ms, _)| *at_ms);
         plan
     }
 
-    fn buyer(&self, random: &mut SmallRng) -> Buyer {
+    fn buyer(&self, rng: &mut SmallRng) -> Buyer {
         let row = self.strategy.row();
         let policies =
             [RetryPolicy::Fixed, RetryPolicy::Jitter, RetryPolicy::Notify, RetryPolicy::Fifo];
         // Under these, work may outlast the TTL: the sale succeeds, or at least violates nothing.
-        let is_refused = row.has_fencing_token() && !self.is_calm();
-        let is_patient = row.renews_leases || row.extends_leases || is_refused;
-        let most_ms = match random.random_range(0..4) {
-            0 if is_patient => 2 * TTL.as_millis() as u64,
+        let is_fenced = row.has_fencing_token() && !self.is_calm();
+        let tolerates_long_work = row.renews_leases || row.extends_leases || is_fenced;
+        let max_work_ms = match rng.random_range(0..4) {
+            0 if tolerates_long_work => 2 * TTL.as_millis() as u64,
             // A lease lasts for one such buyer, but not for two who share it.
             1 if !self.is_calm() => TTL.as_millis() as u64 / 2,
             _ => 50,
         };
         // By then, nodes that lost their data vote again.
-        let comes_later = row.backend == Backend::Redlock && random.random_ratio(1, 4);
+        let arrives_late = row.backend == Backend::Redlock && rng.random_ratio(1, 4);
         let mut buyer = Buyer {
-            process: random.random_range(0..self.processes),
-            comes_ms: random.random_range(0..=if comes_later { 6_000 } else { 200 }),
-            work: Duration::from_millis(random.random_range(0..=most_ms)),
-            policy: policies.choose(random).copied().unwrap_or_default(),
+            process: rng.random_range(0..self.processes),
+            comes_ms: rng.random_range(0..=if arrives_late { 6_000 } else { 200 }),
+            work: Duration::from_millis(rng.random_range(0..=max_work_ms)),
+            policy: policies.choose(rng).copied().unwrap_or_default(),
             leaves_ms: None,
             fault: None,
-            seed: random.random(),
+            seed: rng.random(),
         };
-        let step = row.steps.choose(random).copied().unwrap_or(Step::Write);
-        if self.has(FaultKind::Unheard) && random.random_ratio(1, 4) {
+        let step = row.steps.choose(rng).copied().unwrap_or(Step::Write);
+        if self.has(FaultKind::Unheard) && rng.random_ratio(1, 4) {
             let first = row.steps.iter().find(|step| step.has_reply());
             buyer.fault = first.map(|step| Fault { action: Action::DropReply, step: *step });
         }
-        if self.has(FaultKind::Pauses) && random.random_ratio(1, 2) {
+        if self.has(FaultKind::Pauses) && rng.random_ratio(1, 2) {
             buyer.fault = Some(Fault { action: Action::Pause(PAUSE), step });
         }
-        if self.has(FaultKind::Deaths) && random.random_ratio(1, 4) {
+        if self.has(FaultKind::Deaths) && rng.random_ratio(1, 4) {
             buyer.fault = Some(Fault { action: Action::Crash, step });
         }
-        if self.has(FaultKind::Leavers) && random.random_ratio(1, 4) {
-            buyer.leaves_ms = Some(random.random_range(1..=200));
+        if self.has(FaultKind::Leavers) && rng.random_ratio(1, 4) {
+            buyer.leaves_ms = Some(rng.random_range(1..=200));
         }
         buyer
     }

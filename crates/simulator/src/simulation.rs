@@ -41,11 +41,11 @@ use crate::{
 /// How long a buyer waits for the lock.
 const LOCK_TIMEOUT: Duration = Duration::from_secs(20);
 /// The deadline for the last buyer in a run without faults: before a leaked lease would expire.
-const CALM: Duration = Duration::from_millis(2_000);
+const SETTLE_TIME: Duration = Duration::from_millis(2_000);
 /// How long a Redlock node does not vote after losing its data.
 const RESTART_DELAY: Duration = Duration::from_secs(4);
 /// For how many TTLs a queue may keep serving disconnected buyers.
-const SERVES_ON: u32 = 15;
+const QUEUE_DRAIN_TTLS: u32 = 15;
 /// The maximum number of attempts at a reset.
 const RESETS_MAX: u32 = 20;
 
@@ -81,13 +81,13 @@ pub fn play(
     case: &Case,
     plan: &Plan,
     seed: u64,
-    mistake: Option<Mistake>,
+    mutation: Option<Mistake>,
     records: bool,
 ) -> Result<Seen, Box<dyn Error>> {
     let runtime =
         runtime::Builder::new_current_thread().enable_time().start_paused(true).build()?;
     runtime.block_on(async {
-        let simulation = Simulation::begin(case, plan, seed, mistake, records).await?;
+        let simulation = Simulation::begin(case, plan, seed, mutation, records).await?;
         simulation.play(records).await
     })
 }
@@ -99,25 +99,25 @@ struct Simulation<'a> {
     processes: Vec<Process>,
     product: Product,
     /// The violations found before the last reset.
-    earlier: Mutex<Vec<String>>,
+    earlier_findings: Mutex<Vec<String>>,
 }
 
 /// How a purchase ended, and when. No receipt: the buyer disconnected.
-type Ended = (Option<Receipt>, Instant);
+type PurchaseResult = (Option<Receipt>, Instant);
 
 impl<'a> Simulation<'a> {
     async fn begin(
         case: &'a Case,
         plan: &'a Plan,
         seed: u64,
-        mistake: Option<Mistake>,
+        mutation: Option<Mistake>,
         records: bool,
     ) -> Result<Self, Box<dyn Error>> {
         RandomSource::seed_thread(seed);
         let source = RandomSource::default();
-        let (slip, blunder) = match mistake {
+        let (slip, bug) = match mutation {
             Some(Mistake::Sent(slip)) => (Some(slip), None),
-            Some(Mistake::Treated(blunder)) => (None, Some(blunder)),
+            Some(Mistake::Treated(bug)) => (None, Some(bug)),
             None => (None, None),
         };
         let draw = || i64::from(source.draw::<u16>());
@@ -131,7 +131,7 @@ impl<'a> Simulation<'a> {
             strategy: case.strategy,
             restart_delay: if case.is_hasty { Duration::ZERO } else { RESTART_DELAY },
             servers: plan.servers,
-            blunder,
+            blunder: bug,
             records,
             registry: measure::nowhere(),
         };
@@ -143,8 +143,8 @@ impl<'a> Simulation<'a> {
         for (number, recorder) in recorders.into_iter().enumerate() {
             processes.push(Process::start(&network, number, &setting, recorder).await?);
         }
-        let (product, earlier) = Default::default();
-        let simulation = Self { case, plan, network, processes, product, earlier };
+        let (product, earlier_findings) = Default::default();
+        let simulation = Self { case, plan, network, processes, product, earlier_findings };
         simulation.processes[0].shop.reset(&simulation.product, plan.units, None).await?;
         simulation.network.go_at(plan.pace);
         Ok(simulation)
@@ -153,47 +153,47 @@ impl<'a> Simulation<'a> {
     async fn play(self, records: bool) -> Result<Seen, Box<dyn Error>> {
         let began = Instant::now();
         let buyers = join_all(self.plan.buyers.iter().map(|buyer| self.buy(buyer)));
-        let (ended, ()) = tokio::join!(buyers, self.happen(began));
+        let (results, ()) = tokio::join!(buyers, self.run_events(began));
         self.network.heal();
         // Let packets in flight arrive, and the last lease expire.
-        time::sleep(TTL + CALM).await;
+        time::sleep(TTL + SETTLE_TIME).await;
         // A queue also serves buyers that have disconnected.
-        let serves_on = if self.case.strategy == StrategyId::Queue { SERVES_ON } else { 0 };
-        for _ in 0..serves_on {
+        let drain_ttls = if self.case.strategy == StrategyId::Queue { QUEUE_DRAIN_TTLS } else { 0 };
+        for _ in 0..drain_ttls {
             if !self.is_locked() {
                 break;
             }
             time::sleep(TTL).await;
         }
-        let mut seen = Seen { events: self.network.events(), ..Seen::default() };
-        seen.met.lost = self.network.lost();
-        for (receipt, _) in &ended {
+        let mut report = Seen { events: self.network.events(), ..Seen::default() };
+        report.met.lost = self.network.lost();
+        for (receipt, _) in &results {
             let Some(receipt) = receipt else { continue };
-            seen.met.expired +=
+            report.met.expired +=
                 u64::from(receipt.violation.is_some() || receipt.outcome == Outcome::Lost);
             let is_split = receipt.votes.is_some_and(|votes| {
                 let quorum = (votes.granted + votes.refused + votes.failed) / 2 + 1;
                 votes.granted < quorum && votes.refused < quorum
             });
-            seen.met.split += u64::from(is_split);
+            report.met.split += u64::from(is_split);
         }
-        seen.told = ended.iter().map(|(receipt, _)| receipt.as_ref().map(told)).collect();
-        self.judge(&ended, began, &mut seen);
+        report.told = results.iter().map(|(receipt, _)| receipt.as_ref().map(told)).collect();
+        self.judge(&results, began, &mut report);
         if records {
-            seen.record = self.record().await?;
+            report.record = self.record().await?;
         }
-        Ok(seen)
+        Ok(report)
     }
 
-    async fn buy(&self, buyer: &Buyer) -> Ended {
+    async fn buy(&self, buyer: &Buyer) -> PurchaseResult {
         time::sleep(Duration::from_millis(buyer.comes_ms)).await;
         let process = &self.processes[buyer.process];
-        let is_told = matches!(buyer.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
-        let patience = RetryOptions {
+        let is_event_driven = matches!(buyer.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
+        let retry_options = RetryOptions {
             policy: buyer.policy,
             base: Duration::from_millis(20),
             // A waiter that is notified polls only this rarely for a missed notification.
-            cap: if is_told { LOCK_TIMEOUT } else { Duration::from_millis(100) },
+            cap: if is_event_driven { LOCK_TIMEOUT } else { Duration::from_millis(100) },
             max_retries: 1_000,
             wait: LOCK_TIMEOUT,
             seed: buyer.seed,
@@ -206,7 +206,7 @@ impl<'a> Simulation<'a> {
             delay: buyer.work,
             ttl: TTL,
             extensions: if strategy.row().extends_leases { 4 } else { 0 },
-            patience,
+            patience: retry_options,
             faults: Faults::new(faults, Arc::clone(&process.faults)),
             ..Order::of(strategy, self.product.clone())
         };
@@ -219,22 +219,22 @@ impl<'a> Simulation<'a> {
     }
 
     /// Applies the plan's events on schedule.
-    async fn happen(&self, began: Instant) {
-        let happens = |&(at_ms, event): &(u64, Event)| async move {
+    async fn run_events(&self, began: Instant) {
+        let run_event = |&(at_ms, event): &(u64, Event)| async move {
             let until = |ms| time::sleep_until(began + Duration::from_millis(ms));
-            let mut kept = Default::default();
+            let mut persisted = Default::default();
             if let Event::Forget(server, Some(ago_ms)) = event {
                 until(at_ms.saturating_sub(ago_ms)).await;
-                kept = self.network.with(server, |it| it.data().clone()).unwrap_or_default();
+                persisted = self.network.with(server, |it| it.data().clone()).unwrap_or_default();
             }
             until(at_ms).await;
-            self.strike(event, kept).await;
+            self.inject(event, persisted).await;
         };
-        join_all(self.plan.events.iter().map(happens)).await;
+        join_all(self.plan.events.iter().map(run_event)).await;
     }
 
-    /// Applies an event. `kept` is the data that survives a data loss.
-    async fn strike(&self, event: Event, kept: Data) {
+    /// Applies an event. `persisted` is the data that survives a data loss.
+    async fn inject(&self, event: Event, persisted: Data) {
         let network = &self.network;
         match event {
             Event::Cut(host, server, length_ms) => {
@@ -250,15 +250,15 @@ impl<'a> Simulation<'a> {
                 network.hang_up(server, true);
                 let has_keys = matches!(event, Event::Restart(_));
                 network.with(server, |server| {
-                    let kept = if has_keys { server.data().clone() } else { kept };
-                    server.restart(kept);
+                    let persisted = if has_keys { server.data().clone() } else { persisted };
+                    server.restart(persisted);
                 });
             }
             Event::Reset => {
                 // A reset clears the ledger, so check the sales so far first.
                 let tally = self.tally();
                 let found = tally.map(|tally| audit::judge(&tally, &[], 0).evidence);
-                self.earlier.lock().extend(found.into_iter().flatten());
+                self.earlier_findings.lock().extend(found.into_iter().flatten());
                 let (shop, strategy) = (&self.processes[0].shop, Some(self.case.strategy));
                 for _ in 0..RESETS_MAX {
                     if shop.reset(&self.product, self.plan.units, strategy).await.is_ok() {
@@ -271,49 +271,57 @@ impl<'a> Simulation<'a> {
     }
 
     /// Checks the invariants.
-    fn judge(&self, ended: &[Ended], began: Instant, seen: &mut Seen) {
-        let sold = ended.iter().flat_map(|(receipt, _)| receipt);
+    fn judge(&self, results: &[PurchaseResult], began: Instant, report: &mut Seen) {
+        let sold = results.iter().flat_map(|(receipt, _)| receipt);
         let sold = sold.filter(|receipt| receipt.outcome == Outcome::Sold).count() as i64;
         let Some(tally) = self.tally() else {
-            seen.findings.push(format!("the server lost the product and {sold} sales"));
+            report.findings.push(format!("the server lost the product and {sold} sales"));
             return;
         };
-        seen.findings.append(&mut self.earlier.lock());
-        seen.findings.extend(audit::judge(&tally, &[], 0).evidence);
+        report.findings.append(&mut self.earlier_findings.lock());
+        report.findings.extend(audit::judge(&tally, &[], 0).evidence);
         let has_reset = self.plan.events.iter().any(|(_, event)| matches!(event, Event::Reset));
         // A purchase with an unknown outcome may have been sold too.
-        let is_unsure = |ended: &&Ended| ended.0.as_ref().is_none_or(|it| !it.outcome.is_decided());
-        let most = sold + ended.iter().filter(is_unsure).count() as i64;
-        if !has_reset && !(sold..=most).contains(&tally.sold) {
-            seen.findings.push(format!(
-                "the ledger has {} sales, but client responses imply {sold} to {most}",
+        let is_unknown = |results: &&PurchaseResult| {
+            results.0.as_ref().is_none_or(|it| !it.outcome.is_decided())
+        };
+        let max_sold = sold + results.iter().filter(is_unknown).count() as i64;
+        if !has_reset && !(sold..=max_sold).contains(&tally.sold) {
+            report.findings.push(format!(
+                "the ledger has {} sales, but client responses imply {sold} to {max_sold}",
                 tally.sold
             ));
         }
         // A clock step lengthens or shortens every lease.
-        let is_timely = !self.plan.events.iter().any(|(_, it)| matches!(it, Event::Step(..)));
-        if is_timely && self.is_locked() {
-            seen.findings.push("the lock is still held after its TTL".to_owned());
+        let has_no_clock_step =
+            !self.plan.events.iter().any(|(_, it)| matches!(it, Event::Step(..)));
+        if has_no_clock_step && self.is_locked() {
+            report.findings.push("the lock is still held after its TTL".to_owned());
         }
-        if is_timely && self.processes.iter().any(|it| it.condition.overstays.load(Relaxed)) {
+        if has_no_clock_step && self.processes.iter().any(|it| it.condition.overstays.load(Relaxed))
+        {
             let finding = "a holder assumed it held the lock after the server had expired it";
-            seen.findings.push(finding.to_owned());
+            report.findings.push(finding.to_owned());
         }
         if self.case.is_calm() && self.case.strategy != StrategyId::None {
-            let heard = ended.iter().flat_map(|(receipt, _)| receipt);
-            let heard = heard.filter(|receipt| receipt.outcome.is_decided()).count() as i64;
-            let wanted = (self.plan.units as i64).min(heard);
-            if tally.sold < wanted {
-                seen.findings
-                    .push(format!("only {} of {wanted} requested units were sold", tally.sold));
+            let decided = results.iter().flat_map(|(receipt, _)| receipt);
+            let decided = decided.filter(|receipt| receipt.outcome.is_decided()).count() as i64;
+            let expected = (self.plan.units as i64).min(decided);
+            if tally.sold < expected {
+                report
+                    .findings
+                    .push(format!("only {} of {expected} requested units were sold", tally.sold));
             }
             let comes_ms = self.plan.buyers.iter().map(|buyer| buyer.comes_ms).max();
-            let comes = Duration::from_millis(comes_ms.unwrap_or_default());
-            let works = comes + self.plan.buyers.iter().map(|buyer| buyer.work).sum::<Duration>();
-            let last = ended.iter().map(|(_, at)| *at).max().unwrap_or(began);
-            if last - began > works + CALM {
+            let last_arrival = Duration::from_millis(comes_ms.unwrap_or_default());
+            let expected_duration =
+                last_arrival + self.plan.buyers.iter().map(|buyer| buyer.work).sum::<Duration>();
+            let last = results.iter().map(|(_, at)| *at).max().unwrap_or(began);
+            if last - began > expected_duration + SETTLE_TIME {
                 let waited = last - began;
-                seen.findings.push(format!("purchases stalled for no reason, and took {waited:?}"));
+                report
+                    .findings
+                    .push(format!("purchases stalled for no reason, and took {waited:?}"));
             }
         }
     }

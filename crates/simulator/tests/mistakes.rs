@@ -29,15 +29,15 @@ const fn script(right: &'static str, wrong: &'static str) -> Mistake {
     sent(Slip::Script(right, wrong))
 }
 
-const fn treated(blunder: LockBug) -> Mistake {
-    Mistake::Treated(blunder)
+const fn treated(bug: LockBug) -> Mistake {
+    Mistake::Treated(bug)
 }
 
 /// What is wrong, under which strategy, what else happens, and the mistake.
 type Row = (&'static str, StrategyId, &'static [FaultKind], Mistake);
 
 #[rustfmt::skip]
-const MISTAKES: [Row; 20] = [
+const MUTATIONS: [Row; 20] = [
     ("a release deletes whatever is there", Safe, &[Network, Leavers],
      script("if holder ~= ARGV[1] then return -1 end", "")),
     ("a grant does not look whether somebody has the lock", Safe, &[],
@@ -76,19 +76,19 @@ const MISTAKES: [Row; 20] = [
 ];
 
 /// Plays a mistake, and says under which seed it was noticed.
-fn noticed(&(what, strategy, troubles, mistake): &Row) -> (&'static str, Option<u64>) {
-    let troubles = Cow::Borrowed(troubles);
-    let case = Case { strategy, troubles, processes: 2, is_hasty: false };
-    let bears = |exact: &Case| {
+fn first_failing_seed(&(what, strategy, faults, mistake): &Row) -> (&'static str, Option<u64>) {
+    let faults = Cow::Borrowed(faults);
+    let case = Case { strategy, troubles: faults, processes: 2, is_hasty: false };
+    let tolerates = |exact: &Case| {
         exact.strategy == strategy && case.troubles.iter().all(|it| exact.troubles.contains(it))
     };
-    assert!(cases::EXACT.iter().any(bears), "{case} need not be exact without the mistake");
+    assert!(cases::EXACT.iter().any(tolerates), "{case} need not be exact without the mistake");
     (what, search(&case, SEEDS, Some(mistake)).unwrap().found)
 }
 
 #[test]
-fn every_mistake_is_noticed() {
-    let all: Vec<(&str, Option<u64>)> = MISTAKES.iter().map(noticed).collect();
+fn every_mutation_is_detected() {
+    let all: Vec<(&str, Option<u64>)> = MUTATIONS.iter().map(first_failing_seed).collect();
     all.iter().for_each(|(what, seed)| println!("{what}: seed {seed:?}"));
     let missed: Vec<_> = all.iter().filter(|(_, seed)| seed.is_none()).collect();
     assert!(missed.is_empty(), "{missed:#?}");

@@ -12,32 +12,32 @@ const SEEDS: u64 = 100;
 const EXHAUSTIVE_SEEDS: u64 = 1_000;
 
 /// Fails unless all seeds of all cases are without findings.
-fn clean(cases: &[Case], seeds: u64) -> Met {
-    let mut met = Met::default();
+fn assert_no_violation(cases: &[Case], seeds: u64) -> Met {
+    let mut coverage = Met::default();
     for case in cases {
         let search = search(case, seeds, None).unwrap();
         if let Some(seed) = search.found {
             panic!("{}", explain(case, seed, None).unwrap());
         }
-        met.add(search.met);
+        coverage.add(search.met);
     }
-    met
+    coverage
 }
 
 #[test]
 fn safe_cases_stay_correct() {
-    assert_eq!(clean(cases::EXACT, SEEDS).lacks(), None);
+    assert_eq!(assert_no_violation(cases::EXACT, SEEDS).lacks(), None);
 }
 
 #[test]
 #[ignore = "slow"]
 fn exhaustive_safe_cases_stay_correct() {
-    assert_eq!(clean(cases::EXACT, EXHAUSTIVE_SEEDS).lacks(), None);
+    assert_eq!(assert_no_violation(cases::EXACT, EXHAUSTIVE_SEEDS).lacks(), None);
 }
 
 fn assert_waiters_are_served_promptly(seeds: u64) {
-    let met = clean(&cases::calm().collect::<Vec<_>>(), seeds);
-    assert_eq!(met.lacks(), Some("no lease expired during a purchase"));
+    let coverage = assert_no_violation(&cases::calm().collect::<Vec<_>>(), seeds);
+    assert_eq!(coverage.lacks(), Some("no lease expired during a purchase"));
 }
 
 #[test]
@@ -55,7 +55,10 @@ fn exhaustive_waiters_are_served_promptly() {
 fn unsafe_cases_fail() {
     for case in cases::BROKEN {
         // The search stops at the first failure.
-        assert!(search(case, EXHAUSTIVE_SEEDS, None).unwrap().found.is_some(), "{case} never fails");
+        assert!(
+            search(case, EXHAUSTIVE_SEEDS, None).unwrap().found.is_some(),
+            "{case} never fails"
+        );
     }
 }
 
@@ -77,9 +80,12 @@ fn a_seed_is_reproducible() {
 #[test]
 fn insufficient_coverage_is_not_a_pass() {
     let program = env::var("CARGO_BIN_EXE_locklab-simulator").unwrap();
-    for (words, why) in [("etcd", "redlock, safe"), ("--seeds=1", "more --seeds")] {
-        let told = Command::new(&program).arg(words).output();
-        let (code, text) = told.map(|it| (it.status.code(), [it.stdout, it.stderr])).unwrap();
-        assert_eq!((code, String::from_utf8_lossy(&text.concat()).contains(why)), (Some(2), true));
+    for (args, expected) in [("etcd", "redlock, safe"), ("--seeds=1", "more --seeds")] {
+        let result = Command::new(&program).arg(args).output();
+        let (code, text) = result.map(|it| (it.status.code(), [it.stdout, it.stderr])).unwrap();
+        assert_eq!(
+            (code, String::from_utf8_lossy(&text.concat()).contains(expected)),
+            (Some(2), true)
+        );
     }
 }

@@ -12,11 +12,11 @@ use self::own_redis::Redis;
 
 const COMMANDS: usize = 100_000;
 /// How many commands are sent together.
-const TOGETHER: usize = 1_000;
+const PIPELINE_SIZE: usize = 1_000;
 
 /// Everything that our clients send about keys. `K` stands for a key, `F` for a field or an item,
 /// `N` for a number, `L` for a long time.
-const FORMS: [&str; 36] = [
+const COMMAND_TEMPLATES: [&str; 36] = [
     "GET K",
     "SET K N",
     "SET K F",
@@ -63,18 +63,18 @@ const SCRIPTS: [&str; 3] = [
     return {tostring(is_done), type(reply), reply, 1.9}",
 ];
 
-fn draw(random: &mut SmallRng) -> Vec<String> {
-    let form = FORMS.choose(random).unwrap();
-    let words = form.split(' ').map(|word| match word {
-        "K" => format!("key{}", random.random_range(0..12)),
-        "F" => (*["a", "b", "c", "7", ""].choose(random).unwrap()).to_owned(),
-        "N" => random.random_range(-4..=9).to_string(),
+fn random_command(rng: &mut SmallRng) -> Vec<String> {
+    let template = COMMAND_TEMPLATES.choose(rng).unwrap();
+    let words = template.split(' ').map(|word| match word {
+        "K" => format!("key{}", rng.random_range(0..12)),
+        "F" => (*["a", "b", "c", "7", ""].choose(rng).unwrap()).to_owned(),
+        "N" => rng.random_range(-4..=9).to_string(),
         "L" => "9000000000000".to_owned(),
         word => word.to_owned(),
     });
     let words: Vec<String> = words.collect();
-    if random.random_ratio(1, 4) {
-        let script = redis::Script::new(SCRIPTS.choose(random).unwrap());
+    if rng.random_ratio(1, 4) {
+        let script = redis::Script::new(SCRIPTS.choose(rng).unwrap());
         let call = ["EVALSHA", script.get_hash(), "0"].map(str::to_owned);
         return call.into_iter().chain(words).collect();
     }
@@ -83,7 +83,7 @@ fn draw(random: &mut SmallRng) -> Vec<String> {
 
 /// An answer as text. How long a key lives depends on the moment, and an error ends with its place
 /// in a script.
-fn plain(reply: &RedisResult<Value>) -> String {
+fn normalize(reply: &RedisResult<Value>) -> String {
     let text = format!("{reply:?}");
     let text = text.split(" script: ").next().unwrap().trim_end_matches(')').to_owned();
     if text.contains("int(8999999") || text.contains("int(9000000000000") {
@@ -98,10 +98,10 @@ async fn replies_match_real_redis() {
     let real = Redis::start().await;
     let client = redis::Client::open(real.url.as_str()).unwrap();
     let mut connection = client.get_multiplexed_async_connection().await.unwrap();
-    let (mut small, mut random) = (Server::new(0, 0, 0), SmallRng::seed_from_u64(1));
-    small.tick(0);
+    let (mut fake, mut rng) = (Server::new(0, 0, 0), SmallRng::seed_from_u64(1));
+    fake.tick(0);
     let mut answer = |words: &[String]| {
-        let (replies, _) = small.answer(1, words.to_vec());
+        let (replies, _) = fake.answer(1, words.to_vec());
         let mut bytes = Vec::new();
         replies.iter().for_each(|reply: &Reply| reply.write(&mut bytes));
         redis::parse_redis_value(&bytes).unwrap().extract_error()
@@ -111,8 +111,9 @@ async fn replies_match_real_redis() {
         let hash: String = real.send(&words).await;
         assert_eq!(answer(&words.map(str::to_owned)).unwrap(), Value::BulkString(hash.into()));
     }
-    for _ in 0..COMMANDS / TOGETHER {
-        let commands: Vec<Vec<String>> = (0..TOGETHER).map(|_| draw(&mut random)).collect();
+    for _ in 0..COMMANDS / PIPELINE_SIZE {
+        let commands: Vec<Vec<String>> =
+            (0..PIPELINE_SIZE).map(|_| random_command(&mut rng)).collect();
         let mut pipe = redis::pipe();
         for words in &commands {
             pipe.cmd(&words[0]).arg(&words[1..]);
@@ -120,7 +121,7 @@ async fn replies_match_real_redis() {
         let pipe = pipe.ignore_errors();
         let replies: Vec<RedisResult<Value>> = pipe.query_async(&mut connection).await.unwrap();
         for (words, reply) in commands.iter().zip(&replies) {
-            assert_eq!(plain(&answer(words)), plain(reply), "{words:?}");
+            assert_eq!(normalize(&answer(words)), normalize(reply), "{words:?}");
         }
     }
 }
@@ -132,22 +133,22 @@ async fn watch_matches_real_redis() {
     let client = redis::Client::open(real.url.as_str()).unwrap();
     let mut watching = client.get_multiplexed_async_connection().await.unwrap();
     let mut other = client.get_multiplexed_async_connection().await.unwrap();
-    let (mut small, mut random) = (Server::new(0, 0, 0), SmallRng::seed_from_u64(2));
-    small.tick(0);
+    let (mut fake, mut rng) = (Server::new(0, 0, 0), SmallRng::seed_from_u64(2));
+    fake.tick(0);
     let mut changed = 0;
     for _ in 0..3_000 {
-        let between = draw(&mut random);
+        let between = random_command(&mut rng);
         let mut sent = Vec::new();
         for words in [&["WATCH", "key1", "key2"][..], &["MULTI"], &["INCR", "count"], &["EXEC"]] {
             if words[0] == "MULTI" {
                 let _: RedisResult<Value> =
                     redis::cmd(&between[0]).arg(&between[1..]).query_async(&mut other).await;
-                small.answer(2, between.clone());
+                fake.answer(2, between.clone());
             }
             let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
             let reply: RedisResult<Value> =
                 redis::cmd(&words[0]).arg(&words[1..]).query_async(&mut watching).await;
-            sent.push((reply.unwrap() == Value::Nil, small.answer(1, words).0));
+            sent.push((reply.unwrap() == Value::Nil, fake.answer(1, words).0));
         }
         let (is_changed, replies) = sent.pop().unwrap();
         assert_eq!(replies == [Reply::NoList], is_changed, "{between:?}");

@@ -10,9 +10,9 @@ use strum::IntoStaticStr;
 use tokio::time::{Duration, Instant};
 
 /// Consecutive unanswered commands that open the circuit.
-const FAILURES: u32 = 5;
+const FAILURE_THRESHOLD: u32 = 5;
 /// How long the circuit stays open before it becomes half-open.
-const OPEN: Duration = Duration::from_millis(500);
+const OPEN_DURATION: Duration = Duration::from_millis(500);
 
 /// The state of a circuit breaker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, IntoStaticStr, Serialize)]
@@ -53,29 +53,29 @@ impl Circuit {
         if self.failures.load(Ordering::Relaxed) == 0 {
             return true;
         }
-        let mut present = self.state.lock();
-        let (state, since) = *present;
-        if state == State::Open && since.elapsed() >= OPEN {
-            self.change(&mut present, State::HalfOpen);
+        let mut current = self.state.lock();
+        let (state, since) = *current;
+        if state == State::Open && since.elapsed() >= OPEN_DURATION {
+            self.transition(&mut current, State::HalfOpen);
         }
-        present.0 != State::Open
+        current.0 != State::Open
     }
 
     /// Records whether a command was answered.
-    pub fn record(&self, answered: bool) {
-        if answered && self.failures.load(Ordering::Relaxed) == 0 {
+    pub fn record(&self, is_success: bool) {
+        if is_success && self.failures.load(Ordering::Relaxed) == 0 {
             return;
         }
-        let mut present = self.state.lock();
-        let (state, _) = *present;
+        let mut current = self.state.lock();
+        let (state, _) = *current;
         match state {
             // The command was sent before the circuit opened.
             State::Open => {}
-            _ if answered => self.change(&mut present, State::Closed),
+            _ if is_success => self.transition(&mut current, State::Closed),
             _ => {
                 let failures = self.failures.fetch_add(1, Ordering::Relaxed) + 1;
-                if state == State::HalfOpen || failures >= FAILURES {
-                    self.change(&mut present, State::Open);
+                if state == State::HalfOpen || failures >= FAILURE_THRESHOLD {
+                    self.transition(&mut current, State::Open);
                 }
             }
         }
@@ -83,16 +83,16 @@ impl Circuit {
 
     /// Closes the circuit immediately, because the backend has recovered.
     pub fn close(&self) {
-        self.change(&mut self.state.lock(), State::Closed);
+        self.transition(&mut self.state.lock(), State::Closed);
     }
 
     /// Reports the change while the state is locked, so that no report is overtaken by a later one.
-    fn change(&self, present: &mut (State, Instant), state: State) {
+    fn transition(&self, current: &mut (State, Instant), state: State) {
         if state == State::Closed {
             self.failures.store(0, Ordering::Relaxed);
         }
-        if present.0 != state {
-            *present = (state, Instant::now());
+        if current.0 != state {
+            *current = (state, Instant::now());
             (self.on_change)(state);
         }
     }
@@ -115,16 +115,16 @@ mod tests {
     /// One thread opens the circuit while another one closes it.
     #[test]
     fn last_callback_matches_the_final_state() {
-        let told = Arc::new(Mutex::new(State::Closed));
-        let listener = Arc::clone(&told);
+        let last_state = Arc::new(Mutex::new(State::Closed));
+        let listener = Arc::clone(&last_state);
         let circuit = Circuit::new(move |state| *listener.lock() = state);
         for _ in 0..2_000 {
             thread::scope(|scope| {
-                scope.spawn(|| (0..FAILURES).for_each(|_| circuit.record(false)));
-                scope.spawn(|| (0..FAILURES).for_each(|_| circuit.close()));
+                scope.spawn(|| (0..FAILURE_THRESHOLD).for_each(|_| circuit.record(false)));
+                scope.spawn(|| (0..FAILURE_THRESHOLD).for_each(|_| circuit.close()));
             });
             circuit.close();
-            assert_eq!((circuit.state(), *told.lock()), (State::Closed, State::Closed));
+            assert_eq!((circuit.state(), *last_state.lock()), (State::Closed, State::Closed));
         }
     }
 
@@ -133,25 +133,25 @@ mod tests {
         let circuit = Circuit::new(|_| {});
         let fail = |times| (0..times).for_each(|_| circuit.record(false));
         for _ in 0..2 {
-            fail(FAILURES - 1);
+            fail(FAILURE_THRESHOLD - 1);
             assert!(circuit.lets_through(), "an answer makes up for all failures before it");
             circuit.record(true);
         }
-        fail(FAILURES);
+        fail(FAILURE_THRESHOLD);
         assert!(!circuit.lets_through());
         circuit.record(true);
         assert!(!circuit.lets_through(), "an answer that comes late does not close it");
-        time::advance(OPEN - Duration::from_millis(1)).await;
+        time::advance(OPEN_DURATION - Duration::from_millis(1)).await;
         assert_eq!((circuit.lets_through(), circuit.state()), (false, State::Open));
         time::advance(Duration::from_millis(1)).await;
         assert_eq!((circuit.lets_through(), circuit.state()), (true, State::HalfOpen));
         fail(1);
         assert!(!circuit.lets_through(), "one failure opens it again");
-        time::advance(OPEN).await;
+        time::advance(OPEN_DURATION).await;
         assert!(circuit.lets_through());
         circuit.record(true);
         assert_eq!(circuit.state(), State::Closed);
-        fail(FAILURES);
+        fail(FAILURE_THRESHOLD);
         assert!(!circuit.lets_through());
         circuit.close();
         assert!(circuit.lets_through(), "the backend is known to answer again");

@@ -29,28 +29,28 @@ const PROBE_INTERVAL: Duration = Duration::from_secs(1);
 /// Reconnect interval while the backend is down.
 pub(super) const RECONNECT_INTERVAL: Duration = Duration::from_millis(100);
 /// Initial backoff after the backend denies access. Doubles with each denial.
-const REFUSED_PAUSE: Duration = Duration::from_secs(1);
-pub(super) const REFUSED_PAUSE_MAX: Duration = Duration::from_secs(30);
+const DENIED_BACKOFF: Duration = Duration::from_secs(1);
+pub(super) const DENIED_BACKOFF_MAX: Duration = Duration::from_secs(30);
 /// Maximum backoff after a denial while callers are trying to send commands.
-const REFUSED_PAUSE_WANTED: Duration = Duration::from_secs(5);
+const DENIED_BACKOFF_ON_DEMAND: Duration = Duration::from_secs(5);
 
 /// How long a backend counts as full after it reports so.
 #[cfg(feature = "sql")]
-const FULL_PAUSE: Duration = Duration::from_secs(5);
+const DISK_FULL_TTL: Duration = Duration::from_secs(5);
 
 /// What a client and its supervisor share.
 pub(super) struct ClientState {
     pub(super) circuit: Circuit,
     pub(super) metrics: Arc<BackendMetrics>,
     /// Wakes the supervisor before its interval is over.
-    pub(super) suspect: Notify,
+    pub(super) probe_trigger: Notify,
     /// The result of the last health probe.
     pub(super) status: watch::Sender<ServerStatus>,
     /// Consecutive access denials; 0 unless access is currently denied.
     refusals: AtomicU32,
     /// Whether the next probe must check permissions: at startup, and after a denial.
     #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
-    pub(super) is_doubted: std::sync::atomic::AtomicBool,
+    pub(super) needs_full_check: std::sync::atomic::AtomicBool,
     /// The last out-of-space error and its time. A probe cannot detect this, because reads still
     /// work.
     #[cfg(feature = "sql")]
@@ -64,11 +64,11 @@ impl ClientState {
         Arc::new(Self {
             circuit,
             metrics,
-            suspect: Notify::default(),
+            probe_trigger: Notify::default(),
             status,
             refusals: AtomicU32::default(),
             #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
-            is_doubted: true.into(),
+            needs_full_check: true.into(),
             #[cfg(feature = "sql")]
             full: parking_lot::Mutex::default(),
         })
@@ -85,7 +85,7 @@ impl ClientState {
     pub(super) fn check_circuit(&self) -> Result<(), BackendError> {
         if self.refusals.load(Ordering::Relaxed) > 0 {
             // Access may have been restored, so request a probe.
-            self.suspect.notify_one();
+            self.probe_trigger.notify_one();
         }
         if self.circuit.lets_through() {
             return Ok(());
@@ -115,43 +115,43 @@ impl ClientState {
 
     /// The error for a command whose reply was lost. Triggers an immediate probe.
     pub(super) fn unknown(&self, kind: Kind, cause: impl Into<Cause>) -> BackendError {
-        self.suspect.notify_one();
+        self.probe_trigger.notify_one();
         self.metrics.errors[kind].increment(1);
         BackendError::Unknown { backend: self.name(), cause: cause.into() }
     }
 
     /// Waits until the next probe is due. Returns false once every client is dropped.
-    pub(super) async fn until_due(&self) -> bool {
-        let (pause, wanted) = match &*self.status.borrow() {
+    pub(super) async fn wait_for_next_probe(&self) -> bool {
+        let (pause, min_delay) = match &*self.status.borrow() {
             ServerStatus::Fit | ServerStatus::Unfit(_) => (PROBE_INTERVAL, Duration::ZERO),
             ServerStatus::Away(_) => (RECONNECT_INTERVAL, Duration::ZERO),
-            ServerStatus::Refusing(_) => refused_pauses(self.refusals.load(Ordering::Relaxed)),
+            ServerStatus::Refusing(_) => denied_backoff(self.refusals.load(Ordering::Relaxed)),
         };
-        let is_wanted = async {
-            time::sleep(wanted).await;
-            self.suspect.notified().await;
+        let on_demand = async {
+            time::sleep(min_delay).await;
+            self.probe_trigger.notified().await;
         };
         tokio::select! {
             biased;
             () = time::sleep(pause) => true,
-            () = is_wanted => true,
+            () = on_demand => true,
             () = self.status.closed() => false,
         }
     }
 
     /// Publishes a probe result, and logs it if the status changed.
-    pub(super) fn publish_status(&self, now: ServerStatus) {
-        let refusals = match &now {
+    pub(super) fn publish_status(&self, new_status: ServerStatus) {
+        let refusals = match &new_status {
             ServerStatus::Refusing(_) => self.refusals.load(Ordering::Relaxed).saturating_add(1),
             _ => 0,
         };
         self.refusals.store(refusals, Ordering::Relaxed);
-        self.metrics.up.set(f64::from(u8::from(now.is_healthy())));
-        let (backend, before) = (self.name(), self.status.send_replace(now.clone()));
-        match now {
+        self.metrics.up.set(f64::from(u8::from(new_status.is_healthy())));
+        let (backend, previous) = (self.name(), self.status.send_replace(new_status.clone()));
+        match new_status {
             // A short outage may have opened the circuit, with no command since to close it.
-            ServerStatus::Fit if before.is_healthy() => self.circuit.close(),
-            _ if mem::discriminant(&before) == mem::discriminant(&now) => {}
+            ServerStatus::Fit if previous.is_healthy() => self.circuit.close(),
+            _ if mem::discriminant(&previous) == mem::discriminant(&new_status) => {}
             ServerStatus::Fit => {
                 self.circuit.close();
                 tracing::info!(backend, "backend is up");
@@ -169,11 +169,11 @@ impl ClientState {
 
 /// The jittered exponential backoff after `refusals` denials, and a capped one that applies while
 /// callers are trying to send commands. Jitter keeps processes from retrying in lockstep.
-pub(super) fn refused_pauses(refusals: u32) -> (Duration, Duration) {
-    let doubled = REFUSED_PAUSE * 2_u32.pow(refusals.saturating_sub(1).min(10));
+pub(super) fn denied_backoff(refusals: u32) -> (Duration, Duration) {
+    let doubled = DENIED_BACKOFF * 2_u32.pow(refusals.saturating_sub(1).min(10));
     let jitter = 0.5 + RandomSource::default().draw::<f64>() / 2.0;
-    let pause = doubled.min(REFUSED_PAUSE_MAX).mul_f64(jitter);
-    (pause, pause.min(REFUSED_PAUSE_WANTED))
+    let pause = doubled.min(DENIED_BACKOFF_MAX).mul_f64(jitter);
+    (pause, pause.min(DENIED_BACKOFF_ON_DEMAND))
 }
 
 /// For all clients but that of Redis, whose library enforces the timeout of a command itself.
@@ -201,9 +201,9 @@ impl ClientState {
     }
 
     /// The status of a backend that serves reads: healthy, unless it recently reported being full.
-    pub(super) fn readable(&self) -> ServerStatus {
+    pub(super) fn status_when_reachable(&self) -> ServerStatus {
         match &*self.full.lock() {
-            Some((at, reason)) if at.elapsed() < FULL_PAUSE => {
+            Some((at, reason)) if at.elapsed() < DISK_FULL_TTL => {
                 ServerStatus::Unfit(Arc::clone(reason))
             }
             _ => ServerStatus::Fit,
@@ -231,7 +231,7 @@ impl ClientState {
         let started = time::Instant::now();
         let result = match time::timeout(timeout, reply).await {
             Ok(reply) => reply.or_else(classify),
-            Err(late) => Err(self.unknown(Kind::Timeout, late)),
+            Err(elapsed) => Err(self.unknown(Kind::Timeout, elapsed)),
         };
         self.record(op, started, result)
     }

@@ -50,14 +50,14 @@ use crate::{
 const NO_CA: &str =
     "no trusted CA certificates found. Install ca-certificates, or specify a CA (tls-ca)";
 /// How long a command may go unanswered before it triggers a health probe.
-const SLOW: Duration = Duration::from_millis(200);
+const PROBE_AFTER: Duration = Duration::from_millis(200);
 /// Initial retry delay for an unanswered command, which a leader change may have dropped. Doubles
 /// with each retry.
-const LOST: Duration = Duration::from_secs(1);
+const RESEND_AFTER: Duration = Duration::from_secs(1);
 /// The keepalive ping interval. etcd may close connections that ping more often.
-const QUIET: Duration = Duration::from_secs(5);
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(5);
 /// The keepalive timeout, after which a possibly half-open connection is replaced.
-const QUIET_TEST: Duration = Duration::from_secs(2);
+const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The client of an etcd cluster. It connects lazily, and again after every loss.
 ///
@@ -89,7 +89,7 @@ impl EtcdClient {
         for endpoint in endpoints {
             let mut connect = ConnectOptions::new()
                 .with_connect_timeout(timeout)
-                .with_keep_alive(QUIET, QUIET_TEST)
+                .with_keep_alive(KEEP_ALIVE_INTERVAL, KEEP_ALIVE_TIMEOUT)
                 // etcd closes a connection that is pinged while no request is in flight.
                 .with_keep_alive_while_idle(false)
                 .with_require_leader(true);
@@ -136,22 +136,23 @@ impl EtcdClient {
     }
 
     /// The version of each member; `None` for one that does not report it within the timeout
-    /// `patience`.
+    /// `max_wait`.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.
-    pub async fn versions(&self, patience: Duration) -> Vec<Option<String>> {
-        let ask = self.members.iter().zip(&self.addresses).map(|(member, address)| async move {
-            let version = async {
-                match member.clone().status().await {
-                    Ok(status) => Some(status.version().to_owned()),
-                    // With authentication, etcd 3.5.28 and later restrict `Status`.
-                    Err(_) => address.version().await,
-                }
-            };
-            Some(format!("etcd {}", time::timeout(patience, version).await.ok()??))
-        });
-        join_all(ask).await
+    pub async fn versions(&self, max_wait: Duration) -> Vec<Option<String>> {
+        let queries =
+            self.members.iter().zip(&self.addresses).map(|(member, address)| async move {
+                let version = async {
+                    match member.clone().status().await {
+                        Ok(status) => Some(status.version().to_owned()),
+                        // With authentication, etcd 3.5.28 and later restrict `Status`.
+                        Err(_) => address.version().await,
+                    }
+                };
+                Some(format!("etcd {}", time::timeout(max_wait, version).await.ok()??))
+            });
+        join_all(queries).await
     }
 
     /// Waits until a key is deleted after a revision, or the watch fails. Either way, the caller
@@ -166,8 +167,8 @@ impl EtcdClient {
             return time::sleep(RECONNECT_INTERVAL).await;
         };
         tokio::select! {
-            told = watches.until_deleted(key, after) => {
-                if told.is_none() {
+            deleted = watches.until_deleted(key, after) => {
+                if deleted.is_none() {
                     // The watch would fail again immediately.
                     time::sleep(RECONNECT_INTERVAL).await;
                 }
@@ -219,7 +220,7 @@ impl EtcdClient {
         let result = match self.answer(started, send).await {
             Ok(Ok(answer)) => Ok(Some(answer)),
             Ok(Err(error)) => self.classify(&error),
-            Err(unanswered) => Err(unanswered),
+            Err(failure) => Err(failure),
         };
         self.client_state.record(op, started, result)
     }
@@ -231,45 +232,47 @@ impl EtcdClient {
         send: impl Fn(Client) -> F,
     ) -> Result<Result<T, Error>, BackendError> {
         let until = started + self.timeout;
-        let (mut route, mut tries) = (self.route.clone(), FuturesUnordered::new());
-        let (mut tried, mut lost) = (None, None);
-        let (mut patience, mut again) = (LOST, started + LOST);
+        let (mut route, mut in_flight) = (self.route.clone(), FuturesUnordered::new());
+        let (mut tried_epoch, mut last_error) = (None, None);
+        let (mut backoff, mut resend_at) = (RESEND_AFTER, started + RESEND_AFTER);
         loop {
             tokio::select! {
-                next = another(&mut route, tried, self.timeout) => {
+                next = next_route(&mut route, tried_epoch, self.timeout) => {
                     let Some((member, epoch)) = next else { break };
-                    tries.push(send(self.members[member].clone()));
-                    tried = Some(epoch);
+                    in_flight.push(send(self.members[member].clone()));
+                    tried_epoch = Some(epoch);
                 }
-                Some(answer) = tries.next() => match answer {
-                    Err(error) if !errors::is_answer(&error) => {
-                        self.client_state.suspect.notify_one();
-                        if !errors::was_refused_a_connection(&error)
-                            && !errors::is_stranger(&error)
+                Some(answer) = in_flight.next() => match answer {
+                    Err(error) if !errors::is_server_reply(&error) => {
+                        self.client_state.probe_trigger.notify_one();
+                        if !errors::is_connection_refused(&error)
+                            && !errors::is_unauthenticated(&error)
                         {
-                            lost = Some(errors::said(&error));
+                            last_error = Some(errors::error_message(&error));
                         }
-                        if tries.is_empty() {
+                        if in_flight.is_empty() {
                             // Perhaps only the connection has failed, and the member is healthy.
                             time::sleep(RECONNECT_INTERVAL).await;
-                            tried = None;
+                            tried_epoch = None;
                         }
                     }
                     answer => return Ok(answer),
                 },
-                () = time::sleep_until(again) => {
-                    patience *= 2;
-                    again += patience;
-                    tried = None;
+                () = time::sleep_until(resend_at) => {
+                    backoff *= 2;
+                    resend_at += backoff;
+                    tried_epoch = None;
                 }
-                () = time::sleep(SLOW) => self.client_state.suspect.notify_one(),
+                () = time::sleep(PROBE_AFTER) => self.client_state.probe_trigger.notify_one(),
                 () = time::sleep_until(until) => break,
             }
         }
-        Err(match lost {
+        Err(match last_error {
             Some(why) => self.client_state.unknown(Kind::Timeout, why),
             // Never sent, or the connection was refused.
-            None if tries.is_empty() => self.client_state.unavailable(&*self.client_state.reason()),
+            None if in_flight.is_empty() => {
+                self.client_state.unavailable(&*self.client_state.reason())
+            }
             None => self.client_state.unknown(Kind::Timeout, "request timed out"),
         })
     }
@@ -282,31 +285,33 @@ impl EtcdClient {
         Err(match errors::server_status(error, supervisor::KEYS) {
             Some(status) => {
                 // The supervisor finds out whether other commands would be rejected as well.
-                self.client_state.is_doubted.store(true, Ordering::Relaxed);
-                self.client_state.suspect.notify_one();
+                self.client_state.needs_full_check.store(true, Ordering::Relaxed);
+                self.client_state.probe_trigger.notify_one();
                 let why = status.reason().map(ToString::to_string);
                 self.client_state.unavailable(why.unwrap_or_default())
             }
             // Overload is transient: the cluster's disks may catch up soon.
-            None if errors::is_busy(error) => self.client_state.unavailable(errors::said(error)),
-            None => self.client_state.refused(errors::said(error)),
+            None if errors::is_busy(error) => {
+                self.client_state.unavailable(errors::error_message(error))
+            }
+            None => self.client_state.refused(errors::error_message(error)),
         })
     }
 }
 
 /// Waits for a route (member, leader and login) on which the command has not been sent yet. `None`
 /// if no member is expected to become available.
-async fn another(
+async fn next_route(
     route: &mut watch::Receiver<Route>,
-    tried: Option<u64>,
-    patience: Duration,
+    tried_epoch: Option<u64>,
+    max_wait: Duration,
 ) -> Option<(usize, u64)> {
-    let is_new = |route: &Route| route.member.is_some() && tried != Some(route.epoch);
-    let is_over = |route: &Route| {
-        let is_long_ago = route.since.elapsed() >= patience;
-        route.member.is_none() && (!route.may_come || is_long_ago)
+    let is_new = |route: &Route| route.member.is_some() && tried_epoch != Some(route.epoch);
+    let is_hopeless = |route: &Route| {
+        let has_timed_out = route.since.elapsed() >= max_wait;
+        route.member.is_none() && (!route.may_recover || has_timed_out)
     };
-    let route = route.wait_for(|route| is_new(route) || is_over(route)).await.ok()?;
+    let route = route.wait_for(|route| is_new(route) || is_hopeless(route)).await.ok()?;
     Some((route.member?, route.epoch))
 }
 

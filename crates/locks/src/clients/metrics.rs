@@ -176,7 +176,7 @@ pub struct BackendMetrics {
     pub errors: EnumMap<ErrorKind, Counter>,
     evicted: Counter,
     /// The server's eviction count at the last probe.
-    evicted_by_then: Mutex<Option<u64>>,
+    last_evicted: Mutex<Option<u64>>,
     /// Registered only for Redis and etcd: other servers do not say how full they are.
     fullness: Gauge,
     full: Mutex<Option<f64>>,
@@ -230,7 +230,7 @@ impl BackendMetrics {
             up: BACKEND_UP.gauge(gauges, &backend),
             errors: BACKEND_ERRORS.counters(series, &backend, "kind"),
             evicted: BACKEND_EVICTED_KEYS.counter(series, &backend),
-            evicted_by_then: Mutex::default(),
+            last_evicted: Mutex::default(),
             fullness: match kind {
                 BackendKind::Redis | BackendKind::RedlockNode | BackendKind::Etcd => {
                     BACKEND_FULLNESS.gauge(gauges, &backend)
@@ -250,7 +250,7 @@ impl BackendMetrics {
         for &op in kind.ops() {
             metrics.requests[op].get_or_init(|| metrics.series(op));
         }
-        metrics.show_circuit(circuit::State::Closed);
+        metrics.set_circuit_gauge(circuit::State::Closed);
         metrics
     }
 
@@ -265,28 +265,28 @@ impl BackendMetrics {
         let metrics = Arc::clone(self);
         Circuit::new(move |state| {
             metrics.circuit_transitions[state].increment(1);
-            metrics.show_circuit(state);
+            metrics.set_circuit_gauge(state);
         })
     }
 
-    fn show_circuit(&self, state: circuit::State) {
+    fn set_circuit_gauge(&self, state: circuit::State) {
         for (of, gauge) in &self.circuit_state {
             gauge.set(f64::from(u8::from(of == state)));
         }
     }
 
     /// Records a command that was answered or failed, and how long it took.
-    pub fn request(&self, op: Op, took: Duration, ok: bool) {
+    pub fn request(&self, op: Op, latency: Duration, ok: bool) {
         let [answered, failed] = self.requests[op].get_or_init(|| self.series(op));
-        if ok { answered } else { failed }.record(took);
+        if ok { answered } else { failed }.record(latency);
     }
 
     /// Records how many keys the backend has evicted since it was started.
-    pub fn evicted(&self, by_now: u64) {
+    pub fn evicted(&self, total: u64) {
         // Evictions before the first probe are not counted.
-        let by_then = self.evicted_by_then.lock().replace(by_now).unwrap_or(by_now);
+        let previous = self.last_evicted.lock().replace(total).unwrap_or(total);
         // A lower number means that the backend was started again.
-        self.evicted.increment(by_now.checked_sub(by_then).unwrap_or(by_now));
+        self.evicted.increment(total.checked_sub(previous).unwrap_or(total));
     }
 
     /// Records how full the backend is, from 0 to 1; `None` if there is no known limit.
@@ -328,7 +328,7 @@ pub struct ReplicationMetrics {
     failovers: Counter,
     duration: Gauge,
     /// The replication id of the last healthy primary, and when it was seen.
-    known: Mutex<Option<(String, Instant)>>,
+    last_primary: Mutex<Option<(String, Instant)>>,
 }
 
 impl ReplicationMetrics {
@@ -342,14 +342,14 @@ impl ReplicationMetrics {
             shortfalls: REDIS_ACK_SHORTFALLS.counter(registry, &[]),
             failovers: REDIS_FAILOVERS.counter(registry, &[]),
             duration: REDIS_FAILOVER_DURATION.gauge(registry, &[]),
-            known: Mutex::default(),
+            last_primary: Mutex::default(),
         }
     }
 
     /// Records how many replicas have confirmed a write, and how many had to.
-    pub fn acked(&self, replicas: u32, wanted: u32) {
+    pub fn acked(&self, replicas: u32, required: u32) {
         self.acked.set(replicas);
-        self.shortfalls.increment(u64::from(replicas < wanted));
+        self.shortfalls.increment(u64::from(replicas < required));
     }
 
     /// Records the replication state of a healthy primary, and counts failovers.
@@ -357,12 +357,13 @@ impl ReplicationMetrics {
         self.replicas.set(now.replicas);
         self.behind.set(now.behind as f64);
         // Another id alone is that of a server which was started again, with nothing in its memory.
-        if let Some((id, seen)) = self.known.lock().replace((now.id.clone(), Instant::now()))
+        if let Some((id, seen_at)) =
+            self.last_primary.lock().replace((now.id.clone(), Instant::now()))
             && id != now.id
             && id == now.before
         {
             self.failovers.increment(1);
-            self.duration.set(seen.elapsed().as_secs_f64());
+            self.duration.set(seen_at.elapsed().as_secs_f64());
         }
     }
 }
@@ -374,7 +375,7 @@ pub use self::BackendKind as Wire;
 impl BackendMetrics {
     #[doc(hidden)]
     #[must_use]
-    pub fn silent(wire: BackendKind, name: &'static str) -> Arc<Self> {
-        Self::noop(wire, name)
+    pub fn silent(kind: BackendKind, name: &'static str) -> Arc<Self> {
+        Self::noop(kind, name)
     }
 }

@@ -13,7 +13,7 @@ pub(super) struct OrderedWatch<T>(Arc<Inner<T>>);
 
 struct Inner<T> {
     /// The value, and the number of change notifications sent.
-    shown: Mutex<(T, u64)>,
+    versioned: Mutex<(T, u64)>,
     changed: Notify,
 }
 
@@ -31,41 +31,41 @@ impl<T: Default> Default for OrderedWatch<T> {
 
 impl<T> OrderedWatch<T> {
     pub(super) fn new(value: T) -> Self {
-        Self(Arc::new(Inner { shown: Mutex::new((value, 0)), changed: Notify::new() }))
+        Self(Arc::new(Inner { versioned: Mutex::new((value, 0)), changed: Notify::new() }))
     }
 
     /// The value, locked until the result is dropped.
     pub(super) fn read(&self) -> impl std::ops::Deref<Target = T> {
-        MutexGuard::map(self.0.shown.lock(), |(value, _)| value)
+        MutexGuard::map(self.0.versioned.lock(), |(value, _)| value)
     }
 
     /// Replaces the value and wakes the waiters. Returns the previous value.
     pub(super) fn set(&self, value: T) -> T {
-        let mut shown = self.0.shown.lock();
-        shown.1 += 1;
-        let before = mem::replace(&mut shown.0, value);
-        drop(shown);
+        let mut versioned = self.0.versioned.lock();
+        versioned.1 += 1;
+        let before = mem::replace(&mut versioned.0, value);
+        drop(versioned);
         self.0.changed.notify_waiters();
         before
     }
 
     /// Replaces the value without waking the waiters.
     pub(super) fn set_quietly(&self, value: T) {
-        self.0.shown.lock().0 = value;
+        self.0.versioned.lock().0 = value;
     }
 
     /// Waits for a value that is wanted.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.
-    pub(super) async fn until(&self, is_wanted: impl Fn(&T) -> bool) -> T
+    pub(super) async fn until(&self, predicate: impl Fn(&T) -> bool) -> T
     where
         T: Clone,
     {
         loop {
             let mut changed = pin!(self.0.changed.notified());
             changed.as_mut().enable();
-            if let Some(value) = Some(&*self.read()).filter(|value| is_wanted(value)) {
+            if let Some(value) = Some(&*self.read()).filter(|value| predicate(value)) {
                 return value.clone();
             }
             changed.await;
@@ -77,12 +77,12 @@ impl<T> OrderedWatch<T> {
     /// # Cancellation
     /// Safe: nothing is changed.
     pub(super) fn change(&self) -> impl Future<Output = ()> {
-        let before = self.0.shown.lock().1;
+        let before = self.0.versioned.lock().1;
         async move {
             loop {
                 let mut changed = pin!(self.0.changed.notified());
                 changed.as_mut().enable();
-                if self.0.shown.lock().1 != before {
+                if self.0.versioned.lock().1 != before {
                     return;
                 }
                 changed.await;
@@ -99,17 +99,17 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn waiters_wake_in_fifo_order() {
-        let (board, order) = (OrderedWatch::new(0), Arc::<Mutex<Vec<u32>>>::default());
+        let (watch, order) = (OrderedWatch::new(0), Arc::<Mutex<Vec<u32>>>::default());
         let waiting = (0..50).map(|number| {
-            let (board, order) = (board.clone(), Arc::clone(&order));
+            let (watch, order) = (watch.clone(), Arc::clone(&order));
             tokio::spawn(async move {
-                board.until(|value| *value == 2).await;
+                watch.until(|value| *value == 2).await;
                 order.lock().push(number);
             })
         });
         let waiting: Vec<_> = waiting.collect();
         time::sleep(Duration::from_millis(1)).await;
-        assert_eq!((board.set(1), board.set(2)), (0, 1));
+        assert_eq!((watch.set(1), watch.set(2)), (0, 1));
         for task in waiting {
             task.await.unwrap();
         }
@@ -118,13 +118,13 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn quiet_update_wakes_no_waiter() {
-        let board = OrderedWatch::new(0);
-        let change = board.change();
-        board.set_quietly(1);
+        let watch = OrderedWatch::new(0);
+        let change = watch.change();
+        watch.set_quietly(1);
         assert!(time::timeout(Duration::from_secs(1), change).await.is_err());
-        let change = board.change();
-        board.set(1);
+        let change = watch.change();
+        watch.set(1);
         change.await;
-        assert_eq!(*board.read(), 1);
+        assert_eq!(*watch.read(), 1);
     }
 }

@@ -66,7 +66,7 @@ use crate::{
 };
 
 /// Maximum connections for transactions. Callers wait when all are in use.
-const EXCLUSIVE_MAX: u32 = 1_024;
+const DEDICATED_POOL_SIZE: u32 = 1_024;
 
 /// What a server has answered.
 type Reply = Result<Value, BackendError>;
@@ -86,7 +86,7 @@ pub struct RedisClient {
     acks: Acks,
     prefix: Prefix,
     /// The key of an unused lock. Any user with permission to lock may try to write it.
-    nobodys_lock: Arc<Mutex<String>>,
+    probe_key: Arc<Mutex<String>>,
     subscriber: Subscriber,
     health: Health,
     client_state: Arc<ClientState>,
@@ -105,15 +105,15 @@ impl RedisClient {
         metrics: Arc<BackendMetrics>,
     ) -> Result<Self, InvalidUrl> {
         let (address, options) = (Address::parse(&options.url)?, &options.in_bounds());
-        let part = match address.nodes[..] {
-            [] => Role::Alone,
-            _ => Role::Home(Cluster::new(&address, options, &metrics)?),
+        let role = match address.nodes[..] {
+            [] => Role::Standalone,
+            _ => Role::ClusterEntry(Cluster::new(&address, options, &metrics)?),
         };
-        let connect: Arc<dyn Connect> = match &part {
-            Role::Home(cluster) => Arc::<Cluster>::clone(cluster),
+        let connect: Arc<dyn Connect> = match &role {
+            Role::ClusterEntry(cluster) => Arc::<Cluster>::clone(cluster),
             _ => address.connector(&options.tls, options.timeout)?,
         };
-        Ok(Self::open(connect, address.greeting, options, metrics, part).await)
+        Ok(Self::open(connect, address.connection_info, options, metrics, role).await)
     }
 
     /// Starts a client whose connections come from `connect`. The URL only names the user and the
@@ -126,21 +126,22 @@ impl RedisClient {
         options: &RedisOptions,
         metrics: Arc<BackendMetrics>,
     ) -> Result<Self, InvalidUrl> {
-        let greeting = Address::parse(&options.url)?.greeting;
-        Ok(Self::open(connect, greeting, &options.in_bounds(), metrics, Role::Alone).await)
+        let connection_info = Address::parse(&options.url)?.connection_info;
+        Ok(Self::open(connect, connection_info, &options.in_bounds(), metrics, Role::Standalone)
+            .await)
     }
 
     async fn open(
         connect: Arc<dyn Connect>,
-        greeting: RedisConnectionInfo,
+        connection_info: RedisConnectionInfo,
         options: &RedisOptions,
         metrics: Arc<BackendMetrics>,
-        part: Role,
+        role: Role,
     ) -> Self {
-        let connector = Connector { connect, greeting, timeout: options.timeout };
+        let connector = Connector { connect, connection_info, timeout: options.timeout };
         // Every name has at least one character.
-        let nobodys_lock = format!("{}lock:", options.prefix);
-        let (client, mut supervisor) = Self::new(connector, options, metrics, part, nobodys_lock);
+        let probe_key = format!("{}lock:", options.prefix);
+        let (client, mut supervisor) = Self::new(connector, options, metrics, role, probe_key);
         supervisor.probe().await;
         tokio::spawn(supervisor.run());
         client
@@ -151,27 +152,29 @@ impl RedisClient {
         connector: Connector,
         options: &RedisOptions,
         metrics: Arc<BackendMetrics>,
-        part: Role,
-        nobodys_lock: String,
+        role: Role,
+        probe_key: String,
     ) -> (Self, Supervisor) {
         let client_state = ClientState::new(metrics);
         let manager = ConnectionManager::new(connector, Arc::clone(&client_state));
-        let exclusive = manager.pool(EXCLUSIVE_MAX);
+        let exclusive = manager.pool(DEDICATED_POOL_SIZE);
         let pool = (options.mode == RedisMode::Pooled).then(|| manager.pool(options.pool_size));
-        let cluster = if let Role::Home(it) = &part { Some(Arc::clone(it)) } else { None };
+        let cluster = if let Role::ClusterEntry(it) = &role { Some(Arc::clone(it)) } else { None };
         let replicas = options.acks.replicas;
-        let waits: &[RequiredCommand] = if replicas > 0 { &[replica_acks::WAIT] } else { &[] };
-        let asks: &[RequiredCommand] = if let Role::Alone = part { &[] } else { cluster::RIGHTS };
-        let nobodys_lock = Arc::new(Mutex::new(nobodys_lock));
+        let wait_commands: &[RequiredCommand] =
+            if replicas > 0 { &[replica_acks::WAIT] } else { &[] };
+        let cluster_commands: &[RequiredCommand] =
+            if let Role::Standalone = role { &[] } else { cluster::REQUIRED_COMMANDS };
+        let probe_key = Arc::new(Mutex::new(probe_key));
         let supervisor = Supervisor {
             pools: pool.iter().chain([&exclusive]).cloned().collect(),
-            nobodys_lock: Arc::clone(&nobodys_lock),
-            rights: [options.rights, waits, asks].concat(),
+            probe_key: Arc::clone(&probe_key),
+            rights: [options.rights, wait_commands, cluster_commands].concat(),
             wishes: options.wishes,
             replicas,
             manager: manager.clone(),
-            followed: Instant::now(),
-            part,
+            resolved_at: Instant::now(),
+            role,
         };
         let client = Self {
             subscriber: Subscriber::new(manager.clone()),
@@ -181,7 +184,7 @@ impl RedisClient {
             exclusive,
             acks: options.acks,
             prefix: options.prefix.clone(),
-            nobodys_lock,
+            probe_key,
             health: Health::new(&client_state),
             client_state,
             cluster,
@@ -250,11 +253,11 @@ impl RedisClient {
             return routed.map(|(reply, _)| reply);
         }
         let started = Instant::now();
-        let mut conn = self.reach(op, started).await?;
+        let mut conn = self.get_connection(op, started).await?;
         let link = conn.link();
         let reply = request.send(&mut link.connection).await;
-        link.in_doubt = errors::is_lost(&reply);
-        self.settle(op, started, reply)
+        link.in_doubt = errors::is_reply_lost(&reply);
+        self.record_reply(op, started, reply)
     }
 
     /// Reads a reply. One that makes no sense may belong to a request that was carried out.
@@ -263,7 +266,7 @@ impl RedisClient {
     }
 
     /// Records a request that was handed to redis-rs, and returns its reply.
-    fn settle(&self, op: Op, started: Instant, reply: RedisResult<Value>) -> Reply {
+    fn record_reply(&self, op: Op, started: Instant, reply: RedisResult<Value>) -> Reply {
         let result = reply.map_err(|error| self.classify(error));
         self.client_state.metrics.request(op, started.elapsed(), result.is_ok());
         // An error reply is still a response, and other commands may succeed.
@@ -274,21 +277,22 @@ impl RedisClient {
     /// Decides whether a request that has failed may have been carried out.
     fn classify(&self, error: RedisError) -> BackendError {
         // A rejection within a transaction may look like a missing or malformed reply.
-        let doubt_rights = || self.client_state.is_doubted.store(true, Ordering::Relaxed);
-        if let Some((class, why)) = errors::of_error(&error) {
-            if class == ServerErrorClass::TurnedAway {
-                doubt_rights();
+        let request_acl_check =
+            || self.client_state.needs_full_check.store(true, Ordering::Relaxed);
+        if let Some((class, reason)) = errors::of_error(&error) {
+            if class == ServerErrorClass::AccessDenied {
+                request_acl_check();
             }
             // The server cannot serve any command, so the supervisor probes immediately.
             if self.health.is_up() {
-                self.client_state.suspect.notify_one();
+                self.client_state.probe_trigger.notify_one();
             }
-            return self.client_state.unavailable(why);
+            return self.client_state.unavailable(reason);
         }
-        if errors::is_answer(&error) {
+        if errors::is_server_reply(&error) {
             return self.client_state.refused(error);
         }
-        doubt_rights();
+        request_acl_check();
         // A broken connection, a timeout, or a reply that makes no sense: the command was sent.
         let kind = if error.is_timeout() { Kind::Timeout } else { Kind::Io };
         self.client_state.unknown(kind, error)

@@ -92,7 +92,7 @@ static MARK: LazyLock<Script> = LazyLock::new(|| {
 });
 
 /// How long new nodes may take to answer at the start: a busy machine is slow.
-const NEW: Duration = Duration::from_secs(3);
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(3);
 /// How soon the probe is retried.
 const RETRY_INTERVAL: Duration = Duration::from_millis(50);
 /// How often the nodes' voting status is probed.
@@ -171,7 +171,7 @@ pub struct RedlockClient {
     clients: Vec<Arc<RedisClient>>,
     restart_delay: Duration,
     /// The last probe result of each node.
-    seen: watch::Receiver<Vec<Seen>>,
+    states: watch::Receiver<Vec<VoterState>>,
     /// Votes that were granted, denied, and failed.
     votes: [Counter; 3],
 }
@@ -200,21 +200,23 @@ impl RedlockClient {
         Self::connect_through(&[], options, registry).await
     }
 
-    /// Does what [`Self::connect`] does. The connections to the first nodes come from `ways`, such
+    /// Does what [`Self::connect`] does. The connections to the first nodes come from `connectors`, such
     /// as those of a test: of the URLs of these nodes, only the user and the database count.
     ///
     /// # Errors
     /// Those of [`Self::connect`].
     pub async fn connect_through(
-        ways: &[Arc<dyn Connect>],
+        connectors: &[Arc<dyn Connect>],
         options: &RedlockOptions,
         registry: &Arc<Registry>,
     ) -> Result<Self, InvalidNodes> {
         if !(NODES_MIN..=NODES_MAX).contains(&options.urls.len()) {
             return Err(InvalidNodes::Count(options.urls.len()));
         }
-        if let Some(place) = named_twice(&options.urls[ways.len().min(options.urls.len())..]) {
-            return Err(InvalidNodes::Twice(place));
+        if let Some(address) =
+            find_duplicate(&options.urls[connectors.len().min(options.urls.len())..])
+        {
+            return Err(InvalidNodes::Twice(address));
         }
         let mut clients = Vec::with_capacity(options.urls.len());
         for (number, (url, name)) in options.urls.iter().zip(NAMES).enumerate() {
@@ -225,9 +227,9 @@ impl RedlockClient {
                 ..RedisOptions::new(url)
             };
             let metrics = Arc::new(BackendMetrics::new(registry, BackendKind::RedlockNode, name));
-            clients.push(Arc::new(match ways.get(number) {
-                Some(way) => {
-                    RedisClient::connect_through(Arc::clone(way), &options, metrics).await?
+            clients.push(Arc::new(match connectors.get(number) {
+                Some(connector) => {
+                    RedisClient::connect_through(Arc::clone(connector), &options, metrics).await?
                 }
                 None => RedisClient::connect(&options, metrics).await?,
             }));
@@ -235,22 +237,22 @@ impl RedlockClient {
         if clients.iter().any(|client| client.is_cluster()) {
             return Err(InvalidNodes::Cluster);
         }
-        let (sender, seen) = watch::channel(Vec::new());
-        let node = |client| Node { client, seen_without: None };
-        let mut roll = VoterMonitor {
+        let (sender, states) = watch::channel(Vec::new());
+        let node = |client| Node { client, unmarked_since: None };
+        let mut monitor = VoterMonitor {
             nodes: clients.iter().cloned().map(node).collect(),
             delay: options.restart_delay,
-            seen: sender,
-            shown: REDLOCK_VOTERS.gauge(&**registry, &[]),
+            states: sender,
+            voters_gauge: REDLOCK_VOTERS.gauge(&**registry, &[]),
         };
-        let until = Instant::now() + NEW;
+        let until = Instant::now() + STARTUP_TIMEOUT;
         // This process has requested no vote yet, so a new node stays new during the retries.
-        while !roll.look(options.are_new).await && options.are_new && Instant::now() < until {
+        while !monitor.poll(options.are_new).await && options.are_new && Instant::now() < until {
             time::sleep(RETRY_INTERVAL).await;
         }
-        tokio::spawn(roll.keep());
+        tokio::spawn(monitor.run());
         let votes = votes(registry);
-        Ok(Self { clients, restart_delay: options.restart_delay, seen, votes })
+        Ok(Self { clients, restart_delay: options.restart_delay, states, votes })
     }
 
     /// The clients of all nodes.
@@ -294,34 +296,34 @@ impl RedlockClient {
     /// How many nodes could vote at the last probe.
     #[must_use]
     pub fn voters(&self) -> usize {
-        count(&self.seen.borrow())
+        count(&self.states.borrow())
     }
 
     /// Describes how many nodes vote, and why the others do not.
     #[must_use]
     pub fn describe(&self) -> String {
-        let mut told = format!("{} of {} nodes can vote", self.voters(), self.clients.len());
-        for (client, seen) in self.clients.iter().zip(&*self.seen.borrow()) {
-            let why = match (client.health().status(), seen) {
+        let mut summary = format!("{} of {} nodes can vote", self.voters(), self.clients.len());
+        for (client, states) in self.clients.iter().zip(&*self.states.borrow()) {
+            let why = match (client.health().status(), states) {
                 (ServerStatus::Unfit(why) | ServerStatus::Refusing(why), _) => {
                     format!("is unusable: {why}")
                 }
                 (ServerStatus::Away(_), _) => "is not responding".to_owned(),
                 // Another restart would start the delay over.
-                (ServerStatus::Fit, Seen::Waits) => format!(
+                (ServerStatus::Fit, VoterState::Quarantined) => format!(
                     "may have lost its locks, so it waits {:?} before voting again",
                     self.restart_delay
                 ),
-                (ServerStatus::Fit, Seen::Hides) => {
+                (ServerStatus::Fit, VoterState::NoRunId) => {
                     "cannot vote, because it hides its run_id, which Locklab needs to detect \
                      restarts"
                         .to_owned()
                 }
-                (ServerStatus::Fit, Seen::Votes | Seen::Fails) => continue,
+                (ServerStatus::Fit, VoterState::Voting | VoterState::Down) => continue,
             };
-            told.push_str(&format!(". {} {why}", client.name()));
+            summary.push_str(&format!(". {} {why}", client.name()));
         }
-        told
+        summary
     }
 
     /// Sends the same request to all nodes concurrently, and waits for each reply or timeout.
@@ -334,32 +336,32 @@ impl RedlockClient {
 }
 
 /// The address that two of these URLs share, if all are plain URLs.
-fn named_twice(urls: &[String]) -> Option<String> {
-    let place = |url: &String| {
+fn find_duplicate(urls: &[String]) -> Option<String> {
+    let address = |url: &String| {
         let url = Url::parse(url).ok().filter(|url| !url.scheme().contains('+'))?;
         let host = url.host_str().map(|host| format!("{host}:{}", url.port().unwrap_or(PORT)));
         Some(host.unwrap_or_else(|| url.path().to_owned()))
     };
-    let mut places = urls.iter().map(place).collect::<Option<Vec<String>>>()?;
-    places.sort_unstable();
-    places.windows(2).find(|pair| pair[0] == pair[1]).map(|pair| pair[0].clone())
+    let mut addresses = urls.iter().map(address).collect::<Option<Vec<String>>>()?;
+    addresses.sort_unstable();
+    addresses.windows(2).find(|pair| pair[0] == pair[1]).map(|pair| pair[0].clone())
 }
 
 /// The result of probing a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Seen {
-    Votes,
+enum VoterState {
+    Voting,
     /// The node has no mark yet.
-    Waits,
+    Quarantined,
     /// The node hides the id of its process, so it never gets a mark.
-    Hides,
+    NoRunId,
     /// The node did not answer, or takes no writes.
-    Fails,
+    Down,
 }
 
 /// How many of these nodes vote.
-fn count(seen: &[Seen]) -> usize {
-    seen.iter().filter(|seen| **seen == Seen::Votes).count()
+fn count(states: &[VoterState]) -> usize {
+    states.iter().filter(|states| **states == VoterState::Voting).count()
 }
 
 /// Keeps track of which nodes vote.
@@ -367,42 +369,42 @@ struct VoterMonitor {
     nodes: Vec<Node>,
     /// How long a node without the mark does not vote; zero if it votes immediately.
     delay: Duration,
-    seen: watch::Sender<Vec<Seen>>,
-    shown: Gauge,
+    states: watch::Sender<Vec<VoterState>>,
+    voters_gauge: Gauge,
 }
 
 struct Node {
     client: Arc<RedisClient>,
     /// Since when the node has been seen without the mark, and what is in its place.
-    seen_without: Option<(Instant, String)>,
+    unmarked_since: Option<(Instant, String)>,
 }
 
 impl VoterMonitor {
     /// Probes the nodes periodically until the [`RedlockClient`] is dropped.
-    async fn keep(mut self) {
-        while !self.seen.is_closed() {
+    async fn run(mut self) {
+        while !self.states.is_closed() {
             time::sleep(POLL_INTERVAL).await;
-            self.look(false).await;
+            self.poll(false).await;
         }
     }
 
     /// Probes all nodes. Returns whether all responded.
-    async fn look(&mut self, are_new: bool) -> bool {
-        let seen = self.nodes.iter_mut().map(|node| node.look(self.delay, are_new));
-        let seen = join_all(seen).await;
-        self.shown.set(count(&seen) as f64);
-        let have_answered = !seen.contains(&Seen::Fails);
-        self.seen.send_replace(seen);
+    async fn poll(&mut self, are_new: bool) -> bool {
+        let states = self.nodes.iter_mut().map(|node| node.poll(self.delay, are_new));
+        let states = join_all(states).await;
+        self.voters_gauge.set(count(&states) as f64);
+        let have_answered = !states.contains(&VoterState::Down);
+        self.states.send_replace(states);
         have_answered
     }
 }
 
 impl Node {
     /// Checks whether the node votes. Sets its mark if it has waited for long enough, or is new.
-    async fn look(&mut self, delay: Duration, is_new: bool) -> Seen {
-        let due = match &self.seen_without {
+    async fn poll(&mut self, delay: Duration, is_new: bool) -> VoterState {
+        let due = match &self.unmarked_since {
             _ if is_new || delay.is_zero() => "any",
-            Some((since, found)) if since.elapsed() >= delay => found,
+            Some((since, run_id)) if since.elapsed() >= delay => run_id,
             _ => "",
         };
         let mut mark = ScriptCall::of(&MARK, 1);
@@ -410,30 +412,30 @@ impl Node {
             .arg(due)
             .arg(RandomSource::default().draw::<u64>());
         mark.arg(delay.as_secs_f64().ceil() as u64);
-        let Ok((is_marked, found)) = self.client.script::<(bool, String)>(Op::Vote, &mark).await
+        let Ok((is_marked, run_id)) = self.client.script::<(bool, String)>(Op::Vote, &mark).await
         else {
             // Meanwhile, it may be marked, vote, and lose its memory again.
-            self.seen_without = None;
-            return Seen::Fails;
+            self.unmarked_since = None;
+            return VoterState::Down;
         };
-        let seen = match found.is_empty() {
+        let states = match run_id.is_empty() {
             // A node that takes no writes may have the mark, and cannot grant anything.
-            _ if !self.client.health().is_up() => Seen::Fails,
-            _ if is_marked || delay.is_zero() => Seen::Votes,
-            true => Seen::Hides,
-            false => Seen::Waits,
+            _ if !self.client.health().is_up() => VoterState::Down,
+            _ if is_marked || delay.is_zero() => VoterState::Voting,
+            true => VoterState::NoRunId,
+            false => VoterState::Quarantined,
         };
         if is_marked {
-            self.seen_without = None;
-        } else if self.seen_without.as_ref().is_none_or(|(_, before)| *before != found) {
-            if found.is_empty() && !delay.is_zero() {
+            self.unmarked_since = None;
+        } else if self.unmarked_since.as_ref().is_none_or(|(_, before)| *before != run_id) {
+            if run_id.is_empty() && !delay.is_zero() {
                 let backend = self.client.name();
                 tracing::warn!(backend, "node hides its run_id, so it cannot vote");
             }
             // The node may have been without the mark for longer, but it is known only from now on.
-            self.seen_without = Some((Instant::now(), found));
+            self.unmarked_since = Some((Instant::now(), run_id));
         }
-        seen
+        states
     }
 }
 

@@ -247,11 +247,11 @@ impl SqlClient {
         match checked_out {
             Ok(Ok(link)) => Ok(Session::new(link, Arc::clone(self))),
             Ok(Err(error)) => {
-                client_state.suspect.notify_one();
+                client_state.probe_trigger.notify_one();
                 Err(client_state.not_sent(error))
             }
             Err(_) if !is_urgent && started.elapsed() >= self.timeout && self.has_stalled() => {
-                client_state.suspect.notify_one();
+                client_state.probe_trigger.notify_one();
                 client_state.circuit.record(false);
                 client_state.metrics.errors[Kind::Timeout].increment(1);
                 let cause = "new connections are rejected or time out".into();

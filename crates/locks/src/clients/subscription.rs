@@ -73,53 +73,55 @@ impl fmt::Debug for Subscription {
 #[derive(Default)]
 pub(crate) struct Watch {
     /// The time of the last poll, and the lease's remaining time then.
-    seen: Mutex<Option<(Instant, Duration)>>,
+    last_poll: Mutex<Option<(Instant, Duration)>>,
     /// Wakes those who have to know of a change.
-    noted: Notify,
-    is_deaf: AtomicBool,
+    polled: Notify,
+    is_disconnected: AtomicBool,
 }
 
 impl Watch {
-    /// Waits until the last poll is older than `most`, or the lease that it saw has expired. The
+    /// Waits until the last poll is older than `max_interval`, or the lease that it saw has expired. The
     /// caller then polls, and the others keep waiting.
-    pub(crate) async fn until_due(&self, most: Duration) {
+    pub(crate) async fn wait_for_next_poll(&self, max_interval: Duration) {
         loop {
-            let mut noted = pin!(self.noted.notified());
-            noted.as_mut().enable();
-            let Some(due) = self.due(most) else { return };
+            let mut polled = pin!(self.polled.notified());
+            polled.as_mut().enable();
+            let Some(due) = self.due(max_interval) else { return };
             tokio::select! {
                 biased;
-                () = noted => {}
+                () = polled => {}
                 () = time::sleep_until(due) => {}
             }
         }
     }
 
     /// When the next poll is due. `None` if this caller must poll now.
-    fn due(&self, most: Duration) -> Option<Instant> {
-        let (mut seen, now) = (self.seen.lock(), Instant::now());
-        let most = most.min(TIME_MAX);
-        let due = seen.map(|(at, lasts)| at + lasts.min(most)).filter(|due| *due > now);
+    fn due(&self, max_interval: Duration) -> Option<Instant> {
+        let (mut last_poll, now) = (self.last_poll.lock(), Instant::now());
+        let max_interval = max_interval.min(TIME_MAX);
+        let due = last_poll
+            .map(|(at, time_left)| at + time_left.min(max_interval))
+            .filter(|due| *due > now);
         if due.is_none() {
-            *seen = Some((now, Duration::MAX));
+            *last_poll = Some((now, Duration::MAX));
         }
         due
     }
 
     /// Records how long the lease can last.
-    pub(crate) fn note(&self, lasts: Duration) {
-        *self.seen.lock() = Some((Instant::now(), lasts));
-        self.noted.notify_waiters();
+    pub(crate) fn note(&self, time_left: Duration) {
+        *self.last_poll.lock() = Some((Instant::now(), time_left));
+        self.polled.notify_waiters();
     }
 
     /// Whether release notifications are currently unavailable.
-    pub(crate) fn is_deaf(&self) -> bool {
-        self.is_deaf.load(Ordering::Relaxed)
+    pub(crate) fn is_disconnected(&self) -> bool {
+        self.is_disconnected.load(Ordering::Relaxed)
     }
 
     /// Records whether release notifications are available.
     #[cfg(any(test, feature = "redis"))]
-    pub(crate) fn hears(&self, hears: bool) {
-        self.is_deaf.store(!hears, Ordering::Relaxed);
+    pub(crate) fn set_connected(&self, set_connected: bool) {
+        self.is_disconnected.store(!set_connected, Ordering::Relaxed);
     }
 }

@@ -58,13 +58,13 @@ impl TlsFiles {
         self.read(false).map(|_| ())
     }
 
-    /// How to connect to a server, by the files as they are now. `to_anyone` accepts every
+    /// How to connect to a server, by the files as they are now. `skip_verify` accepts every
     /// certificate.
     ///
     /// # Errors
     /// A file cannot be read, or does not hold what it should.
-    pub(super) fn read(&self, to_anyone: bool) -> Result<Arc<ClientConfig>, InvalidFiles> {
-        self.read_for(&[], to_anyone)
+    pub(super) fn read(&self, skip_verify: bool) -> Result<Arc<ClientConfig>, InvalidFiles> {
+        self.read_for(&[], skip_verify)
     }
 
     /// How to connect to servers that belong together. The certificate of each may be for its own
@@ -75,7 +75,7 @@ impl TlsFiles {
     pub(super) fn read_for(
         &self,
         names: &[ServerName<'static>],
-        to_anyone: bool,
+        skip_verify: bool,
     ) -> Result<Arc<ClientConfig>, InvalidFiles> {
         // Another library in this program may have chosen another provider for itself.
         let provider = ring::default_provider();
@@ -85,18 +85,18 @@ impl TlsFiles {
         let config = ClientConfig::builder_with_provider(Arc::new(provider))
             .with_safe_default_protocol_versions()
             .map_err(unusable)?;
-        let config = if names.is_empty() && !to_anyone {
-            config.with_root_certificates(self.authorities()?)
+        let config = if names.is_empty() && !skip_verify {
+            config.with_root_certificates(self.root_store()?)
         } else {
-            let wanted = match to_anyone {
+            let trust = match skip_verify {
                 true => None,
-                false => Some((self.authorities()?, names.to_vec())),
+                false => Some((self.root_store()?, names.to_vec())),
             };
-            let lenient = Lenient { algorithms, wanted };
-            config.dangerous().with_custom_certificate_verifier(Arc::new(lenient))
+            let verifier = CustomVerifier { algorithms, trust };
+            config.dangerous().with_custom_certificate_verifier(Arc::new(verifier))
         };
         let mut config = match &self.cert {
-            Some(cert) => self.identified(config, cert)?,
+            Some(cert) => self.with_client_cert(config, cert)?,
             None if self.key.is_some() => {
                 return Err(InvalidFiles("tls-key requires tls-cert".to_owned()));
             }
@@ -108,7 +108,7 @@ impl TlsFiles {
         Ok(Arc::new(config))
     }
 
-    fn identified(
+    fn with_client_cert(
         &self,
         config: ConfigBuilder<ClientConfig, WantsClientCert>,
         cert: &Path,
@@ -124,7 +124,7 @@ impl TlsFiles {
         })
     }
 
-    fn authorities(&self) -> Result<RootCertStore, InvalidFiles> {
+    fn root_store(&self) -> Result<RootCertStore, InvalidFiles> {
         let mut trusted = RootCertStore::empty();
         let Some(ca) = &self.ca else {
             // A certificate of the system that cannot be read is left out.
@@ -152,7 +152,7 @@ fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, InvalidFile
 /// Explains a TLS error, and suggests a fix. `None` for any other error.
 pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
     let error = tls_error(error)?;
-    let what = match error {
+    let advice = match error {
         rustls::Error::InvalidCertificate(bad) => match bad {
             Bad::UnknownIssuer | Bad::BadSignature => {
                 "the server certificate is signed by an unknown CA. Specify that CA (tls-ca)"
@@ -200,7 +200,7 @@ pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
         }
         _ => "the TLS handshake failed. Check the server log",
     };
-    Some(format!("{what} ({error})"))
+    Some(format!("{advice} ({error})"))
 }
 
 /// Whether the other end of a new connection speaks TLS, even if it rejects us.
@@ -208,13 +208,13 @@ pub(super) fn explain(error: &(dyn Error + 'static)) -> Option<String> {
     not(any(feature = "etcd", feature = "redis")),
     expect(dead_code, reason = "the other clients have libraries that say so")
 )]
-pub(super) async fn is_spoken(stream: impl AsyncRead + AsyncWrite + Unpin) -> bool {
-    let (Ok(config), Ok(anybody)) =
+pub(super) async fn server_speaks_tls(stream: impl AsyncRead + AsyncWrite + Unpin) -> bool {
+    let (Ok(config), Ok(server_name)) =
         (TlsFiles::default().read(true), ServerName::try_from("localhost"))
     else {
         return false;
     };
-    match TlsConnector::from(config).connect(anybody, stream).await {
+    match TlsConnector::from(config).connect(server_name, stream).await {
         Ok(_) => true,
         Err(error) => {
             let error = tls_error(&error);
@@ -244,13 +244,13 @@ fn tls_error<'a>(error: &'a (dyn Error + 'static)) -> Option<&'a rustls::Error> 
 
 /// Accepts certificates that are not for the server's host, as long as the server has their key.
 #[derive(Debug)]
-struct Lenient {
+struct CustomVerifier {
     algorithms: WebPkiSupportedAlgorithms,
     /// The trusted CAs, and the alternative names to accept. `None` accepts any certificate.
-    wanted: Option<(RootCertStore, Vec<ServerName<'static>>)>,
+    trust: Option<(RootCertStore, Vec<ServerName<'static>>)>,
 }
 
-impl ServerCertVerifier for Lenient {
+impl ServerCertVerifier for CustomVerifier {
     fn verify_server_cert(
         &self,
         cert: &CertificateDer<'_>,
@@ -259,9 +259,9 @@ impl ServerCertVerifier for Lenient {
         _: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
-        if let Some((authorities, names)) = &self.wanted {
+        if let Some((root_store, names)) = &self.trust {
             let (cert, all) = (ParsedCertificate::try_from(cert)?, self.algorithms.all);
-            verify_server_cert_signed_by_trust_anchor(&cert, authorities, others, now, all)?;
+            verify_server_cert_signed_by_trust_anchor(&cert, root_store, others, now, all)?;
             if !names.iter().any(|name| verify_server_name(&cert, name).is_ok()) {
                 verify_server_name(&cert, host)?;
             }

@@ -124,7 +124,7 @@ impl ZooKeeperClient {
         match time::timeout(self.connector.options.timeout, opened).await {
             Ok(Ok(session)) => Ok(session),
             Ok(Err(error)) => Err(self.client_state.not_sent(error)),
-            Err(late) => Err(self.client_state.not_sent(late)),
+            Err(elapsed) => Err(self.client_state.not_sent(elapsed)),
         }
     }
 
@@ -156,9 +156,9 @@ impl ZooKeeperClient {
             Error::NoNode => Ok(None),
             Error::NoAuth => {
                 // The supervisor finds out whether other commands would be rejected as well.
-                self.client_state.is_doubted.store(true, Ordering::Relaxed);
-                self.client_state.suspect.notify_one();
-                Err(self.client_state.unavailable(acl::NO_RIGHT))
+                self.client_state.needs_full_check.store(true, Ordering::Relaxed);
+                self.client_state.probe_trigger.notify_one();
+                Err(self.client_state.unavailable(acl::PERMISSION_DENIED))
             }
             // The server was too busy for the command, and may be less so soon.
             error @ Error::Throttled => Err(self.client_state.unavailable(error)),
@@ -190,10 +190,10 @@ impl ZooKeeperClient {
     /// Waits for the session that follows one that has ended, at most for the timeout of a command.
     pub async fn another_session(&self) {
         let mut session = self.session.clone();
-        let lives = |session: &Option<Client>| {
+        let is_alive = |session: &Option<Client>| {
             session.as_ref().is_some_and(|session| !session.state().is_terminated())
         };
-        time::timeout(self.connector.options.timeout, session.wait_for(lives)).await.ok();
+        time::timeout(self.connector.options.timeout, session.wait_for(is_alive)).await.ok();
     }
 
     /// Waits until a session that has lost its connection has another one, at most for the timeout
@@ -243,14 +243,14 @@ impl Supervisor {
             let status = tokio::select! {
                 opened = self.connector.open(|connector| connector) => match opened {
                     Ok(session) => {
-                        self.attend(&session).await;
+                        self.monitor_session(&session).await;
                         ServerStatus::Away(NO_SESSION.into())
                     }
                     Err(Error::AuthFailed) => ServerStatus::Refusing(AUTH_FAILED.into()),
-                    Err(Error::NoAuth) => ServerStatus::Refusing(acl::NO_RIGHT.into()),
+                    Err(Error::NoAuth) => ServerStatus::Refusing(acl::PERMISSION_DENIED.into()),
                     Err(error) => {
                         tracing::debug!(backend = self.client_state.name(), %error, "no session");
-                        match self.connector.trouble.lock().take() {
+                        match self.connector.tls_error.lock().take() {
                             Some(why) => ServerStatus::Refusing(why.into()),
                             None => ServerStatus::Away(NO_SESSION.into()),
                         }
@@ -259,18 +259,18 @@ impl Supervisor {
                 () = self.session.closed() => return,
             };
             self.publish(None, status);
-            if !self.client_state.until_due().await {
+            if !self.client_state.wait_for_next_probe().await {
                 return;
             }
         }
     }
 
     /// Checks that a session responds and, unless already known, that we may create locks.
-    async fn ask(&self, session: &Client) -> ServerStatus {
-        let is_doubted = self.client_state.is_doubted.swap(false, Ordering::Relaxed);
-        let is_known = self.client_state.status.borrow().is_healthy() && !is_doubted;
-        let ask = async {
-            if !acl::is_there(session.check_stat(PROBE_NODE).await)? {
+    async fn probe_session(&self, session: &Client) -> ServerStatus {
+        let needs_full_check = self.client_state.needs_full_check.swap(false, Ordering::Relaxed);
+        let is_known = self.client_state.status.borrow().is_healthy() && !needs_full_check;
+        let query = async {
+            if !acl::node_exists(session.check_stat(PROBE_NODE).await)? {
                 // The chroot node has been deleted.
                 self.connector.make_root(session).await?;
             }
@@ -280,27 +280,27 @@ impl Supervisor {
                 acl::may_create(session, self.connector.options.acls()).await
             }
         };
-        match time::timeout(self.connector.options.timeout, ask).await {
+        match time::timeout(self.connector.options.timeout, query).await {
             Ok(Ok(())) => self.connector.status(),
-            Ok(Err(Error::NoAuth)) => ServerStatus::Refusing(acl::NO_RIGHT.into()),
+            Ok(Err(Error::NoAuth)) => ServerStatus::Refusing(acl::PERMISSION_DENIED.into()),
             _ => ServerStatus::Away(NO_SESSION.into()),
         }
     }
 
     /// Probes a session periodically until it expires.
-    async fn attend(&self, session: &Client) {
-        self.connector.look().await;
+    async fn monitor_session(&self, session: &Client) {
+        self.connector.check_ensemble().await;
         let mut states = session.state_watcher();
         loop {
             // Without a connection, the question would wait for one.
             let status = match session.state() {
-                SessionState::SyncConnected => self.ask(session).await,
+                SessionState::SyncConnected => self.probe_session(session).await,
                 _ => ServerStatus::Away(NO_SESSION.into()),
             };
             self.publish(status.is_healthy().then(|| session.clone()), status);
             let state = tokio::select! {
                 state = states.changed() => state,
-                is_due = self.client_state.until_due() => match is_due {
+                is_due = self.client_state.wait_for_next_probe() => match is_due {
                     true => session.state(),
                     false => return,
                 },

@@ -30,15 +30,15 @@ impl Claims {
         Registered { claims: self.clone(), token: token.clone() }
     }
 
-    /// Whether `is_it` is true for a claim that has not ended.
-    pub fn any(&self, is_it: impl Fn(&OwnerToken) -> bool) -> bool {
-        self.0.lock().live.iter().any(is_it)
+    /// Whether `predicate` is true for a claim that has not ended.
+    pub fn any(&self, predicate: impl Fn(&OwnerToken) -> bool) -> bool {
+        self.0.lock().live.iter().any(predicate)
     }
 
-    /// Whether `is_it` is true for a recently abandoned claim, which simulates a crash and is never
+    /// Whether `predicate` is true for a recently abandoned claim, which simulates a crash and is never
     /// released.
-    pub fn any_abandoned(&self, is_it: impl Fn(&OwnerToken) -> bool) -> bool {
-        self.0.lock().abandoned.iter().any(is_it)
+    pub fn any_abandoned(&self, predicate: impl Fn(&OwnerToken) -> bool) -> bool {
+        self.0.lock().abandoned.iter().any(predicate)
     }
 }
 
@@ -71,14 +71,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_claim_is_known_until_it_ends() {
+    fn claim_is_registered_until_dropped() {
         let (claims, token) = (Claims::default(), OwnerToken::random());
-        let is_it = |it: &OwnerToken| *it == token;
+        let predicate = |it: &OwnerToken| *it == token;
         let registered = claims.register(&token);
-        assert!(claims.any(is_it) && !claims.any_abandoned(is_it));
+        assert!(claims.any(predicate) && !claims.any_abandoned(predicate));
         registered.abandon();
-        assert!(!claims.any(is_it) && claims.any_abandoned(is_it));
+        assert!(!claims.any(predicate) && claims.any_abandoned(predicate));
         (0..ABANDONED_MAX).for_each(|_| claims.register(&OwnerToken::random()).abandon());
-        assert!(!claims.any_abandoned(is_it), "the oldest is forgotten");
+        assert!(!claims.any_abandoned(predicate), "the oldest is forgotten");
     }
 }

@@ -140,23 +140,23 @@ impl LockManager {
         options: &LeaseOptions,
         retry_options: &RetryOptions,
     ) -> Result<Acquired, BackendError> {
-        let last = Mutex::new(Acquired::Busy);
-        let tried = self.retry_until_acquired(name, retry_options, |limit| {
-            let last = &last;
+        let last_attempt = Mutex::new(Acquired::Busy);
+        let outcome = self.retry_until_acquired(name, retry_options, |limit| {
+            let last_attempt = &last_attempt;
             async move {
                 match self.attempt(name, options, limit).await {
                     Ok(Acquired::Lease(lease)) => Ok(Some(lease)),
-                    Ok(lost) => {
-                        *last.lock() = lost;
+                    Ok(not_acquired) => {
+                        *last_attempt.lock() = not_acquired;
                         Ok(None)
                     }
                     Err(error) => Err(error),
                 }
             }
         });
-        Ok(match tried.await.result? {
+        Ok(match outcome.await.result? {
             Some(lease) => Acquired::Lease(lease),
-            None => last.into_inner(),
+            None => last_attempt.into_inner(),
         })
     }
 
@@ -172,13 +172,14 @@ impl LockManager {
         retry_options: &'a RetryOptions,
         mut attempt: impl FnMut(Option<WaitLimit<'a>>) -> F,
     ) -> RetryOutcome<T, E> {
-        let is_told = matches!(retry_options.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
-        let place = || WaitLimit { until: retry_options.until(), gone: &retry_options.gone };
-        let limit = (is_told && self.lock().has_queue()).then(place);
-        if is_told && limit.is_none() {
+        let is_event_driven =
+            matches!(retry_options.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
+        let wait_limit = || WaitLimit { until: retry_options.until(), gone: &retry_options.gone };
+        let limit = (is_event_driven && self.lock().has_queue()).then(wait_limit);
+        if is_event_driven && limit.is_none() {
             // Boxed, to keep the future small for the other policies.
-            let waits = wait::on_release(retry_options, &**self.lock(), name, || attempt(None));
-            return Box::pin(waits).await;
+            let waiting = wait::on_release(retry_options, &**self.lock(), name, || attempt(None));
+            return Box::pin(waiting).await;
         }
         // A waiter in the backend's queue retries only if it lost its place.
         wait::retry(retry_options, &mut retry_options.rng(), || attempt(limit)).await
@@ -229,7 +230,7 @@ impl LockManager {
         );
         if let Err(crash) = options.faults.inject(Step::Acquire).await {
             // Nothing has been sent.
-            pending.lose(false);
+            pending.discard(false);
             return Err(crash);
         }
         let attempt = match (group, limit) {
@@ -245,19 +246,19 @@ impl LockManager {
                     // late. node-redlock hands out such a lock. The claim is undone and not
                     // released: the lock may belong to the next holder by now, which `naive` could
                     // not tell.
-                    let undone = lock.undo(&pending.claim).await;
-                    pending.lose(undone.is_err());
+                    let undo_result = lock.undo(&pending.claim).await;
+                    pending.discard(undo_result.is_err());
                     return Ok(Acquired::Late);
                 }
                 pending.watchdog = Watchdog::start(&pending);
                 Ok(Acquired::Lease(pending))
             }
             Ok(Attempt::Busy) => {
-                pending.lose(false);
+                pending.discard(false);
                 Ok(Acquired::Busy)
             }
             Ok(Attempt::Outvoted { votes, is_split, is_settled }) => {
-                pending.lose(!is_settled);
+                pending.discard(!is_settled);
                 Ok(Acquired::Outvoted { votes, is_split })
             }
             Err(error) if error.is_outage() && lock.is_dispensable() => {
@@ -266,7 +267,7 @@ impl LockManager {
                     pending.orphan(OrphanCause::Unknown);
                 }
                 pending.grant = Grant { excludes_nobody: true, ..Grant::default() };
-                pending.forgone = Some(error.to_string().into());
+                pending.degraded_reason = Some(error.to_string().into());
                 pending.ended = true;
                 Ok(Acquired::Lease(pending))
             }
@@ -274,7 +275,7 @@ impl LockManager {
                 if error.is_crash() {
                     pending.crash();
                 } else {
-                    pending.lose(error.is_unknown());
+                    pending.discard(error.is_unknown());
                 }
                 Err(error)
             }
@@ -309,10 +310,10 @@ impl LockManager {
     pub async fn contend<'a, T, E, F: Future<Output = Result<Option<T>, E>>>(
         &self,
         name: &Name,
-        patience: &'a RetryOptions,
+        retry_options: &'a RetryOptions,
         attempt: impl FnMut(Option<WaitLimit<'a>>) -> F,
     ) -> RetryOutcome<T, E> {
-        self.retry_until_acquired(name, patience, attempt).await
+        self.retry_until_acquired(name, retry_options, attempt).await
     }
 
     #[doc(hidden)]

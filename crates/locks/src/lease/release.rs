@@ -27,14 +27,14 @@ use crate::lock::{Claim, Lock, ReleaseOutcome};
 const CLAIMS_MAX: usize = 8_192;
 /// The limit of concurrent commands, which prevents a burst after an outage.
 const SENDING_MAX: usize = 64;
-/// How often the answer "you are not the holder" is checked again; see [`Orphan::may_come_late`].
+/// How often the answer "you are not the holder" is checked again; see [`Orphan::may_be_in_flight`].
 const CHECKS_MAX: u32 = 6;
-/// The initial backoff. It doubles after each attempt, up to [`PAUSE_MAX`].
-const PAUSE_MIN: Duration = Duration::from_millis(50);
-const PAUSE_MAX: Duration = Duration::from_secs(2);
+/// The initial backoff. It doubles after each attempt, up to [`BACKOFF_MAX`].
+const BACKOFF_MIN: Duration = Duration::from_millis(50);
+const BACKOFF_MAX: Duration = Duration::from_secs(2);
 /// The minimum interval between warnings about claims left to expire. An outage can cause thousands
 /// per second.
-const SILENCE: Duration = Duration::from_secs(10);
+const WARN_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Why a claim was orphaned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, IntoStaticStr)]
@@ -71,28 +71,28 @@ pub struct Orphan {
 pub struct ReleaseQueue {
     sender: mpsc::Sender<Orphan>,
     claims: Claims,
-    left: Arc<Mutex<Left>>,
+    dropped: Arc<Mutex<DroppedReleases>>,
 }
 
 /// Rate-limits the warning about claims left to expire.
 #[derive(Default)]
-struct Left {
+struct DroppedReleases {
     /// Claims not logged yet.
-    untold: u64,
+    unlogged: u64,
     /// When the last warning was logged.
-    told: Option<Instant>,
+    logged_at: Option<Instant>,
 }
 
-impl Left {
+impl DroppedReleases {
     /// Counts a claim. Returns the number to log, if a warning is due.
     fn count(&mut self) -> Option<u64> {
         let now = Instant::now();
-        self.untold += 1;
-        if self.told.is_some_and(|told| now - told < SILENCE) {
+        self.unlogged += 1;
+        if self.logged_at.is_some_and(|logged_at| now - logged_at < WARN_INTERVAL) {
             return None;
         }
-        self.told = Some(now);
-        Some(mem::take(&mut self.untold))
+        self.logged_at = Some(now);
+        Some(mem::take(&mut self.unlogged))
     }
 }
 
@@ -116,7 +116,7 @@ impl ReleaseQueue {
                 runtime.spawn(async move { sender.send(orphan).await.ok() });
             }
             (error, _) => {
-                let Some(claims) = self.left.lock().count() else { return };
+                let Some(claims) = self.dropped.lock().count() else { return };
                 let (why, last) = (error.to_string(), error.into_inner().claim.name);
                 tracing::warn!(claims, %last, why, "release failed; locks will expire by TTL");
             }
@@ -131,8 +131,8 @@ pub struct ReleaseTask(mpsc::Receiver<Orphan>);
 #[must_use]
 pub fn channel() -> (ReleaseQueue, ReleaseTask) {
     let (sender, receiver) = mpsc::channel(CLAIMS_MAX);
-    let (claims, left) = Default::default();
-    (ReleaseQueue { sender, claims, left }, ReleaseTask(receiver))
+    let (claims, dropped) = Default::default();
+    (ReleaseQueue { sender, claims, dropped }, ReleaseTask(receiver))
 }
 
 impl ReleaseTask {
@@ -144,7 +144,7 @@ impl ReleaseTask {
     pub async fn run(mut self, closing: CancellationToken) {
         let tracker = TaskTracker::new();
         let sending = Arc::new(Semaphore::new(SENDING_MAX));
-        let under_way = Arc::new(Semaphore::new(CLAIMS_MAX));
+        let in_flight = Arc::new(Semaphore::new(CLAIMS_MAX));
         loop {
             let orphan = match closing.run_until_cancelled(self.0.recv()).await {
                 Some(orphan) => orphan,
@@ -154,11 +154,11 @@ impl ReleaseTask {
                 }
             };
             let Some(orphan) = orphan else { break };
-            let Ok(place) = Arc::clone(&under_way).acquire_owned().await else { break };
+            let Ok(permit) = Arc::clone(&in_flight).acquire_owned().await else { break };
             let (sending, closing) = (Arc::clone(&sending), closing.clone());
             tracker.spawn(async move {
                 orphan.end(&sending, &closing).await;
-                drop(place);
+                drop(permit);
             });
         }
         tracker.close();
@@ -179,36 +179,36 @@ impl Orphan {
                 return;
             }
         }
-        let freed = Instant::now() + self.claim.ttl;
-        let (mut pause, mut checks) = (PAUSE_MIN, 0);
+        let expires_at = Instant::now() + self.claim.ttl;
+        let (mut backoff, mut checks) = (BACKOFF_MIN, 0);
         loop {
-            let place = sending.acquire().await;
-            let answer = self.lock.undo(&self.claim).await;
-            drop(place);
-            match answer {
-                Ok(ReleaseOutcome::Expired | ReleaseOutcome::Stolen) if self.may_come_late() => {
+            let permit = sending.acquire().await;
+            let result = self.lock.undo(&self.claim).await;
+            drop(permit);
+            match result {
+                Ok(ReleaseOutcome::Expired | ReleaseOutcome::Stolen) if self.may_be_in_flight() => {
                     checks += 1;
                 }
                 Ok(_) => return,
                 Err(error) => tracing::debug!(name = %self.claim.name, %error, "release"),
             }
-            let is_freed = !self.lock.outlives_ttl() && Instant::now() + pause >= freed;
-            if checks > CHECKS_MAX || is_freed {
+            let is_expired = !self.lock.outlives_ttl() && Instant::now() + backoff >= expires_at;
+            if checks > CHECKS_MAX || is_expired {
                 return;
             }
-            if closing.run_until_cancelled(time::sleep(pause)).await.is_none() {
+            if closing.run_until_cancelled(time::sleep(backoff)).await.is_none() {
                 // A final attempt before shutdown. If it fails, the lease has to expire.
-                let _place = sending.acquire().await;
+                let _permit = sending.acquire().await;
                 self.lock.undo(&self.claim).await.ok();
                 return;
             }
-            pause = (pause * 2).min(PAUSE_MAX);
+            backoff = (backoff * 2).min(BACKOFF_MAX);
         }
     }
 
     /// Whether "not the holder" may be premature: the acquire may still be in flight on a lost
     /// connection, and succeed once the current holder is gone.
-    fn may_come_late(&self) -> bool {
+    fn may_be_in_flight(&self) -> bool {
         matches!(self.cause, OrphanCause::Unknown | OrphanCause::Dropped)
     }
 }
@@ -223,11 +223,11 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn rate_limited_warning_counts_all_claims() {
-        let mut left = Left::default();
-        assert_eq!(left.count(), Some(1));
-        assert!((0..1_000).all(|_| left.count().is_none()));
-        time::advance(SILENCE).await;
-        assert_eq!(left.count(), Some(1_001));
-        assert_eq!(left.count(), None);
+        let mut dropped = DroppedReleases::default();
+        assert_eq!(dropped.count(), Some(1));
+        assert!((0..1_000).all(|_| dropped.count().is_none()));
+        time::advance(WARN_INTERVAL).await;
+        assert_eq!(dropped.count(), Some(1_001));
+        assert_eq!(dropped.count(), None);
     }
 }

@@ -31,7 +31,7 @@ pub(super) struct Term {
 
 impl Term {
     /// When the lease must be considered lost, unless it is renewed again.
-    pub(super) fn ends(&self, suspension: &Suspension) -> Instant {
+    pub(super) fn expires_at(&self, suspension: &Suspension) -> Instant {
         suspension.due(self.deadline, self.suspended_ns)
     }
 }
@@ -53,8 +53,8 @@ impl Watchdog {
         let term =
             Arc::new(Mutex::new(Term { deadline, suspended_ns: *suspended_ns, renewals: 0 }));
         let lost = CancellationToken::new();
-        let rounds = Renewer {
-            most: Instant::now() + claim.ttl * HOLD_TTLS_MAX,
+        let renewer = Renewer {
+            hold_limit: Instant::now() + claim.ttl * HOLD_TTLS_MAX,
             renewals_max: grant.renewals_max,
             claim: claim.clone(),
             term: Arc::clone(&term),
@@ -63,7 +63,7 @@ impl Watchdog {
         // The guard also fires if the task panics, or its runtime shuts down.
         let (stopped, guard) = (lost.clone(), lost.clone().drop_guard());
         let task = tokio::spawn(async move {
-            rounds.run(&stopped).await;
+            renewer.run(&stopped).await;
             drop(guard);
         });
         Some(Self { term, stop: lost.clone().drop_guard(), lost, task })
@@ -85,7 +85,7 @@ struct Renewer {
     claim: Claim,
     term: Arc<Mutex<Term>>,
     /// No renewal extends the lease beyond this time.
-    most: Instant,
+    hold_limit: Instant,
     renewals_max: u32,
     shared: Arc<Shared>,
 }
@@ -95,22 +95,22 @@ impl Renewer {
     async fn run(&self, stop: &CancellationToken) {
         let interval = self.claim.ttl / RENEWALS_PER_TTL;
         // A lease that was granted late may end before the interval is over.
-        let left = self.ends().saturating_duration_since(Instant::now());
-        let mut next = Instant::now() + interval.min(left / RENEWALS_PER_TTL);
+        let remaining = self.expires_at().saturating_duration_since(Instant::now());
+        let mut next = Instant::now() + interval.min(remaining / RENEWALS_PER_TTL);
         loop {
             // Returns early after a system suspend. The lease is then renewed immediately, because
             // the suspend used up part of it.
-            let pause = self.shared.suspension.sleep_until(next.min(self.ends()));
+            let pause = self.shared.suspension.sleep_until(next.min(self.expires_at()));
             if stop.run_until_cancelled(pause).await.is_none() {
                 return;
             }
-            let (now, deadline) = (Instant::now(), self.ends());
+            let (now, deadline) = (Instant::now(), self.expires_at());
             if now >= deadline {
                 return;
             }
             next = now + interval;
             let renewals = self.term.lock().renewals;
-            let is_last = renewals >= self.renewals_max || now + self.claim.ttl > self.most;
+            let is_last = renewals >= self.renewals_max || now + self.claim.ttl > self.hold_limit;
             if !is_last {
                 match self.renew(next.min(deadline)).await {
                     Renewal::Renewed => {}
@@ -123,8 +123,8 @@ impl Renewer {
         }
     }
 
-    fn ends(&self) -> Instant {
-        self.term.lock().ends(&self.shared.suspension)
+    fn expires_at(&self) -> Instant {
+        self.term.lock().expires_at(&self.shared.suspension)
     }
 
     /// Renews the lease once. Times out at `until`: when the next renewal is due, or the lease

@@ -11,7 +11,7 @@ use std::sync::{
 use tokio::time::{self, Duration, Instant};
 
 /// How often a timer checks for a system suspend.
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The shortest suspend that counts, in ns. Smaller differences are noise from reading two clocks
 /// one after the other.
 const SHORTEST_NS: u64 = 10_000_000;
@@ -65,7 +65,7 @@ impl Suspension {
             if now >= due {
                 return;
             }
-            time::sleep_until(due.min(now + LOOK)).await;
+            time::sleep_until(due.min(now + POLL_INTERVAL)).await;
         }
     }
 
@@ -77,7 +77,7 @@ impl Suspension {
     pub async fn sleep_until(&self, end: Instant) {
         let before_ns = self.total_ns();
         while Instant::now() < end && self.since(before_ns).is_zero() {
-            time::sleep_until(end.min(Instant::now() + LOOK)).await;
+            time::sleep_until(end.min(Instant::now() + POLL_INTERVAL)).await;
         }
     }
 }
@@ -101,7 +101,9 @@ fn measure(total_ns: &AtomicU64) {
     let is_new = |total: &u64| total.abs_diff(known) >= SHORTEST_NS;
     // A process pause between the two clock reads inflates the total, so take the smaller of two
     // samples.
-    let total = Some(by_clocks()).filter(is_new).map(|first| first.min(by_clocks()));
+    let total = Some(suspended_ns_from_clocks())
+        .filter(is_new)
+        .map(|first| first.min(suspended_ns_from_clocks()));
     if let Some(total) = total.filter(is_new) {
         // Fails if another thread has measured the same suspend.
         total_ns.compare_exchange(known, total, Ordering::Relaxed, Ordering::Relaxed).ok();
@@ -123,7 +125,7 @@ fn clock_tick() -> Option<u64> {
 
 /// How far the clock that runs during suspend is ahead of tokio's, in ns.
 #[cfg(any(target_os = "linux", target_os = "macos"))]
-fn by_clocks() -> u64 {
+fn suspended_ns_from_clocks() -> u64 {
     use nix::{
         libc,
         time::{ClockId, clock_gettime},
@@ -142,6 +144,6 @@ fn by_clocks() -> u64 {
 
 /// On other platforms, suspend time is unknown, or tokio's clock includes it.
 #[cfg(not(any(target_os = "linux", target_os = "macos")))]
-fn by_clocks() -> u64 {
+fn suspended_ns_from_clocks() -> u64 {
     0
 }

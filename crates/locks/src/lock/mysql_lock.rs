@@ -72,7 +72,7 @@ const NAME_MAX: usize = 64;
 const PREFIX: &str = "locklab:";
 
 /// The polling interval during the last second of a wait.
-const ASK_AGAIN: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The suffix of MySQL's error for killing an unknown connection: `ER_NO_SUCH_THREAD`.
 const UNKNOWN_THREAD: &str = "(1094)";
@@ -155,12 +155,12 @@ async fn wait_for(
         let sql =
             format!("SELECT CAST(IF({}, GET_LOCK(?, {seconds}), NULL) AS SIGNED)", takes_writes!());
         let timeout = wait + Duration::from_secs(1);
-        let answer = get_lock(session, (Op::Enqueue, timeout), sql, name, tag).await?;
-        let left = until.saturating_duration_since(Instant::now());
-        if answer != Some(0) || left.is_zero() {
-            return Ok(answer);
+        let reply = get_lock(session, (Op::Enqueue, timeout), sql, name, tag).await?;
+        let remaining = until.saturating_duration_since(Instant::now());
+        if reply != Some(0) || remaining.is_zero() {
+            return Ok(reply);
         }
-        time::sleep(left.min(ASK_AGAIN)).await;
+        time::sleep(remaining.min(POLL_INTERVAL)).await;
         seconds = 0;
     }
 }
@@ -221,18 +221,20 @@ impl SessionLockSql for MySqlNamedLock {
         names: &[String],
     ) -> Result<Vec<Option<SessionHolder>>, BackendError> {
         let each =
-            |place| format!("SELECT CAST({place} AS SIGNED), CAST(IS_USED_LOCK(?) AS SIGNED)");
+            |index| format!("SELECT CAST({index} AS SIGNED), CAST(IS_USED_LOCK(?) AS SIGNED)");
         let each: Vec<String> = (0..names.len()).map(each).collect();
         let values: Vec<Value<'_>> = names.iter().map(|name| name.as_str().into()).collect();
         let all = each.join(" UNION ALL ");
         let rows: Vec<(i64, Option<i64>)> = session.rows(Op::Look, &all, &values).await?;
-        let mut seen = vec![None; names.len()];
-        for (place, holder) in rows {
-            if let Some(seen) = usize::try_from(place).ok().and_then(|place| seen.get_mut(place)) {
-                *seen = holder.map(|session| SessionHolder { session, queue: None });
+        let mut holders = vec![None; names.len()];
+        for (index, holder) in rows {
+            if let Some(holders) =
+                usize::try_from(index).ok().and_then(|index| holders.get_mut(index))
+            {
+                *holders = holder.map(|session| SessionHolder { session, queue: None });
             }
         }
-        Ok(seen)
+        Ok(holders)
     }
 
     /// Ends the session whatever it holds. MySQL does not use an id twice until it is restarted. It

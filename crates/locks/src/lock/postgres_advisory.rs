@@ -103,9 +103,9 @@ async fn wait_for(
     wait: Duration,
 ) -> Result<Option<i64>, BackendError> {
     // Rounded up: a caller that timed out before its deadline would queue again.
-    let most = (wait.as_millis() + 1).min(i32::MAX as u128);
+    let timeout_ms = (wait.as_millis() + 1).min(i32::MAX as u128);
     // Not SET, which `pg_stat_statements` would record as a new statement for each value.
-    let limit = format!("SELECT set_config('lock_timeout', '{most}', false)");
+    let limit = format!("SELECT set_config('lock_timeout', '{timeout_ms}', false)");
     session.run(Op::Enqueue, &limit).await?;
     let lock = format!(
         "SELECT pg_advisory_lock(?), pg_try_advisory_lock_shared({TAGS}, {TAG_KEY}) \
@@ -156,18 +156,18 @@ impl SessionLockSql for Advisory {
         session: &mut Session,
         keys: &[i64],
     ) -> Result<Vec<Option<SessionHolder>>, BackendError> {
-        let places = vec!["?"; keys.len()].join(", ");
+        let placeholders = vec!["?"; keys.len()].join(", ");
         let sql = format!(
             "SELECT {KEY}, CAST(MAX(CASE WHEN granted THEN pid END) AS BIGINT), \
-             COUNT(CASE WHEN granted THEN NULL ELSE 1 END) {ALL} AND {KEY} IN ({places}) GROUP BY 1"
+             COUNT(CASE WHEN granted THEN NULL ELSE 1 END) {ALL} AND {KEY} IN ({placeholders}) GROUP BY 1"
         );
         let values: Vec<Value<'_>> = keys.iter().map(|key| (*key).into()).collect();
         let rows: Vec<(i64, Option<i64>, i64)> = session.rows(Op::Look, &sql, &values).await?;
-        let seen = |key: &i64| {
+        let holder = |key: &i64| {
             let (_, session, waiting) = rows.iter().find(|(of, ..)| of == key)?;
             Some(SessionHolder { session: (*session)?, queue: u64::try_from(*waiting).ok() })
         };
-        Ok(keys.iter().map(seen).collect())
+        Ok(keys.iter().map(holder).collect())
     }
 
     async fn end(session: &mut Session, key: &i64, id: i64) -> Result<(), BackendError> {

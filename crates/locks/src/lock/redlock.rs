@@ -55,7 +55,7 @@ use rand::RngExt;
 use redis::Script;
 use tokio::time::{self, Duration, Instant};
 
-use self::scripts::{EVICT, EXTEND, FORGET, TIME_LEFT, VOTE};
+use self::scripts::{EVICT, EXTEND, RELEASE, TIME_LEFT, VOTE};
 use crate::{
     clients::{
         metrics::Op,
@@ -107,16 +107,16 @@ impl RedlockLock {
         Self { nodes }
     }
 
-    /// Runs a voting round on all nodes. Waits for each node for at most `patience`, or its own
+    /// Runs a voting round on all nodes. Waits for each node for at most `node_timeout`, or its own
     /// timeout.
-    async fn vote(&self, op: Op, script: &Script, claim: &Claim, patience: Duration) -> Round {
+    async fn vote(&self, op: Op, script: &Script, claim: &Claim, node_timeout: Duration) -> Round {
         let may_be_unmarked = u8::from(!self.nodes.is_guarded());
         let vote = |node: Arc<RedisClient>| async move {
             let mut ask = ScriptCall::of(script, 2);
             ask.arg(lock_key(&node, claim.name.as_str())).arg(node.key(VOTER_KEY, ""));
             ask.arg(claim.token.as_str()).arg(claim.ttl_ms()).arg(may_be_unmarked);
-            let asked = node.script::<(i64, String)>(op, &ask);
-            let (vote, other) = time::timeout(patience, asked).await.map_err(|elapsed| {
+            let reply = node.script::<(i64, String)>(op, &ask);
+            let (vote, other) = time::timeout(node_timeout, reply).await.map_err(|elapsed| {
                 BackendError::Unknown { backend: node.name(), cause: elapsed.into() }
             })??;
             if vote >= 0 {
@@ -137,33 +137,37 @@ impl RedlockLock {
         let answers: Vec<Vote> = self.nodes.ask(vote).await.into_iter().map(count).collect();
         let votes = Votes::count(&answers);
         self.nodes.count_votes(votes.granted, votes.refused, votes.failed);
-        let most = others.into_values().max().unwrap_or(0);
-        Round { votes, answers, is_free: most + votes.failed < self.nodes.quorum() }
+        let max_votes = others.into_values().max().unwrap_or(0);
+        Round { votes, answers, is_free: max_votes + votes.failed < self.nodes.quorum() }
     }
 
-    /// Releases a claim on all nodes, and returns each reply. With `tells`, notifies a waiter.
-    async fn forget(&self, claim: &Claim, tells: bool) -> Vec<Result<i64, BackendError>> {
-        let forget = |node: Arc<RedisClient>| async move {
+    /// Releases a claim on all nodes, and returns each reply. With `publishes`, notifies a waiter.
+    async fn release_on_nodes(
+        &self,
+        claim: &Claim,
+        publishes: bool,
+    ) -> Vec<Result<i64, BackendError>> {
+        let release = |node: Arc<RedisClient>| async move {
             let name = claim.name.as_str();
-            let mut forget = ScriptCall::of(&FORGET, 1);
-            let channel = tells.then(|| released_channel(&node, name));
-            forget.arg(lock_key(&node, name)).arg(claim.token.as_str()).arg(channel);
-            node.script::<i64>(Op::Release, &forget).await
+            let mut release = ScriptCall::of(&RELEASE, 1);
+            let channel = publishes.then(|| released_channel(&node, name));
+            release.arg(lock_key(&node, name)).arg(claim.token.as_str()).arg(channel);
+            node.script::<i64>(Op::Release, &release).await
         };
-        self.nodes.ask(forget).await
+        self.nodes.ask(release).await
     }
 
     /// The answers, if a majority of nodes has answered.
     fn majority<T>(&self, answers: Vec<Result<T, BackendError>>) -> Result<Vec<T>, BackendError> {
         if answers.iter().filter(|answer| answer.is_ok()).count() < self.nodes.quorum() {
-            return Err(self.too_few(answers));
+            return Err(self.no_quorum_error(answers));
         }
         Ok(answers.into_iter().flatten().collect())
     }
 
     /// The error for a missing quorum of replies. It is `Unknown` if a node may have executed the
     /// command without replying.
-    fn too_few<T>(&self, answers: Vec<Result<T, BackendError>>) -> BackendError {
+    fn no_quorum_error<T>(&self, answers: Vec<Result<T, BackendError>>) -> BackendError {
         let backend = "redlock";
         let (total, mut causes) = (answers.len(), Vec::new());
         let mut is_unknown = false;
@@ -185,7 +189,7 @@ impl RedlockLock {
 impl Lock for RedlockLock {
     /// A lease must not outlast the time for which a node that lost its data is barred from voting.
     fn lease_ttl(&self, ttl: Duration) -> Duration {
-        self.nodes.ttl_max().map_or(ttl, |most| ttl.min(most))
+        self.nodes.ttl_max().map_or(ttl, |max_votes| ttl.min(max_votes))
     }
 
     async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
@@ -202,16 +206,16 @@ impl Lock for RedlockLock {
         if answers.iter().any(|vote| matches!(vote, Ok(true)) || is_unknown(vote)) {
             // Notify waiters only if the lock is free. Otherwise, a failed caller would wake
             // itself, and use up its retries immediately.
-            let forgotten = self.forget(claim, is_free).await;
+            let released = self.release_on_nodes(claim, is_free).await;
             // A vote without a reply may be granted after the release. A node that never got the
             // request, or rejected it, has nothing to release.
-            is_settled = answers.iter().zip(&forgotten).all(|(vote, forgotten)| match vote {
-                Ok(granted) => !granted || forgotten.is_ok(),
+            is_settled = answers.iter().zip(&released).all(|(vote, released)| match vote {
+                Ok(granted) => !granted || released.is_ok(),
                 Err(_) => !is_unknown(vote),
             });
         }
         if votes.granted + votes.refused < self.nodes.quorum() {
-            let error = self.too_few(answers);
+            let error = self.no_quorum_error(answers);
             return Err(if is_settled { error } else { error.into_unknown() });
         }
         // A majority replied, but neither grants nor rejections have a majority.
@@ -227,8 +231,8 @@ impl Lock for RedlockLock {
     async fn renew(&self, claim: &Claim) -> Result<Option<Instant>, BackendError> {
         let sent = Instant::now();
         // A hanging node must not delay the next round, whatever its timeout.
-        let patience = claim.ttl / ROUNDS_PER_TTL;
-        let Round { votes, answers, .. } = self.vote(Op::Renew, &EXTEND, claim, patience).await;
+        let node_timeout = claim.ttl / ROUNDS_PER_TTL;
+        let Round { votes, answers, .. } = self.vote(Op::Renew, &EXTEND, claim, node_timeout).await;
         if votes.granted >= self.nodes.quorum() {
             return Ok(Some(sent + validity(claim.ttl)));
         }
@@ -236,35 +240,35 @@ impl Lock for RedlockLock {
             // The nodes without the claim may grant the lock to another caller.
             return Ok(None);
         }
-        Err(self.too_few(answers))
+        Err(self.no_quorum_error(answers))
     }
 
     async fn release(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
-        let answers = self.forget(claim, true).await;
+        let answers = self.release_on_nodes(claim, true).await;
         let count = |of: i64| answers.iter().flatten().filter(|&&answer| answer == of).count();
         let (freed, stolen) = (count(1), count(-1));
         if freed >= self.nodes.quorum() {
             return Ok(ReleaseOutcome::Released);
         }
-        let silent = answers.iter().filter(|answer| answer.is_err()).count();
-        if freed + silent >= self.nodes.quorum() {
+        let failed = answers.iter().filter(|answer| answer.is_err()).count();
+        if freed + failed >= self.nodes.quorum() {
             // The silent nodes may have voted for this claim, so that it was the holder until now.
-            return Err(self.too_few(answers).into_unknown());
+            return Err(self.no_quorum_error(answers).into_unknown());
         }
         Ok(if stolen > 0 { ReleaseOutcome::Stolen } else { ReleaseOutcome::Expired })
     }
 
     /// Fails unless all nodes replied, because the others may still have the claim.
     async fn undo(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
-        let answers = self.forget(claim, false).await;
+        let answers = self.release_on_nodes(claim, false).await;
         let freed = answers.iter().flatten().filter(|&&answer| answer == 1).count();
         if freed >= self.nodes.quorum() {
             // The claim was the holder. Notify waiters only in this case: failed claims are undone
             // too, and would wake their own callers.
-            self.forget(claim, true).await;
+            self.release_on_nodes(claim, true).await;
         }
         if answers.iter().any(Result::is_err) {
-            return Err(self.too_few(answers).into_unknown());
+            return Err(self.no_quorum_error(answers).into_unknown());
         }
         Ok(if freed > 0 { ReleaseOutcome::Released } else { ReleaseOutcome::Expired })
     }
@@ -323,7 +327,7 @@ impl Waitable for RedlockLock {
             let mut ask = ScriptCall::of(&TIME_LEFT, 2);
             ask.arg(lock_key(&node, name.as_str())).arg(node.key(VOTER_KEY, ""));
             ask.arg(may_be_unmarked);
-            node.script(Op::TimeLeft, &ask).await.map(safe::lasts)
+            node.script(Op::TimeLeft, &ask).await.map(safe::parse_pttl)
         };
         let answers = self.majority(self.nodes.ask(left).await)?;
         // A key that does not expire is no lease of ours, and never frees its node.

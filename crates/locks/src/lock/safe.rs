@@ -103,7 +103,7 @@ static CLEAR: LazyLock<Script> = LazyLock::new(|| {
 
 /// Reads several locks atomically. KEYS: locks. Returns each holder and remaining TTL in ms. The
 /// holder is empty if the key is not a string, as with Redisson's locks.
-static HELD: LazyLock<Script> = LazyLock::new(|| {
+static READ_HOLDERS: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
         local held = {}
@@ -149,7 +149,7 @@ pub(super) async fn waiters(redis: &RedisClient, name: &str) -> Result<u64, Back
 
 /// Converts a PTTL reply to an upper bound of the remaining TTL. Zero if the lock is free, `None`
 /// if it never expires.
-pub(super) fn lasts(reply: i64) -> Option<Duration> {
+pub(super) fn parse_pttl(reply: i64) -> Option<Duration> {
     match reply {
         // There is no such key.
         -2 => Some(Duration::ZERO),
@@ -166,23 +166,23 @@ pub(super) async fn held(
 ) -> Result<Vec<Option<Holder>>, BackendError> {
     let names: Vec<_> = names.collect();
     // In a cluster, each lock may be at another node.
-    let together = if redis.is_cluster() { 1 } else { names.len().max(1) };
+    let batch_size = if redis.is_cluster() { 1 } else { names.len().max(1) };
     let mut held = Vec::with_capacity(names.len());
-    for some in names.chunks(together) {
-        let mut look = ScriptCall::of(&HELD, some.len());
-        for name in some {
-            look.arg(lock_key(redis, name.as_ref()));
+    for batch in names.chunks(batch_size) {
+        let mut call = ScriptCall::of(&READ_HOLDERS, batch.len());
+        for name in batch {
+            call.arg(lock_key(redis, name.as_ref()));
         }
-        let found: Vec<(Option<Vec<u8>>, i64)> = redis.script(Op::Look, &look).await?;
-        held.extend(found);
+        let replies: Vec<(Option<Vec<u8>>, i64)> = redis.script(Op::Look, &call).await?;
+        held.extend(replies);
     }
-    let holder = |(owner, left): (Option<Vec<u8>>, i64)| {
+    let holder = |(owner, pttl): (Option<Vec<u8>>, i64)| {
         let owner = match &*owner? {
             [] => Owner::Nameless,
             owner => Owner::Token(String::from_utf8_lossy(owner).into_owned()),
         };
-        let ends = u64::try_from(left).map(Duration::from_millis);
-        Some(Holder { owner, ends: ends.map_or(Expiry::Never, Expiry::After), queue: None })
+        let expiry = u64::try_from(pttl).map(Duration::from_millis);
+        Some(Holder { owner, ends: expiry.map_or(Expiry::Never, Expiry::After), queue: None })
     };
     Ok(held.into_iter().map(holder).collect())
 }
@@ -233,8 +233,8 @@ pub trait KeyLockVariant: Send + Sync + 'static {
             let mut delete = ScriptCall::of(&COMPARE_AND_DELETE, 1);
             delete.arg(lock_key(redis, name));
             delete.arg(claim.token.as_str()).arg(released_channel(redis, name));
-            let freed: i64 = redis.script(Op::Release, &delete).await?;
-            Ok(match freed {
+            let reply: i64 = redis.script(Op::Release, &delete).await?;
+            Ok(match reply {
                 1 => ReleaseOutcome::Released,
                 0 => ReleaseOutcome::Expired,
                 _ => ReleaseOutcome::Stolen,
@@ -320,7 +320,7 @@ impl<V: KeyLockVariant> Waitable for KeyLock<V> {
     async fn time_left(&self, name: &Name) -> Result<Option<Duration>, BackendError> {
         let mut pttl = redis::cmd("PTTL");
         pttl.arg(lock_key(&self.redis, &V::called(name)));
-        self.redis.command(Op::TimeLeft, &pttl).await.map(lasts)
+        self.redis.command(Op::TimeLeft, &pttl).await.map(parse_pttl)
     }
 }
 

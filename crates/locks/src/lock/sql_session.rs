@@ -156,8 +156,8 @@ pub trait SessionLockSql: Send + Sync {
         _tag: Option<Tag>,
     ) -> impl Future<Output = Result<(bool, bool), BackendError>> + Send {
         async move {
-            let answer = number(session, Op::Release, Self::RELEASE, &Self::values(key)).await?;
-            Ok((answer == Some(1), false))
+            let reply = number(session, Op::Release, Self::RELEASE, &Self::values(key)).await?;
+            Ok((reply == Some(1), false))
         }
     }
 
@@ -238,7 +238,7 @@ pub struct SessionLock<W> {
     /// The sessions that wait in the database's queue, by the claim's token. The database may
     /// notice late that their connection has gone.
     waiting: Mutex<HashMap<String, Waiting>>,
-    words: std::marker::PhantomData<fn() -> W>,
+    dialect: std::marker::PhantomData<fn() -> W>,
 }
 
 impl<W: SessionLockSql + 'static> SessionLock<W> {
@@ -250,7 +250,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
             client,
             held: Mutex::default(),
             waiting: Mutex::default(),
-            words: std::marker::PhantomData,
+            dialect: std::marker::PhantomData,
         }
     }
 
@@ -270,13 +270,13 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         let key = W::key(&claim.name);
         // Spawned, because a query that is cancelled halfway would close the session and free the
         // lock.
-        let asked = tokio::spawn(async move {
+        let task = tokio::spawn(async move {
             match pinned.shared.open.lock().await.as_mut() {
                 Some(open) => W::confirm(&mut open.session, op, &key).await,
                 None => Ok(false),
             }
         });
-        let is_held = matches!(asked.await, Ok(Ok(true)));
+        let is_held = matches!(task.await, Ok(Ok(true)));
         if !is_held {
             self.unpin(claim);
         }
@@ -411,12 +411,12 @@ impl<W: SessionLockSql + 'static> Holders for SessionLock<W> {
     async fn held(&self, names: &[Name]) -> Result<Vec<Option<Holder>>, BackendError> {
         let keys: Vec<W::Key> = names.iter().map(W::key).collect();
         let mut session = self.client.admin_session().await?;
-        let seen = W::look(&mut session, &keys).await?;
-        let holder = |seen: Option<SessionHolder>| {
-            let SessionHolder { session, queue } = seen?;
+        let found = W::look(&mut session, &keys).await?;
+        let holder = |found: Option<SessionHolder>| {
+            let SessionHolder { session, queue } = found?;
             Some(Holder { owner: Owner::Session(session), ends: Expiry::WithHolder, queue })
         };
-        Ok(seen.into_iter().map(holder).collect())
+        Ok(found.into_iter().map(holder).collect())
     }
 }
 

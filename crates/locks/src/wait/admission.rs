@@ -18,7 +18,7 @@ use crate::name::Name;
 
 /// How long a caller with several names stays out of the queues after it found one of them taken.
 /// Otherwise such callers could pass their turns to each other forever.
-const BACKOFF: Duration = Duration::from_millis(2);
+const RETRY_DELAY: Duration = Duration::from_millis(2);
 
 /// Decides who may take a connection from one pool.
 #[derive(Debug)]
@@ -43,7 +43,7 @@ impl Admission {
     }
 
     /// Waits for a permit to lock these names on one connection. `None`: the deadline has passed,
-    /// or the caller is `gone`.
+    /// or the caller is `cancel_token`.
     ///
     /// # Cancellation
     /// Dropping the future leaves the queue.
@@ -51,11 +51,11 @@ impl Admission {
         &self,
         names: Vec<Name>,
         until: Instant,
-        gone: &CancellationToken,
+        cancel_token: &CancellationToken,
     ) -> Option<Permit> {
         tokio::select! {
             biased;
-            first = self.admit_first(names, until, gone) => first,
+            first = self.admit_first(names, until, cancel_token) => first,
             Ok(further) = Arc::clone(&self.further).acquire_owned() => {
                 Some(Permit { _first: Vec::new(), _further: Some(further) })
             }
@@ -72,7 +72,7 @@ impl Admission {
         &self,
         mut names: Vec<Name>,
         until: Instant,
-        gone: &CancellationToken,
+        cancel_token: &CancellationToken,
     ) -> Option<Permit> {
         names.sort_unstable();
         names.dedup();
@@ -80,7 +80,7 @@ impl Admission {
         loop {
             let mut turns = Vec::with_capacity(names.len());
             for name in &names {
-                let turn = self.first.turn(name.clone(), (), until, gone);
+                let turn = self.first.turn(name.clone(), (), until, cancel_token);
                 if turns.is_empty() {
                     turns.push(turn.await?);
                 } else if let Some(turn) = turn.now_or_never().flatten() {
@@ -98,7 +98,7 @@ impl Admission {
             if Instant::now() >= until {
                 return None;
             }
-            gone.run_until_cancelled(time::sleep(BACKOFF)).await?;
+            cancel_token.run_until_cancelled(time::sleep(RETRY_DELAY)).await?;
         }
     }
 }

@@ -37,12 +37,12 @@ impl<K: Clone + Eq + Hash, W, T> fmt::Debug for FifoQueues<K, W, T> {
 struct Shared<K: Clone + Eq + Hash, W, T> {
     state: Mutex<State<K, W, T>>,
     /// Whether an item may go to a waiter who wants this.
-    suits: fn(&T, &W) -> bool,
+    accepts: fn(&T, &W) -> bool,
 }
 
 struct State<K: Clone + Eq + Hash, W, T> {
     /// The waiters of each key whose turn is taken, in arrival order.
-    lines: HashMap<K, BTreeMap<Ticket, Waiter<K, W, T>>>,
+    queues: HashMap<K, BTreeMap<Ticket, Waiter<K, W, T>>>,
     /// Tickets are never reused, so an old one cannot match a waiter in a later queue.
     next_ticket: Ticket,
 }
@@ -51,16 +51,16 @@ type Ticket = u64;
 
 struct Waiter<K: Clone + Eq + Hash, W, T> {
     wants: W,
-    call: oneshot::Sender<FifoPermit<K, W, T>>,
+    sender: oneshot::Sender<FifoPermit<K, W, T>>,
 }
 
 impl<K: Clone + Eq + Hash, W, T> FifoQueues<K, W, T> {
-    /// Creates empty queues. `suits` decides whether an item may go to a waiter. It is called under
+    /// Creates empty queues. `accepts` decides whether an item may go to a waiter. It is called under
     /// a mutex, so it must not use these queues.
     #[must_use]
-    pub fn new(suits: fn(&T, &W) -> bool) -> Self {
-        let state = State { lines: HashMap::new(), next_ticket: 0 };
-        Self(Arc::new(Shared { state: Mutex::new(state), suits }))
+    pub fn new(accepts: fn(&T, &W) -> bool) -> Self {
+        let state = State { queues: HashMap::new(), next_ticket: 0 };
+        Self(Arc::new(Shared { state: Mutex::new(state), accepts }))
     }
 
     /// Waits for the turn, or takes it immediately if it is free. Returns `None` on timeout or
@@ -72,27 +72,27 @@ impl<K: Clone + Eq + Hash, W, T> FifoQueues<K, W, T> {
     pub async fn turn(
         &self,
         key: K,
-        wants: W,
+        requirements: W,
         deadline: Instant,
-        gone: &CancellationToken,
+        cancel_token: &CancellationToken,
     ) -> Option<FifoPermit<K, W, T>> {
-        let (_place, called) = {
+        let (_entry, woken) = {
             let shared = Arc::clone(&self.0);
             let mut state = self.0.state.lock();
             let ticket = state.next_ticket;
-            let Some(line) = state.lines.get_mut(&key) else {
-                state.lines.insert(key.clone(), BTreeMap::new());
-                return Some(FifoPermit { shared, key, item: None, is_over: false });
+            let Some(queue) = state.queues.get_mut(&key) else {
+                state.queues.insert(key.clone(), BTreeMap::new());
+                return Some(FifoPermit { shared, key, item: None, is_done: false });
             };
-            let (call, called) = oneshot::channel();
-            line.insert(ticket, Waiter { wants, call });
+            let (sender, woken) = oneshot::channel();
+            queue.insert(ticket, Waiter { wants: requirements, sender });
             state.next_ticket += 1;
-            (Place { shared, key, ticket }, called)
+            (QueueEntry { shared, key, ticket }, woken)
         };
         tokio::select! {
             biased;
-            turn = called => turn.ok(),
-            () = gone.cancelled() => None,
+            turn = woken => turn.ok(),
+            () = cancel_token.cancelled() => None,
             () = time::sleep_until(deadline) => None,
         }
     }
@@ -100,28 +100,28 @@ impl<K: Clone + Eq + Hash, W, T> FifoQueues<K, W, T> {
     /// The number of waiters in all queues.
     #[cfg(test)]
     pub fn waiting(&self) -> usize {
-        self.0.state.lock().lines.values().map(BTreeMap::len).sum()
+        self.0.state.lock().queues.values().map(BTreeMap::len).sum()
     }
 
     /// The number of queues: one per turn that is taken.
     #[cfg(test)]
     pub fn turns(&self) -> usize {
-        self.0.state.lock().lines.len()
+        self.0.state.lock().queues.len()
     }
 }
 
 /// A position in a queue. Dropping it leaves the queue.
-struct Place<K: Clone + Eq + Hash, W, T> {
+struct QueueEntry<K: Clone + Eq + Hash, W, T> {
     shared: Arc<Shared<K, W, T>>,
     key: K,
     ticket: Ticket,
 }
 
-impl<K: Clone + Eq + Hash, W, T> Drop for Place<K, W, T> {
+impl<K: Clone + Eq + Hash, W, T> Drop for QueueEntry<K, W, T> {
     fn drop(&mut self) {
         let mut state = self.shared.state.lock();
         // A waiter that was given the turn is no longer queued.
-        let left = state.lines.get_mut(&self.key).and_then(|line| line.remove(&self.ticket));
+        let left = state.queues.get_mut(&self.key).and_then(|queue| queue.remove(&self.ticket));
         drop(state);
         drop(left);
     }
@@ -134,7 +134,7 @@ pub struct FifoPermit<K: Clone + Eq + Hash, W, T> {
     key: K,
     item: Option<T>,
     /// Whether the turn has been passed on.
-    is_over: bool,
+    is_done: bool,
 }
 
 impl<K: Clone + Eq + Hash, W, T> FifoPermit<K, W, T> {
@@ -150,9 +150,9 @@ impl<K: Clone + Eq + Hash, W, T> FifoPermit<K, W, T> {
     /// There is no waiter, or the item does not suit the first. Both are returned, so that the item
     /// can be disposed of before the turn is passed on.
     pub fn hand_over(mut self, item: T) -> Result<(), (Self, T)> {
-        match self.shared.call_next(&self.key, Some(item)) {
+        match self.shared.wake_next(&self.key, Some(item)) {
             Ok(()) => {
-                self.is_over = true;
+                self.is_done = true;
                 Ok(())
             }
             Err(item) => Err((self, item)),
@@ -163,10 +163,10 @@ impl<K: Clone + Eq + Hash, W, T> FifoPermit<K, W, T> {
 impl<K: Clone + Eq + Hash, W, T> Drop for FifoPermit<K, W, T> {
     fn drop(&mut self) {
         let mut item = self.item.take();
-        while !self.is_over {
-            let called = self.shared.call_next(&self.key, item.take());
+        while !self.is_done {
+            let woken = self.shared.wake_next(&self.key, item.take());
             // An item that came back is dropped here, before anybody else has the turn.
-            self.is_over = called.is_ok();
+            self.is_done = woken.is_ok();
         }
     }
 }
@@ -180,20 +180,20 @@ impl<K: Clone + Eq + Hash, W, T: fmt::Debug> fmt::Debug for FifoPermit<K, W, T> 
 impl<K: Clone + Eq + Hash, W, T> Shared<K, W, T> {
     /// Passes the turn to the first live waiter, or removes the queue if there is none. An item
     /// that cannot be delivered is returned, and the turn does not move.
-    fn call_next(self: &Arc<Self>, key: &K, mut item: Option<T>) -> Result<(), T> {
+    fn wake_next(self: &Arc<Self>, key: &K, mut item: Option<T>) -> Result<(), T> {
         loop {
             // Under the lock, no waker is called and nothing is dropped that belongs to others:
             // either could call this function again.
             let waiter = {
                 let mut state = self.state.lock();
-                let line = state.lines.get_mut(key);
-                match (line.and_then(|line| line.first_entry()), item.take()) {
+                let queue = state.queues.get_mut(key);
+                match (queue.and_then(|queue| queue.first_entry()), item.take()) {
                     (None, Some(item)) => return Err(item),
                     (None, None) => {
-                        state.lines.remove(key);
+                        state.queues.remove(key);
                         return Ok(());
                     }
-                    (Some(next), Some(item)) if !(self.suits)(&item, &next.get().wants) => {
+                    (Some(next), Some(item)) if !(self.accepts)(&item, &next.get().wants) => {
                         return Err(item);
                     }
                     (Some(next), given) => {
@@ -203,11 +203,11 @@ impl<K: Clone + Eq + Hash, W, T> Shared<K, W, T> {
                 }
             };
             let (shared, key) = (Arc::clone(self), key.clone());
-            let turn = FifoPermit { shared, key, item: item.take(), is_over: false };
-            match waiter.call.send(turn) {
+            let turn = FifoPermit { shared, key, item: item.take(), is_done: false };
+            match waiter.sender.send(turn) {
                 Ok(()) => return Ok(()),
                 Err(mut turn) => {
-                    turn.is_over = true;
+                    turn.is_done = true;
                     item = turn.item.take();
                 }
             }

@@ -8,7 +8,7 @@ use super::{RetryOptions, RetryOutcome, Waitable};
 use crate::{clients::subscription::Subscription, name::Name};
 
 /// The minimum interval between checks of the holder's remaining TTL.
-const LOOK_MIN: Duration = Duration::from_millis(1);
+const POLL_INTERVAL_MIN: Duration = Duration::from_millis(1);
 
 /// Attempts to acquire whenever the lock may be free: immediately, after each release, and when the
 /// holder's lease expires. Stops under the same conditions as [`super::retry`].
@@ -32,18 +32,18 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
 ) -> RetryOutcome<T, E> {
     let deadline = retry_options.until();
     let interval = retry_options.base.min(retry_options.cap);
-    let is_over = |tried: &RetryOutcome<T, E>| {
-        let lost = matches!(tried.result, Ok(None));
-        !lost || tried.retries >= retry_options.retries() || Instant::now() >= deadline
+    let is_finished = |outcome: &RetryOutcome<T, E>| {
+        let is_busy = matches!(outcome.result, Ok(None));
+        !is_busy || outcome.retries >= retry_options.retries() || Instant::now() >= deadline
     };
-    let mut tried = RetryOutcome { result: attempt().await, retries: 0 };
+    let mut outcome = RetryOutcome { result: attempt().await, retries: 0 };
     let subscription = loop {
-        if is_over(&tried) {
-            return tried;
+        if is_finished(&outcome) {
+            return outcome;
         }
         let subscribe = time::timeout_at(deadline, lock.subscribe(name));
         match retry_options.gone.run_until_cancelled(subscribe).await {
-            None => return tried,
+            None => return outcome,
             Some(Ok(Ok(Some(subscription)))) => break subscription,
             Some(Ok(Err(error))) => {
                 tracing::debug!(%name, %error, "subscribe failed");
@@ -52,32 +52,33 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
         }
         let pause = time::sleep_until(deadline.min(Instant::now() + interval));
         if retry_options.gone.run_until_cancelled(pause).await.is_none() {
-            return tried;
+            return outcome;
         }
-        tried = RetryOutcome { result: attempt().await, retries: tried.retries + 1 };
+        outcome = RetryOutcome { result: attempt().await, retries: outcome.retries + 1 };
     };
     let mut wakeup = Wakeup { subscription: &subscription, is_unused: false };
     let mut was_seen_free = false;
     loop {
         let mut release = pin!(subscription.notified());
         release.as_mut().enable();
-        tried = RetryOutcome { result: attempt().await, retries: tried.retries + 1 };
+        outcome = RetryOutcome { result: attempt().await, retries: outcome.retries + 1 };
         // Whether this attempt won or lost, the current holder's release wakes the next waiter.
         // After an error, the lock may be free, so the wake-up is passed on.
-        let was_woken = mem::replace(&mut wakeup.is_unused, tried.result.is_err());
-        if was_seen_free && matches!(tried.result, Ok(Some(_))) {
+        let was_woken = mem::replace(&mut wakeup.is_unused, outcome.result.is_err());
+        if was_seen_free && matches!(outcome.result, Ok(Some(_))) {
             // The previous lease ended without a notification, and this one may too.
             subscription.watch().note(Duration::ZERO);
         }
-        if is_over(&tried) {
-            return tried;
+        if is_finished(&outcome) {
+            return outcome;
         }
         let is_free = async {
             let (watch, mut is_due) = (subscription.watch(), was_woken);
             loop {
-                let look = if watch.is_deaf() { interval } else { retry_options.cap };
+                let poll_interval =
+                    if watch.is_disconnected() { interval } else { retry_options.cap };
                 if !mem::take(&mut is_due) {
-                    watch.until_due(look.max(LOOK_MIN)).await;
+                    watch.wait_for_next_poll(poll_interval.max(POLL_INTERVAL_MIN)).await;
                 }
                 match lock.time_left(name).await {
                     Ok(Some(Duration::ZERO)) => return,
@@ -91,7 +92,7 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
         };
         was_seen_free = tokio::select! {
             biased;
-            () = retry_options.gone.cancelled() => return tried,
+            () = retry_options.gone.cancelled() => return outcome,
             () = release => false,
             () = is_free => true,
             () = time::sleep_until(deadline) => false,
@@ -137,20 +138,20 @@ mod tests {
         /// How many times subscribing fails.
         refusals: Mutex<u32>,
         /// Whether `time_left` fails.
-        is_silent: bool,
+        ttl_fails: bool,
     }
 
     impl Stub {
         fn held_for(time: Option<Duration>) -> Self {
             let free_at = Mutex::new(time.map(|time| Instant::now() + time));
             let (releases, watch) = Default::default();
-            Self { releases, watch, free_at, refusals: Mutex::new(0), is_silent: false }
+            Self { releases, watch, free_at, refusals: Mutex::new(0), ttl_fails: false }
         }
 
         /// Frees the lock, and wakes at most one waiter.
-        fn free(&self, tell: bool) {
+        fn free(&self, notifies: bool) {
             *self.free_at.lock() = Some(Instant::now());
-            if tell {
+            if notifies {
                 self.releases.notify_one();
             }
         }
@@ -184,7 +185,7 @@ mod tests {
         }
 
         async fn time_left(&self, _: &Name) -> Result<Option<Duration>, BackendError> {
-            if self.is_silent {
+            if self.ttl_fails {
                 return Err(BackendError::Unavailable { backend: "stub", cause: "".into() });
             }
             let free_at = *self.free_at.lock();
@@ -192,7 +193,7 @@ mod tests {
         }
     }
 
-    fn patience() -> RetryOptions {
+    fn notify_options() -> RetryOptions {
         RetryOptions { policy: RetryPolicy::Notify, wait: 100 * SECOND, ..RetryOptions::default() }
     }
 
@@ -200,8 +201,8 @@ mod tests {
     async fn free_lock_needs_no_subscription() {
         let stub = Stub::held_for(Some(Duration::ZERO));
         *stub.refusals.lock() = 1;
-        let tried = stub.run(&patience()).await;
-        assert_eq!((tried.result.unwrap().is_some(), tried.retries), (true, 0));
+        let outcome = stub.run(&notify_options()).await;
+        assert_eq!((outcome.result.unwrap().is_some(), outcome.retries), (true, 0));
         assert_eq!(*stub.refusals.lock(), 1, "nobody asked");
     }
 
@@ -210,7 +211,7 @@ mod tests {
         let nothing: fn(&Stub) = |_| {};
         let release: fn(&Stub) = |stub| stub.free(true);
         let successor: fn(&Stub) = |stub| *stub.free_at.lock() = Some(Instant::now() + 2 * SECOND);
-        for (why, held_for, refusals, after_three_seconds, ends_after, retries) in [
+        for (case, held_for, refusals, after_three_seconds, ends_after, retries) in [
             // The first try, one after the subscription, one after the release.
             ("a release wakes at once", None, 0, release, 3, 2),
             ("nobody tells of the end of a lease", Some(5), 0, nothing, 5, 2),
@@ -220,21 +221,21 @@ mod tests {
         ] {
             let stub = Stub::held_for(held_for.map(Duration::from_secs));
             *stub.refusals.lock() = refusals;
-            let (retry_options, started) = (patience(), Instant::now());
+            let (retry_options, started) = (notify_options(), Instant::now());
             let event = async {
                 time::sleep(3 * SECOND).await;
                 after_three_seconds(&stub);
             };
-            let (tried, ()) = tokio::join!(stub.run(&retry_options), event);
+            let (outcome, ()) = tokio::join!(stub.run(&retry_options), event);
             let expected = (Ok(Some(started + Duration::from_secs(ends_after))), retries);
-            assert_eq!((tried.result, tried.retries), expected, "{why}");
+            assert_eq!((outcome.result, outcome.retries), expected, "{case}");
         }
     }
 
     /// When a lease expires without a notification, only one waiter retries.
     #[tokio::test(start_paused = true)]
     async fn one_waiter_watches_the_lease() {
-        let (stub, retry_options) = (Stub::held_for(Some(5 * SECOND)), patience());
+        let (stub, retry_options) = (Stub::held_for(Some(5 * SECOND)), notify_options());
         let tries = Cell::new(0);
         let attempt = || {
             tries.set(tries.get() + 1);
@@ -252,7 +253,8 @@ mod tests {
     /// Each holder outlasts its lease, so there are no notifications.
     #[tokio::test(start_paused = true)]
     async fn every_expiry_is_noticed_in_time() {
-        let (stub, retry_options, ttl) = (Stub::held_for(Some(SECOND)), patience(), SECOND / 25);
+        let (stub, retry_options, ttl) =
+            (Stub::held_for(Some(SECOND)), notify_options(), SECOND / 25);
         let attempt = || {
             let (mut free_at, now) = (stub.free_at.lock(), Instant::now());
             let won = free_at.is_some_and(|free_at| free_at <= now);
@@ -264,7 +266,8 @@ mod tests {
         let (started, name) = (Instant::now(), Name::default());
         let wait = || on_release(&retry_options, &stub, &name, attempt);
         let all = join_all([wait(), wait(), wait()]).await;
-        let mut won: Vec<_> = all.into_iter().map(|tried| tried.result.unwrap().unwrap()).collect();
+        let mut won: Vec<_> =
+            all.into_iter().map(|outcome| outcome.result.unwrap().unwrap()).collect();
         won.sort_unstable();
         assert_eq!(won, [0, 1, 2].map(|before| started + SECOND + ttl * before));
     }
@@ -272,7 +275,7 @@ mod tests {
     /// A task may keep a waiter and do something else. The others get the lock all the same.
     #[tokio::test(start_paused = true)]
     async fn unpolled_waiter_blocks_no_other() {
-        let (stub, retry_options) = (Stub::held_for(None), patience());
+        let (stub, retry_options) = (Stub::held_for(None), notify_options());
         let mut first = Box::pin(stub.run(&retry_options));
         assert!(time::timeout(SECOND, &mut first).await.is_err(), "it is held");
         let release = async {
@@ -286,38 +289,38 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn spurious_wakeup_rechecks_ttl_immediately() {
-        let (stub, retry_options) = (Stub::held_for(None), patience());
+        let (stub, retry_options) = (Stub::held_for(None), notify_options());
         let event = async {
             time::sleep(3 * SECOND).await;
             *stub.free_at.lock() = Some(Instant::now() + SECOND / 2);
             stub.releases.notify_one();
             Instant::now()
         };
-        let (tried, woken) = tokio::join!(stub.run(&retry_options), event);
-        assert_eq!(tried.result, Ok(Some(woken + SECOND / 2)));
+        let (outcome, woken) = tokio::join!(stub.run(&retry_options), event);
+        assert_eq!(outcome.result, Ok(Some(woken + SECOND / 2)));
     }
 
     #[tokio::test(start_paused = true)]
     async fn lost_subscription_polls_more_often() {
-        let (stub, retry_options) = (Stub::held_for(None), patience());
-        stub.watch.hears(false);
+        let (stub, retry_options) = (Stub::held_for(None), notify_options());
+        stub.watch.set_connected(false);
         let release = async {
-            time::sleep(3 * SECOND + LOOK_MIN).await;
+            time::sleep(3 * SECOND + POLL_INTERVAL_MIN).await;
             stub.free(false);
             Instant::now()
         };
-        let (tried, released) = tokio::join!(stub.run(&retry_options), release);
-        assert!(tried.result.unwrap().unwrap() <= released + retry_options.base);
+        let (outcome, released) = tokio::join!(stub.run(&retry_options), release);
+        assert!(outcome.result.unwrap().unwrap() <= released + retry_options.base);
     }
 
     /// A waiter that cannot read the remaining TTL polls every `base`.
     #[tokio::test(start_paused = true)]
     async fn unknown_ttl_falls_back_to_polling() {
-        let stub = Stub { is_silent: true, ..Stub::held_for(Some(SECOND)) };
-        let (retry_options, started) = (patience(), Instant::now());
-        let tried = stub.run(&retry_options).await;
-        assert_eq!(tried.result, Ok(Some(started + SECOND)));
-        assert_eq!(retry_options.base * (tried.retries - 1), SECOND, "the first is at once");
+        let stub = Stub { ttl_fails: true, ..Stub::held_for(Some(SECOND)) };
+        let (retry_options, started) = (notify_options(), Instant::now());
+        let outcome = stub.run(&retry_options).await;
+        assert_eq!(outcome.result, Ok(Some(started + SECOND)));
+        assert_eq!(retry_options.base * (outcome.retries - 1), SECOND, "the first is at once");
     }
 
     #[tokio::test(start_paused = true)]
@@ -326,7 +329,7 @@ mod tests {
         let mut tries = 0;
         let attempt = || {
             tries += 1;
-            let (lost, at_try) = (stub.attempt(), tries);
+            let (is_busy, at_try) = (stub.attempt(), tries);
             let stub = &stub;
             async move {
                 if at_try == 2 {
@@ -334,11 +337,11 @@ mod tests {
                     stub.free(true);
                     time::sleep(SECOND).await;
                 }
-                lost.await
+                is_busy.await
             }
         };
-        let tried = on_release(&patience(), &stub, &Name::default(), attempt).await;
-        assert_eq!((tried.result, tried.retries), (Ok(Some(started + SECOND)), 2));
+        let outcome = on_release(&notify_options(), &stub, &Name::default(), attempt).await;
+        assert_eq!((outcome.result, outcome.retries), (Ok(Some(started + SECOND)), 2));
     }
 
     #[tokio::test(start_paused = true)]
@@ -353,32 +356,36 @@ mod tests {
             }
             result
         };
-        let tried = on_release(&patience(), &stub, &Name::default(), attempt).await;
-        assert_eq!((tried.result, tried.retries), (Ok(Some(started)), 1));
+        let outcome = on_release(&notify_options(), &stub, &Name::default(), attempt).await;
+        assert_eq!((outcome.result, outcome.retries), (Ok(Some(started)), 1));
     }
 
     #[tokio::test(start_paused = true)]
     async fn wait_ends_on_timeout_retry_limit_or_cancellation() {
         let (stub, started) = (Stub::held_for(None), Instant::now());
-        let tried = stub.run(&patience()).await;
-        assert_eq!((tried.result, tried.retries), (Ok(None), 2), "one last try");
+        let outcome = stub.run(&notify_options()).await;
+        assert_eq!((outcome.result, outcome.retries), (Ok(None), 2), "one last try");
         assert_eq!(started.elapsed(), 100 * SECOND);
 
-        let tried = stub.run(&RetryOptions { max_retries: 1, ..patience() }).await;
-        assert_eq!((tried.result, tried.retries), (Ok(None), 1));
+        let outcome = stub.run(&RetryOptions { max_retries: 1, ..notify_options() }).await;
+        assert_eq!((outcome.result, outcome.retries), (Ok(None), 1));
         assert_eq!(started.elapsed(), 100 * SECOND, "no pause after the last try");
 
-        let impatient = patience();
-        let gone = async { impatient.gone.cancel() };
-        let (tried, ()) = tokio::join!(stub.run(&impatient), gone);
-        assert_eq!((tried.result, tried.retries), (Ok(None), 1));
+        let cancelled = notify_options();
+        let cancellation = async { cancelled.gone.cancel() };
+        let (outcome, ()) = tokio::join!(stub.run(&cancelled), cancellation);
+        assert_eq!((outcome.result, outcome.retries), (Ok(None), 1));
         assert_eq!(started.elapsed(), 100 * SECOND, "nobody is waited for");
 
         *stub.refusals.lock() = u32::MAX;
         let base = 9 * SECOND;
-        let capped = RetryOptions { wait: SECOND, cap: impatient.base, base, ..patience() };
-        let tried = stub.run(&capped).await;
-        assert_eq!((tried.result, tried.retries), (Ok(None), 10), "it tries at least every `cap`");
+        let capped = RetryOptions { wait: SECOND, cap: cancelled.base, base, ..notify_options() };
+        let outcome = stub.run(&capped).await;
+        assert_eq!(
+            (outcome.result, outcome.retries),
+            (Ok(None), 10),
+            "it tries at least every `cap`"
+        );
         assert_eq!(started.elapsed(), 101 * SECOND);
     }
 
@@ -387,7 +394,7 @@ mod tests {
     async fn an_unused_wakeup_is_passed_on() {
         for end in ["dropped while it waits", "dropped while it tries", "fails", "gone"] {
             let (stub, name) = (Stub::held_for(None), Name::default());
-            let (leaving, staying) = (patience(), patience());
+            let (leaving, staying) = (notify_options(), notify_options());
             let mut tries = 0;
             let attempt = || {
                 tries += 1;

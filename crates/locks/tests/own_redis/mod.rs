@@ -11,9 +11,9 @@ use tokio::{
 };
 
 /// How long to wait for what must happen before the test fails, on a machine however slow.
-pub const HANGS: Duration = Duration::from_secs(120);
+pub const TEST_TIMEOUT: Duration = Duration::from_secs(120);
 /// The polling interval.
-pub const LOOK: Duration = Duration::from_millis(20);
+pub const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// A Redis that ends with the test.
 pub struct Redis {
@@ -45,15 +45,15 @@ impl Redis {
         let client = redis::Client::open(url.as_str()).unwrap();
         // The library would wait for half a second for a reply, and no longer.
         let config = AsyncConnectionConfig::new()
-            .set_connection_timeout(Some(HANGS))
-            .set_response_timeout(Some(HANGS));
+            .set_connection_timeout(Some(TEST_TIMEOUT))
+            .set_response_timeout(Some(TEST_TIMEOUT));
         loop {
             let connected = client.get_multiplexed_async_connection_with_config(&config).await;
             if let Ok(connection) = connected {
                 return Self { url, connection, _server: server, _folder: folder, _port: port };
             }
             assert!(server.try_wait().unwrap().is_none(), "redis-server has ended");
-            time::sleep(LOOK).await;
+            time::sleep(POLL_INTERVAL).await;
         }
     }
 

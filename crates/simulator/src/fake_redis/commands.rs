@@ -15,18 +15,18 @@ type Fields = BTreeMap<String, String>;
 type List = VecDeque<String>;
 type Ranked = BTreeMap<String, f64>;
 
-const NO_INTEGER: &str = "ERR value is not an integer or out of range";
-const NO_FLOAT: &str = "ERR value is not a valid float";
-const NO_SYNTAX: &str = "ERR syntax error";
+const NOT_AN_INTEGER: &str = "ERR value is not an integer or out of range";
+const NOT_A_FLOAT: &str = "ERR value is not a valid float";
+const SYNTAX_ERROR: &str = "ERR syntax error";
 
 /// Executes a command.
 ///
 /// # Errors
 /// The error reply.
-pub fn run(data: &mut Data, words: &[&str]) -> Result<Reply, String> {
+pub fn run(data: &mut Data, args: &[&str]) -> Result<Reply, String> {
     let count = |number: usize| Number(number as i64);
     let text = |text: Option<&String>| text.map_or(Nothing, |text| Text(text.clone()));
-    Ok(match *words {
+    Ok(match *args {
         ["GET", key] => text(data.read::<String>(key)?.as_deref()),
         ["SET", key, value, ref options @ ..] => set(data, key, value, options)?,
         ["SETNX", key, value] => Number((set(data, key, value, &["NX"])? == OK).into()),
@@ -92,15 +92,15 @@ pub fn run(data: &mut Data, words: &[&str]) -> Result<Reply, String> {
         }
         // Removes only the first match.
         ["LREM", key, "1", item] => {
-            let place = |list: &mut List| list.iter().position(|it| it == item);
-            let Some(at) = data.read::<List>(key)?.and_then(place) else { return Ok(Number(0)) };
+            let index = |list: &mut List| list.iter().position(|it| it == item);
+            let Some(at) = data.read::<List>(key)?.and_then(index) else { return Ok(Number(0)) };
             data.change(key, |list: &mut List| Ok(Number(list.remove(at).is_some().into())))?
         }
         // BLPOP does not block inside a transaction.
         ["BLPOP", ..] => NoList,
 
         ["ZADD", key, score, member] => {
-            let score: f64 = score.parse().map_err(|_| NO_FLOAT)?;
+            let score: f64 = score.parse().map_err(|_| NOT_A_FLOAT)?;
             data.change(key, |set: &mut Ranked| {
                 Ok(Number(set.insert(member.to_owned(), score).is_none().into()))
             })?
@@ -129,7 +129,7 @@ pub fn run(data: &mut Data, words: &[&str]) -> Result<Reply, String> {
             let some = range(from, to, members.len());
             Reply::List(members.drain(some).flat_map(of).flatten().collect())
         }
-        _ => return Err(format!("ERR unknown command '{}'", words.join(" "))),
+        _ => return Err(format!("ERR unknown command '{}'", args.join(" "))),
     })
 }
 
@@ -143,7 +143,7 @@ impl Data {
 /// Parses an integer as Redis does: no plus sign or leading zeros.
 fn integer(text: &str) -> Result<i64, String> {
     let number = text.parse::<i64>().ok().filter(|number| number.to_string() == text);
-    number.ok_or_else(|| NO_INTEGER.to_owned())
+    number.ok_or_else(|| NOT_AN_INTEGER.to_owned())
 }
 
 fn set(data: &mut Data, key: &str, value: &str, options: &[&str]) -> Result<Reply, String> {
@@ -153,8 +153,8 @@ fn set(data: &mut Data, key: &str, value: &str, options: &[&str]) -> Result<Repl
             "NX" if data.has(key) => return Ok(Nothing),
             "XX" if !data.has(key) => return Ok(Nothing),
             "NX" | "XX" => {}
-            "PX" => ttl_ms = Some(integer(options.next().ok_or(NO_SYNTAX)?)?.unsigned_abs()),
-            _ => return Err(NO_SYNTAX.to_owned()),
+            "PX" => ttl_ms = Some(integer(options.next().ok_or(SYNTAX_ERROR)?)?.unsigned_abs()),
+            _ => return Err(SYNTAX_ERROR.to_owned()),
         }
     }
     data.set(key, value, ttl_ms);
@@ -172,7 +172,7 @@ fn add(data: &mut Data, key: &str, by: i64) -> Result<Reply, String> {
 /// An inclusive index range. Negative indices count from the end.
 fn range(from: i64, to: i64, length: usize) -> Range<usize> {
     let length = length as i64;
-    let place = |at: i64| if at < 0 { at + length } else { at };
-    let end = (place(to) + 1).clamp(0, length);
-    place(from).clamp(0, end) as usize..end as usize
+    let index = |at: i64| if at < 0 { at + length } else { at };
+    let end = (index(to) + 1).clamp(0, length);
+    index(from).clamp(0, end) as usize..end as usize
 }

@@ -54,7 +54,7 @@ kind!(BTreeMap<String, f64>, Ranked, Self::is_empty);
 #[derive(Debug, Clone)]
 struct Entry {
     value: Value,
-    ends_ms: Option<u64>,
+    expires_ms: Option<u64>,
 }
 
 /// All keys of a server.
@@ -71,8 +71,8 @@ pub struct Data {
 impl Data {
     /// The key, if it exists and has not expired.
     fn entry(&mut self, key: &str) -> Option<&mut Entry> {
-        let ends_ms = self.entries.get(key)?.ends_ms;
-        if ends_ms.is_some_and(|ends_ms| ends_ms < self.now_ms) {
+        let expires_ms = self.entries.get(key)?.expires_ms;
+        if expires_ms.is_some_and(|expires_ms| expires_ms < self.now_ms) {
             self.remove(key);
         }
         self.entries.get_mut(key)
@@ -95,11 +95,11 @@ impl Data {
 
     /// Deletes a key. Returns whether it existed.
     pub fn remove(&mut self, key: &str) -> bool {
-        let is_there = self.entries.remove(key).is_some();
-        if is_there {
+        let existed = self.entries.remove(key).is_some();
+        if existed {
             self.touch(key);
         }
-        is_there
+        existed
     }
 
     /// The value of a key.
@@ -131,7 +131,7 @@ impl Data {
                 if value.is_gone() {
                     return Ok(result);
                 }
-                let entry = Entry { value: value.into_value(), ends_ms: None };
+                let entry = Entry { value: value.into_value(), expires_ms: None };
                 self.entries.insert(key.to_owned(), entry);
                 (result, false)
             }
@@ -146,17 +146,17 @@ impl Data {
 
     /// Sets a key to a string, replacing any value.
     pub fn set(&mut self, key: &str, text: &str, ttl_ms: Option<u64>) {
-        let ends_ms = ttl_ms.map(|ttl_ms| self.now_ms + ttl_ms);
-        let entry = Entry { value: Value::Text(text.to_owned()), ends_ms };
+        let expires_ms = ttl_ms.map(|ttl_ms| self.now_ms + ttl_ms);
+        let entry = Entry { value: Value::Text(text.to_owned()), expires_ms };
         self.entries.insert(key.to_owned(), entry);
         self.touch(key);
     }
 
     /// Sets a key's TTL. Returns whether the key exists.
     pub fn expire(&mut self, key: &str, ttl_ms: i64) -> bool {
-        let ends_ms = self.now_ms.saturating_add_signed(ttl_ms);
+        let expires_ms = self.now_ms.saturating_add_signed(ttl_ms);
         let Some(entry) = self.entry(key) else { return false };
-        entry.ends_ms = Some(ends_ms);
+        entry.expires_ms = Some(expires_ms);
         if ttl_ms <= 0 {
             return self.remove(key);
         }
@@ -169,8 +169,8 @@ impl Data {
         let now_ms = self.now_ms;
         Reply::Number(match self.entry(key) {
             None => -2,
-            Some(Entry { ends_ms: None, .. }) => -1,
-            Some(Entry { ends_ms: Some(ends_ms), .. }) => (*ends_ms - now_ms) as i64,
+            Some(Entry { expires_ms: None, .. }) => -1,
+            Some(Entry { expires_ms: Some(expires_ms), .. }) => (*expires_ms - now_ms) as i64,
         })
     }
 }

@@ -35,13 +35,13 @@ thread_local! {
 impl Engine {
     fn new() -> mlua::Result<Self> {
         let lua = Lua::new();
-        let run = lua.create_function(|lua, words: Variadic<Value>| {
-            let words: Option<Vec<String>> = words.iter().map(word).collect();
-            let reply = match words {
-                Some(words) => STORE.with_borrow_mut(|store| store.run(&words)),
+        let run = lua.create_function(|lua, args: Variadic<Value>| {
+            let args: Option<Vec<String>> = args.iter().map(word).collect();
+            let reply = match args {
+                Some(args) => STORE.with_borrow_mut(|store| store.run(&args)),
                 None => {
-                    let why = "ERR Lua redis lib command arguments must be strings or integers";
-                    Reply::Error(why.to_owned())
+                    let message = "ERR Lua redis lib command arguments must be strings or integers";
+                    Reply::Error(message.to_owned())
                 }
             };
             to_lua(lua, reply)
@@ -77,8 +77,8 @@ impl Engine {
             }
         };
         let globals = self.lua.globals();
-        for (name, words) in [("KEYS", keys), ("ARGV", rest)] {
-            globals.raw_set(name, self.lua.create_sequence_from(words.iter().map(|it| &**it))?)?;
+        for (name, args) in [("KEYS", keys), ("ARGV", rest)] {
+            globals.raw_set(name, self.lua.create_sequence_from(args.iter().map(|it| &**it))?)?;
         }
         from_lua(script.call(())?)
     }
@@ -95,12 +95,12 @@ pub fn run(store: &mut Store, code: &str, keys: &[String], rest: &[String]) -> R
 
 /// A script's error message, without the traceback.
 fn words(error: &mlua::Error) -> String {
-    let said = match error {
-        mlua::Error::RuntimeError(said) => said.clone(),
+    let message = match error {
+        mlua::Error::RuntimeError(message) => message.clone(),
         mlua::Error::CallbackError { cause, .. } => return words(cause),
         other => other.to_string(),
     };
-    said.lines().next().unwrap_or_default().to_owned()
+    message.lines().next().unwrap_or_default().to_owned()
 }
 
 /// An argument of a command.
@@ -121,7 +121,7 @@ fn to_lua(lua: &Lua, reply: Reply) -> mlua::Result<Value> {
     };
     Ok(match reply {
         Reply::Status(word) => named("ok", &word)?,
-        Reply::Error(why) => named("err", &why)?,
+        Reply::Error(message) => named("err", &message)?,
         Reply::Number(number) => Value::Integer(number),
         Reply::Text(text) => Value::String(lua.create_string(text)?),
         Reply::Nothing | Reply::NoList => Value::Boolean(false),
@@ -147,8 +147,8 @@ fn from_lua(value: Value) -> mlua::Result<Reply> {
 
 /// A table is a status, an error, or a list that ends before the first `nil`.
 fn list(table: &Table) -> mlua::Result<Reply> {
-    if let Some(why) = table.raw_get::<Option<String>>("err")? {
-        return Ok(Reply::Error(why));
+    if let Some(message) = table.raw_get::<Option<String>>("err")? {
+        return Ok(Reply::Error(message));
     }
     if let Some(word) = table.raw_get::<Option<String>>("ok")? {
         return Ok(Reply::Status(word.into()));

@@ -13,7 +13,7 @@ use tokio::{
     time::{self, Duration},
 };
 
-use super::{Link, Network, Parcel, SILENCE_MAX_MS};
+use super::{Network, Packet, Socket, TCP_TIMEOUT_MS};
 use crate::fake_redis::Connection;
 
 /// The connector from a process to a server.
@@ -29,59 +29,63 @@ impl Connect for Connector {
         let Self { network, host, server } = self;
         let now_ms = network.now_ms();
         let (at_ms, held_ms) = network.state.lock().arrival(*host, *server, now_ms);
-        if held_ms >= SILENCE_MAX_MS {
-            time::sleep(Duration::from_millis(SILENCE_MAX_MS)).await;
+        if held_ms >= TCP_TIMEOUT_MS {
+            time::sleep(Duration::from_millis(TCP_TIMEOUT_MS)).await;
             return Err(io::Error::new(ErrorKind::TimedOut, "no answer in time"));
         }
         time::sleep(Duration::from_millis(at_ms - now_ms)).await;
         let mut state = network.state.lock();
         state.count += 1;
         let connection = state.count;
-        state.links.insert(connection, Link { host: *host, server: *server, ..Link::default() });
-        Ok(Box::new(End { network: network.clone(), connection }))
+        state
+            .sockets
+            .insert(connection, Socket { host: *host, server: *server, ..Socket::default() });
+        Ok(Box::new(ClientStream { network: network.clone(), connection }))
     }
 }
 
 /// The client's end of a connection.
-struct End {
+struct ClientStream {
     network: Network,
     connection: Connection,
 }
 
-impl AsyncRead for End {
+impl AsyncRead for ClientStream {
     fn poll_read(
         self: Pin<&mut Self>,
         context: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
         let mut state = self.network.state.lock();
-        let Some(link) = state.links.get_mut(&self.connection) else { return Poll::Ready(Ok(())) };
-        if !link.inbox.is_empty() {
-            let length = link.inbox.len().min(buffer.remaining());
-            buffer.put_slice(&link.inbox[..length]);
-            link.inbox.drain(..length);
+        let Some(socket) = state.sockets.get_mut(&self.connection) else {
+            return Poll::Ready(Ok(()));
+        };
+        if !socket.inbox.is_empty() {
+            let length = socket.inbox.len().min(buffer.remaining());
+            buffer.put_slice(&socket.inbox[..length]);
+            socket.inbox.drain(..length);
             return Poll::Ready(Ok(()));
         }
-        if link.is_broken {
+        if socket.is_broken {
             return Poll::Ready(Err(ErrorKind::ConnectionReset.into()));
         }
-        link.reader = Some(context.waker().clone());
+        socket.reader = Some(context.waker().clone());
         Poll::Pending
     }
 }
 
-impl AsyncWrite for End {
+impl AsyncWrite for ClientStream {
     fn poll_write(
         self: Pin<&mut Self>,
         _: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
         let is_broken =
-            self.network.state.lock().links.get(&self.connection).is_none_or(|it| it.is_broken);
+            self.network.state.lock().sockets.get(&self.connection).is_none_or(|it| it.is_broken);
         if is_broken {
             return Poll::Ready(Err(ErrorKind::BrokenPipe.into()));
         }
-        self.network.send(self.connection, Parcel::Commands(bytes.to_vec()));
+        self.network.send(self.connection, Packet::Commands(bytes.to_vec()));
         Poll::Ready(Ok(bytes.len()))
     }
 
@@ -94,16 +98,18 @@ impl AsyncWrite for End {
     }
 }
 
-impl Drop for End {
+impl Drop for ClientStream {
     /// Data in flight still arrives. Data delayed by a partition does not: the kernel discards it.
     fn drop(&mut self) {
         let now_ms = self.network.now_ms();
         let mut state = self.network.state.lock();
         let (connection, late_ms) = (self.connection, state.pace.late_ms.max(state.pace.usual_ms));
-        state.coming.retain(|(at_ms, _), (of, _)| *of != connection || *at_ms <= now_ms + late_ms);
-        if let Some(link) = state.links.get_mut(&connection) {
-            link.is_left = true;
+        state
+            .in_transit
+            .retain(|(at_ms, _), (of, _)| *of != connection || *at_ms <= now_ms + late_ms);
+        if let Some(socket) = state.sockets.get_mut(&connection) {
+            socket.is_client_closed = true;
         }
-        state.forget(connection);
+        state.remove_if_drained(connection);
     }
 }

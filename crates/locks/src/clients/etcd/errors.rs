@@ -7,7 +7,7 @@ use etcd_client::Error;
 use crate::clients::status::ServerStatus;
 
 /// The gRPC codes that mean a definite rejection.
-const REFUSALS: [i32; 10] = [3, 5, 6, 7, 8, 9, 11, 12, 15, 16];
+const REJECTION_CODES: [i32; 10] = [3, 5, 6, 7, 8, 9, 11, 12, 15, 16];
 const NOT_FOUND: i32 = 5;
 
 /// Messages for an expired or missing auth token. The command can be retried after a login.
@@ -18,7 +18,7 @@ const AUTH_TOKEN_ERRORS: [&str; 3] =
 const NOT_READY_ERRORS: [&str; 2] = ["rpc not supported for learner", "not capable"];
 
 /// The server's message, followed by the causes of the error.
-pub(super) fn said(error: &Error) -> String {
+pub(super) fn error_message(error: &Error) -> String {
     let Error::GRpcStatus(status) = error else { return error.to_string() };
     let mut words = match status.message() {
         "" => status.code().to_string(),
@@ -36,8 +36,8 @@ pub(super) fn said(error: &Error) -> String {
     words
 }
 
-fn says(error: &Error, words: &str) -> bool {
-    matches!(error, Error::GRpcStatus(status) if status.message().contains(words))
+fn message_contains(error: &Error, message: &str) -> bool {
+    matches!(error, Error::GRpcStatus(status) if status.message().contains(message))
 }
 
 fn code(error: &Error) -> Option<i32> {
@@ -49,24 +49,24 @@ fn code(error: &Error) -> Option<i32> {
 
 /// Whether an error is a reply from the server. Any other error may come from the network, or from
 /// a member that has lost its leader meanwhile: the command may have been executed.
-pub(super) fn is_answer(error: &Error) -> bool {
-    let is_refusal = code(error).is_some_and(|code| REFUSALS.contains(&code));
-    (is_refusal && !is_stranger(error) && !is_newcomer(error)) || is_not_found(error)
+pub(super) fn is_server_reply(error: &Error) -> bool {
+    let is_refusal = code(error).is_some_and(|code| REJECTION_CODES.contains(&code));
+    (is_refusal && !is_unauthenticated(error) && !is_not_ready(error)) || is_not_found(error)
 }
 
 /// Whether the member is not ready for commands, which other members may carry out.
-fn is_newcomer(error: &Error) -> bool {
-    NOT_READY_ERRORS.iter().any(|words| says(error, words))
+fn is_not_ready(error: &Error) -> bool {
+    NOT_READY_ERRORS.iter().any(|message| message_contains(error, message))
 }
 
 /// Whether the request was unauthenticated, and so was not executed.
-pub(super) fn is_stranger(error: &Error) -> bool {
-    AUTH_TOKEN_ERRORS.iter().any(|words| says(error, words))
+pub(super) fn is_unauthenticated(error: &Error) -> bool {
+    AUTH_TOKEN_ERRORS.iter().any(|message| message_contains(error, message))
 }
 
 /// Whether authentication is disabled on the cluster.
-pub(super) fn has_no_users(error: &Error) -> bool {
-    says(error, "authentication is not enabled")
+pub(super) fn is_auth_disabled(error: &Error) -> bool {
+    message_contains(error, "authentication is not enabled")
 }
 
 /// Whether there is no lease of that id. If a keep-alive finds none, the library has an error of
@@ -79,16 +79,16 @@ pub(super) fn is_not_found(error: &Error) -> bool {
 /// lost.
 #[must_use]
 pub fn is_granted_already(error: &Error) -> bool {
-    says(error, "lease already exists")
+    message_contains(error, "lease already exists")
 }
 
 /// Whether the cluster rejected a command only because it is overloaded.
 pub(super) fn is_busy(error: &Error) -> bool {
-    says(error, "too many requests")
+    message_contains(error, "too many requests")
 }
 
 /// Whether the TCP connection was refused, so nothing was sent.
-pub(super) fn was_refused_a_connection(error: &Error) -> bool {
+pub(super) fn is_connection_refused(error: &Error) -> bool {
     let Error::GRpcStatus(status) = error else { return false };
     let mut cause = status.source();
     while let Some(error) = cause {
@@ -102,23 +102,23 @@ pub(super) fn was_refused_a_connection(error: &Error) -> bool {
 
 /// The cluster status that a rejection implies. `None` if it concerns only one command.
 pub(super) fn server_status(error: &Error, keys: &str) -> Option<ServerStatus> {
-    let own = said(error);
-    if says(error, "permission denied") {
+    let detail = error_message(error);
+    if message_contains(error, "permission denied") {
         let why = format!(
-            "the user cannot access keys under {keys} ({own}). To grant access to one of the \
+            "the user cannot access keys under {keys} ({detail}). To grant access to one of the \
              user's roles, run `etcdctl role grant-permission ROLE --prefix=true readwrite \
              {keys}`"
         );
         return Some(ServerStatus::Refusing(why.into()));
     }
-    let why = if says(error, "database space exceeded") {
+    let why = if message_contains(error, "database space exceeded") {
         format!(
-            "the storage quota is exceeded, so writes are rejected ({own}). Compact and defragment \
+            "the storage quota is exceeded, so writes are rejected ({detail}). Compact and defragment \
              etcd, then run `etcdctl alarm disarm`"
         )
-    } else if says(error, "corrupt cluster") {
+    } else if message_contains(error, "corrupt cluster") {
         format!(
-            "requests are rejected because a member's data is corrupt ({own}). Find the member \
+            "requests are rejected because a member's data is corrupt ({detail}). Find the member \
              with `etcdctl alarm list`, and replace it"
         )
     } else {
@@ -132,17 +132,17 @@ mod tests {
     use super::*;
 
     /// A rejection with this message.
-    fn refusal(words: &str) -> Error {
-        Error::GRpcStatus(io::Error::new(io::ErrorKind::InvalidInput, words).into())
+    fn refusal(message: &str) -> Error {
+        Error::GRpcStatus(io::Error::new(io::ErrorKind::InvalidInput, message).into())
     }
 
     /// A member that counted as one that answers would be used, and before all others: it need not
     /// ask a leader to say that it cannot do anything.
     #[test]
-    fn a_member_that_is_not_ready_does_not_answer() {
-        assert!(is_answer(&refusal("etcdserver: too many operations in txn request")));
-        for words in ["etcdserver: rpc not supported for learner", "etcdserver: not capable"] {
-            assert!(!is_answer(&refusal(words)), "{words}");
+    fn not_ready_error_is_not_a_server_reply() {
+        assert!(is_server_reply(&refusal("etcdserver: too many operations in txn request")));
+        for message in ["etcdserver: rpc not supported for learner", "etcdserver: not capable"] {
+            assert!(!is_server_reply(&refusal(message)), "{message}");
         }
     }
 }

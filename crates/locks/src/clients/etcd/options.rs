@@ -42,11 +42,11 @@ pub enum InvalidEndpoint {
 
 /// The source of the credentials.
 pub(super) enum Login {
-    Nobody,
+    Anonymous,
     /// The user and the password, from a URL.
-    Named(String, String),
+    Inline(String, String),
     /// A file that holds the user and the password.
-    Written(PathBuf),
+    File(PathBuf),
 }
 
 impl Login {
@@ -56,16 +56,17 @@ impl Login {
     /// The file cannot be read, or does not hold user:password. The error says what to do.
     pub(super) fn read(&self) -> Result<Option<(String, String)>, String> {
         match self {
-            Self::Nobody => Ok(None),
-            Self::Named(user, password) => Ok(Some((user.clone(), password.clone()))),
-            Self::Written(path) => {
+            Self::Anonymous => Ok(None),
+            Self::Inline(user, password) => Ok(Some((user.clone(), password.clone()))),
+            Self::File(path) => {
                 let shown = path.display();
                 let text = fs::read_to_string(path).map_err(|error| {
                     format!("cannot read the credentials file {shown}: {error}")
                 })?;
-                let named = text.trim_end().split_once(':').filter(|(user, _)| !user.is_empty());
-                let (user, password) =
-                    named.ok_or_else(|| format!("expected user:password in the file {shown}"))?;
+                let credentials =
+                    text.trim_end().split_once(':').filter(|(user, _)| !user.is_empty());
+                let (user, password) = credentials
+                    .ok_or_else(|| format!("expected user:password in the file {shown}"))?;
                 Ok(Some((user.to_owned(), password.to_owned())))
             }
         }
@@ -97,7 +98,7 @@ impl EtcdOptions {
         if self.endpoints.is_empty() {
             return Err(Malformed);
         }
-        let (mut endpoints, mut login) = (Vec::new(), Login::Nobody);
+        let (mut endpoints, mut login) = (Vec::new(), Login::Anonymous);
         for endpoint in &self.endpoints {
             let mut url = Url::parse(endpoint).map_err(|_| Malformed)?;
             let is_plain = url.query().is_none() && url.fragment().is_none();
@@ -112,14 +113,14 @@ impl EtcdOptions {
             match login {
                 _ if user.is_empty() && password.is_empty() => {}
                 _ if user.is_empty() => return Err(Malformed),
-                Login::Nobody => login = Login::Named(user, password),
+                Login::Anonymous => login = Login::Inline(user, password),
                 _ => {}
             }
             let is_bare = url.set_username("").and_then(|()| url.set_password(None));
             is_bare.map_err(|()| Malformed)?;
             endpoints.push(url);
         }
-        Ok((endpoints, self.user_file.clone().map_or(login, Login::Written)))
+        Ok((endpoints, self.user_file.clone().map_or(login, Login::File)))
     }
 }
 
@@ -139,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn endpoints_as_people_write_them() {
+    fn endpoints_are_parsed() {
         let user = |user: &str, password: &str| Some((user.to_owned(), password.to_owned()));
         for (endpoint, expected) in [
             ("http://a:2379", None),

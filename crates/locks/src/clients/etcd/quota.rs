@@ -8,22 +8,22 @@ use tokio::time::{self, Duration};
 use crate::clients::metrics::BackendMetrics;
 
 /// The poll interval, and the timeout of a poll. Members fill up slowly.
-const PAUSE: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_secs(10);
 /// etcd's default backend quota, in bytes.
 const DEFAULT_QUOTA: i64 = 2 << 30;
 
 /// Periodically records the quota usage of the fullest member. Never returns.
 pub(super) async fn watch(members: &[Client], metrics: &BackendMetrics) {
     loop {
-        let found = join_all(members.iter().cloned().map(look)).await;
-        metrics.full(found.into_iter().flatten().reduce(f64::max));
-        time::sleep(PAUSE).await;
+        let usages = join_all(members.iter().cloned().map(read_usage)).await;
+        metrics.full(usages.into_iter().flatten().reduce(f64::max));
+        time::sleep(POLL_INTERVAL).await;
     }
 }
 
 /// How full a member is. `None` if it does not say so.
-async fn look(mut member: Client) -> Option<f64> {
-    let status = time::timeout(PAUSE, member.status()).await.ok()?.ok()?;
+async fn read_usage(mut member: Client) -> Option<f64> {
+    let status = time::timeout(POLL_INTERVAL, member.status()).await.ok()?.ok()?;
     fullness(status.db_size(), status.db_size_quota(), status.storage_version())
 }
 
@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_known_quota_can_be_used_up() {
+    fn usage_needs_a_known_quota() {
         assert_eq!(fullness(1 << 30, 4 << 30, "3.6.0"), Some(0.25));
         assert_eq!(fullness(1 << 30, 0, "3.6.0"), Some(0.5), "the default");
         assert_eq!(fullness(1 << 30, 0, ""), None, "before 3.6");

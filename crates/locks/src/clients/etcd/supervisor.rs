@@ -29,7 +29,7 @@ pub(super) const KEYS: &str = "locklab/";
 /// How much later than another member the present one may answer, and still be used.
 const GRACE: Duration = Duration::from_millis(200);
 /// The probe timeout. A member that has lost its leader may have dropped the request.
-const LOOK: Duration = Duration::from_secs(1);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Where commands go.
 #[derive(Debug, Clone, Copy)]
@@ -42,27 +42,27 @@ pub(super) struct Route {
     /// Since when a member can be used, or since when none can.
     pub(super) since: Instant,
     /// Whether it makes sense to wait for a member, because one may be back at any moment.
-    pub(super) may_come: bool,
+    pub(super) may_recover: bool,
     /// The term of the leader. It changes with each election.
     term: u64,
 }
 
 impl Route {
     pub(super) fn unknown() -> Self {
-        Self { member: None, epoch: 0, since: Instant::now(), may_come: true, term: 0 }
+        Self { member: None, epoch: 0, since: Instant::now(), may_recover: true, term: 0 }
     }
 }
 
 /// A member's response to a linearizable read.
-enum Seen {
+enum MemberProbe {
     /// The member has answered. Holds the term of its leader.
-    Answer(u64),
+    Healthy(u64),
     /// The auth token is missing or expired. Holds the server's message.
-    Stranger(String),
+    Unauthenticated(String),
     /// The member rejected the read, possibly for a missing permission.
-    Refusal,
+    Rejected,
     /// There is no answer, for this reason.
-    Silence(String),
+    Unreachable(String),
 }
 
 pub(super) struct Supervisor {
@@ -80,7 +80,7 @@ impl Supervisor {
     /// Runs until every client is dropped.
     pub(super) async fn run(self) {
         let probes = async {
-            while self.client_state.until_due().await {
+            while self.client_state.wait_for_next_probe().await {
                 self.probe().await;
             }
         };
@@ -88,12 +88,12 @@ impl Supervisor {
             () = probes => {}
             // A member that takes long to say how full it is delays no probe.
             () = quota::watch(&self.members, &self.client_state.metrics) => {}
-            () = self.compare() => {}
+            () = self.watch_cluster_identity() => {}
         }
     }
 
     /// Periodically checks that all members belong to one cluster. Never returns.
-    async fn compare(&self) {
+    async fn watch_cluster_identity(&self) {
         loop {
             let mut are_separate = same_cluster::are_separate(&self.members, KEYS).await;
             if are_separate {
@@ -102,57 +102,65 @@ impl Supervisor {
                 are_separate = same_cluster::are_separate(&self.members, KEYS).await;
             }
             if self.are_separate.swap(are_separate, Ordering::Relaxed) != are_separate {
-                self.client_state.is_doubted.store(true, Ordering::Relaxed);
-                self.client_state.suspect.notify_one();
+                self.client_state.needs_full_check.store(true, Ordering::Relaxed);
+                self.client_state.probe_trigger.notify_one();
             }
-            time::sleep(same_cluster::PAUSE).await;
+            time::sleep(same_cluster::CHECK_INTERVAL).await;
         }
     }
 
     /// Probes all members, keeps the active one if it replies, and publishes the result.
     pub(super) async fn probe(&self) {
         let before = *self.route.borrow();
-        let is_doubted = self.client_state.is_doubted.swap(false, Ordering::Relaxed);
-        let is_known = self.client_state.status.borrow().is_healthy() && !is_doubted;
-        let (member, seen) = match self.choose(before.member).await {
+        let needs_full_check = self.client_state.needs_full_check.swap(false, Ordering::Relaxed);
+        let is_known = self.client_state.status.borrow().is_healthy() && !needs_full_check;
+        let (member, probe_result) = match self.select_member(before.member).await {
             Ok(found) => found,
-            Err(found) => return self.tell(before, None, before.term, found),
+            Err(found) => return self.publish_route(before, None, before.term, found),
         };
-        let (term, status) = match seen {
-            Seen::Answer(term) if is_known && before.member == Some(member) => {
+        let (term, status) = match probe_result {
+            MemberProbe::Healthy(term) if is_known && before.member == Some(member) => {
                 (term, ServerStatus::Fit)
             }
-            Seen::Answer(term) => (term, self.examine(member, None).await),
+            MemberProbe::Healthy(term) => (term, self.check_writable(member, None).await),
             // After a login, the route has to change, so that commands are sent again.
-            Seen::Stranger(said) => (0, self.examine(member, Some(&said)).await),
-            Seen::Refusal | Seen::Silence(_) => (0, self.examine(member, None).await),
+            MemberProbe::Unauthenticated(message) => {
+                (0, self.check_writable(member, Some(&message)).await)
+            }
+            MemberProbe::Rejected | MemberProbe::Unreachable(_) => {
+                (0, self.check_writable(member, None).await)
+            }
         };
         let is_used = matches!(status, ServerStatus::Fit | ServerStatus::Unfit(_));
-        self.tell(before, is_used.then_some(member), term, status);
+        self.publish_route(before, is_used.then_some(member), term, status);
     }
 
     /// The first member that responds, or the current one if it responds soon after. Fails if none
     /// does.
-    async fn choose(&self, present: Option<usize>) -> Result<(usize, Seen), ServerStatus> {
-        let look = |(index, member): (usize, &Client)| {
+    async fn select_member(
+        &self,
+        current: Option<usize>,
+    ) -> Result<(usize, MemberProbe), ServerStatus> {
+        let probe_member = |(index, member): (usize, &Client)| {
             let member = member.clone();
-            async move { (index, look(member).await) }
+            async move { (index, probe_member(member).await) }
         };
-        let mut looks: FuturesUnordered<_> = self.members.iter().enumerate().map(look).collect();
-        let (mut preferred, mut other, mut silence) = (present, None, None);
-        let mut until = Instant::now() + LOOK.min(self.timeout);
-        while let Ok(Some((member, seen))) = time::timeout_at(until, looks.next()).await {
-            match seen {
-                Seen::Silence(why) => {
-                    silence = Some(why);
+        let mut probes: FuturesUnordered<_> =
+            self.members.iter().enumerate().map(probe_member).collect();
+        let (mut preferred, mut other, mut last_error) = (current, None, None);
+        let mut until = Instant::now() + PROBE_TIMEOUT.min(self.timeout);
+        while let Ok(Some((member, probe_result))) = time::timeout_at(until, probes.next()).await {
+            match probe_result {
+                MemberProbe::Unreachable(why) => {
+                    last_error = Some(why);
                     preferred = preferred.filter(|&preferred| preferred != member);
                 }
-                seen if preferred.is_none_or(|preferred| preferred == member) => {
-                    return Ok((member, seen));
+                probe_result if preferred.is_none_or(|preferred| preferred == member) => {
+                    return Ok((member, probe_result));
                 }
-                seen => {
+                probe_result => {
                     until = until.min(Instant::now() + GRACE);
-                    other.get_or_insert((member, seen));
+                    other.get_or_insert((member, probe_result));
                 }
             }
             if preferred.is_none()
@@ -164,45 +172,45 @@ impl Supervisor {
         if let Some(other) = other {
             return Ok(other);
         }
-        let Some(said) = silence else {
+        let Some(message) = last_error else {
             return Err(ServerStatus::Away("all members timed out".into()));
         };
-        Err(match tls::trouble(&self.addresses).await {
+        Err(match tls::diagnose_tls(&self.addresses).await {
             Some(why) => ServerStatus::Unfit(why.into()),
             None => ServerStatus::Away(
-                format!("no reachable member has a leader. One member reported: {said}").into(),
+                format!("no reachable member has a leader. One member reported: {message}").into(),
             ),
         })
     }
 
     /// Authenticates if needed, and checks the write permission and the quota without writing.
-    async fn examine(&self, member: usize, stranger: Option<&str>) -> ServerStatus {
+    async fn check_writable(&self, member: usize, auth_error: Option<&str>) -> ServerStatus {
         let mut client = self.members[member].clone();
-        let ask = async {
-            if let Some(said) = stranger
-                && let Err(reason) = self.log_in(&mut client, said).await
+        let check = async {
+            if let Some(message) = auth_error
+                && let Err(reason) = self.log_in(&mut client, message).await
             {
                 return Some(reason);
             }
             // No key has a revision below 0, so this never writes.
             let never = Compare::create_revision(KEYS, CompareOp::Less, 0);
             let put = Txn::new().when([never]).and_then([TxnOp::put(KEYS, "", None)]);
-            let mut tries = FuturesUnordered::new();
-            let answer = loop {
+            let mut in_flight = FuturesUnordered::new();
+            let response = loop {
                 let (mut client, put) = (client.clone(), put.clone());
-                tries.push(async move { client.txn(put).await });
+                in_flight.push(async move { client.txn(put).await });
                 // A member that has just got another leader may have lost the question.
-                if let Ok(Some(answer)) = time::timeout(LOOK, tries.next()).await {
-                    break answer;
+                if let Ok(Some(response)) = time::timeout(PROBE_TIMEOUT, in_flight.next()).await {
+                    break response;
                 }
             };
-            let error = answer.err()?;
+            let error = response.err()?;
             let status = errors::server_status(&error, KEYS);
-            Some(status.unwrap_or_else(|| ServerStatus::Away(errors::said(&error).into())))
+            Some(status.unwrap_or_else(|| ServerStatus::Away(errors::error_message(&error).into())))
         };
-        match time::timeout(self.timeout, ask).await {
+        match time::timeout(self.timeout, check).await {
             Ok(None) if self.are_separate.load(Ordering::Relaxed) => {
-                ServerStatus::Unfit(same_cluster::WHY.into())
+                ServerStatus::Unfit(same_cluster::SEPARATE_CLUSTERS.into())
             }
             Ok(status) => status.unwrap_or(ServerStatus::Fit),
             Err(_) => ServerStatus::Away(
@@ -213,32 +221,32 @@ impl Supervisor {
     }
 
     /// Authenticates after a member has rejected a request as unauthenticated.
-    async fn log_in(&self, client: &mut Client, said: &str) -> Result<(), ServerStatus> {
+    async fn log_in(&self, client: &mut Client, message: &str) -> Result<(), ServerStatus> {
         let user = self.login.read().map_err(|why| ServerStatus::Refusing(why.into()))?;
         let Some((user, password)) = user else {
             let why = format!(
-                "authentication is required ({said}). Add a user and password, as in \
+                "authentication is required ({message}). Add a user and password, as in \
                  http://user:password@host:port"
             );
             return Err(ServerStatus::Refusing(why.into()));
         };
         match client.update_user(Some((user.clone(), password))).await {
-            Err(error) if errors::is_answer(&error) && !errors::has_no_users(&error) => {
-                let own = errors::said(&error);
+            Err(error) if errors::is_server_reply(&error) && !errors::is_auth_disabled(&error) => {
+                let detail = errors::error_message(&error);
                 let why = format!(
-                    "authentication failed for {user} ({own}). Check the user name and password"
+                    "authentication failed for {user} ({detail}). Check the user name and password"
                 );
                 Err(ServerStatus::Refusing(why.into()))
             }
-            Err(error) if !errors::has_no_users(&error) => {
-                Err(ServerStatus::Away(errors::said(&error).into()))
+            Err(error) if !errors::is_auth_disabled(&error) => {
+                Err(ServerStatus::Away(errors::error_message(&error).into()))
             }
             _ => Ok(()),
         }
     }
 
     /// Publishes where commands go.
-    fn tell(&self, before: Route, member: Option<usize>, term: u64, status: ServerStatus) {
+    fn publish_route(&self, before: Route, member: Option<usize>, term: u64, status: ServerStatus) {
         if let (Some(before), Some(after)) = (before.member, member)
             && before != after
         {
@@ -246,7 +254,7 @@ impl Supervisor {
             tracing::warn!(backend, before, after, "switched to another member");
         }
         let is_new = (member, term) != (before.member, before.term);
-        let may_come = matches!(status, ServerStatus::Away(_));
+        let may_recover = matches!(status, ServerStatus::Away(_));
         // Publish the status first, so that a caller woken by the new route sees it.
         self.client_state.publish_status(status);
         self.route.send_if_modified(|route| {
@@ -255,19 +263,21 @@ impl Supervisor {
                 false => Instant::now(),
             };
             let epoch = before.epoch + u64::from(is_new && member.is_some());
-            *route = Route { member, epoch, since, may_come, term };
-            is_new || may_come != before.may_come
+            *route = Route { member, epoch, since, may_recover, term };
+            is_new || may_recover != before.may_recover
         });
     }
 }
 
 /// Sends a linearizable read of the lock prefix, which needs a leader and the read permission.
-async fn look(mut member: Client) -> Seen {
+async fn probe_member(mut member: Client) -> MemberProbe {
     let only_count = GetOptions::new().with_count_only();
     match member.get(KEYS, Some(only_count)).await {
-        Ok(found) => Seen::Answer(found.header().map_or(0, |header| header.raft_term())),
-        Err(error) if errors::is_stranger(&error) => Seen::Stranger(errors::said(&error)),
-        Err(error) if errors::is_answer(&error) => Seen::Refusal,
-        Err(error) => Seen::Silence(errors::said(&error)),
+        Ok(found) => MemberProbe::Healthy(found.header().map_or(0, |header| header.raft_term())),
+        Err(error) if errors::is_unauthenticated(&error) => {
+            MemberProbe::Unauthenticated(errors::error_message(&error))
+        }
+        Err(error) if errors::is_server_reply(&error) => MemberProbe::Rejected,
+        Err(error) => MemberProbe::Unreachable(errors::error_message(&error)),
     }
 }

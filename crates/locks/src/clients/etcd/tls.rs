@@ -19,7 +19,7 @@ use url::Url;
 use crate::clients::tls::{self, InvalidFiles, TlsFiles};
 
 /// The timeout for diagnosing a member.
-const LOOK: Duration = Duration::from_secs(1);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The most bytes that are read of a response to `GET /version`.
 const RESPONSE_MAX: u64 = 4096;
@@ -64,11 +64,11 @@ impl MemberAddress {
     }
 
     /// Diagnoses a TLS failure, and suggests a fix. `None` if TLS is not the cause.
-    async fn trouble(&self) -> Option<String> {
+    async fn diagnose_tls(&self) -> Option<String> {
         let stream = TcpStream::connect((&*self.host, self.port)).await.ok()?;
         let Some(config) = &self.tls else {
-            let is_wanted = tls::is_spoken(stream).await;
-            return is_wanted.then(|| "the server requires TLS. Use https://".to_owned());
+            let requires_tls = tls::server_speaks_tls(stream).await;
+            return requires_tls.then(|| "the server requires TLS. Use https://".to_owned());
         };
         let server = ServerName::try_from(self.host.clone()).ok()?;
         let error = match TlsConnector::from(Arc::clone(config)).connect(server, stream).await {
@@ -92,9 +92,10 @@ async fn get_version(mut stream: impl AsyncRead + AsyncWrite + Unpin) -> Option<
 }
 
 /// The TLS error, if that is why no member responds. etcd's client does not always report it.
-pub(super) async fn trouble(addresses: &[MemberAddress]) -> Option<String> {
-    let looks = addresses.iter().map(|address| time::timeout(LOOK, address.trouble()));
-    join_all(looks).await.into_iter().find_map(|found| found.ok().flatten())
+pub(super) async fn diagnose_tls(addresses: &[MemberAddress]) -> Option<String> {
+    let probes =
+        addresses.iter().map(|address| time::timeout(PROBE_TIMEOUT, address.diagnose_tls()));
+    join_all(probes).await.into_iter().find_map(|found| found.ok().flatten())
 }
 
 /// The files of TLS, in the form in which etcd's client takes them.

@@ -66,17 +66,17 @@ async fn serve(mut client: Client, mut requests: UnboundedReceiver<WatchRequest>
     let mut stream = client.watch(key, Some(deletion(after))).await.ok()?;
     // The member assigns watch ids. Only one watch is requested at a time: etcd's own proxy may
     // reorder replies.
-    let (mut unnumbered, mut waiting) = (Some(notify), Waiting::new());
+    let (mut awaiting_id, mut waiting) = (Some(notify), Waiting::new());
     loop {
         tokio::select! {
-            request = requests.recv(), if unnumbered.is_none() => {
+            request = requests.recv(), if awaiting_id.is_none() => {
                 let WatchRequest { key, after, notify } = request?;
                 if notify.is_closed() {
                     continue;
                 }
                 cancel_abandoned(&mut stream, &mut waiting).await?;
                 stream.watch(key, Some(deletion(after))).await.ok()?;
-                unnumbered = Some(notify);
+                awaiting_id = Some(notify);
             }
             response = stream.message() => {
                 let response = response.ok()??;
@@ -90,7 +90,7 @@ async fn serve(mut client: Client, mut requests: UnboundedReceiver<WatchRequest>
                     continue;
                 }
                 if response.created() {
-                    waiting.extend(unnumbered.take().map(|notify| (id, notify)));
+                    waiting.extend(awaiting_id.take().map(|notify| (id, notify)));
                 }
                 if !response.events().is_empty()
                     && let Some(notify) = waiting.remove(&id)

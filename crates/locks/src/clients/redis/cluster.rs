@@ -1,7 +1,7 @@
 //! Redis Cluster support: the slot map, and a client for each primary.
 //!
 //! The cluster's own client connects to the home node, the primary that owns the slot of the probe
-//! key (`nobodys_lock`). It carries keyless commands and pub/sub. One connection is enough, because
+//! key (`probe_key`). It carries keyless commands and pub/sub. One connection is enough, because
 //! nodes broadcast every message. All clients subscribe on that same node, because `PUBSUB NUMSUB`
 //! counts only local subscribers.
 
@@ -23,12 +23,12 @@ use tokio::{
 
 use self::{
     slots::SLOTS,
-    topology::{Answer, Range},
+    topology::{Range, Topology},
 };
 use super::{
     Prefix, RedisClient, RedisOptions, RequiredCommand,
     connection_url::Address,
-    connector::{Connect, Connector, Encryption, Host, Stream, Tcp},
+    connector::{Connect, Connector, Host, Stream, Tcp, TlsContext},
     handshake::ConnectError,
     pool::ConnectionManager,
 };
@@ -42,27 +42,27 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 const REFRESH_INTERVAL_MIN: Duration = Duration::from_millis(50);
 /// The commands that are sent to a cluster alone. ASKING is the last one, because not all clusters
 /// know it.
-pub(super) const RIGHTS: &[RequiredCommand] =
+pub(super) const REQUIRED_COMMANDS: &[RequiredCommand] =
     &[("CLUSTER INFO", 0), ("CLUSTER SLOTS", 0), ("ASKING", 0)];
 
 /// What the server of a client is.
 pub(super) enum Role {
     /// A server of its own.
-    Alone,
+    Standalone,
     /// The primary that owns the slot of the probe key. Its client supervises the whole cluster.
-    Home(Arc<Cluster>),
+    ClusterEntry(Arc<Cluster>),
     /// One of the primaries. Holds its host and port, for people.
     Primary(String),
 }
 
 impl Role {
     /// Adds to what was found which server it was found of.
-    pub(super) fn sign(&self, mut status: ServerStatus) -> ServerStatus {
+    pub(super) fn prefix_status(&self, mut status: ServerStatus) -> ServerStatus {
         use ServerStatus::{Away, Refusing, Unfit};
         if let Self::Primary(address) = self
-            && let Away(why) | Unfit(why) | Refusing(why) = &mut status
+            && let Away(reason) | Unfit(reason) | Refusing(reason) = &mut status
         {
-            *why = format!("{address}: {why}").into();
+            *reason = format!("{address}: {reason}").into();
         }
         status
     }
@@ -81,14 +81,14 @@ struct Nodes {
     /// All nodes, replicas included.
     known: Vec<Host>,
     /// When the slot map was fetched; `None` if it needs a refresh.
-    learned: Option<Instant>,
+    refreshed: Option<Instant>,
 }
 
 pub(super) struct Cluster {
     /// The nodes that the URL names.
     seeds: Vec<Host>,
-    tls: Option<Arc<Encryption>>,
-    greeting: RedisConnectionInfo,
+    tls: Option<Arc<TlsContext>>,
+    connection_info: RedisConnectionInfo,
     options: RedisOptions,
     metrics: Arc<BackendMetrics>,
     nodes: Mutex<Nodes>,
@@ -97,7 +97,7 @@ pub(super) struct Cluster {
     /// The node that others have named for the last connection of the cluster's own client.
     named: Mutex<Option<Host>>,
     /// Wakes the supervisor, because a slot may have moved.
-    doubts: Notify,
+    refresh_trigger: Notify,
 }
 
 impl Cluster {
@@ -111,13 +111,13 @@ impl Cluster {
         Ok(Arc::new(Self {
             seeds: address.nodes.clone(),
             tls: address.encryption(&options.tls, options.timeout)?,
-            greeting: address.greeting.clone(),
+            connection_info: address.connection_info.clone(),
             options: options.clone(),
             metrics: Arc::clone(metrics),
             nodes: Mutex::default(),
             owners: RwLock::new(vec![None; usize::from(SLOTS)]),
             named: Mutex::default(),
-            doubts: Notify::new(),
+            refresh_trigger: Notify::new(),
         }))
     }
 
@@ -149,22 +149,22 @@ impl Cluster {
         if let Some(owner) = self.owners.write().get_mut(usize::from(slot)) {
             *owner = Some(node);
         }
-        self.doubt();
+        self.request_refresh();
     }
 
     /// Makes the supervisor refresh the slot map, after a node failure or a redirect.
-    pub(super) fn doubt(&self) {
-        self.nodes.lock().learned = None;
-        self.doubts.notify_one();
+    pub(super) fn request_refresh(&self) {
+        self.nodes.lock().refreshed = None;
+        self.refresh_trigger.notify_one();
     }
 
     /// Starts the client of a node. It connects in the background.
     fn start(&self, host: Host, slot: u16) -> Arc<Node> {
-        let part = Role::Primary(format!("{}:{}", host.0, host.1));
+        let role = Role::Primary(format!("{}:{}", host.0, host.1));
         let (connector, metrics) = (self.connector(&host), self.metrics.of_node());
-        let key = nobodys_lock(&self.options.prefix, slot);
+        let key = probe_key(&self.options.prefix, slot);
         let (client, mut supervisor) =
-            RedisClient::new(connector, &self.options, metrics, part, key);
+            RedisClient::new(connector, &self.options, metrics, role, key);
         tokio::spawn(async move {
             supervisor.probe().await;
             supervisor.run().await;
@@ -175,51 +175,52 @@ impl Cluster {
     fn connector(&self, host: &Host) -> Connector {
         Connector {
             connect: Arc::new(Tcp { host: host.clone(), tls: self.tls.clone() }),
-            greeting: self.greeting.clone(),
+            connection_info: self.connection_info.clone(),
             timeout: self.options.timeout,
         }
     }
 
     /// Refreshes the slot map from all known nodes, falling back to the seed nodes.
-    async fn learn(&self) -> Result<(), ConnectError> {
+    async fn refresh_topology(&self) -> Result<(), ConnectError> {
         let known = {
             let nodes = self.nodes.lock();
-            if nodes.learned.is_some_and(|at| at.elapsed() < REFRESH_INTERVAL_MIN) {
+            if nodes.refreshed.is_some_and(|at| at.elapsed() < REFRESH_INTERVAL_MIN) {
                 return Ok(());
             }
             nodes.known.clone()
         };
-        let mut learned = Ok(());
+        let mut refreshed = Ok(());
         for hosts in [&known, &self.seeds] {
-            let asked: FuturesUnordered<_> = hosts.iter().map(|host| self.ask(host)).collect();
-            match topology::latest(asked, self.options.timeout).await {
-                Ok(answer) => {
-                    self.adopt(answer);
+            let queries: FuturesUnordered<_> =
+                hosts.iter().map(|host| self.fetch_topology(host)).collect();
+            match topology::latest(queries, self.options.timeout).await {
+                Ok(reply) => {
+                    self.apply_topology(reply);
                     return Ok(());
                 }
-                Err(why) => learned = Err(why),
+                Err(reason) => refreshed = Err(reason),
             }
         }
-        learned
+        refreshed
     }
 
-    async fn ask(&self, host: &Host) -> Result<Answer, ConnectError> {
-        topology::ask(&self.connector(host), &host.0).await
+    async fn fetch_topology(&self, host: &Host) -> Result<Topology, ConnectError> {
+        topology::fetch_topology(&self.connector(host), &host.0).await
     }
 
     /// Records the slot map. Keeps the clients of primaries that have slots, and starts those that
     /// are missing.
-    fn adopt(&self, answer: Answer) {
+    fn apply_topology(&self, reply: Topology) {
         let mut owners = vec![None; usize::from(SLOTS)];
         let (mut primaries, mut known) = (BTreeMap::new(), Vec::new());
         let mut nodes = self.nodes.lock();
-        for Range { slots, hosts } in answer.ranges {
+        for Range { slots, hosts } in reply.ranges {
             let Some(host) = hosts.first() else { continue };
             let node: &mut Arc<Node> = primaries.entry(host.clone()).or_insert_with(|| {
                 let slot = *slots.start();
                 match nodes.primaries.get(host) {
                     Some(node) => {
-                        node.stand_in(slot);
+                        node.move_probe_key(slot);
                         Arc::clone(node)
                     }
                     None => self.start(host.clone(), slot),
@@ -234,24 +235,24 @@ impl Cluster {
         }
         known.sort_unstable();
         known.dedup();
-        let learned = Some(Instant::now());
+        let refreshed = Some(Instant::now());
         // Drop the old clients only after the locks are released.
-        let _before = mem::replace(&mut *nodes, Nodes { primaries, known, learned });
+        let _before = mem::replace(&mut *nodes, Nodes { primaries, known, refreshed });
         drop(nodes);
         let _owners = mem::replace(&mut *self.owners.write(), owners);
     }
 
     /// Probes the cluster. It is healthy if every slot has a healthy primary.
-    pub(super) async fn survey(&self) -> ServerStatus {
-        let learned = self.nodes.lock().learned;
-        let is_due = learned.is_none_or(|at| at.elapsed() >= REFRESH_INTERVAL);
+    pub(super) async fn check_primaries(&self) -> ServerStatus {
+        let refreshed = self.nodes.lock().refreshed;
+        let is_due = refreshed.is_none_or(|at| at.elapsed() >= REFRESH_INTERVAL);
         if is_due || !self.status().is_healthy() {
             // If no node replies, keep the cached slot map.
-            self.learn().await.ok();
+            self.refresh_topology().await.ok();
         }
         let primaries = self.primaries();
-        let fit = primaries.iter().map(|node| node.client.health().until(true));
-        time::timeout(NODE_READY_TIMEOUT, join_all(fit)).await.ok();
+        let ready = primaries.iter().map(|node| node.client.health().until(true));
+        time::timeout(NODE_READY_TIMEOUT, join_all(ready)).await.ok();
         let full = primaries.iter().filter_map(|node| node.client.health().fullness());
         self.metrics.full(full.max_by(f64::total_cmp));
         self.status()
@@ -263,23 +264,23 @@ impl Cluster {
             return ServerStatus::Away(format!("{missing} hash slots have no primary").into());
         }
         let primaries = self.primaries();
-        let mut standings = primaries.iter().map(|node| node.client.health().status());
-        standings.find(|status| !status.is_healthy()).unwrap_or(ServerStatus::Fit)
+        let mut statuses = primaries.iter().map(|node| node.client.health().status());
+        statuses.find(|status| !status.is_healthy()).unwrap_or(ServerStatus::Fit)
     }
 }
 
 impl Node {
     /// Moves the supervisor's probe write to this slot, because other slots may have migrated.
-    fn stand_in(&self, slot: u16) {
-        let mut key = self.client.nobodys_lock.lock();
+    fn move_probe_key(&self, slot: u16) {
+        let mut key = self.client.probe_key.lock();
         if slots::of_key(key.as_bytes()) != slot {
-            *key = nobodys_lock(&self.client.prefix, slot);
+            *key = probe_key(&self.client.prefix, slot);
         }
     }
 }
 
 /// A probe key in this slot. No lock uses it, because no name begins with a slash.
-fn nobodys_lock(prefix: &Prefix, slot: u16) -> String {
+fn probe_key(prefix: &Prefix, slot: u16) -> String {
     let mut tags = (0_u32..).map(|number| number.to_string());
     let tag = tags.find(|tag| slots::of_key(tag.as_bytes()) == slot).unwrap_or_default();
     format!("{prefix}lock:/{{{tag}}}")
@@ -290,7 +291,7 @@ fn nobodys_lock(prefix: &Prefix, slot: u16) -> String {
 impl Connect for Cluster {
     async fn connect(&self) -> io::Result<Box<dyn Stream>> {
         *self.named.lock() = None;
-        self.learn().await.map_err(io::Error::other)?;
+        self.refresh_topology().await.map_err(io::Error::other)?;
         let slot = slots::of_key(format!("{}lock:", self.options.prefix).as_bytes());
         match self.owner(slot) {
             Some(node) => {
@@ -307,7 +308,7 @@ impl Connect for Cluster {
     }
 
     async fn moved(&self) {
-        self.doubts.notified().await;
+        self.refresh_trigger.notified().await;
         time::sleep(REFRESH_INTERVAL_MIN).await;
     }
 }

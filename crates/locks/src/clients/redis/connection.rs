@@ -15,9 +15,9 @@ use redis::{FromRedisValue, Pipeline};
 use tokio::time::{self, Instant};
 
 use super::{
-    EXCLUSIVE_MAX, RedisClient, Reply,
+    DEDICATED_POOL_SIZE, RedisClient, Reply,
     cluster::{Cluster, Node, slots, topology::Redirect},
-    connector::Link,
+    connector::RedisConnection,
     pool::ConnectionManager,
     request::Request,
 };
@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// A connection of a pool, to which it goes back when this is dropped.
-type PooledLink = Box<dyn DerefMut<Target = Link> + Send + Sync>;
+type PooledRedisConnection = Box<dyn DerefMut<Target = RedisConnection> + Send + Sync>;
 
 impl RedisClient {
     /// Checks that the server with the keys of `name` can accept new work. Work in progress can
@@ -66,20 +66,24 @@ impl RedisClient {
     pub fn reason_against_sending(&self, command: &str) -> Option<Arc<str>> {
         let denied = self.manager.denied.lock();
         let found = denied.iter().find(|(name, _)| *name == command);
-        found.map(|(_, why)| Arc::clone(why)).or_else(|| {
+        found.map(|(_, reason)| Arc::clone(reason)).or_else(|| {
             let primaries = self.cluster.as_ref()?.primaries();
             primaries.iter().find_map(|node| node.client.reason_against_sending(command))
         })
     }
 
     /// A connection for a command that may be sent now.
-    pub(super) async fn reach(&self, op: Op, started: Instant) -> Result<Connection, BackendError> {
+    pub(super) async fn get_connection(
+        &self,
+        op: Op,
+        started: Instant,
+    ) -> Result<Connection, BackendError> {
         self.client_state.check_circuit()?;
-        let reached = match &self.pool {
+        let connected = match &self.pool {
             Some(pool) => self.check_out(pool, self.pool_size).await.map(Connection::Pooled),
             None => self.shared().await.map(Connection::Shared),
         };
-        reached.inspect_err(|_| {
+        connected.inspect_err(|_| {
             self.client_state.metrics.request(op, started.elapsed(), false);
             if !self.health.is_up() {
                 // Otherwise, the pool is busy although the backend is healthy.
@@ -89,7 +93,7 @@ impl RedisClient {
     }
 
     /// The shared connection, which determines the server of all others.
-    async fn shared(&self) -> Result<Link, BackendError> {
+    async fn shared(&self) -> Result<RedisConnection, BackendError> {
         if let Some(link) = &*self.manager.shared.read() {
             return Ok(link.clone());
         }
@@ -109,38 +113,42 @@ impl RedisClient {
     /// # Errors
     /// No connection was free, or could be made, within the command timeout.
     pub async fn exclusive(&self, name: &str) -> Result<DedicatedConnection<'_>, BackendError> {
-        let Some(cluster) = &self.cluster else { return Chosen::Only(self).lend().await };
+        let Some(cluster) = &self.cluster else {
+            return ClientRef::Only(self).dedicated_connection().await;
+        };
         let node = self.primary(cluster, slots::of_name(name))?;
-        let lent = Chosen::Node(node).lend().await?;
-        Ok(DedicatedConnection { cluster: self.cluster.as_deref(), ..lent })
+        let dedicated = ClientRef::Node(node).dedicated_connection().await?;
+        Ok(DedicatedConnection { cluster: self.cluster.as_deref(), ..dedicated })
     }
 
     fn check_out<'a>(
         &'a self,
         pool: &'a Pool<ConnectionManager>,
         size: u32,
-    ) -> BoxFuture<'a, Result<PooledLink, BackendError>> {
+    ) -> BoxFuture<'a, Result<PooledRedisConnection, BackendError>> {
         Box::pin(async move {
             let started = Instant::now();
             self.shared().await?;
             let checked_out = pool.get_owned().await;
             self.client_state.metrics.pool_wait.record(started.elapsed());
             match checked_out {
-                Ok(conn) => Ok(Box::new(conn) as PooledLink),
+                Ok(conn) => Ok(Box::new(conn) as PooledRedisConnection),
                 Err(RunError::User(error)) => Err(self.client_state.unavailable(error)),
-                Err(RunError::TimedOut) => Err(self.none_free(pool.state().connections >= size)),
+                Err(RunError::TimedOut) => {
+                    Err(self.pool_timeout_error(pool.state().connections >= size))
+                }
             }
         })
     }
 
     /// Why a pool has lent no connection in time. `is_full`: it may make no further ones.
-    fn none_free(&self, is_full: bool) -> BackendError {
-        if let Some(why) = self.manager.refusal() {
-            return self.client_state.unavailable(&*why);
+    fn pool_timeout_error(&self, is_full: bool) -> BackendError {
+        if let Some(reason) = self.manager.refusal() {
+            return self.client_state.unavailable(&*reason);
         }
         if self.health.is_up() && !is_full {
             // The supervisor finds out whether the server answers at all.
-            self.client_state.suspect.notify_one();
+            self.client_state.probe_trigger.notify_one();
             return self.client_state.unavailable("request timed out");
         }
         if self.health.is_up() {
@@ -154,12 +162,12 @@ impl RedisClient {
 }
 
 /// The client of the target server.
-pub(super) enum Chosen<'a> {
+pub(super) enum ClientRef<'a> {
     Only(&'a RedisClient),
     Node(Arc<Node>),
 }
 
-impl Deref for Chosen<'_> {
+impl Deref for ClientRef<'_> {
     type Target = RedisClient;
 
     fn deref(&self) -> &RedisClient {
@@ -170,26 +178,29 @@ impl Deref for Chosen<'_> {
     }
 }
 
-impl<'a> Chosen<'a> {
+impl<'a> ClientRef<'a> {
     /// Checks out a dedicated connection.
-    pub(super) async fn lend(self) -> Result<DedicatedConnection<'a>, BackendError> {
+    pub(super) async fn dedicated_connection(
+        self,
+    ) -> Result<DedicatedConnection<'a>, BackendError> {
         self.client_state.check_circuit()?;
-        let conn = self.check_out(&self.exclusive, EXCLUSIVE_MAX).await.inspect_err(|_| {
-            // While others have a connection, the backend may be well, and let no more in.
-            if self.manager.shared.read().is_none() {
-                self.client_state.circuit.record(false);
-            }
-        })?;
+        let conn =
+            self.check_out(&self.exclusive, DEDICATED_POOL_SIZE).await.inspect_err(|_| {
+                // While others have a connection, the backend may be well, and let no more in.
+                if self.manager.shared.read().is_none() {
+                    self.client_state.circuit.record(false);
+                }
+            })?;
         Ok(DedicatedConnection { client: self, cluster: None, conn, has_moved: false })
     }
 }
 
 /// A connection for the exclusive use of one caller.
 pub struct DedicatedConnection<'a> {
-    pub(super) client: Chosen<'a>,
+    pub(super) client: ClientRef<'a>,
     /// Learns from redirects.
     cluster: Option<&'a Cluster>,
-    pub(super) conn: PooledLink,
+    pub(super) conn: PooledRedisConnection,
     has_moved: bool,
 }
 
@@ -228,14 +239,14 @@ impl DedicatedConnection<'_> {
         self.conn.in_doubt = true;
         let reply = request.send(&mut self.conn.connection).await;
         self.has_moved = false;
-        if let (Some(cluster), Chosen::Node(node), Err(error)) =
+        if let (Some(cluster), ClientRef::Node(node), Err(error)) =
             (self.cluster, &self.client, &reply)
             && let Some(Redirect::Moved(slot, host)) = Redirect::of_error(error, &node.host)
         {
             cluster.follow(slot, host);
             self.has_moved = true;
         }
-        let result = self.client.settle(op, started, reply);
+        let result = self.client.record_reply(op, started, reply);
         self.conn.in_doubt = result.as_ref().is_err_and(BackendError::is_unknown);
         result
     }
@@ -249,12 +260,12 @@ impl DedicatedConnection<'_> {
 }
 
 pub(super) enum Connection {
-    Shared(Link),
-    Pooled(PooledLink),
+    Shared(RedisConnection),
+    Pooled(PooledRedisConnection),
 }
 
 impl Connection {
-    pub(super) fn link(&mut self) -> &mut Link {
+    pub(super) fn link(&mut self) -> &mut RedisConnection {
         match self {
             Self::Shared(link) => link,
             Self::Pooled(link) => link,

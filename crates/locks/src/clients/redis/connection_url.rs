@@ -10,7 +10,7 @@ use url::Url;
 
 use self::InvalidUrl::Malformed;
 use super::{
-    connector::{Connect, Encryption, Host, Socket, Tcp},
+    connector::{Connect, Host, Socket, Tcp, TlsContext},
     sentinel::Sentinels,
 };
 use crate::clients::{
@@ -59,18 +59,18 @@ pub(super) struct Address {
     /// The Sentinels that know where the server is, and the name that they have for it.
     sentinels: Option<(Vec<Host>, String)>,
     /// The credentials for the Sentinels, if they differ from the server's.
-    at_sentinels: Option<RedisConnectionInfo>,
+    sentinel_auth: Option<RedisConnectionInfo>,
     /// The nodes that are named of a cluster. If there are none, the Redis is no cluster.
     pub(super) nodes: Vec<Host>,
     server: ConnectionAddr,
     /// The user, the password and the number of the database.
-    pub(super) greeting: RedisConnectionInfo,
+    pub(super) connection_info: RedisConnectionInfo,
 }
 
 impl Address {
     pub(super) fn parse(text: &str) -> Result<Self, InvalidUrl> {
         if let Some(rest) = text.strip_prefix(SENTINEL) {
-            let (hosts, path, server) = Self::of_several(rest, SENTINEL_PORT)?;
+            let (hosts, path, server) = Self::parse_multi_host(rest, SENTINEL_PORT)?;
             let (service, database) = path.split_once('/').unwrap_or((&path, ""));
             if service.is_empty() || service.contains('#') {
                 return Err(Malformed(
@@ -81,31 +81,33 @@ impl Address {
             return Ok(Self { sentinels, ..server.with_database(database)? });
         }
         if let Some(rest) = text.strip_prefix(CLUSTER) {
-            let (nodes, database, server) = Self::of_several(rest, PORT)?;
+            let (nodes, database, server) = Self::parse_multi_host(rest, PORT)?;
             return Ok(Self { nodes, ..server.with_database(&database)? });
         }
-        Self::of_server(text)
+        Self::parse_single_host(text)
     }
 
     /// Adds the number of a database that follows several hosts, if there is one.
     fn with_database(mut self, number: &str) -> Result<Self, InvalidUrl> {
         if !number.is_empty() {
             let number = number.parse().map_err(|_| Malformed("the database is not a number"))?;
-            self.greeting = self.greeting.set_db(number);
+            self.connection_info = self.connection_info.set_db(number);
         }
         Ok(self)
     }
 
     /// Parses a multi-host URL without its scheme: returns the hosts, what follows them, and the
     /// rest. Standard URLs have one host, so the hosts are extracted first.
-    fn of_several(text: &str, port: u16) -> Result<(Vec<Host>, String, Self), InvalidUrl> {
+    fn parse_multi_host(text: &str, port: u16) -> Result<(Vec<Host>, String, Self), InvalidUrl> {
         let (text, insecure) = match text.strip_suffix("#insecure") {
             Some(text) => (text, "#insecure"),
             None => (text, ""),
         };
-        let (place, query) = text.split_once('?').unwrap_or((text, ""));
-        let (who, place) = place.rsplit_once('@').map_or(("", place), |(who, place)| (who, place));
-        let (hosts, path) = place.split_once('/').unwrap_or((place, ""));
+        let (location, query) = text.split_once('?').unwrap_or((text, ""));
+        let (credentials, location) = location
+            .rsplit_once('@')
+            .map_or(("", location), |(credentials, location)| (credentials, location));
+        let (hosts, path) = location.split_once('/').unwrap_or((location, ""));
         let host = |text: &str| {
             let url = Url::parse(&format!("redis://{text}")).ok()?;
             let is_host = url.path().is_empty() && url.username().is_empty();
@@ -120,12 +122,15 @@ impl Address {
             .partition(|parameter| ["tls", "tls=true"].contains(parameter));
         let scheme = if tls.is_empty() { "redis" } else { "rediss" };
         let others = others.join("&");
-        let who = if who.is_empty() { String::new() } else { format!("{who}@") };
-        let server = Self::of_server(&format!("{scheme}://{who}several?{others}{insecure}"))?;
+        let credentials =
+            if credentials.is_empty() { String::new() } else { format!("{credentials}@") };
+        let server = Self::parse_single_host(&format!(
+            "{scheme}://{credentials}several?{others}{insecure}"
+        ))?;
         Ok((hosts, path.to_owned(), server))
     }
 
-    fn of_server(text: &str) -> Result<Self, InvalidUrl> {
+    fn parse_single_host(text: &str) -> Result<Self, InvalidUrl> {
         let url = Url::parse(text).map_err(|_| Malformed("invalid URL syntax"))?;
         let known: &[&str] = match url.scheme() {
             "redis" | "rediss" | "valkey" | "valkeys" => {
@@ -150,21 +155,22 @@ impl Address {
         let info = plain
             .into_connection_info()
             .map_err(|_| Malformed("invalid host, user, password or database"))?;
-        let (server, mut greeting) = (info.addr().clone(), info.redis_settings().clone());
+        let (server, mut connection_info) = (info.addr().clone(), info.redis_settings().clone());
         // Other clients take the database from this parameter as well, where redis-rs would use
         // database 0.
         if let Some((_, db)) = url.query_pairs().find(|(name, _)| name == "db") {
-            greeting = greeting.set_db(db.parse().map_err(|_| Malformed("db is not a number"))?);
+            connection_info =
+                connection_info.set_db(db.parse().map_err(|_| Malformed("db is not a number"))?);
         }
-        let at_sentinels = url.query_pairs().find(|(name, _)| name == SENTINEL_PASSWORD);
-        let at_sentinels = at_sentinels.map(|(_, password)| {
-            let who = RedisConnectionInfo::default().set_password(&*password);
+        let sentinel_auth = url.query_pairs().find(|(name, _)| name == SENTINEL_PASSWORD);
+        let sentinel_auth = sentinel_auth.map(|(_, password)| {
+            let credentials = RedisConnectionInfo::default().set_password(&*password);
             match url.query_pairs().find(|(name, _)| name == SENTINEL_USER) {
-                Some((_, user)) => who.set_username(&*user),
-                None => who,
+                Some((_, user)) => credentials.set_username(&*user),
+                None => credentials,
             }
         });
-        Ok(Self { url, sentinels: None, at_sentinels, nodes: Vec::new(), server, greeting })
+        Ok(Self { url, sentinels: None, sentinel_auth, nodes: Vec::new(), server, connection_info })
     }
 
     /// How to encrypt, if the URL asks for that. `timeout` is that of commands.
@@ -172,14 +178,14 @@ impl Address {
         &self,
         files: &TlsFiles,
         timeout: Duration,
-    ) -> Result<Option<Arc<Encryption>>, InvalidFiles> {
+    ) -> Result<Option<Arc<TlsContext>>, InvalidFiles> {
         if !is_secure(&self.url) {
             return Ok(None);
         }
-        let to_anyone = self.url.fragment() == Some(INSECURE);
+        let skip_verify = self.url.fragment() == Some(INSECURE);
         let hosts = self.sentinels.iter().flat_map(|(hosts, _)| hosts).chain(&self.nodes);
         let names = hosts.filter_map(|(host, _)| ServerName::try_from(host.clone()).ok());
-        Ok(Some(Arc::new(Encryption::new(files, names.collect(), to_anyone, timeout)?)))
+        Ok(Some(Arc::new(TlsContext::new(files, names.collect(), skip_verify, timeout)?)))
     }
 
     pub(super) fn connector(
@@ -192,7 +198,12 @@ impl Address {
             return Ok(Arc::new(Sentinels {
                 hosts: hosts.clone(),
                 service: service.clone(),
-                greeting: self.at_sentinels.as_ref().unwrap_or(&self.greeting).clone().set_db(0),
+                connection_info: self
+                    .sentinel_auth
+                    .as_ref()
+                    .unwrap_or(&self.connection_info)
+                    .clone()
+                    .set_db(0),
                 timeout,
                 tls,
                 named: Mutex::default(),
@@ -234,19 +245,24 @@ mod tests {
         assert_eq!(read.is_err(), is_secure(&address.url), "{text}");
         let shown = |(host, port): &Host| format!("{host}:{port}");
         let join = |hosts: &[Host]| hosts.iter().map(shown).collect::<Vec<_>>().join(",");
-        let place = match (&address.sentinels, &address.nodes[..]) {
+        let location = match (&address.sentinels, &address.nodes[..]) {
             (Some((hosts, service)), _) => format!("{}/{service}", join(hosts)),
             (None, []) => address.server.to_string(),
             (None, nodes) => join(nodes),
         };
-        let who = &address.greeting;
-        let [user, password] = [who.username(), who.password()].map(Option::unwrap_or_default);
+        let credentials = &address.connection_info;
+        let [user, password] =
+            [credentials.username(), credentials.password()].map(Option::unwrap_or_default);
         let tls = if is_secure(&address.url) { " TLS" } else { "" };
-        Some(format!("{place} {} {user}:{password} {:?}{tls}", who.db(), who.protocol()))
+        Some(format!(
+            "{location} {} {user}:{password} {:?}{tls}",
+            credentials.db(),
+            credentials.protocol()
+        ))
     }
 
     #[test]
-    fn urls_as_people_write_them() {
+    fn urls_are_parsed() {
         for (url, expected) in [
             ("redis://h", "h:6379 0 : RESP2"),
             ("redis://u:p%40@h:1/2?protocol=resp3", "h:1 2 u:p@ RESP3"),
@@ -278,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_repeat_nothing() {
+    fn errors_do_not_leak_the_url() {
         for url in [
             "hunter2",
             "http://hunter2",

@@ -23,7 +23,7 @@ use tokio_rustls::{
 use tokio_util::task::AbortOnDropHandle;
 
 use super::{
-    handshake::{ConnectError, Identity, WANTS_TLS, greet},
+    handshake::{ConnectError, ServerId, TLS_REQUIRED, perform_handshake},
     write_coalescing::CoalescingStream,
 };
 use crate::clients::tls::{self, InvalidFiles, TlsFiles};
@@ -36,13 +36,13 @@ const ACCEPT_TIMEOUT: Duration = Duration::from_secs(1);
 /// `TCP_USER_TIMEOUT`: how long sent data may stay unacknowledged before the kernel closes the
 /// connection.
 #[cfg(target_os = "linux")]
-const UNCONFIRMED_MAX: Duration = Duration::from_secs(1);
+const TCP_USER_TIMEOUT: Duration = Duration::from_secs(1);
 /// The idle time before TCP keepalive probes start.
-const SILENCE_MAX: Duration = Duration::from_secs(30);
+const TCP_KEEPALIVE: Duration = Duration::from_secs(30);
 /// How long it may take to find out whether a server wants TLS.
-const LOOK_TIMEOUT: Duration = Duration::from_millis(500);
+const TLS_PROBE_TIMEOUT: Duration = Duration::from_millis(500);
 /// The message for a timeout.
-const LATE: &str = "request timed out";
+const TIMED_OUT: &str = "request timed out";
 /// How many commands may wait until they are written together, and how many bytes one write may
 /// have: with less, those of a hundred tasks would not leave in the same write; see
 /// [`CoalescingStream`].
@@ -52,7 +52,7 @@ const TLS_FILES_TTL: Duration = Duration::from_secs(1);
 
 /// How long it may take to reach a server and to greet it, which takes several round trips: at
 /// least as long as the reply to a command.
-fn to_connect(timeout: Duration) -> Duration {
+fn connect_timeout(timeout: Duration) -> Duration {
     timeout.max(CONNECT_TIMEOUT)
 }
 
@@ -88,7 +88,7 @@ pub(super) type Host = (String, u16);
 
 pub(super) struct Tcp {
     pub(super) host: Host,
-    pub(super) tls: Option<Arc<Encryption>>,
+    pub(super) tls: Option<Arc<TlsContext>>,
 }
 
 impl Tcp {
@@ -99,8 +99,8 @@ impl Tcp {
         }
         // Use the first address that accepts: the others may be unreachable.
         let first = select_ok(addresses.map(|address| Box::pin(TcpStream::connect(address))));
-        let late = |_| io::Error::new(io::ErrorKind::TimedOut, LATE);
-        let (stream, _) = time::timeout(ACCEPT_TIMEOUT, first).await.map_err(late)??;
+        let on_timeout = |_| io::Error::new(io::ErrorKind::TimedOut, TIMED_OUT);
+        let (stream, _) = time::timeout(ACCEPT_TIMEOUT, first).await.map_err(on_timeout)??;
         // Nagle's algorithm would hold a lock's small commands back for the previous one's ACK.
         stream.set_nodelay(true)?;
         // An abandoned command must not arrive after its lease has expired. So closing the
@@ -109,10 +109,10 @@ impl Tcp {
         stream.set_zero_linger()?;
         let socket = SockRef::from(&stream);
         #[cfg(target_os = "linux")]
-        socket.set_tcp_user_timeout(Some(UNCONFIRMED_MAX))?;
+        socket.set_tcp_user_timeout(Some(TCP_USER_TIMEOUT))?;
         // Firewalls and load balancers silently drop idle connections, and the next user of a
         // pooled one would time out.
-        socket.set_tcp_keepalive(&TcpKeepalive::new().with_time(SILENCE_MAX))?;
+        socket.set_tcp_keepalive(&TcpKeepalive::new().with_time(TCP_KEEPALIVE))?;
         Ok(stream)
     }
 }
@@ -125,18 +125,19 @@ impl Connect for Tcp {
             .map_err(|_| io::Error::other("the host is not a valid TLS server name"))?;
         let (config, stream) = (tls.config().await?, self.stream().await?);
         let handshake = TlsConnector::from(config).connect(server, stream);
-        let late = |_| io::Error::other("the TLS handshake timed out; this port may not use TLS");
-        Ok(Box::new(time::timeout(tls.handshake, handshake).await.map_err(late)??))
+        let on_timeout =
+            |_| io::Error::other("the TLS handshake timed out; this port may not use TLS");
+        Ok(Box::new(time::timeout(tls.handshake, handshake).await.map_err(on_timeout)??))
     }
 }
 
-pub(super) struct Encryption {
+pub(super) struct TlsContext {
     files: TlsFiles,
     /// The hosts in our URL, if other servers direct us where to connect. They may report an
     /// address, and the server there may present a certificate for the name in the URL, as managed
     /// clusters do.
     names: Vec<ServerName<'static>>,
-    to_anyone: bool,
+    skip_verify: bool,
     /// How long the handshake may take. This is less than connecting may take, so that there is
     /// time to say that the server may not speak TLS.
     handshake: Duration,
@@ -144,7 +145,7 @@ pub(super) struct Encryption {
     known: Mutex<(Instant, Arc<ClientConfig>)>,
 }
 
-impl Encryption {
+impl TlsContext {
     /// Loads the files up front, so that no request waits for that. `timeout` is the command
     /// timeout.
     ///
@@ -153,12 +154,12 @@ impl Encryption {
     pub(super) fn new(
         files: &TlsFiles,
         names: Vec<ServerName<'static>>,
-        to_anyone: bool,
+        skip_verify: bool,
         timeout: Duration,
     ) -> Result<Self, InvalidFiles> {
-        let known = Mutex::new((Instant::now(), files.read_for(&names, to_anyone)?));
-        let handshake = to_connect(timeout) * 4 / 5;
-        Ok(Self { files: files.clone(), names, to_anyone, handshake, known })
+        let known = Mutex::new((Instant::now(), files.read_for(&names, skip_verify)?));
+        let handshake = connect_timeout(timeout) * 4 / 5;
+        Ok(Self { files: files.clone(), names, skip_verify, handshake, known })
     }
 
     /// The configuration that the files give. They are read again soon, because certificates are
@@ -167,10 +168,10 @@ impl Encryption {
         let mut known = self.known.lock().await;
         if known.0.elapsed() >= TLS_FILES_TTL {
             let (files, names) = (self.files.clone(), self.names.clone());
-            let to_anyone = self.to_anyone;
+            let skip_verify = self.skip_verify;
             // Loading the system's CAs reads hundreds of files and takes milliseconds, which must
             // not block what may be the only worker thread.
-            let read = task::spawn_blocking(move || files.read_for(&names, to_anyone)).await??;
+            let read = task::spawn_blocking(move || files.read_for(&names, skip_verify)).await??;
             *known = (Instant::now(), read);
         }
         Ok(Arc::clone(&known.1))
@@ -191,15 +192,15 @@ impl Connect for Socket {
 pub(super) struct Connector {
     pub(super) connect: Arc<dyn Connect>,
     /// The user, the password and the number of the database.
-    pub(super) greeting: RedisConnectionInfo,
+    pub(super) connection_info: RedisConnectionInfo,
     /// The longest wait for the reply to a command.
     pub(super) timeout: Duration,
 }
 
 impl Connector {
-    pub(super) async fn link(&self) -> Result<Link, ConnectError> {
+    pub(super) async fn link(&self) -> Result<RedisConnection, ConnectError> {
         let known = self.known();
-        let linked = async {
+        let connecting = async {
             let (stream, server) = self.open().await?;
             let (commands, bytes) = BATCH_MAX;
             let config = AsyncConnectionConfig::new()
@@ -207,75 +208,75 @@ impl Connector {
                 .set_pipeline_buffer_size(commands)
                 .set_write_backpressure_boundary(bytes);
             let stream = CoalescingStream::new(stream);
-            let linked = MultiplexedConnection::new_with_config(&known, stream, config);
-            Ok::<_, ConnectError>((linked.await?, server))
+            let connecting = MultiplexedConnection::new_with_config(&known, stream, config);
+            Ok::<_, ConnectError>((connecting.await?, server))
         };
-        let linked = in_time(to_connect(self.timeout), linked).await;
-        let linked = linked.map_err(|why| why.at(self.connect.named()));
-        let ((connection, driver), server) = linked?;
+        let connecting = with_timeout(connect_timeout(self.timeout), connecting).await;
+        let connecting = connecting.map_err(|reason| reason.at(self.connect.named()));
+        let ((connection, driver), server) = connecting?;
         let task = AbortOnDropHandle::new(tokio::spawn(driver));
-        Ok(Link { connection, in_doubt: false, end: Arc::new(End { server, task }) })
+        Ok(RedisConnection { connection, in_doubt: false, end: Arc::new(Driver { server, task }) })
     }
 
-    pub(super) async fn pubsub(&self) -> Result<(PubSub, Identity), ConnectError> {
-        let linked = async {
+    pub(super) async fn pubsub(&self) -> Result<(PubSub, ServerId), ConnectError> {
+        let connecting = async {
             let (stream, server) = self.open().await?;
             Ok::<_, ConnectError>((PubSub::new(&self.known(), stream).await?, server))
         };
-        in_time(to_connect(self.timeout), linked).await
+        with_timeout(connect_timeout(self.timeout), connecting).await
     }
 
     /// An authenticated stream, and the identity of its server.
-    async fn open(&self) -> Result<(Box<dyn Stream>, Identity), ConnectError> {
+    async fn open(&self) -> Result<(Box<dyn Stream>, ServerId), ConnectError> {
         let mut stream = self.connect.connect().await?;
-        match greet(&mut stream, &self.greeting).await {
+        match perform_handshake(&mut stream, &self.connection_info).await {
             Ok(server) => Ok((stream, server)),
             // A TLS-only port closes a connection in this way.
-            Err(ConnectError::Away(_)) if self.wants_tls().await => {
-                Err(ConnectError::Refused(WANTS_TLS.into()))
+            Err(ConnectError::Away(_)) if self.requires_tls().await => {
+                Err(ConnectError::Refused(TLS_REQUIRED.into()))
             }
-            Err(why) => Err(why),
+            Err(reason) => Err(reason),
         }
     }
 
     /// Whether the server expects TLS where we do not speak it.
-    async fn wants_tls(&self) -> bool {
+    async fn requires_tls(&self) -> bool {
         let Ok(stream) = self.connect.connect().await else { return false };
-        time::timeout(LOOK_TIMEOUT, tls::is_spoken(stream)).await.unwrap_or(false)
+        time::timeout(TLS_PROBE_TIMEOUT, tls::server_speaks_tls(stream)).await.unwrap_or(false)
     }
 
     /// What redis-rs still has to send after authentication.
     fn known(&self) -> RedisConnectionInfo {
-        RedisConnectionInfo::default().set_protocol(self.greeting.protocol())
+        RedisConnectionInfo::default().set_protocol(self.connection_info.protocol())
     }
 }
 
-pub(super) async fn in_time<T, E: Into<ConnectError>>(
-    most: Duration,
-    answer: impl Future<Output = Result<T, E>>,
+pub(super) async fn with_timeout<T, E: Into<ConnectError>>(
+    limit: Duration,
+    future: impl Future<Output = Result<T, E>>,
 ) -> Result<T, ConnectError> {
-    let late = |_| ConnectError::Away(LATE.into());
-    time::timeout(most, answer).await.map_err(late)?.map_err(Into::into)
+    let on_timeout = |_| ConnectError::Away(TIMED_OUT.into());
+    time::timeout(limit, future).await.map_err(on_timeout)?.map_err(Into::into)
 }
 
 /// A connection for commands, which is closed when its last clone is dropped.
 #[derive(Clone)]
-pub(super) struct Link {
+pub(super) struct RedisConnection {
     pub(super) connection: MultiplexedConnection,
     /// Whether a reply was lost, so that the server may be in the middle of something.
     pub(super) in_doubt: bool,
     /// One reference for both, because every command has a clone of the link.
-    end: Arc<End>,
+    end: Arc<Driver>,
 }
 
-struct End {
-    server: Identity,
+struct Driver {
+    server: ServerId,
     /// The task that writes commands and reads replies.
     task: AbortOnDropHandle<()>,
 }
 
-impl Link {
-    pub(super) fn server(&self) -> &Identity {
+impl RedisConnection {
+    pub(super) fn server(&self) -> &ServerId {
         &self.end.server
     }
 
@@ -290,10 +291,10 @@ mod tests {
     use super::*;
 
     /// A server that is so far away that only those reach it who wait for long.
-    struct Distant;
+    struct SlowConnect;
 
     #[async_trait]
-    impl Connect for Distant {
+    impl Connect for SlowConnect {
         async fn connect(&self) -> io::Result<Box<dyn Stream>> {
             time::sleep(Duration::from_secs(3)).await;
             Err(io::Error::other("it was reached"))
@@ -301,15 +302,15 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_connection_may_take_as_long_as_a_reply() {
-        for (seconds, told) in [(0, LATE), (2, LATE), (5, "it was reached")] {
-            let (connect, timeout) = (Arc::new(Distant), Duration::from_secs(seconds));
+    async fn connect_timeout_follows_response_timeout() {
+        for (seconds, expected) in [(0, TIMED_OUT), (2, TIMED_OUT), (5, "it was reached")] {
+            let (connect, timeout) = (Arc::new(SlowConnect), Duration::from_secs(seconds));
             let connector =
-                Connector { connect, greeting: RedisConnectionInfo::default(), timeout };
-            let why = connector.link().await.err().map(|why| why.to_string());
-            assert_eq!(why.as_deref(), Some(told), "{seconds} s");
-            let why = connector.pubsub().await.err().map(|why| why.to_string());
-            assert_eq!(why.as_deref(), Some(told), "{seconds} s");
+                Connector { connect, connection_info: RedisConnectionInfo::default(), timeout };
+            let reason = connector.link().await.err().map(|reason| reason.to_string());
+            assert_eq!(reason.as_deref(), Some(expected), "{seconds} s");
+            let reason = connector.pubsub().await.err().map(|reason| reason.to_string());
+            assert_eq!(reason.as_deref(), Some(expected), "{seconds} s");
         }
     }
 
@@ -322,9 +323,9 @@ mod tests {
         let stream = tcp.stream().await.unwrap();
         let socket = SockRef::from(&stream);
         assert!(socket.keepalive().unwrap());
-        assert_eq!(socket.tcp_keepalive_time().unwrap(), SILENCE_MAX);
+        assert_eq!(socket.tcp_keepalive_time().unwrap(), TCP_KEEPALIVE);
         assert_eq!(socket.linger().unwrap(), Some(Duration::ZERO));
         #[cfg(target_os = "linux")]
-        assert_eq!(socket.tcp_user_timeout().unwrap(), Some(UNCONFIRMED_MAX));
+        assert_eq!(socket.tcp_user_timeout().unwrap(), Some(TCP_USER_TIMEOUT));
     }
 }

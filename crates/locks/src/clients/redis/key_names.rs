@@ -50,7 +50,7 @@ pub struct RedisKey<'a, T> {
 /// The hash tag, which puts all keys of a name in one cluster slot.
 #[derive(Debug, Clone, Copy)]
 enum Tag<'a> {
-    Nothing,
+    Untagged,
     /// The beginning of the owner.
     OfOwner,
     /// The beginning of another name, with whose keys this one is used together.
@@ -62,7 +62,7 @@ impl<T: fmt::Display> fmt::Display for RedisKey<'_, T> {
         let (prefix, kind, owner) = (self.prefix, self.kind, &self.owner);
         match self.tag {
             // The common case. `write!` would take several times as long.
-            Tag::Nothing => {
+            Tag::Untagged => {
                 f.write_str(prefix)?;
                 f.write_str(kind)?;
                 owner.fmt(f)
@@ -98,7 +98,7 @@ impl RedisClient {
     /// braces are at the same node.
     #[must_use]
     pub fn key<T: fmt::Display>(&self, kind: &'static str, owner: T) -> RedisKey<'_, T> {
-        let tag = if self.is_cluster() { Tag::OfOwner } else { Tag::Nothing };
+        let tag = if self.is_cluster() { Tag::OfOwner } else { Tag::Untagged };
         RedisKey { prefix: &self.prefix.0, kind, tag, owner }
     }
 
@@ -111,7 +111,7 @@ impl RedisClient {
         kind: &'static str,
         owner: T,
     ) -> RedisKey<'a, T> {
-        let tag = if self.is_cluster() { Tag::Of(name) } else { Tag::Nothing };
+        let tag = if self.is_cluster() { Tag::Of(name) } else { Tag::Untagged };
         RedisKey { prefix: &self.prefix.0, kind, tag, owner }
     }
 }
@@ -121,9 +121,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_of_a_name_are_together_in_a_cluster() {
+    fn keys_of_a_name_share_a_hash_tag() {
         let key = |tag, owner| RedisKey { prefix: "shop:", kind: "lock:", tag, owner }.to_string();
-        assert_eq!(key(Tag::Nothing, "p:red"), "shop:lock:p:red");
+        assert_eq!(key(Tag::Untagged, "p:red"), "shop:lock:p:red");
         assert_eq!(key(Tag::OfOwner, "p"), "shop:lock:{p}");
         assert_eq!(key(Tag::OfOwner, "p:red"), "shop:lock:{p}:red");
         assert_eq!(key(Tag::OfOwner, ""), "shop:lock:");

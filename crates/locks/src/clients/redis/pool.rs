@@ -15,12 +15,12 @@ use redis::Value;
 use tokio::time::{self, Duration, Instant};
 
 use super::{
-    connector::{Connector, Link},
+    connector::{Connector, RedisConnection},
     errors,
-    handshake::{ConnectError, Identity},
+    handshake::{ConnectError, ServerId},
 };
 use crate::clients::{
-    client_state::{ClientState, refused_pauses},
+    client_state::{ClientState, denied_backoff},
     ordered_watch::OrderedWatch,
 };
 
@@ -34,7 +34,7 @@ const IDLE_MAX: Duration = Duration::from_secs(20);
 const IDLE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The reconnect delay.
-const AGAIN: Duration = Duration::from_millis(200);
+const RECONNECT_DELAY: Duration = Duration::from_millis(200);
 
 /// A command that this user may not send, and why.
 type Denied = (&'static str, Arc<str>);
@@ -43,7 +43,7 @@ type Denied = (&'static str, Arc<str>);
 #[derive(Clone)]
 pub(super) struct ConnectionManager {
     pub(super) connector: Connector,
-    pub(super) shared: OrderedWatch<Option<Link>>,
+    pub(super) shared: OrderedWatch<Option<RedisConnection>>,
     pub(super) client_state: Arc<ClientState>,
     /// Signals to the supervisor that the address now reaches a different server.
     pub(super) has_moved: Arc<AtomicBool>,
@@ -86,18 +86,18 @@ impl ConnectionManager {
     }
 
     /// Waits until the shared connection leads to another server.
-    pub(super) async fn left(&self, server: &Identity) {
-        self.shared.until(|shared| leads_elsewhere(shared, server)).await;
+    pub(super) async fn left(&self, server: &ServerId) {
+        self.shared.until(|shared| is_other_server(shared, server)).await;
     }
 
     /// Whether a connection leads to the server of the shared one.
     ///
     /// # Errors
     /// The connection leads to another server than the shared one, or there is no shared one.
-    pub(super) fn admit(&self, server: &Identity) -> Result<(), ConnectError> {
+    pub(super) fn admit(&self, server: &ServerId) -> Result<(), ConnectError> {
         match &*self.shared.read() {
             None => Err(ConnectError::Away(self.client_state.reason())),
-            shared if leads_elsewhere(shared, server) => Err(ConnectError::Away(MOVED.into())),
+            shared if is_other_server(shared, server) => Err(ConnectError::Away(MOVED.into())),
             _ => Ok(()),
         }
     }
@@ -108,75 +108,75 @@ impl ConnectionManager {
     }
 
     /// Opens a connection, unless backing off after a rejection. `server` gives its identity.
-    pub(super) async fn pass<T>(
+    pub(super) async fn open_checked<T>(
         &self,
         open: impl Future<Output = Result<T, ConnectError>>,
-        server: impl Fn(&T) -> &Identity,
+        server: impl Fn(&T) -> &ServerId,
     ) -> Result<T, ConnectError> {
-        self.admit(&Identity::default())?;
+        self.admit(&ServerId::default())?;
         if let Some(refusal) = &*self.refusal.lock()
             && Instant::now() < refusal.ends
         {
             return Err(ConnectError::Refused(Arc::clone(&refusal.why)));
         }
-        let opened = open.await.inspect_err(|error| self.note(error))?;
+        let opened = open.await.inspect_err(|error| self.record_refusal(error))?;
         *self.refusal.lock() = None;
         self.admit(server(&opened)).inspect_err(|_| {
             self.has_moved.store(true, Ordering::Relaxed);
-            self.client_state.suspect.notify_one();
+            self.client_state.probe_trigger.notify_one();
         })?;
         Ok(opened)
     }
 
     /// Records that the server has refused a connection. Concurrent attempts count as one.
-    fn note(&self, error: &ConnectError) {
-        let (ConnectError::Refused(why), now) = (error, Instant::now()) else { return };
+    fn record_refusal(&self, error: &ConnectError) {
+        let (ConnectError::Refused(reason), now) = (error, Instant::now()) else { return };
         let mut refusal = self.refusal.lock();
         let count = match &*refusal {
             None => {
                 let backend = self.client_state.name();
-                tracing::warn!(backend, reason = %why, "backend rejects new connections");
+                tracing::warn!(backend, reason = %reason, "backend rejects new connections");
                 1
             }
-            Some(before) if now < before.ends => return,
-            Some(before) => before.count.saturating_add(1),
+            Some(previous) if now < previous.ends => return,
+            Some(previous) => previous.count.saturating_add(1),
         };
-        let (_, pause) = refused_pauses(count);
-        *refusal = Some(Refusal { why: Arc::clone(why), count, ends: now + pause });
+        let (_, backoff) = denied_backoff(count);
+        *refusal = Some(Refusal { why: Arc::clone(reason), count, ends: now + backoff });
     }
 }
 
 impl ManageConnection for ConnectionManager {
-    type Connection = Link;
+    type Connection = RedisConnection;
     type Error = ConnectError;
 
     /// Retries until the connect timeout. bb8's own retries use the system clock, which keeps
     /// running while tokio's is paused, so simulations would not be deterministic.
-    async fn connect(&self) -> Result<Link, ConnectError> {
+    async fn connect(&self) -> Result<RedisConnection, ConnectError> {
         let until = Instant::now() + self.connector.timeout;
         loop {
-            let made = self.pass(self.connector.link(), Link::server).await;
-            if made.is_ok() || Instant::now() >= until {
-                return made;
+            let result = self.open_checked(self.connector.link(), RedisConnection::server).await;
+            if result.is_ok() || Instant::now() >= until {
+                return result;
             }
-            time::sleep(AGAIN.min(self.connector.timeout / 2)).await;
+            time::sleep(RECONNECT_DELAY.min(self.connector.timeout / 2)).await;
         }
     }
 
-    async fn is_valid(&self, link: &mut Link) -> Result<(), ConnectError> {
+    async fn is_valid(&self, link: &mut RedisConnection) -> Result<(), ConnectError> {
         self.admit(link.server())?;
         match redis::cmd("PING").query_async::<Value>(&mut link.connection).await {
-            Err(error) if !errors::is_answer(&error) => Err(error.into()),
+            Err(error) if !errors::is_server_reply(&error) => Err(error.into()),
             // Any reply shows that the server is alive.
             _ => Ok(()),
         }
     }
 
-    fn has_broken(&self, link: &mut Link) -> bool {
-        link.in_doubt || leads_elsewhere(&self.shared.read(), link.server())
+    fn has_broken(&self, link: &mut RedisConnection) -> bool {
+        link.in_doubt || is_other_server(&self.shared.read(), link.server())
     }
 }
 
-fn leads_elsewhere(shared: &Option<Link>, server: &Identity) -> bool {
+fn is_other_server(shared: &Option<RedisConnection>, server: &ServerId) -> bool {
     shared.as_ref().is_some_and(|shared| shared.server().differs(server))
 }

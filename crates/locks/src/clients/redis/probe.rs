@@ -8,7 +8,7 @@ use redis::{ErrorKind, InfoDict, RedisError, Script, ServerErrorKind, Value};
 
 use super::{
     cluster::Role,
-    connector::{Connector, Link},
+    connector::{Connector, RedisConnection},
     errors::{self, ServerErrorClass},
     handshake::ConnectError,
 };
@@ -19,30 +19,30 @@ use crate::clients::{metrics::Replication, status::ServerStatus};
 const VERSION_MIN: u32 = 5;
 
 /// The memory usage above which a Redis with an eviction policy counts as unhealthy.
-const EVICTS_FROM: f64 = 0.9;
-const EVICTS: &str = "memory is almost full, and eviction could delete a held lock. Set \
+const EVICTION_THRESHOLD: f64 = 0.9;
+const EVICTION_RISK: &str = "memory is almost full, and eviction could delete a held lock. Set \
     maxmemory-policy noeviction, or raise maxmemory";
 
 /// What a KeyDB is that takes writes of its own while it replicates those of another server.
 const ACTIVE: &str = "active-replica";
-const BOTH_GRANT: &str = "this replica accepts writes (active-replica), so it could grant a lock \
+const WRITABLE_REPLICA: &str = "this replica accepts writes (active-replica), so it could grant a lock \
     that its primary has already granted. Set `active-replica no`, and connect to the primary";
 
 /// What all databases say of themselves that other regions write to as well (Active-Active).
-const REGIONAL: [&str; 2] = ["crdt_config_version", "crdt_replid"];
-const REGIONS_GRANT: &str = "this is an Active-Active database, so two regions could grant the \
+const CRDT_FIELDS: [&str; 2] = ["crdt_config_version", "crdt_replid"];
+const ACTIVE_ACTIVE: &str = "this is an Active-Active database, so two regions could grant the \
                              same lock at once. Use a single-region database";
 
 /// A no-op write, rejected whenever a real write would be. KEYS: a key that is never set and,
 /// outside a cluster, a second one in another slot.
-static TRIAL: LazyLock<Script> =
+static WRITE_PROBE: LazyLock<Script> =
     LazyLock::new(|| Script::new("return redis.call('SET', KEYS[1], '', 'XX')"));
 
 pub(super) struct ProbeResult {
     pub(super) status: ServerStatus,
     /// Whether this is the right server for commands. Those that write nothing may work even if it
     /// is unfit, and no other server has the data that they ask for.
-    pub(super) is_ours: bool,
+    pub(super) keep_connection: bool,
     /// The eviction policy. `None` if the server rejects writes when full, or does not report it.
     pub(super) policy: Option<String>,
     /// How many keys the server has evicted since it was started. `None` if it does not say so.
@@ -56,33 +56,34 @@ pub(super) struct ProbeResult {
 /// Checks the server's role, that it would accept a write to an unused key, and that it has enough
 /// replicas.
 pub(super) async fn probe(
-    link: &Link,
-    part: &Role,
-    nobodys_key: &str,
+    link: &RedisConnection,
+    role: &Role,
+    probe_key: &str,
     replicas: u32,
 ) -> ProbeResult {
-    let (mut ask, mut write) = (link.connection.clone(), link.connection.clone());
-    let mut trial = TRIAL.key(nobodys_key);
-    if let Role::Alone = part {
-        trial.key(format!("{nobodys_key}/"));
+    let (mut info_conn, mut write) = (link.connection.clone(), link.connection.clone());
+    let mut write_probe = WRITE_PROBE.key(probe_key);
+    if let Role::Standalone = role {
+        write_probe.key(format!("{probe_key}/"));
     }
-    let (info, trial) = tokio::join!(about(&mut ask), trial.invoke_async::<Value>(&mut write));
+    let (info, write_probe) =
+        tokio::join!(server_info(&mut info_conn), write_probe.invoke_async::<Value>(&mut write));
     let policy = info.get::<String>("maxmemory_policy").filter(|policy| policy != "noeviction");
     let (evicted, fullness) = (info.get("evicted_keys"), fullness(&info));
-    let unfit = unfit(&info, part);
-    let replication = replication(&info).filter(|_| unfit.is_none());
-    let (status, is_ours) = match (unfit, trial) {
-        (Some(why), _) => (ServerStatus::Unfit(why.into()), false),
-        (None, Ok(_)) if fullness.is_some_and(|it| it > EVICTS_FROM) && policy.is_some() => {
-            (ServerStatus::Unfit(EVICTS.into()), true)
+    let unusable_reason = unusable_reason(&info, role);
+    let replication = replication(&info).filter(|_| unusable_reason.is_none());
+    let (status, keep_connection) = match (unusable_reason, write_probe) {
+        (Some(reason), _) => (ServerStatus::Unfit(reason.into()), false),
+        (None, Ok(_)) if fullness.is_some_and(|it| it > EVICTION_THRESHOLD) && policy.is_some() => {
+            (ServerStatus::Unfit(EVICTION_RISK.into()), true)
         }
         (None, Ok(_)) => match short_of_replicas(replication.as_ref(), replicas) {
-            Some(why) => (ServerStatus::Unfit(why.into()), true),
+            Some(reason) => (ServerStatus::Unfit(reason.into()), true),
             None => (ServerStatus::Fit, true),
         },
-        (None, Err(error)) => refusal(&error, part),
+        (None, Err(error)) => refusal(&error, role),
     };
-    ProbeResult { status, is_ours, policy, evicted, fullness, replication }
+    ProbeResult { status, keep_connection, policy, evicted, fullness, replication }
 }
 
 /// Parses a primary's replication state. Only fully synced replicas count.
@@ -90,9 +91,9 @@ fn replication(info: &InfoDict) -> Option<Replication> {
     let all = info.get::<u32>("connected_slaves")?;
     let written = info.get::<u64>("master_repl_offset").unwrap_or_default();
     let replicas = (0..all).filter_map(|number| info.get::<String>(&format!("slave{number}")));
-    let online: Vec<String> = replicas.filter(|about| about.contains("state=online")).collect();
-    let confirmed = online.iter().filter_map(|about| {
-        about.split(',').find_map(|field| field.strip_prefix("offset=")?.parse::<u64>().ok())
+    let online: Vec<String> = replicas.filter(|line| line.contains("state=online")).collect();
+    let confirmed = online.iter().filter_map(|line| {
+        line.split(',').find_map(|field| field.strip_prefix("offset=")?.parse::<u64>().ok())
     });
     Some(Replication {
         id: info.get("master_replid").unwrap_or_default(),
@@ -104,11 +105,11 @@ fn replication(info: &InfoDict) -> Option<Replication> {
 
 /// Why writes could not be confirmed by so many replicas. `None` if they could, or if the server
 /// does not say how many it has.
-fn short_of_replicas(known: Option<&Replication>, wanted: u32) -> Option<String> {
+fn short_of_replicas(known: Option<&Replication>, required: u32) -> Option<String> {
     let online = known?.replicas;
-    (online < wanted).then(|| {
+    (online < required).then(|| {
         format!(
-            "too few replicas: {online} online, but {wanted} must acknowledge each write. Start \
+            "too few replicas: {online} online, but {required} must acknowledge each write. Start \
              more replicas, or require fewer acknowledgements"
         )
     })
@@ -122,10 +123,10 @@ fn fullness(info: &InfoDict) -> Option<f64> {
 /// Queries the server's state. A user who may not send INFO still gets the most important facts
 /// from HELLO, since version 6. Anything unreported is assumed to be fine, until a write is
 /// rejected.
-async fn about(link: &mut redis::aio::MultiplexedConnection) -> InfoDict {
+async fn server_info(link: &mut redis::aio::MultiplexedConnection) -> InfoDict {
     match redis::cmd("INFO").query_async(link).await {
         Ok(info) => info,
-        Err(error) if !errors::is_answer(&error) => InfoDict::new(""),
+        Err(error) if !errors::is_server_reply(&error) => InfoDict::new(""),
         Err(_) => {
             let hello = redis::cmd("HELLO").query_async::<HashMap<String, Value>>(link).await;
             let hello = hello.unwrap_or_default().into_iter();
@@ -140,10 +141,10 @@ async fn about(link: &mut redis::aio::MultiplexedConnection) -> InfoDict {
 }
 
 /// Why a server of this kind can never be used, and what to do. `None` if it can.
-fn unfit(info: &InfoDict, part: &Role) -> Option<String> {
-    let says = |field| info.get::<String>(field).unwrap_or_default();
+fn unusable_reason(info: &InfoDict, role: &Role) -> Option<String> {
+    let info_field = |field| info.get::<String>(field).unwrap_or_default();
     // Valkey calls the field server_mode, since its version 8.
-    let mode = [says("redis_mode"), says("server_mode")].concat();
+    let mode = [info_field("redis_mode"), info_field("server_mode")].concat();
     if mode == "sentinel" {
         return Some(
             "this is a Sentinel, which stores no data. Connect to the primary, or use \
@@ -151,29 +152,29 @@ fn unfit(info: &InfoDict, part: &Role) -> Option<String> {
                 .to_owned(),
         );
     }
-    let is_alone = matches!(part, Role::Alone);
-    if is_alone && (mode == "cluster" || says("cluster_enabled") == "1") {
+    let is_standalone = matches!(role, Role::Standalone);
+    if is_standalone && (mode == "cluster" || info_field("cluster_enabled") == "1") {
         return Some(errors::CLUSTER.to_owned());
     }
-    let version = [says("redis_version"), says("version")].concat();
+    let version = [info_field("redis_version"), info_field("version")].concat();
     let major = version.split('.').next().and_then(|major| major.parse::<u32>().ok());
     if major.is_some_and(|major| major < VERSION_MIN) {
         return Some(format!(
             "Redis {version} is not supported. Use Redis {VERSION_MIN}.0 or later"
         ));
     }
-    if says("role") == ACTIVE {
-        return Some(BOTH_GRANT.to_owned());
+    if info_field("role") == ACTIVE {
+        return Some(WRITABLE_REPLICA.to_owned());
     }
-    if REGIONAL.iter().any(|field| !says(field).is_empty()) {
-        return Some(REGIONS_GRANT.to_owned());
+    if CRDT_FIELDS.iter().any(|field| !info_field(field).is_empty()) {
+        return Some(ACTIVE_ACTIVE.to_owned());
     }
-    if ["slave", "replica"].contains(&&*says("role")) {
-        let primary = match (says("master_host"), says("master_port")) {
+    if ["slave", "replica"].contains(&&*info_field("role")) {
+        let primary = match (info_field("master_host"), info_field("master_port")) {
             (host, port) if !host.is_empty() => format!("its primary, {host}:{port}"),
             _ => "its primary".to_owned(),
         };
-        return Some(match is_alone {
+        return Some(match is_standalone {
             true => format!("this is a read-only replica. Connect to {primary}"),
             false => format!("this node is now a replica, and its slots are served by {primary}"),
         });
@@ -182,23 +183,27 @@ fn unfit(info: &InfoDict, part: &Role) -> Option<String> {
 }
 
 /// Classifies a rejected write, and whether this is still the right server for commands.
-fn refusal(error: &RedisError, part: &Role) -> (ServerStatus, bool) {
-    match (part, error.kind()) {
+fn refusal(error: &RedisError, role: &Role) -> (ServerStatus, bool) {
+    match (role, error.kind()) {
         // The slot of that key is being moved, or was just now. The node takes writes to others.
-        (Role::Home(_) | Role::Primary { .. }, ErrorKind::Server(ServerErrorKind::Ask))
+        (Role::ClusterEntry(_) | Role::Primary { .. }, ErrorKind::Server(ServerErrorKind::Ask))
         | (Role::Primary { .. }, ErrorKind::Server(ServerErrorKind::Moved)) => {
             return (ServerStatus::Fit, true);
         }
         _ => {}
     }
     match errors::of_error(error) {
-        Some((ServerErrorClass::Elsewhere, why)) => (ServerStatus::Unfit(why.into()), false),
-        Some((ServerErrorClass::NotNow, why)) => {
-            (ServerStatus::Unfit(format!("writes are rejected with {why}").into()), true)
+        Some((ServerErrorClass::WrongServer, reason)) => {
+            (ServerStatus::Unfit(reason.into()), false)
         }
-        Some((ServerErrorClass::TurnedAway, why)) => (ServerStatus::Refusing(why.into()), false),
+        Some((ServerErrorClass::Transient, reason)) => {
+            (ServerStatus::Unfit(format!("writes are rejected with {reason}").into()), true)
+        }
+        Some((ServerErrorClass::AccessDenied, reason)) => {
+            (ServerStatus::Refusing(reason.into()), false)
+        }
         // The error is about this command only, so the server will answer others.
-        None if errors::is_answer(error) => (ServerStatus::Fit, true),
+        None if errors::is_server_reply(error) => (ServerStatus::Fit, true),
         None => (ServerStatus::Away(error.to_string().into()), false),
     }
 }
@@ -216,10 +221,10 @@ pub type RequiredCommand = (&'static str, usize);
 /// It is not known: the server did not answer, or lets no further connection in.
 pub(super) async fn check_acl(
     connector: &Connector,
-    rights: &[RequiredCommand],
+    commands: &[RequiredCommand],
     key: &str,
 ) -> Result<Option<String>, ConnectError> {
-    if rights.is_empty() {
+    if commands.is_empty() {
         return Ok(None);
     }
     let mut link = connector.link().await?;
@@ -230,7 +235,7 @@ pub(super) async fn check_acl(
         return denied(error);
     }
     let mut pipe = redis::pipe();
-    for (name, arguments) in rights {
+    for (name, arguments) in commands {
         let mut words = name.split(' ');
         pipe.cmd(words.next().unwrap_or_default()).arg(words.collect::<Vec<_>>());
         pipe.arg(vec![key; *arguments]);
@@ -240,14 +245,15 @@ pub(super) async fn check_acl(
 }
 
 fn denied(error: RedisError) -> Result<Option<String>, ConnectError> {
-    if !errors::is_answer(&error) {
+    if !errors::is_server_reply(&error) {
         return Err(error.into());
     }
-    let class = errors::of_error(&error).filter(|(what, _)| *what == ServerErrorClass::TurnedAway);
+    let class =
+        errors::of_error(&error).filter(|(what, _)| *what == ServerErrorClass::AccessDenied);
     // A cluster that lacks ASKING, such as a serverless one, never redirects. It is the last
     // command, so nothing else is missing.
-    let is_missed = |why: &String| !errors::plain(why).contains("unknown command 'asking'");
-    Ok(class.map(|(_, why)| why).filter(is_missed))
+    let is_missed = |reason: &String| !errors::plain(reason).contains("unknown command 'asking'");
+    Ok(class.map(|(_, reason)| reason).filter(is_missed))
 }
 
 #[cfg(test)]
@@ -255,10 +261,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_server_that_others_write_to_as_well_is_unfit() {
-        let said = |about: &str| unfit(&InfoDict::new(about), &Role::Alone);
-        assert_eq!(said("role:master\nredis_version:7.4.0"), None);
-        let regional = said("role:master\ncrdt_config_version:1").unwrap();
+    fn active_active_server_is_unusable() {
+        let reason_for = |line: &str| unusable_reason(&InfoDict::new(line), &Role::Standalone);
+        assert_eq!(reason_for("role:master\nredis_version:7.4.0"), None);
+        let regional = reason_for("role:master\ncrdt_config_version:1").unwrap();
         assert!(regional.contains("single-region database"), "{regional}");
     }
 }

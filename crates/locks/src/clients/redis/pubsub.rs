@@ -27,34 +27,34 @@ use redis::{
 use tokio::time::{self, Duration};
 use tokio_util::task::AbortOnDropHandle;
 
-use self::subscriptions::{Phase, Table};
+use self::subscriptions::{Phase, SubscriptionTable};
 use super::{
-    connector::in_time,
+    connector::with_timeout,
     errors,
     handshake::ConnectError,
     pool::{ConnectionManager, MOVED},
 };
 use crate::{
-    clients::{client_state::refused_pauses, subscription::Subscription},
+    clients::{client_state::denied_backoff, subscription::Subscription},
     error::BackendError,
 };
 
 const PROBE_INTERVAL: Duration = Duration::from_secs(1);
-/// Initial reconnect backoff; doubles after each failure, up to [`PAUSE_MAX`].
-const PAUSE_MIN: Duration = Duration::from_millis(20);
-const PAUSE_MAX: Duration = Duration::from_millis(200);
+/// Initial reconnect backoff; doubles after each failure, up to [`BACKOFF_MAX`].
+const BACKOFF_MIN: Duration = Duration::from_millis(20);
+const BACKOFF_MAX: Duration = Duration::from_millis(200);
 
 /// The shared pub/sub subscriber, which wakes waiters. Dropping it stops its task.
 pub struct Subscriber {
     manager: ConnectionManager,
-    table: Arc<Table>,
+    table: Arc<SubscriptionTable>,
     _task: AbortOnDropHandle<()>,
 }
 
 impl Subscriber {
     /// Connects when there is a first subscriber.
     pub(super) fn new(manager: ConnectionManager) -> Self {
-        let table = Arc::<Table>::default();
+        let table = Arc::<SubscriptionTable>::default();
         let listener = Listener { manager: manager.clone(), table: Arc::clone(&table) };
         Self { manager, table, _task: AbortOnDropHandle::new(tokio::spawn(listener.run())) }
     }
@@ -71,16 +71,17 @@ impl Subscriber {
     /// # Cancellation
     /// Dropping the future ends the subscription.
     pub async fn subscribe(&self, channel: &str) -> Result<Subscription, BackendError> {
-        if self.table.rests.load(Ordering::Relaxed) || self.table.denial(channel).is_some() {
+        if self.table.is_backing_off.load(Ordering::Relaxed) || self.table.denial(channel).is_some()
+        {
             return Err(self.unavailable(channel));
         }
         let failed = self.table.failure.change();
-        let (subscription, phase) = Table::join(&self.table, channel);
+        let (subscription, phase) = SubscriptionTable::join(&self.table, channel);
         let is_answered = |phase: &Phase| [Phase::Confirmed, Phase::Denied].contains(phase);
         let confirmed = async {
             tokio::select! {
                 biased;
-                answer = phase.until(is_answered) => answer == Phase::Confirmed,
+                result = phase.until(is_answered) => result == Phase::Confirmed,
                 () = failed => false,
             }
         };
@@ -91,7 +92,7 @@ impl Subscriber {
     }
 
     fn unavailable(&self, channel: &str) -> BackendError {
-        let denial = self.table.denial(channel).map(|why| why.to_string());
+        let denial = self.table.denial(channel).map(|reason| reason.to_string());
         let failure = denial.or_else(|| self.table.failure.read().clone());
         let client_state = &self.manager.client_state;
         client_state.unavailable(failure.unwrap_or_else(|| client_state.reason().to_string()))
@@ -106,12 +107,12 @@ impl fmt::Debug for Subscriber {
 
 struct Listener {
     manager: ConnectionManager,
-    table: Arc<Table>,
+    table: Arc<SubscriptionTable>,
 }
 
 impl Listener {
     async fn run(self) {
-        let (mut pause, mut refusals) = (PAUSE_MIN, 0);
+        let (mut backoff, mut refusals) = (BACKOFF_MIN, 0);
         loop {
             self.table.wanted().await;
             self.manager.opened().await;
@@ -120,26 +121,26 @@ impl Listener {
             self.table.lost();
             if let ConnectError::Refused(_) = error {
                 refusals += 1;
-                self.tell(&error);
-                self.table.rests.store(true, Ordering::Relaxed);
-                time::sleep(refused_pauses(refusals).1).await;
-                self.table.rests.store(false, Ordering::Relaxed);
+                self.report_failure(&error);
+                self.table.is_backing_off.store(true, Ordering::Relaxed);
+                time::sleep(denied_backoff(refusals).1).await;
+                self.table.is_backing_off.store(false, Ordering::Relaxed);
                 continue;
             }
             refusals = 0;
             if was_live {
-                pause = PAUSE_MIN;
+                backoff = BACKOFF_MIN;
                 tracing::debug!(%error, "redis pub/sub connection lost");
             } else {
-                self.tell(&error);
+                self.report_failure(&error);
             }
-            time::sleep(pause).await;
-            pause = (pause * 2).min(PAUSE_MAX);
+            time::sleep(backoff).await;
+            backoff = (backoff * 2).min(BACKOFF_MAX);
         }
     }
 
     /// Notifies waiters that there will be no wake-ups, and logs that on a change.
-    fn tell(&self, error: &ConnectError) {
+    fn report_failure(&self, error: &ConnectError) {
         if self.table.failure.set(Some(error.to_string())).is_none() {
             tracing::warn!(%error, "redis pub/sub is unavailable; waiters fall back to polling");
         }
@@ -148,12 +149,13 @@ impl Listener {
     /// Connects, and listens until the connection breaks. Sets `was_live` once Redis has answered a
     /// command on it.
     async fn listen(&self, was_live: &mut bool) -> Result<Infallible, ConnectError> {
-        let linked = self.manager.pass(self.manager.connector.pubsub(), |(_, server)| server);
-        let (pubsub, server) = linked.await?;
+        let connecting =
+            self.manager.open_checked(self.manager.connector.pubsub(), |(_, server)| server);
+        let (pubsub, server) = connecting.await?;
         let (sink, stream) = pubsub.split();
         tokio::select! {
             biased;
-            ended = self.subscribe(sink, was_live) => ended,
+            result = self.subscribe(sink, was_live) => result,
             () = self.wake(stream) => Err(ConnectError::Away("the connection was closed".into())),
             () = self.manager.left(&server) => Err(ConnectError::Away(MOVED.into())),
         }
@@ -174,16 +176,17 @@ impl Listener {
     ) -> Result<Infallible, ConnectError> {
         let timeout = self.manager.connector.timeout;
         loop {
-            let (wanted, unwanted) = self.table.changes();
-            if !wanted.is_empty() {
-                self.ask(&mut sink, wanted).await?;
+            let (to_subscribe, to_unsubscribe) = self.table.changes();
+            if !to_subscribe.is_empty() {
+                self.subscribe_channels(&mut sink, to_subscribe).await?;
             }
-            if !unwanted.is_empty() {
-                in_time(timeout, sink.unsubscribe(names(&unwanted)).map_err(refused)).await?;
+            if !to_unsubscribe.is_empty() {
+                with_timeout(timeout, sink.unsubscribe(names(&to_unsubscribe)).map_err(refused))
+                    .await?;
             }
             if time::timeout(PROBE_INTERVAL, self.table.changed.notified()).await.is_err() {
                 // A half-open connection would be silent forever.
-                in_time(timeout, sink.ping::<redis::Value>().map_err(refused)).await?;
+                with_timeout(timeout, sink.ping::<redis::Value>().map_err(refused)).await?;
             }
             *was_live = true;
         }
@@ -191,22 +194,26 @@ impl Listener {
 
     /// Subscribes to channels. If Redis denies us one of them, it has subscribed us to none: then
     /// each half is retried separately, until only the denied one is left out.
-    async fn ask(&self, sink: &mut PubSubSink, wanted: Vec<Arc<str>>) -> Result<(), ConnectError> {
-        let mut left = vec![wanted];
-        while let Some(mut channels) = left.pop() {
-            let asked = sink.subscribe(names(&channels)).map_err(refused);
-            let answer = in_time(self.manager.connector.timeout, asked).await;
-            match answer {
-                Err(ConnectError::Refused(why)) if is_denial(&why) => {
+    async fn subscribe_channels(
+        &self,
+        sink: &mut PubSubSink,
+        to_subscribe: Vec<Arc<str>>,
+    ) -> Result<(), ConnectError> {
+        let mut batches = vec![to_subscribe];
+        while let Some(mut channels) = batches.pop() {
+            let request = sink.subscribe(names(&channels)).map_err(refused);
+            let result = with_timeout(self.manager.connector.timeout, request).await;
+            match result {
+                Err(ConnectError::Refused(reason)) if is_denial(&reason) => {
                     if channels.len() > 1 {
                         let half = channels.split_off(channels.len() / 2);
-                        left.extend([half, channels]);
+                        batches.extend([half, channels]);
                     } else {
-                        self.deny(&channels, &why);
+                        self.deny(&channels, &reason);
                     }
                 }
-                answer => {
-                    answer?;
+                result => {
+                    result?;
                     self.table.confirm(&channels);
                 }
             }
@@ -214,29 +221,29 @@ impl Listener {
         Ok(())
     }
 
-    fn deny(&self, channels: &[Arc<str>], why: &Arc<str>) {
+    fn deny(&self, channels: &[Arc<str>], reason: &Arc<str>) {
         for channel in channels {
-            if self.table.deny(channel, Arc::clone(why)) {
-                tracing::warn!(%channel, %why, "redis denied a channel; its waiters will poll");
+            if self.table.deny(channel, Arc::clone(reason)) {
+                tracing::warn!(%channel, why = %reason, "redis denied a channel; its waiters will poll");
             }
         }
     }
 }
 
 /// Whether Redis lets this user subscribe, but not to one of the requested channels.
-fn is_denial(why: &str) -> bool {
-    why.contains("NOPERM") && why.contains(" channel")
+fn is_denial(reason: &str) -> bool {
+    reason.contains("NOPERM") && reason.contains(" channel")
 }
 
 /// Classifies a failed command. An error reply would repeat on a new connection, so it causes a
 /// backoff.
 fn refused(error: RedisError) -> ConnectError {
-    let is_answer = errors::is_answer(&error);
+    let is_server_reply = errors::is_server_reply(&error);
     match ConnectError::from(error) {
-        ConnectError::Away(why) | ConnectError::Unfit(why) if is_answer => {
-            ConnectError::Refused(why)
+        ConnectError::Away(reason) | ConnectError::Unfit(reason) if is_server_reply => {
+            ConnectError::Refused(reason)
         }
-        why => why,
+        reason => reason,
     }
 }
 
@@ -251,7 +258,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_answer_that_is_an_error_is_a_refusal() {
+    fn error_replies_are_refusals() {
         for reply in ["-ERR this proxy has no messages\r\n", "-BUSY Redis is busy\r\n"] {
             let reply = redis::parse_redis_value(reply.as_bytes()).unwrap();
             let error = reply.extract_error().unwrap_err();

@@ -12,7 +12,7 @@ use tokio::time::Duration;
 
 use super::{
     RedisClient,
-    connection::{Chosen, DedicatedConnection},
+    connection::{ClientRef, DedicatedConnection},
     probe::RequiredCommand,
     request::{Request, ScriptCall},
 };
@@ -74,7 +74,7 @@ impl RedisClient {
         if self.acks.replicas == 0 {
             return self.read(self.send(op, request).await);
         }
-        let (reply, conn) = self.send_alone(op, request).await?;
+        let (reply, conn) = self.send_dedicated(op, request).await?;
         let Some(mut conn) = conn else { return self.read(Ok(reply)) };
         let reply = conn.read(Ok(reply))?;
         if has_written(&reply) {
@@ -85,7 +85,7 @@ impl RedisClient {
 
     /// Sends a request on a dedicated connection, and returns that too. The future is boxed,
     /// because most servers wait for no replica.
-    fn send_alone<'a>(
+    fn send_dedicated<'a>(
         &'a self,
         op: Op,
         request: Request<'a>,
@@ -94,7 +94,7 @@ impl RedisClient {
             if let Some(cluster) = &self.cluster {
                 return self.route(cluster, op, request, true).await;
             }
-            let mut conn = Chosen::Only(self).lend().await?;
+            let mut conn = ClientRef::Only(self).dedicated_connection().await?;
             let reply = conn.send(op, request).await?;
             Ok((reply, Some(conn)))
         })
@@ -115,11 +115,11 @@ impl DedicatedConnection<'_> {
         let mut wait = redis::cmd(WAIT.0);
         // For Redis, 0 ms means no timeout.
         wait.arg(replicas).arg(timeout.as_millis().max(1) as u64);
-        let patience = self.client.manager.connector.timeout;
+        let response_timeout = self.client.manager.connector.timeout;
         // If this future is dropped, the connection is discarded.
-        self.conn.connection.set_response_timeout(timeout.saturating_add(patience));
+        self.conn.connection.set_response_timeout(timeout.saturating_add(response_timeout));
         let confirmed = self.send(Op::Replicate, Request::Command(&wait)).await;
-        self.conn.connection.set_response_timeout(patience);
+        self.conn.connection.set_response_timeout(response_timeout);
         let confirmed: u32 = self.read(confirmed).map_err(BackendError::into_unknown)?;
         if let Some(metrics) = &self.client.client_state.metrics.replication {
             metrics.acked(confirmed, replicas);

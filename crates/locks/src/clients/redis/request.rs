@@ -9,7 +9,7 @@ use redis::{
 use super::cluster::slots;
 
 /// The maximum number of attempts for a script that keeps failing with `NOSCRIPT`.
-const TRIES: u32 = 10;
+const NOSCRIPT_ATTEMPTS_MAX: u32 = 10;
 /// What a server answers that does not know a script.
 const NO_SCRIPT: ErrorKind = ErrorKind::Server(ServerErrorKind::NoScript);
 
@@ -31,11 +31,11 @@ impl Request<'_> {
     /// Sends the request to a server that has all of its keys.
     pub(super) async fn send(self, conn: &mut MultiplexedConnection) -> RedisResult<Value> {
         match self {
-            Self::Command(command) => ask(conn, command).await,
+            Self::Command(command) => send_command(conn, command).await,
             Self::Pipeline(pipeline) => pipeline.query_async(&mut Pipelined(conn)).await,
             Self::Script(call) => {
-                let reply = ask(conn, &call.command).await;
-                call.once_known(conn, reply).await
+                let reply = send_command(conn, &call.command).await;
+                call.retry_on_noscript(conn, reply).await
             }
         }
     }
@@ -47,7 +47,7 @@ impl Request<'_> {
             Self::Pipeline(pipeline) => pipeline.query_async(route).await,
             Self::Script(call) => {
                 let reply = call.command.query_async(route).await;
-                call.once_known(route, reply).await
+                call.retry_on_noscript(route, reply).await
             }
         }
     }
@@ -55,7 +55,7 @@ impl Request<'_> {
 
 /// Sends a command. `query_async` of redis-rs does the same, but puts its future into a box, and
 /// nearly all who send a command are in a box already.
-async fn ask(conn: &mut MultiplexedConnection, command: &Cmd) -> RedisResult<Value> {
+async fn send_command(conn: &mut MultiplexedConnection, command: &Cmd) -> RedisResult<Value> {
     conn.send_packed_command(command).await?.extract_error()
 }
 
@@ -120,12 +120,12 @@ impl<'a> ScriptCall<'a> {
     }
 
     /// The first reply, unless the server lacks the script: then loads it, and retries.
-    async fn once_known(
+    async fn retry_on_noscript(
         &self,
         conn: &mut impl ConnectionLike,
         mut reply: RedisResult<Value>,
     ) -> RedisResult<Value> {
-        for _ in 1..TRIES {
+        for _ in 1..NOSCRIPT_ATTEMPTS_MAX {
             // If the script cannot be loaded, the first error has the cause, and is returned.
             if !reply.as_ref().is_err_and(|error| error.kind() == NO_SCRIPT) {
                 break;
@@ -145,7 +145,7 @@ impl<'a> ScriptCall<'a> {
         both.load_script(self.script).add_command(self.command.clone()).ignore_errors();
         let (loaded, reply): (RedisResult<()>, RedisResult<Value>) = both.query_async(conn).await?;
         match (loaded, reply) {
-            (Err(why), Err(error)) if error.kind() == NO_SCRIPT => Err(why),
+            (Err(reason), Err(error)) if error.kind() == NO_SCRIPT => Err(reason),
             (_, reply) => reply,
         }
     }
@@ -190,12 +190,12 @@ mod tests {
 
     /// A lock that was taken must not be reported as a command that was rejected.
     #[tokio::test]
-    async fn a_call_counts_although_its_script_could_not_be_loaded() {
+    async fn call_succeeds_if_only_script_load_fails() {
         let script = Script::new("return 1");
         let call = ScriptCall::of(&script, 0);
         let request = Request::Script(&call);
-        let carried_out = request.send_through(&mut Strict(":1")).await;
-        assert_eq!(carried_out.unwrap(), Value::Int(1), "somebody else has loaded it");
+        let executed = request.send_through(&mut Strict(":1")).await;
+        assert_eq!(executed.unwrap(), Value::Int(1), "somebody else has loaded it");
         let refused = request.send_through(&mut Strict(UNKNOWN)).await.unwrap_err();
         assert_eq!(refused.code(), Some("NOPERM"), "this says what to do");
     }

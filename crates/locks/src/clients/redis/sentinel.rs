@@ -21,9 +21,9 @@ use tokio::time::{self, Duration};
 use tokio_util::task::AbortOnDropHandle;
 
 use super::{
-    connector::{Connect, Encryption, Host, Stream, Tcp, in_time},
+    connector::{Connect, Host, Stream, Tcp, TlsContext, with_timeout},
     errors,
-    handshake::{ConnectError, WANTS_TLS},
+    handshake::{ConnectError, TLS_REQUIRED},
 };
 use crate::clients::tls;
 
@@ -31,21 +31,21 @@ use crate::clients::tls;
 /// must not keep us from the primary that the others name.
 const QUERY_TIMEOUT_MIN: Duration = Duration::from_millis(300);
 /// The delay before resubscribing to an unreachable Sentinel.
-const PAUSE: Duration = Duration::from_secs(1);
+const RESUBSCRIBE_DELAY: Duration = Duration::from_secs(1);
 /// The delay before retrying a Sentinel that denied the subscription.
-const REFUSED_PAUSE: Duration = Duration::from_secs(30);
+const DENIED_BACKOFF: Duration = Duration::from_secs(30);
 /// The channel on which a Sentinel announces a new primary.
-const SWITCHED: &str = "+switch-master";
+const SWITCH_MASTER_CHANNEL: &str = "+switch-master";
 
 pub(super) struct Sentinels {
     pub(super) hosts: Vec<Host>,
     /// The name that the Sentinels have for the primary and its replicas.
     pub(super) service: String,
     /// The user and the password, for Sentinels that ask for them.
-    pub(super) greeting: RedisConnectionInfo,
+    pub(super) connection_info: RedisConnectionInfo,
     /// The longest wait for the reply to a command.
     pub(super) timeout: Duration,
-    pub(super) tls: Option<Arc<Encryption>>,
+    pub(super) tls: Option<Arc<TlsContext>>,
     /// The primary that they have named for the last connection.
     pub(super) named: Mutex<Option<Host>>,
 }
@@ -57,89 +57,92 @@ struct Primary {
 }
 
 impl Sentinels {
-    async fn reach(&self, host: &Host) -> io::Result<Box<dyn Stream>> {
+    async fn open_stream(&self, host: &Host) -> io::Result<Box<dyn Stream>> {
         Tcp { host: host.clone(), tls: self.tls.clone() }.connect().await
     }
 
     /// Asks one Sentinel. `None`: it does not know the service.
-    async fn ask(&self, host: &Host) -> Result<Option<Primary>, ConnectError> {
-        let stream = self.reach(host).await?;
-        let (nobody, config) = (RedisConnectionInfo::default(), AsyncConnectionConfig::new());
+    async fn query_primary(&self, host: &Host) -> Result<Option<Primary>, ConnectError> {
+        let stream = self.open_stream(host).await?;
+        let (anonymous, config) = (RedisConnectionInfo::default(), AsyncConnectionConfig::new());
         let (mut sentinel, driver) =
-            MultiplexedConnection::new_with_config(&nobody, stream, config).await?;
+            MultiplexedConnection::new_with_config(&anonymous, stream, config).await?;
         let _driver = AbortOnDropHandle::new(tokio::spawn(driver));
         let mut address = redis::cmd("SENTINEL");
         address.arg("GET-MASTER-ADDR-BY-NAME").arg(&self.service);
-        let mut answer = address.query_async::<Option<Host>>(&mut sentinel).await;
-        if let Some(password) = self.greeting.password()
-            && answer.as_ref().is_err_and(|error| error.code() == Some("NOAUTH"))
+        let mut reply = address.query_async::<Option<Host>>(&mut sentinel).await;
+        if let Some(password) = self.connection_info.password()
+            && reply.as_ref().is_err_and(|error| error.code() == Some("NOAUTH"))
         {
             let mut auth = redis::cmd("AUTH");
-            auth.arg(self.greeting.username()).arg(password);
+            auth.arg(self.connection_info.username()).arg(password);
             let () = auth.query_async(&mut sentinel).await?;
-            answer = address.query_async(&mut sentinel).await;
+            reply = address.query_async(&mut sentinel).await;
         }
-        let Some(host) = answer? else { return Ok(None) };
+        let Some(host) = reply? else { return Ok(None) };
         let mut master = redis::cmd("SENTINEL");
         master.arg("MASTER").arg(&self.service);
         // Without permission for this command, all Sentinels count as equally up to date.
-        let about = master.query_async::<HashMap<String, String>>(&mut sentinel).await;
-        let epoch = about.ok().and_then(|about| about.get("config-epoch")?.parse().ok());
+        let info = master.query_async::<HashMap<String, String>>(&mut sentinel).await;
+        let epoch = info.ok().and_then(|info| info.get("config-epoch")?.parse().ok());
         Ok(Some(Primary { host, epoch: epoch.unwrap_or_default() }))
     }
 
     /// How long each Sentinel may take.
-    fn patience(&self) -> Duration {
+    fn query_timeout(&self) -> Duration {
         QUERY_TIMEOUT_MIN.max(self.timeout / 2)
     }
 
     /// Whether the Sentinels expect TLS where we do not speak it.
-    async fn want_tls(&self) -> bool {
-        let asked = self.hosts.iter().map(|host| async {
-            let Ok(stream) = self.reach(host).await else { return false };
-            tls::is_spoken(stream).await
+    async fn require_tls(&self) -> bool {
+        let queries = self.hosts.iter().map(|host| async {
+            let Ok(stream) = self.open_stream(host).await else { return false };
+            tls::server_speaks_tls(stream).await
         });
-        let asked = time::timeout(self.patience(), join_all(asked)).await;
-        self.tls.is_none() && asked.is_ok_and(|speak| speak.contains(&true))
+        let queries = time::timeout(self.query_timeout(), join_all(queries)).await;
+        self.tls.is_none() && queries.is_ok_and(|speak| speak.contains(&true))
     }
 
     /// The primary by the Sentinel that knows of the latest failover: another one may have been cut
     /// off, and still name the primary before.
     async fn primary(&self) -> io::Result<Primary> {
-        let asked = self.hosts.iter().map(|host| in_time(self.patience(), self.ask(host)));
-        let answers = join_all(asked).await;
-        let refusal = answers.iter().find_map(|answer| match answer {
+        let queries = self
+            .hosts
+            .iter()
+            .map(|host| with_timeout(self.query_timeout(), self.query_primary(host)));
+        let replies = join_all(queries).await;
+        let refusal = replies.iter().find_map(|reply| match reply {
             Ok(_) | Err(ConnectError::Away(_)) => None,
-            Err(why) => Some(why.clone()),
+            Err(reason) => Some(reason.clone()),
         });
-        let has_answered = answers.iter().any(Result::is_ok);
-        let latest = answers.into_iter().flatten().flatten().max_by_key(|primary| primary.epoch);
+        let has_answered = replies.iter().any(Result::is_ok);
+        let latest = replies.into_iter().flatten().flatten().max_by_key(|primary| primary.epoch);
         if let Some(latest) = latest {
             return Ok(latest);
         }
         Err(match refusal {
             // A rejection says what to do.
-            Some(why) => io::Error::other(why),
+            Some(reason) => io::Error::other(reason),
             None if has_answered => {
-                let why = format!(
+                let reason = format!(
                     "no Sentinel monitors the service {:?}. Check the service name",
                     self.service
                 );
-                io::Error::other(why)
+                io::Error::other(reason)
             }
-            None if self.want_tls().await => {
-                io::Error::other(ConnectError::Refused(WANTS_TLS.into()))
+            None if self.require_tls().await => {
+                io::Error::other(ConnectError::Refused(TLS_REQUIRED.into()))
             }
             None => io::Error::new(io::ErrorKind::TimedOut, "no Sentinel is reachable"),
         })
     }
 
     /// Waits until this Sentinel announces a new primary.
-    async fn told(&self, host: &Host) -> RedisResult<()> {
+    async fn wait_for_failover(&self, host: &Host) -> RedisResult<()> {
         // Many Sentinels have no password, and reject any.
         let mut messages = match self.subscribe(host, &RedisConnectionInfo::default()).await {
             Err(error) if error.code() == Some("NOAUTH") => {
-                self.subscribe(host, &self.greeting).await
+                self.subscribe(host, &self.connection_info).await
             }
             messages => messages,
         }?;
@@ -154,10 +157,10 @@ impl Sentinels {
     }
 
     async fn subscribe(&self, host: &Host, login: &RedisConnectionInfo) -> RedisResult<PubSub> {
-        let stream = time::timeout(self.patience(), self.reach(host)).await;
+        let stream = time::timeout(self.query_timeout(), self.open_stream(host)).await;
         let stream = stream.map_err(io::Error::from)??;
         let mut messages = PubSub::new(login, stream).await?;
-        messages.subscribe(SWITCHED).await?;
+        messages.subscribe(SWITCH_MASTER_CHANNEL).await?;
         Ok(messages)
     }
 }
@@ -168,7 +171,7 @@ impl Connect for Sentinels {
         *self.named.lock() = None;
         let host = self.primary().await?.host;
         *self.named.lock() = Some(host.clone());
-        self.reach(&host).await
+        self.open_stream(&host).await
     }
 
     fn named(&self) -> Option<String> {
@@ -178,16 +181,16 @@ impl Connect for Sentinels {
 
     async fn moved(&self) {
         // One of them may hang, or be cut off together with the former primary.
-        let told = self.hosts.iter().map(|host| {
+        let failovers = self.hosts.iter().map(|host| {
             Box::pin(async move {
-                while let Err(error) = self.told(host).await {
+                while let Err(error) = self.wait_for_failover(host).await {
                     // It would reject us again, and log that each time. Without its notifications,
                     // a new primary is found when the old one is gone, or after some seconds.
-                    let is_refused = errors::is_answer(&error);
-                    time::sleep(if is_refused { REFUSED_PAUSE } else { PAUSE }).await;
+                    let is_refused = errors::is_server_reply(&error);
+                    time::sleep(if is_refused { DENIED_BACKOFF } else { RESUBSCRIBE_DELAY }).await;
                 }
             })
         });
-        select_all(told).await;
+        select_all(failovers).await;
     }
 }

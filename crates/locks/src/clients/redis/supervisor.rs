@@ -9,12 +9,12 @@ use tokio::time::{Duration, Instant};
 
 use super::{
     cluster::Role,
-    connector::Link,
+    connector::RedisConnection,
     pool::ConnectionManager,
     probe::{ProbeResult, RequiredCommand, check_acl, probe},
 };
 use crate::clients::{
-    client_state::{ClientState, REFUSED_PAUSE_MAX},
+    client_state::{ClientState, DENIED_BACKOFF_MAX},
     status::ServerStatus,
 };
 
@@ -27,15 +27,15 @@ pub(super) struct Supervisor {
     /// The pools of all other connections.
     pub(super) pools: Vec<Pool<ConnectionManager>>,
     /// The probe key: never used by a lock, but covered by the same ACL.
-    pub(super) nobodys_lock: Arc<Mutex<String>>,
+    pub(super) probe_key: Arc<Mutex<String>>,
     pub(super) rights: Vec<RequiredCommand>,
     /// Optional commands, which only some callers send.
     pub(super) wishes: &'static [RequiredCommand],
     /// How many replicas the server must have.
     pub(super) replicas: u32,
     /// When it was last checked where the address leads.
-    pub(super) followed: Instant,
-    pub(super) part: Role,
+    pub(super) resolved_at: Instant,
+    pub(super) role: Role,
 }
 
 impl Supervisor {
@@ -44,16 +44,16 @@ impl Supervisor {
         let connect = Arc::clone(&self.manager.connector.connect);
         let mut moved = connect.moved();
         loop {
-            let is_wanted = tokio::select! {
+            let keep_running = tokio::select! {
                 biased;
-                is_wanted = self.manager.client_state.until_due() => is_wanted,
+                keep_running = self.manager.client_state.wait_for_next_probe() => keep_running,
                 () = &mut moved => {
                     self.manager.has_moved.store(true, Ordering::Relaxed);
                     moved = connect.moved();
                     true
                 }
             };
-            if !is_wanted {
+            if !keep_running {
                 break;
             }
             self.probe().await;
@@ -62,14 +62,14 @@ impl Supervisor {
 
     /// Probes the server, reconnecting if needed, and publishes its status.
     pub(super) async fn probe(&mut self) {
-        let found = self.check_server().await;
-        let mut status = self.part.sign(found);
+        let probed = self.check_server().await;
+        let mut status = self.role.prefix_status(probed);
         let shared = u32::from(self.manager.shared.read().is_some());
         let mut others = Vec::new();
-        if let Role::Home(cluster) = &self.part {
+        if let Role::ClusterEntry(cluster) = &self.role {
             if shared > 0 {
-                let whole = cluster.survey().await;
-                status = if status.is_healthy() { whole } else { status };
+                let cluster_status = cluster.check_primaries().await;
+                status = if status.is_healthy() { cluster_status } else { status };
             }
             others = cluster.pools();
         }
@@ -85,56 +85,59 @@ impl Supervisor {
     /// other. If the server has gone or was demoted, the same address may lead to its successor.
     async fn check_server(&mut self) -> ServerStatus {
         let shared = self.manager.shared.read().clone();
-        let Some(link) = shared else { return self.follow().await };
-        let found = self.probe_link(&link).await;
-        if !found.is_ours {
-            if let ServerStatus::Away(_) = found.status {
+        let Some(link) = shared else { return self.reconnect().await };
+        let probed = self.probe_link(&link).await;
+        if !probed.keep_connection {
+            if let ServerStatus::Away(_) = probed.status {
                 // Others would keep waiting for a reply, and what they have sent might still
                 // arrive.
                 link.reset();
             }
             self.manager.shared.set(None);
-            return self.follow().await;
+            return self.reconnect().await;
         }
         let has_moved = self.manager.has_moved.swap(false, Ordering::Relaxed);
         let is_refused = self.manager.refusal().is_some();
-        let interval = if is_refused { REFUSED_PAUSE_MAX } else { ADDRESS_INTERVAL };
-        if has_moved || self.followed.elapsed() >= interval {
-            self.followed = Instant::now();
+        let interval = if is_refused { DENIED_BACKOFF_MAX } else { ADDRESS_INTERVAL };
+        if has_moved || self.resolved_at.elapsed() >= interval {
+            self.resolved_at = Instant::now();
             // Once, as requests may keep using an old primary meanwhile. If the address cannot be
             // reached now, that is no reason to leave a server that responds.
-            let reached =
-                self.manager.pass(self.manager.connector.link(), Link::server).await.map(drop);
+            let connected = self
+                .manager
+                .open_checked(self.manager.connector.link(), RedisConnection::server)
+                .await
+                .map(drop);
             if self.manager.has_moved.swap(false, Ordering::Relaxed) {
                 self.manager.shared.set(None);
-                return self.follow().await;
+                return self.reconnect().await;
             }
             // If a move was reported, the next probe retries.
-            self.manager.has_moved.store(has_moved && reached.is_err(), Ordering::Relaxed);
+            self.manager.has_moved.store(has_moved && connected.is_err(), Ordering::Relaxed);
         }
-        self.note(found).await
+        self.record_probe(probed).await
     }
 
-    async fn probe_link(&self, link: &Link) -> ProbeResult {
-        let key = self.nobodys_lock.lock().clone();
-        probe(link, &self.part, &key, self.replicas).await
+    async fn probe_link(&self, link: &RedisConnection) -> ProbeResult {
+        let key = self.probe_key.lock().clone();
+        probe(link, &self.role, &key, self.replicas).await
     }
 
     /// Connects to the server that the address leads to now.
-    async fn follow(&mut self) -> ServerStatus {
-        self.followed = Instant::now();
-        self.manager.client_state.is_doubted.store(true, Ordering::Relaxed);
+    async fn reconnect(&mut self) -> ServerStatus {
+        self.resolved_at = Instant::now();
+        self.manager.client_state.needs_full_check.store(true, Ordering::Relaxed);
         let link = match self.manager.connector.link().await {
             Ok(link) => link,
-            Err(why) => return why.into(),
+            Err(reason) => return reason.into(),
         };
-        let found = self.probe_link(&link).await;
-        if !found.is_ours {
-            return self.note(found).await;
+        let probed = self.probe_link(&link).await;
+        if !probed.keep_connection {
+            return self.record_probe(probed).await;
         }
         // The home of a cluster also has a client of its own among the primaries.
-        if let Some(policy) = &found.policy
-            && !matches!(self.part, Role::Home(_))
+        if let Some(policy) = &probed.policy
+            && !matches!(self.role, Role::ClusterEntry(_))
         {
             let backend = self.manager.client_state.name();
             tracing::warn!(
@@ -144,7 +147,7 @@ impl Supervisor {
                  noeviction"
             );
         }
-        let status = self.note(found).await;
+        let status = self.record_probe(probed).await;
         // Publish the connection last: a caller that got it earlier would still see the server as
         // down.
         self.manager.shared.set(Some(link));
@@ -156,46 +159,48 @@ impl Supervisor {
         status
     }
 
-    async fn note(&self, found: ProbeResult) -> ServerStatus {
-        let ClientState { metrics, is_doubted, .. } = &*self.manager.client_state;
+    async fn record_probe(&self, probed: ProbeResult) -> ServerStatus {
+        let ClientState { metrics, needs_full_check, .. } = &*self.manager.client_state;
         // At the home of a cluster, another client counts the keys that are evicted.
-        if let Some(evicted) = found.evicted
-            && !matches!(self.part, Role::Home(_))
+        if let Some(evicted) = probed.evicted
+            && !matches!(self.role, Role::ClusterEntry(_))
         {
             metrics.evicted(evicted);
         }
-        metrics.full(found.fullness);
+        metrics.full(probed.fullness);
         // There are metrics for the replicas of one primary: in a cluster, that is its home.
-        if let (Some(metrics), Some(known)) = (&metrics.replication, &found.replication)
-            && !matches!(self.part, Role::Primary { .. })
+        if let (Some(metrics), Some(known)) = (&metrics.replication, &probed.replication)
+            && !matches!(self.role, Role::Primary { .. })
         {
             metrics.found(known);
         }
-        match found.status {
-            ServerStatus::Fit if !is_doubted.swap(false, Ordering::Relaxed) => ServerStatus::Fit,
+        match probed.status {
+            ServerStatus::Fit if !needs_full_check.swap(false, Ordering::Relaxed) => {
+                ServerStatus::Fit
+            }
             // If a command inside a script was denied, only the ACL check can name it.
             ServerStatus::Fit | ServerStatus::Refusing(_) => {
-                let key = self.nobodys_lock.lock().clone();
+                let key = self.probe_key.lock().clone();
                 let denied = check_acl(&self.manager.connector, &self.rights, &key).await;
-                is_doubted.store(!matches!(denied, Ok(None)), Ordering::Relaxed);
+                needs_full_check.store(!matches!(denied, Ok(None)), Ordering::Relaxed);
                 if let Ok(None) = denied {
-                    self.rehearse_wishes(&key).await;
+                    self.check_optional_commands(&key).await;
                 }
                 match denied {
-                    Ok(Some(why)) => ServerStatus::Refusing(why.into()),
+                    Ok(Some(reason)) => ServerStatus::Refusing(reason.into()),
                     // If the ACL check got no reply, the next probe repeats it.
-                    Ok(None) | Err(_) => found.status,
+                    Ok(None) | Err(_) => probed.status,
                 }
             }
-            ServerStatus::Away(_) | ServerStatus::Unfit(_) => found.status,
+            ServerStatus::Away(_) | ServerStatus::Unfit(_) => probed.status,
         }
     }
 
-    async fn rehearse_wishes(&self, key: &str) {
+    async fn check_optional_commands(&self, key: &str) {
         let mut denied = Vec::new();
-        for wish in self.wishes {
-            if let Ok(Some(why)) = check_acl(&self.manager.connector, &[*wish], key).await {
-                denied.push((wish.0, why.into()));
+        for command in self.wishes {
+            if let Ok(Some(reason)) = check_acl(&self.manager.connector, &[*command], key).await {
+                denied.push((command.0, reason.into()));
             }
         }
         *self.manager.denied.lock() = denied;

@@ -17,17 +17,17 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 pub(super) struct CoalescingStream<S> {
     stream: S,
     /// Whether others have had their turn since the last flush.
-    has_gathered: bool,
+    has_yielded: bool,
 }
 
 impl<S> CoalescingStream<S> {
     pub(super) fn new(stream: S) -> Self {
-        Self { stream, has_gathered: false }
+        Self { stream, has_yielded: false }
     }
 
     /// Yields to other tasks, once per flush.
-    fn poll_gathered(&mut self, cx: &Context<'_>) -> Poll<()> {
-        if !std::mem::replace(&mut self.has_gathered, true) {
+    fn poll_yield(&mut self, cx: &Context<'_>) -> Poll<()> {
+        if !std::mem::replace(&mut self.has_yielded, true) {
             // A task that is woken while it runs goes to the end of the queue.
             cx.waker().wake_by_ref();
             return Poll::Pending;
@@ -52,13 +52,13 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for CoalescingStream<S> {
         cx: &mut Context<'_>,
         buf: &[u8],
     ) -> Poll<io::Result<usize>> {
-        ready!(self.poll_gathered(cx));
+        ready!(self.poll_yield(cx));
         Pin::new(&mut self.stream).poll_write(cx, buf)
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         ready!(Pin::new(&mut self.stream).poll_flush(cx))?;
-        self.has_gathered = false;
+        self.has_yielded = false;
         Poll::Ready(Ok(()))
     }
 

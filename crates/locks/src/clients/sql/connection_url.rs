@@ -15,7 +15,7 @@ use super::Dialect;
 use crate::clients::url_params::only_known;
 
 /// What the URL of one kind of database may contain.
-struct Known {
+struct UrlSyntax {
     schemes: &'static [&'static str],
     parameters: &'static [&'static str],
     /// The values for what TLS is to do.
@@ -23,7 +23,7 @@ struct Known {
     other_mode: &'static str,
 }
 
-const POSTGRES: Known = Known {
+const POSTGRES: UrlSyntax = UrlSyntax {
     schemes: &["postgres", "postgresql"],
     parameters: &[
         "sslmode",
@@ -49,7 +49,7 @@ const POSTGRES: Known = Known {
     other_mode: "sslmode must be one of disable, allow, prefer, require, verify-ca, verify-full",
 };
 
-const MYSQL: Known = Known {
+const MYSQL: UrlSyntax = UrlSyntax {
     schemes: &["mysql", "mariadb"],
     parameters: &[
         "sslmode",
@@ -70,7 +70,7 @@ const MYSQL: Known = Known {
 };
 
 /// The parameters that name a CA, in URLs of both databases.
-const AUTHORITY: &[&str] = &["sslrootcert", "ssl-root-cert", "sslca", "ssl-ca"];
+const CA_PARAMETERS: &[&str] = &["sslrootcert", "ssl-root-cert", "sslca", "ssl-ca"];
 /// The parameters that say what TLS is to do.
 const MODE: &[&str] = &["sslmode", "ssl-mode"];
 
@@ -100,26 +100,26 @@ impl Target {
             Dialect::Postgres => POSTGRES,
             Dialect::MySql => MYSQL,
         };
-        let (url, binds) = known.read(text).map_err(invalid)?;
+        let (url, requires_binding) = known.read(text).map_err(invalid)?;
         // An error of sqlx repeats what it is about.
-        let unread = |_| invalid("invalid user, password or parameter");
+        let parse_error = |_| invalid("invalid user, password or parameter");
         // sqlx logs every statement, and warns of slow ones. Here, these only wait for a lock,
         // which is normal.
         Ok(match dialect {
             Dialect::Postgres => {
-                let trusts_system = value(&url, AUTHORITY).is_some_and(|it| it == "system");
-                let url = if trusts_system { without(&url, AUTHORITY) } else { url };
-                let target = PgConnectOptions::from_url(&url).map_err(unread)?;
-                let mut target = as_said(target, &url).disable_statement_logging();
-                if let Some(host) = bare(target.get_host()) {
+                let trusts_system = value(&url, CA_PARAMETERS).is_some_and(|it| it == "system");
+                let url = if trusts_system { without(&url, CA_PARAMETERS) } else { url };
+                let target = PgConnectOptions::from_url(&url).map_err(parse_error)?;
+                let mut target = apply_defaults(target, &url).disable_statement_logging();
+                if let Some(host) = strip_brackets(target.get_host()) {
                     target = target.host(&host);
                 }
                 if has_socket(&url) {
                     // Nobody else can listen there, and Postgres speaks no TLS there.
                     target = target.ssl_mode(PgSslMode::Disable);
-                } else if trusts_system || binds {
+                } else if trusts_system || requires_binding {
                     target = target.ssl_mode(PgSslMode::VerifyFull);
-                } else if wants_proof(&url) {
+                } else if should_verify_ca(&url) {
                     target = target.ssl_mode(PgSslMode::VerifyCa);
                 }
                 // A pooler may refuse a setting that it does not know, and no number here has a
@@ -127,11 +127,11 @@ impl Target {
                 Self::Postgres(Box::new(target.extra_float_digits(None)))
             }
             Dialect::MySql => {
-                let mut target = MySqlConnectOptions::from_url(&url).map_err(unread)?;
-                if wants_proof(&url) {
+                let mut target = MySqlConnectOptions::from_url(&url).map_err(parse_error)?;
+                if should_verify_ca(&url) {
                     target = target.ssl_mode(MySqlSslMode::VerifyCa);
                 }
-                if let Some(host) = bare(target.get_host()) {
+                if let Some(host) = strip_brackets(target.get_host()) {
                     target = target.host(&host);
                 }
                 // Each session sets its `sql_mode` itself, and some servers refuse these.
@@ -155,7 +155,7 @@ impl Target {
     }
 }
 
-impl Known {
+impl UrlSyntax {
     /// The URL without parameters that are not known here, if all others are valid; and whether it
     /// asks for channel binding. This client has none. But that is to keep out impostors, and so
     /// does the name in a certificate.
@@ -169,7 +169,7 @@ impl Known {
             );
         }
         let url = Url::parse(text).map_err(|_| "invalid URL syntax")?;
-        let binds = value(&url, &["channel_binding"]).is_some_and(|it| it == "require");
+        let requires_binding = value(&url, &["channel_binding"]).is_some_and(|it| it == "require");
         if !self.schemes.contains(&url.scheme()) {
             return Err("unsupported scheme");
         }
@@ -181,7 +181,7 @@ impl Known {
             Some(mode) if has_both && mode.starts_with("verify") => {
                 Err("hostaddr cannot be combined with certificate verification: remove hostaddr")
             }
-            _ => Ok((url, binds)),
+            _ => Ok((url, requires_binding)),
         }
     }
 }
@@ -200,7 +200,7 @@ fn without(url: &Url, names: &[&str]) -> Url {
 
 /// An address without the brackets that it has in a URL: no certificate is for those. `None` if
 /// there are none.
-fn bare(host: &str) -> Option<String> {
+fn strip_brackets(host: &str) -> Option<String> {
     Some(host.strip_prefix('[')?.strip_suffix(']')?.to_owned())
 }
 
@@ -218,9 +218,9 @@ fn value(url: &Url, names: &[&str]) -> Option<String> {
 
 /// Whether to check the server's certificate against the CA, although the mode does not say so. The
 /// databases' own clients do this if the URL names a CA.
-fn wants_proof(url: &Url) -> bool {
-    let names_authority = value(url, AUTHORITY).is_some();
-    names_authority && value(url, MODE).is_none_or(|mode| mode.starts_with("require"))
+fn should_verify_ca(url: &Url) -> bool {
+    let has_ca = value(url, CA_PARAMETERS).is_some();
+    has_ca && value(url, MODE).is_none_or(|mode| mode.starts_with("require"))
 }
 
 /// Fills what the URL does not say of the server with the usual defaults. sqlx would take it from
@@ -229,27 +229,27 @@ fn wants_proof(url: &Url) -> bool {
 ///
 /// What the URL does not say of the user comes from where `psql` has it: PGUSER, PGDATABASE,
 /// PGPASSWORD, and the file that PGPASSFILE names, or `~/.pgpass`.
-fn as_said(mut target: PgConnectOptions, url: &Url) -> PgConnectOptions {
-    let says = |names: &[&str]| value(url, names).is_some();
+fn apply_defaults(mut target: PgConnectOptions, url: &Url) -> PgConnectOptions {
+    let has_parameter = |names: &[&str]| value(url, names).is_some();
     let has_host = url.host_str().is_some_and(|host| !host.is_empty());
-    if !has_host && !says(&["host", "hostaddr"]) {
+    if !has_host && !has_parameter(&["host", "hostaddr"]) {
         target = target.host("localhost");
     }
-    if url.port().is_none() && !says(&["port"]) {
+    if url.port().is_none() && !has_parameter(&["port"]) {
         target = target.port(5432);
     }
     if target.get_database().is_none() {
         let user = target.get_username().to_owned();
         target = target.database(&user);
     }
-    if !says(MODE) {
+    if !has_parameter(MODE) {
         target = target.ssl_mode(PgSslMode::Prefer);
     }
-    if !says(AUTHORITY) {
+    if !has_parameter(CA_PARAMETERS) {
         // No CAs but those of the system.
         target = target.ssl_root_cert_from_pem(Vec::new());
     }
-    if !says(&["application_name"]) {
+    if !has_parameter(&["application_name"]) {
         target = target.application_name("locklab");
     }
     target
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn what_tls_is_to_do_means_what_it_means_elsewhere() {
+    fn tls_modes_match_other_clients() {
         for (url, mode) in [
             ("postgres://h/d", "prefer"),
             ("postgres://h/d?sslmode=REQUIRE", "require"),
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn what_other_clients_know_is_left_out() {
+    fn unknown_parameters_are_dropped() {
         let read = |url| POSTGRES.read(url).unwrap().0.to_string();
         assert_eq!(read("postgres://h/d?schema=shop"), "postgres://h/d");
         let url = "postgres://h/d?options[search_path]=shop";
@@ -299,7 +299,7 @@ mod tests {
 
     /// A certificate may be for an address, but not for one in brackets.
     #[test]
-    fn an_address_is_what_a_certificate_has() {
+    fn ipv6_hosts_lose_their_brackets() {
         for url in ["postgres://u@[::1]:1/d", "mysql://u@[::1]:1/d"] {
             let host = match parse(url).unwrap() {
                 Target::Postgres(target) => target.get_host().to_owned(),
@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_repeat_nothing() {
+    fn errors_do_not_leak_the_url() {
         for url in [
             "hunter2",
             "http://hunter2",

@@ -21,7 +21,7 @@ const CONTENDED: &[&str] = &["55P03", "57014", "1205", "3572"];
 /// group take writes, and another one was faster: 3101 (`ER_TRANSACTION_ROLLBACK_DURING_COMMIT`).
 /// After somebody has altered a table: 1412 (`ER_TABLE_DEF_CHANGED`) and 1615
 /// (`ER_NEED_REPREPARE`), which leave the transaction open, so that we roll it back.
-const VICTIM: &[&str] = &["40P01", "40001", "1213", "3058", "1020", "3101", "1412", "1615"];
+const ROLLED_BACK: &[&str] = &["40P01", "40001", "1213", "3058", "1020", "3101", "1412", "1615"];
 
 /// A constraint of the table refused the change. CHECK: Postgres 23514, MySQL 3819, MariaDB 4025. A
 /// unique key: Postgres 23505, MySQL 1062.
@@ -32,7 +32,7 @@ const CONSTRAINT: &[&str] = &["23514", "3819", "4025", "23505", "1062"];
 const READ_ONLY: &[&str] = &["25006", "0A000", "1290", "1836", "1792"];
 
 /// The binary log of a MySQL has a format that cannot record our changes: 1665.
-const UNRECORDED: &[&str] = &["1665"];
+const BINLOG_FORMAT: &[&str] = &["1665"];
 
 /// The user lacks a right. Postgres: 42501, and 3F000 (the user may see no schema). MySQL: 1044,
 /// 1142, 1143, 1227, 1370.
@@ -43,7 +43,7 @@ pub(super) const FORBIDDEN: &[&str] = &["42501", "3F000", "1044", "1142", "1143"
 /// 1053 (shutdown), 1317 (the statement was killed), 1598 (its binary log cannot be written), 1927
 /// (the connection was killed). A timeout has ended the session: Postgres 57P05 (idle) and 25P04
 /// (`transaction_timeout`), MySQL 4031 (`wait_timeout`).
-const ENDING: &[&str] =
+const SESSION_TERMINATED: &[&str] =
     &["57P01", "57P02", "57P03", "57P05", "25P04", "1053", "1317", "1598", "1927", "4031"];
 
 /// A node of Galera is not part of its cluster, and carries out nothing: 1047
@@ -55,7 +55,7 @@ pub(super) const MISSING: &[&str] = &["42P01", "42703", "1146", "1054"];
 
 /// The server's disk or its memory is full. Postgres: 53100 and 53200. MySQL: 1021, 1114 (a table
 /// cannot grow) and 1041.
-const NO_ROOM: &[&str] = &["53100", "53200", "1021", "1114", "1041"];
+const OUT_OF_SPACE: &[&str] = &["53100", "53200", "1021", "1114", "1041"];
 
 /// The server has no room for another connection. Postgres: 53300. MySQL: 1040, 1203 and 1226.
 pub(super) const FULL: &[&str] = &["53300", "1040", "1203", "1226"];
@@ -66,12 +66,12 @@ pub(super) const OTHER_SESSION: &[&str] = &["26000", "42P05"];
 
 /// The code of the server's answer. `None` if the server has not answered.
 fn code(error: &sqlx::Error) -> Option<String> {
-    let answer = error.as_database_error()?;
+    let db_error = error.as_database_error()?;
     // MySQL's own numbers say more than its SQLSTATEs.
-    let number = answer
+    let number = db_error
         .try_downcast_ref::<sqlx::mysql::MySqlDatabaseError>()
         .map(|error| error.number().to_string());
-    Some(number.or_else(|| answer.code().map(Into::into)).unwrap_or_default())
+    Some(number.or_else(|| db_error.code().map(Into::into)).unwrap_or_default())
 }
 
 /// Whether the server has answered with one of these codes.
@@ -80,9 +80,9 @@ pub(super) fn has_code(error: &sqlx::Error, codes: &[&str]) -> bool {
 }
 
 /// The server's message, and its code.
-pub(super) fn words(error: &sqlx::Error) -> String {
+pub(super) fn error_message(error: &sqlx::Error) -> String {
     match (error.as_database_error(), code(error)) {
-        (Some(answer), Some(code)) => format!("{} ({code})", answer.message()),
+        (Some(db_error), Some(code)) => format!("{} ({code})", db_error.message()),
         _ => error.to_string(),
     }
 }
@@ -100,22 +100,25 @@ pub(super) fn classify(error: sqlx::Error, client_state: &ClientState) -> Backen
         };
     };
     let is = |codes: &[&str]| codes.contains(&code.as_str());
-    let cause: Cause = words(&error).into();
+    let cause: Cause = error_message(&error).into();
     if is(CONTENDED) {
         return BackendError::Contended { backend, cause };
     }
-    if is(VICTIM) || is(CONSTRAINT) {
+    if is(ROLLED_BACK) || is(CONSTRAINT) {
         return BackendError::Undone { backend, cause };
     }
-    if is(ENDING) {
+    if is(SESSION_TERMINATED) {
         return client_state.unknown(Kind::Io, cause);
     }
-    if is(NO_ROOM) {
-        client_state.remember_full(no_room(&cause));
+    if is(OUT_OF_SPACE) {
+        client_state.remember_full(out_of_space(&cause));
     }
-    if [MISSING, NO_ROOM, FULL, READ_ONLY, UNRECORDED, FORBIDDEN, NOT_READY].into_iter().any(is) {
+    if [MISSING, OUT_OF_SPACE, FULL, READ_ONLY, BINLOG_FORMAT, FORBIDDEN, NOT_READY]
+        .into_iter()
+        .any(is)
+    {
         // Triggers an immediate probe, which publishes the cause.
-        client_state.suspect.notify_one();
+        client_state.probe_trigger.notify_one();
         return client_state.unavailable(cause);
     }
     if is(OTHER_SESSION) {
@@ -132,28 +135,29 @@ pub(super) fn classify(error: sqlx::Error, client_state: &ClientState) -> Backen
 /// and Supavisor XX000. Postgres also refuses statements with the last two. But it does not end the
 /// session then, as a FATAL error does.
 fn has_lost_server(error: &sqlx::Error, code: &str) -> bool {
-    let answer = error.as_database_error().and_then(|it| it.try_downcast_ref::<PgDatabaseError>());
-    let is_fatal = |answer: &PgDatabaseError| {
-        matches!(answer.severity(), PgSeverity::Fatal | PgSeverity::Panic)
+    let db_error =
+        error.as_database_error().and_then(|it| it.try_downcast_ref::<PgDatabaseError>());
+    let is_fatal = |db_error: &PgDatabaseError| {
+        matches!(db_error.severity(), PgSeverity::Fatal | PgSeverity::Panic)
     };
-    answer.is_some_and(|answer| code.starts_with("08") || is_fatal(answer))
+    db_error.is_some_and(|db_error| code.starts_with("08") || is_fatal(db_error))
 }
 
-/// What to do when the server has no room. `words` are its own.
-fn no_room(words: impl std::fmt::Display) -> Arc<str> {
-    format!("{words}: free disk space or memory. Locklab recovers automatically").into()
+/// What to do when the server has no room. `error_message` are its own.
+fn out_of_space(error_message: impl std::fmt::Display) -> Arc<str> {
+    format!("{error_message}: free disk space or memory. Locklab recovers automatically").into()
 }
 
 /// What the supervisor was doing when the error came.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Phase {
     Login,
-    Look,
-    Make,
+    Probe,
+    Migrate,
 }
 
 /// Advice about TLS, with the names that URLs of databases have for its files.
-fn with_names_of_databases(advice: &str) -> String {
+fn with_sql_parameter_names(advice: &str) -> String {
     let advice = advice.replace("tls-ca", "sslrootcert, or ssl-ca for MySQL");
     advice.replace("tls-cert, tls-key", "sslcert and sslkey, or ssl-cert and ssl-key for MySQL")
 }
@@ -166,7 +170,7 @@ pub(super) fn login_failure(error: &sqlx::Error, target: &Target) -> ServerStatu
         let fix = "check the user and password in the URL. If they are correct, set \
             ssl-mode=REQUIRED, or remove socket= to use TCP. Over a Unix socket, the first login \
             with caching_sha2_password requires TLS";
-        return ServerStatus::Refusing(format!("{}: {fix}", words(error)).into());
+        return ServerStatus::Refusing(format!("{}: {fix}", error_message(error)).into());
     }
     let is_tls = tls::explain(error).is_some() || matches!(error, sqlx::Error::Tls(_));
     match server_status(error, Phase::Login) {
@@ -181,72 +185,74 @@ pub(super) fn login_failure(error: &sqlx::Error, target: &Target) -> ServerStatu
 
 /// The server status that an error implies.
 pub(super) fn server_status(error: &sqlx::Error, phase: Phase) -> ServerStatus {
-    let words = words(error);
+    let error_message = error_message(error);
     let Some(code) = code(error) else {
         // MySQL blocks a host after repeated aborted handshakes, so these errors cause a backoff.
         return match (tls::explain(error), error) {
-            (Some(why), _) => ServerStatus::Refusing(with_names_of_databases(&why).into()),
+            (Some(why), _) => ServerStatus::Refusing(with_sql_parameter_names(&why).into()),
             (None, sqlx::Error::Tls(_)) => {
                 let fix = "enable TLS on the server, or disable it in the URL (sslmode, ssl-mode)";
-                ServerStatus::Refusing(format!("{words}: {fix}").into())
+                ServerStatus::Refusing(format!("{error_message}: {fix}").into())
             }
-            _ if words.contains("authentication plugin") => {
+            _ if error_message.contains("authentication plugin") => {
                 let fix = "switch the user to a standard password authentication plugin";
-                ServerStatus::Refusing(format!("{words}: {fix}").into())
+                ServerStatus::Refusing(format!("{error_message}: {fix}").into())
             }
-            _ => ServerStatus::Away(words.into()),
+            _ => ServerStatus::Away(error_message.into()),
         };
     };
     let is = |codes: &[&str]| codes.contains(&code.as_str());
-    let said = |fix: &str| format!("{words}: {fix}").into();
+    let with_fix = |fix: &str| format!("{error_message}: {fix}").into();
     if is(FULL) {
-        return ServerStatus::Refusing(said(
+        return ServerStatus::Refusing(with_fix(
             "raise the server's connection limit, or use smaller pools",
         ));
     }
-    if is(NO_ROOM) {
-        return ServerStatus::Unfit(no_room(words));
+    if is(OUT_OF_SPACE) {
+        return ServerStatus::Unfit(out_of_space(error_message));
     }
     if is(READ_ONLY) {
-        return ServerStatus::Unfit(said(
+        return ServerStatus::Unfit(with_fix(
             "the server is read-only. Connect to the primary, or enable writes",
         ));
     }
-    if is(UNRECORDED) {
-        return ServerStatus::Unfit(said("set binlog_format to ROW or MIXED on the server"));
+    if is(BINLOG_FORMAT) {
+        return ServerStatus::Unfit(with_fix("set binlog_format to ROW or MIXED on the server"));
     }
     if is(NOT_READY) {
-        return ServerStatus::Unfit(said("wait for the node to rejoin its Galera cluster"));
+        return ServerStatus::Unfit(with_fix("wait for the node to rejoin its Galera cluster"));
     }
     if is(CONTENDED) {
-        return ServerStatus::Unfit(said(
+        return ServerStatus::Unfit(with_fix(
             "another session has locked the tables. Locklab recovers when that session unlocks \
              the tables",
         ));
     }
     match code.as_str() {
         "3D000" | "1049" => {
-            ServerStatus::Refusing(said("create the database, or use an existing one"))
+            ServerStatus::Refusing(with_fix("create the database, or use an existing one"))
         }
-        "28000" if words.contains("pg_hba.conf") => ServerStatus::Refusing(said(
+        "28000" if error_message.contains("pg_hba.conf") => ServerStatus::Refusing(with_fix(
             "allow this host in pg_hba.conf, or check sslmode in the URL",
         )),
         "28P01" | "28000" | "1045" | "1698" => {
-            ServerStatus::Refusing(said("check the user and password in the URL"))
+            ServerStatus::Refusing(with_fix("check the user and password in the URL"))
         }
         // MySQL also answers so for some users that do not exist.
-        "1524" => ServerStatus::Refusing(said(
+        "1524" => ServerStatus::Refusing(with_fix(
             "check the user in the URL. After an upgrade to MySQL 8.4 or later, run ALTER USER … \
              IDENTIFIED WITH caching_sha2_password BY '…'",
         )),
         // Only a pooler answers with this code.
-        "08P01" if phase == Phase::Login => ServerStatus::Refusing(words.into()),
+        "08P01" if phase == Phase::Login => ServerStatus::Refusing(error_message.into()),
         "08P01" => {
             let fix = "check that the pooler can reach the server, and uses session or \
                 transaction pooling";
-            ServerStatus::Unfit(said(fix))
+            ServerStatus::Unfit(with_fix(fix))
         }
-        _ if is(ENDING) || is(MISSING) || is(VICTIM) => ServerStatus::Away(words.into()),
-        _ => ServerStatus::Refusing(words.into()),
+        _ if is(SESSION_TERMINATED) || is(MISSING) || is(ROLLED_BACK) => {
+            ServerStatus::Away(error_message.into())
+        }
+        _ => ServerStatus::Refusing(error_message.into()),
     }
 }

@@ -75,18 +75,19 @@ fn fill(
     let mut values = values.iter();
     for (number, part) in sql.split('?').enumerate() {
         if number > 0 {
-            let value = values.next().ok_or_else(|| unfit("too few values for the statement"))?;
+            let value =
+                values.next().ok_or_else(|| encode_error("too few values for the statement"))?;
             write(value, &mut filled)?;
         }
         filled.push_str(part);
     }
     match values.next() {
-        Some(_) => Err(unfit("too many values for the statement")),
+        Some(_) => Err(encode_error("too many values for the statement")),
         None => Ok(filled),
     }
 }
 
-fn unfit(reason: &'static str) -> sqlx::Error {
+fn encode_error(reason: &'static str) -> sqlx::Error {
     sqlx::Error::Encode(reason.into())
 }
 
@@ -105,7 +106,7 @@ fn write(value: &Value<'_>, sql: &mut String) -> Result<(), sqlx::Error> {
         Value::Text(None) => sql.push_str("CAST(NULL AS TEXT)"),
         // A zero byte would end the message.
         Value::Text(Some(text)) if text.contains('\0') => {
-            return Err(unfit("PostgreSQL text cannot contain a NUL byte"));
+            return Err(encode_error("PostgreSQL text cannot contain a NUL byte"));
         }
         Value::Text(Some(text)) => {
             sql.push_str("CAST(E");
@@ -133,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_written_where_they_belong() {
+    fn placeholders_are_filled_in_order() {
         let filled = |sql, values: &[Value<'_>]| filled(sql, values).ok();
         assert_eq!(filled("SELECT 1", &[]).as_deref(), Some("SELECT 1"));
         let values = [(-7_i64).into(), "what?".into(), Value::Text(None), Value::Number(None)];

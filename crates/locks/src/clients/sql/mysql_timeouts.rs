@@ -5,7 +5,7 @@ use tokio::time::Duration;
 use super::session_settings::{autocommit_lock_wait, whole_seconds};
 
 /// How long a holder may be silent. Postgres's keepalive settings allow the same time.
-const SILENCE_MAX: Duration = Duration::from_secs(20);
+const WAIT_TIMEOUT_MIN: Duration = Duration::from_secs(20);
 /// The largest `wait_timeout` that MySQL accepts on every system.
 const SECONDS_MAX: u64 = 2_147_483;
 /// The `wait_timeout` of a new connection.
@@ -36,7 +36,8 @@ impl Timeouts {
     /// The statement, if one is needed, for a holder that relies on its session for `ttl` after
     /// each reply.
     pub(super) fn set_wait_timeout(&mut self, ttl: Duration) -> Option<String> {
-        let seconds = ttl.as_secs().saturating_add(1).clamp(SILENCE_MAX.as_secs(), SECONDS_MAX);
+        let seconds =
+            ttl.as_secs().saturating_add(1).clamp(WAIT_TIMEOUT_MIN.as_secs(), SECONDS_MAX);
         let has_changed = self.wait_timeout.replace(seconds) != Some(seconds);
         has_changed.then(|| format!("SET SESSION wait_timeout = {seconds}"))
     }

@@ -54,7 +54,7 @@ impl Connector for SqlConnector {
         if let Connection::Postgres(connection) = &mut connection
             && is_dedicated
         {
-            session_settings::tell_postgres(connection, self.timeout).await?;
+            session_settings::configure_postgres(connection, self.timeout).await?;
             if matches!(self.requirements, Requirements::Tables(_)) {
                 // Fails on a standby, which would answer a prepared read with a stale stock.
                 connection.execute("BEGIN READ WRITE; COMMIT").await?;

@@ -16,7 +16,7 @@ use super::{
 use crate::clients::status::ServerStatus;
 
 /// Why session locks cannot be used, and what to do.
-const SHARED: &str = "the database is behind a transaction pooler, which would leak session locks \
+const BEHIND_POOLER: &str = "the database is behind a transaction pooler, which would leak session locks \
     to other clients. Connect directly, or use session pooling";
 
 /// The channel on which one connection notifies another.
@@ -34,27 +34,27 @@ const MYSQL: [&str; 3] = [
 ///
 /// # Errors
 /// They cannot; the status gives the reason.
-pub(super) async fn look(
+pub(super) async fn check(
     connection: &mut Connection,
     target: &Target,
     timeout: Duration,
 ) -> Result<(), ServerStatus> {
-    let own = match (connection, target) {
+    let is_dedicated = match (connection, target) {
         (Connection::Postgres(connection), Target::Postgres(target)) => {
-            is_own(connection, target, timeout).await
+            has_dedicated_session(connection, target, timeout).await
         }
         (connection, _) => keeps_locks(connection).await,
     };
-    match own {
+    match is_dedicated {
         Ok(true) => Ok(()),
-        Ok(false) => Err(ServerStatus::Unfit(SHARED.into())),
-        Err(error) => Err(server_status(&error, Phase::Look)),
+        Ok(false) => Err(ServerStatus::Unfit(BEHIND_POOLER.into())),
+        Err(error) => Err(server_status(&error, Phase::Probe)),
     }
 }
 
 async fn keeps_locks(connection: &mut Connection) -> Result<bool, sqlx::Error> {
-    for question in MYSQL {
-        let rows: Vec<(Option<i64>,)> = connection.rows(question).await?;
+    for query in MYSQL {
+        let rows: Vec<(Option<i64>,)> = connection.rows(query).await?;
         if rows != [(Some(1),)] {
             return Ok(false);
         }
@@ -65,7 +65,7 @@ async fn keeps_locks(connection: &mut Connection) -> Result<bool, sqlx::Error> {
 /// Whether two connections each have their own session. On an idle pooler, the backend pids reveal
 /// sharing; on a busy one they may not. The decisive test is a notification, which an idle
 /// connection receives only if it has its own session.
-async fn is_own(
+async fn has_dedicated_session(
     connection: &mut PgConnection,
     target: &PgConnectOptions,
     timeout: Duration,
@@ -81,7 +81,7 @@ async fn is_own(
     listener.listen(CHANNEL).await?;
     connection.execute(AssertSqlSafe(format!("NOTIFY {CHANNEL}"))).await?;
     match time::timeout(timeout, listener.recv()).await {
-        Ok(told) => told.map(|_| true),
+        Ok(notification) => notification.map(|_| true),
         Err(_) => Ok(false),
     }
 }

@@ -25,7 +25,7 @@ impl Connection {
             Target::Postgres(target) => Self::Postgres(target.connect().await?),
             Target::MySql(target) => {
                 let mut connection = target.connect().await?;
-                session_settings::tell_mysql(&mut connection, timeout).await?;
+                session_settings::configure_mysql(&mut connection, timeout).await?;
                 Self::MySql(connection)
             }
         })
@@ -69,15 +69,15 @@ impl Connection {
     /// What an error means that this server has answered. If a right is missing, names the GRANT
     /// that gives it.
     pub(super) async fn explain(&mut self, error: &sqlx::Error, phase: Phase) -> ServerStatus {
-        let found = error::server_status(error, phase);
+        let status = error::server_status(error, phase);
         if !error::has_code(error, error::FORBIDDEN) {
-            return found;
+            return status;
         }
-        if phase == Phase::Look {
+        if phase == Phase::Probe {
             // The statement that has failed has left a transaction open.
             self.run("ROLLBACK").await.ok();
         }
-        let who = match self {
+        let identity_sql = match self {
             // If none of the user's schemas exists, this is the last one of the search path.
             Self::Postgres(_) => {
                 "SELECT COALESCE(quote_ident(current_schema()), \
@@ -89,22 +89,22 @@ impl Connection {
                  CAST(REPLACE(CURRENT_USER(), '@', '''@''') AS CHAR)"
             }
         };
-        let rows: Vec<(String, String)> = self.rows(who).await.unwrap_or_default();
-        let Some((place, user)) = rows.into_iter().next() else { return found };
+        let rows: Vec<(String, String)> = self.rows(identity_sql).await.unwrap_or_default();
+        let Some((schema, user)) = rows.into_iter().next() else { return status };
         let grant = match (self.dialect(), phase) {
-            (Dialect::Postgres, Phase::Make) => {
-                format!("GRANT USAGE, CREATE ON SCHEMA {place} TO {user}")
+            (Dialect::Postgres, Phase::Migrate) => {
+                format!("GRANT USAGE, CREATE ON SCHEMA {schema} TO {user}")
             }
             (Dialect::Postgres, _) => format!(
-                "GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {place} TO {user}"
+                "GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {schema} TO {user}"
             ),
-            (Dialect::MySql, Phase::Make) => format!(
-                "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX ON `{place}`.* TO '{user}'"
+            (Dialect::MySql, Phase::Migrate) => format!(
+                "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX ON `{schema}`.* TO '{user}'"
             ),
             (Dialect::MySql, _) => {
-                format!("GRANT SELECT, INSERT, UPDATE, DELETE ON `{place}`.* TO '{user}'")
+                format!("GRANT SELECT, INSERT, UPDATE, DELETE ON `{schema}`.* TO '{user}'")
             }
         };
-        ServerStatus::Refusing(format!("{}: {grant}", error::words(error)).into())
+        ServerStatus::Refusing(format!("{}: {grant}", error::error_message(error)).into())
     }
 }

@@ -40,10 +40,10 @@ type Row = (String, String, i64);
 
 /// The codes of Postgres and MySQL for something that exists already: a table, a column, an index,
 /// or something that somebody else is just making.
-const THERE: &[&str] = &["42P07", "42701", "42710", "23505", "1050", "1060", "1061"];
+const ALREADY_EXISTS: &[&str] = &["42P07", "42701", "42710", "23505", "1050", "1060", "1061"];
 /// What a server answers that reads a CHECK and forgets it: MySQL before 8.0.16, and MariaDB before
 /// 10.2. These do not know the table `check_constraints` either.
-const FORGETS_CHECKS: &str = "1109";
+const NO_CHECK_SUPPORT: &str = "1109";
 
 const IN_POSTGRES: &str = "SELECT CAST(c.relname AS TEXT), CASE \
         WHEN c.relkind NOT IN ('r', 'p') OR c.relpersistence = 't' \
@@ -81,21 +81,21 @@ impl Tables {
     ///
     /// # Errors
     /// The tables are unusable; the status gives the reason.
-    pub(super) async fn look(
+    pub(super) async fn check(
         &self,
         connection: &mut Connection,
         settings: &Settings,
         timeout: Duration,
     ) -> Result<(), ServerStatus> {
-        if self.lack(connection, settings, timeout).await?.is_none() {
+        if self.missing(connection, settings, timeout).await?.is_none() {
             return Ok(());
         }
-        self.make(connection, settings).await?;
-        match self.lack(connection, settings, timeout).await? {
+        self.migrate(connection, settings).await?;
+        match self.missing(connection, settings, timeout).await? {
             None => Ok(()),
-            Some(lack) => Err(ServerStatus::Refusing(
+            Some(missing) => Err(ServerStatus::Refusing(
                 format!(
-                    "{lack}, even after Locklab tried to create it. Restore it, or drop the table"
+                    "{missing}, even after Locklab tried to create it. Restore it, or drop the table"
                 )
                 .into(),
             )),
@@ -103,41 +103,41 @@ impl Tables {
     }
 
     /// What is missing, if anything is. The text names it.
-    async fn lack(
+    async fn missing(
         &self,
         connection: &mut Connection,
         settings: &Settings,
         timeout: Duration,
     ) -> Result<Option<String>, ServerStatus> {
         let begin = settings.begin(connection.dialect(), Isolation::ReadCommitted, timeout);
-        let question = match connection.dialect() {
+        let query = match connection.dialect() {
             Dialect::Postgres => IN_POSTGRES,
             Dialect::MySql => IN_MYSQL,
         };
         let found: Result<Vec<Row>, _> = match connection.run(&begin).await {
-            Ok(()) => connection.rows(question).await,
+            Ok(()) => connection.rows(query).await,
             Err(error) => Err(error),
         };
         let rows = match found {
-            Err(error) if has_code(&error, &[FORGETS_CHECKS]) => {
+            Err(error) if has_code(&error, &[NO_CHECK_SUPPORT]) => {
                 let reason = "this version ignores CHECK constraints. Use MySQL 8.0.16, MariaDB \
                     10.2.22 or later";
                 return Err(ServerStatus::Unfit(reason.into()));
             }
-            found => found.map_err(|error| server_status(&error, Phase::Look))?,
+            found => found.map_err(|error| server_status(&error, Phase::Probe))?,
         };
-        let lack = self.compare(&rows)?;
-        let asked = match lack {
+        let missing = self.compare(&rows)?;
+        let probed = match missing {
             Some(_) => Ok(()),
-            None => connection.run(&self.changes()).await,
+            None => connection.run(&self.write_probe_sql()).await,
         };
-        let lack = match asked {
+        let missing = match probed {
             Err(error) if has_code(&error, MISSING) => Some(error.to_string()),
-            Err(error) => return Err(connection.explain(&error, Phase::Look).await),
-            Ok(()) => lack,
+            Err(error) => return Err(connection.explain(&error, Phase::Probe).await),
+            Ok(()) => missing,
         };
-        let ended = connection.run("ROLLBACK").await;
-        ended.map_err(|error| server_status(&error, Phase::Look)).map(|()| lack)
+        let rollback = connection.run("ROLLBACK").await;
+        rollback.map_err(|error| server_status(&error, Phase::Probe)).map(|()| missing)
     }
 
     /// What is missing among the tables and CHECKs that were found.
@@ -168,7 +168,7 @@ impl Tables {
     }
 
     /// A statement for every kind of change, which changes no row.
-    fn changes(&self) -> String {
+    fn write_probe_sql(&self) -> String {
         let of = |&Table { name, columns, .. }: &Table| {
             let first = columns.split(',').next().unwrap_or_default();
             format!(
@@ -180,7 +180,7 @@ impl Tables {
     }
 
     /// Creates what is missing. Safe to run concurrently: existing objects are left unchanged.
-    async fn make(
+    async fn migrate(
         &self,
         connection: &mut Connection,
         settings: &Settings,
@@ -194,8 +194,8 @@ impl Tables {
             };
             for statement in statements {
                 match connection.run(&statement).await {
-                    Err(error) if has_code(&error, THERE) => {}
-                    Err(error) => return Err(connection.explain(&error, Phase::Make).await),
+                    Err(error) if has_code(&error, ALREADY_EXISTS) => {}
+                    Err(error) => return Err(connection.explain(&error, Phase::Migrate).await),
                     Ok(()) => {}
                 }
             }

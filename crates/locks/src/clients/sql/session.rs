@@ -26,7 +26,7 @@ use super::{
 use crate::{clients::metrics::Op, error::BackendError};
 
 /// A transaction that has waited for less than this need not tell the server.
-const UNNOTICED: Duration = Duration::from_millis(10);
+const LOCK_WAIT_TOLERANCE: Duration = Duration::from_millis(10);
 
 /// What a row can be read as: a tuple of `i64`, `String`, and options of them.
 pub trait Row: for<'r> FromRow<'r, PgRow> + for<'r> FromRow<'r, MySqlRow> + Send + Unpin {}
@@ -41,10 +41,10 @@ enum Rows {
 
 /// How the text of a request may be sent.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Text {
+enum StatementKind {
     Statement,
     /// One statement that recurs with other values, and is worth preparing.
-    Recurring,
+    Prepared,
     /// Several statements, which cannot be prepared.
     Batch,
 }
@@ -157,7 +157,7 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<Vec<T>, BackendError> {
-        let rows = self.fetch(wait, op, sql, values, Text::Statement).await?;
+        let rows = self.fetch(wait, op, sql, values, StatementKind::Statement).await?;
         self.decode(rows)
     }
 
@@ -174,7 +174,7 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<Vec<T>, BackendError> {
-        let rows = self.fetch(wait, op, sql, values, Text::Recurring).await?;
+        let rows = self.fetch(wait, op, sql, values, StatementKind::Prepared).await?;
         self.decode(rows)
     }
 
@@ -190,7 +190,7 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<Vec<T>, BackendError> {
-        let rows = self.fetch(wait, op, sql, values, Text::Batch).await?;
+        let rows = self.fetch(wait, op, sql, values, StatementKind::Batch).await?;
         self.decode(rows)
     }
 
@@ -210,11 +210,11 @@ impl Session {
         op: Op,
         sql: &'a str,
         values: &'a [Value<'a>],
-        text: Text,
+        kind: StatementKind,
     ) -> BoxFuture<'a, Result<Rows, BackendError>> {
-        let before = self.before(text);
-        let is_batch = text == Text::Batch || !before.is_empty();
-        let is_prepared = text == Text::Recurring && self.is_dedicated && !is_batch;
+        let before = self.before(kind);
+        let is_batch = kind == StatementKind::Batch || !before.is_empty();
+        let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && !is_batch;
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
                 let (sql, values) = (numbered(sql), arguments::<Postgres>(values)?);
@@ -248,7 +248,7 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<u64, BackendError> {
-        self.execute(wait, op, sql, values, Text::Statement).await
+        self.execute(wait, op, sql, values, StatementKind::Statement).await
     }
 
     /// Like [`Self::change`], for a frequent statement: see [`Self::rows_prepared`].
@@ -262,7 +262,7 @@ impl Session {
         sql: &str,
         values: &[Value<'_>],
     ) -> Result<u64, BackendError> {
-        self.execute(Duration::ZERO, op, sql, values, Text::Recurring).await
+        self.execute(Duration::ZERO, op, sql, values, StatementKind::Prepared).await
     }
 
     /// Carries out one statement. For the box, see [`Self::fetch`].
@@ -272,7 +272,7 @@ impl Session {
         op: Op,
         sql: &'a str,
         values: &'a [Value<'a>],
-        text: Text,
+        kind: StatementKind,
     ) -> BoxFuture<'a, Result<u64, BackendError>> {
         if self.dialect() == Dialect::MySql && !self.holds {
             // The lock wait of the connection's last transaction may exceed the client's timeout.
@@ -280,8 +280,8 @@ impl Session {
             let statement = self.timeouts.set_lock_wait(wait);
             self.defer(statement);
         }
-        let before = self.before(text);
-        let is_prepared = text == Text::Recurring && self.is_dedicated && before.is_empty();
+        let before = self.before(kind);
+        let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && before.is_empty();
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
                 let (sql, values) = (numbered(sql), arguments::<Postgres>(values)?);
@@ -384,11 +384,11 @@ impl Session {
     /// See [`BackendError`]: not sent, reply lost, or refused.
     pub async fn wait_less(&mut self, op: Op, until: Instant) -> Result<Duration, BackendError> {
         let left = until.saturating_duration_since(Instant::now());
-        if left + UNNOTICED < self.lock_wait {
+        if left + LOCK_WAIT_TOLERANCE < self.lock_wait {
             self.lock_wait = left;
             match self.dialect() {
                 Dialect::Postgres => {
-                    self.defer(Some(session_settings::patience(Dialect::Postgres, left)));
+                    self.defer(Some(session_settings::lock_timeout_sql(Dialect::Postgres, left)));
                 }
                 // MySQL counts whole seconds, so its timeout often stays the same.
                 Dialect::MySql => {
@@ -404,11 +404,11 @@ impl Session {
 
     /// What is sent before a statement. A PostgreSQL statement that is a transaction of its own
     /// needs all settings, unless it is prepared on a dedicated session.
-    fn before(&mut self, text: Text) -> String {
-        let is_alone = !self.holds && self.dialect() == Dialect::Postgres;
-        let is_prepared = text == Text::Recurring && self.is_dedicated;
+    fn before(&mut self, kind: StatementKind) -> String {
+        let is_autocommit = !self.holds && self.dialect() == Dialect::Postgres;
+        let is_prepared = kind == StatementKind::Prepared && self.is_dedicated;
         match self.client.needs {
-            Requirements::Tables(_) if is_alone && !is_prepared => {
+            Requirements::Tables(_) if is_autocommit && !is_prepared => {
                 self.client.settings.before(self.client.timeout)
             }
             _ => mem::take(&mut self.deferred),

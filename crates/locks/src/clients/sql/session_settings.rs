@@ -69,26 +69,26 @@ const MYSQL: &str = "SET SESSION autocommit = 1, completion_type = 0, \
 
 /// How much sooner a statement of MySQL gives up a lock than we give up its answer, so that we are
 /// told why. InnoDB looks at its waiters only once a second.
-const TOLD_WITHIN: Duration = Duration::from_secs(2);
+const REPLY_MARGIN: Duration = Duration::from_secs(2);
 
 /// How long a MySQL statement outside of a transaction waits for a lock. `timeout` is the
 /// client's.
 pub(super) fn autocommit_lock_wait(timeout: Duration) -> Duration {
-    timeout.saturating_sub(TOLD_WITHIN)
+    timeout.saturating_sub(REPLY_MARGIN)
 }
 
-pub(super) async fn tell_mysql(
+pub(super) async fn configure_mysql(
     connection: &mut MySqlConnection,
     timeout: Duration,
 ) -> Result<(), sqlx::Error> {
     let seconds = whole_seconds(autocommit_lock_wait(timeout));
-    let patience =
+    let statement =
         format!("SET SESSION lock_wait_timeout = {seconds}, innodb_lock_wait_timeout = {seconds}");
-    connection.execute(AssertSqlSafe(format!("{MYSQL}; {patience}"))).await.map(|_| ())
+    connection.execute(AssertSqlSafe(format!("{MYSQL}; {statement}"))).await.map(|_| ())
 }
 
 /// Sets up a dedicated session of Postgres, which no pooler gives to others.
-pub(super) async fn tell_postgres(
+pub(super) async fn configure_postgres(
     connection: &mut PgConnection,
     timeout: Duration,
 ) -> Result<(), sqlx::Error> {
@@ -101,7 +101,7 @@ pub(super) async fn tell_postgres(
     connection.execute(AssertSqlSafe(told)).await?;
     let newer =
         [&POSTGRES_NEWER[..], &[POSTGRES_IDLE, POSTGRES_COMPRESSION], &POSTGRES_HOLDERS].concat();
-    let newer = known(connection, &newer).await?;
+    let newer = supported_settings(connection, &newer).await?;
     let statements: Vec<String> = newer.iter().map(|setting| format!("SET {setting}")).collect();
     if connection.execute(AssertSqlSafe(statements.join("; "))).await.is_err() {
         // One setting that this system rejects has rolled back the others.
@@ -113,7 +113,7 @@ pub(super) async fn tell_postgres(
 }
 
 /// Those of the settings that this server knows.
-async fn known<'a>(
+async fn supported_settings<'a>(
     connection: &mut PgConnection,
     settings: &[&'a str],
 ) -> Result<Vec<&'a str>, sqlx::Error> {
@@ -138,16 +138,19 @@ pub(super) fn whole_seconds(time: Duration) -> u128 {
 
 /// The statements that set those of the settings for a transaction which this Postgres takes. One
 /// that it does not take would end the transaction.
-async fn taken(connection: &mut PgConnection, settings: &[&str]) -> Result<String, sqlx::Error> {
-    let mut taken = String::new();
-    for setting in known(connection, settings).await? {
+async fn accepted_settings(
+    connection: &mut PgConnection,
+    settings: &[&str],
+) -> Result<String, sqlx::Error> {
+    let mut accepted_settings = String::new();
+    for setting in supported_settings(connection, settings).await? {
         // Several statements in one message are one transaction.
         if connection.execute(AssertSqlSafe(format!("SET LOCAL {setting}; SELECT 1"))).await.is_ok()
         {
-            write!(taken, "; SET LOCAL {setting}").ok();
+            write!(accepted_settings, "; SET LOCAL {setting}").ok();
         }
     }
-    Ok(taken)
+    Ok(accepted_settings)
 }
 
 /// The statements that limit for how long a transaction waits for each lock. Behind others, a
@@ -157,7 +160,7 @@ async fn taken(connection: &mut PgConnection, settings: &[&str]) -> Result<Strin
 /// Before Postgres 18, SET with another number is another statement to `pg_stat_statements`, which
 /// drops those of other programs when it has too many. The numbers in a SELECT make no difference
 /// to it. This SELECT gives no row, because whoever sends it reads the rows of what follows.
-pub(super) fn patience(dialect: Dialect, wait: Duration) -> String {
+pub(super) fn lock_timeout_sql(dialect: Dialect, wait: Duration) -> String {
     match dialect {
         Dialect::Postgres => {
             let (each, all) = (milliseconds(wait), milliseconds(wait + GRACE));
@@ -184,8 +187,8 @@ pub(super) struct Settings {
 impl Settings {
     /// Learns which settings this Postgres takes.
     pub(super) async fn learn(&self, connection: &mut PgConnection) -> Result<(), sqlx::Error> {
-        let newer = taken(connection, &POSTGRES_NEWER).await?;
-        let holders = taken(connection, &POSTGRES_HOLDERS).await?;
+        let newer = accepted_settings(connection, &POSTGRES_NEWER).await?;
+        let holders = accepted_settings(connection, &POSTGRES_HOLDERS).await?;
         *self.newer.write() = newer;
         *self.holders.write() = holders;
         Ok(())
@@ -214,7 +217,7 @@ impl Settings {
 
 /// The statements that begin a transaction which waits for each lock for up to `wait`.
 pub(super) fn begin(dialect: Dialect, isolation: Isolation, wait: Duration) -> String {
-    format!("{}; {}", start(dialect, isolation), patience(dialect, wait))
+    format!("{}; {}", start(dialect, isolation), lock_timeout_sql(dialect, wait))
 }
 
 /// The statements that begin a transaction with the session's timeouts.

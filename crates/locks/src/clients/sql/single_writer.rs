@@ -13,7 +13,7 @@ const READ_ONLY: &str =
     "the server is read-only (read_only is on). Connect to the primary, or enable writes";
 
 /// Why a server of a group cannot grant locks, which are in the memory of one server.
-const WHY: &str = "the cluster has several primaries (Galera, or multi-primary group \
+const MULTI_PRIMARY: &str = "the cluster has several primaries (Galera, or multi-primary group \
     replication), so two of them could grant the same lock. Use a single-primary server";
 
 /// Has a row if this server takes no writes, is a node of Galera, or is in a replication group with
@@ -29,26 +29,26 @@ const MYSQL: &str = "SHOW VARIABLES WHERE Variable_name LIKE 'read_only' AND Val
 ///
 /// # Errors
 /// The check failed or got no reply; the status gives the reason.
-pub(super) async fn look(
+pub(super) async fn check(
     connection: &mut Connection,
     grants_locks: bool,
 ) -> Result<(), ServerStatus> {
     if connection.dialect() == Dialect::Postgres {
         return Ok(());
     }
-    let found: Result<Vec<(String, String)>, _> = async {
+    let variables: Result<Vec<(String, String)>, _> = async {
         // A proxy may ask a replica, unless the question is part of a transaction that may write.
         connection.run("START TRANSACTION READ WRITE").await?;
-        let found = connection.rows(MYSQL).await?;
-        connection.run("ROLLBACK").await.map(|()| found)
+        let variables = connection.rows(MYSQL).await?;
+        connection.run("ROLLBACK").await.map(|()| variables)
     }
     .await;
-    let found = found.map_err(|error| server_status(&error, Phase::Look))?;
-    if found.iter().any(|(name, _)| name.ends_with("read_only")) {
+    let variables = variables.map_err(|error| server_status(&error, Phase::Probe))?;
+    if variables.iter().any(|(name, _)| name.ends_with("read_only")) {
         return Err(ServerStatus::Unfit(READ_ONLY.into()));
     }
-    match grants_locks && !found.is_empty() {
-        true => Err(ServerStatus::Unfit(WHY.into())),
+    match grants_locks && !variables.is_empty() {
+        true => Err(ServerStatus::Unfit(MULTI_PRIMARY.into())),
         false => Ok(()),
     }
 }

@@ -18,7 +18,7 @@ use super::{
 use crate::clients::{client_state::ClientState, status::ServerStatus};
 
 /// How long it may take to look at the tables, and to make them.
-const LOOK_TIMEOUT: Duration = Duration::from_secs(60);
+const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
 /// The backoff after a failed check for a pooler.
 const POOLER_RETRY: Duration = Duration::from_secs(30);
 
@@ -37,7 +37,7 @@ pub(super) struct Supervisor {
 impl Supervisor {
     /// Runs until every client is gone.
     pub(super) async fn run(mut self) {
-        while self.client_state.until_due().await {
+        while self.client_state.wait_for_next_probe().await {
             self.probe().await;
         }
     }
@@ -45,48 +45,48 @@ impl Supervisor {
     /// Probes the database, reconnecting if needed, and publishes the result. After a failed probe,
     /// the address may lead to another server, so existing pooled connections are discarded.
     pub(super) async fn probe(&mut self) {
-        let found = match self.check_server().await {
+        let result = match self.check_server().await {
             Ok(connection) => {
                 self.connection = Some(connection);
-                self.client_state.readable()
+                self.client_state.status_when_reachable()
             }
-            Err(found) => {
+            Err(result) => {
                 self.pool.renew();
-                found
+                result
             }
         };
-        self.client_state.publish_status(found);
+        self.client_state.publish_status(result);
         self.pool.close_expired();
         self.pool.count(&self.client_state.metrics);
         self.pool.restore_timeouts();
     }
 
     async fn check_server(&mut self) -> Result<Connection, ServerStatus> {
-        let late = |_| ServerStatus::Away("request timed out".into());
-        let mut kept = self.connection.take();
-        if let Some(connection) = &mut kept {
-            let answer = time::timeout(self.timeout, connection.ping()).await.map_err(late)?;
+        let on_timeout = |_| ServerStatus::Away("request timed out".into());
+        let mut existing = self.connection.take();
+        if let Some(connection) = &mut existing {
+            let pong = time::timeout(self.timeout, connection.ping()).await.map_err(on_timeout)?;
             // That this session has ended says nothing of others: it may have been idle for too
             // long.
-            kept = kept.filter(|_| answer.is_ok());
+            existing = existing.filter(|_| pong.is_ok());
         }
-        let (mut connection, is_new) = match kept {
+        let (mut connection, is_new) = match existing {
             Some(connection) => (connection, false),
             None => {
                 let opened = Connection::open(&self.target, self.timeout);
-                let opened = time::timeout(self.timeout, opened).await.map_err(late)?;
+                let opened = time::timeout(self.timeout, opened).await.map_err(on_timeout)?;
                 (opened.map_err(|error| login_failure(&error, &self.target))?, true)
             }
         };
         if let (Connection::Postgres(connection), true) = (&mut connection, is_new) {
             let learned = time::timeout(self.timeout, self.settings.learn(connection)).await;
-            learned.map_err(late)?.map_err(|error| server_status(&error, Phase::Look))?;
+            learned.map_err(on_timeout)?.map_err(|error| server_status(&error, Phase::Probe))?;
         }
-        let look = async {
+        let check = async {
             match self.needs {
                 Requirements::Tables(tables) => {
-                    single_writer::look(&mut connection, false).await?;
-                    tables.look(&mut connection, &self.settings, self.timeout).await?;
+                    single_writer::check(&mut connection, false).await?;
+                    tables.check(&mut connection, &self.settings, self.timeout).await?;
                     let is_due = self.pooler_retry.is_some_and(|at| Instant::now() >= at);
                     if (is_new || is_due) && connection.dialect() == Dialect::Postgres {
                         self.detect_pooler(&mut connection).await;
@@ -95,14 +95,14 @@ impl Supervisor {
                 }
                 Requirements::Locks => {
                     if is_new {
-                        pooler_check::look(&mut connection, &self.target, self.timeout).await?;
+                        pooler_check::check(&mut connection, &self.target, self.timeout).await?;
                     }
-                    single_writer::look(&mut connection, true).await
+                    single_writer::check(&mut connection, true).await
                 }
                 Requirements::Nothing => Ok(()),
             }
         };
-        time::timeout(LOOK_TIMEOUT, look).await.map_err(late)??;
+        time::timeout(CHECK_TIMEOUT, check).await.map_err(on_timeout)??;
         Ok(connection)
     }
 
@@ -110,10 +110,10 @@ impl Supervisor {
     /// assumes so until a retry succeeds, which is slower but safe.
     async fn detect_pooler(&mut self, connection: &mut Connection) {
         // The check connects, queries, and then waits for a notification.
-        let check = pooler_check::look(connection, &self.target, self.timeout);
-        let found = time::timeout(3 * self.timeout, check).await;
-        let is_dedicated = matches!(found, Ok(Ok(())));
-        let is_known = is_dedicated || matches!(found, Ok(Err(ServerStatus::Unfit(_))));
+        let check = pooler_check::check(connection, &self.target, self.timeout);
+        let result = time::timeout(3 * self.timeout, check).await;
+        let is_dedicated = matches!(result, Ok(Ok(())));
+        let is_known = is_dedicated || matches!(result, Ok(Err(ServerStatus::Unfit(_))));
         self.pooler_retry = (!is_known).then(|| Instant::now() + POOLER_RETRY);
         if self.pool.set_shares_sessions(!is_dedicated) {
             let mode = match (is_dedicated, is_known) {

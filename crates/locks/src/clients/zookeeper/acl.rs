@@ -9,12 +9,12 @@ const LOCKS: &str = "/locklab";
 /// The ACL without a user: anyone may do anything, such as delete nodes in a reset.
 pub const OPEN: &[Acl] = &[Acl::new_const(Permission::ALL, "world", "anyone")];
 /// The ACL with a user: others can only read, which lets them see their place in the queue.
-pub const OURS: &[Acl] = &[
+pub const CREATOR_ACL: &[Acl] = &[
     Acl::new_const(Permission::ALL, "auth", ""),
     Acl::new_const(Permission::READ, "world", "anyone"),
 ];
 /// Why the ensemble denies access.
-pub const NO_RIGHT: &str = "the user cannot create nodes under /locklab (not authorized). Grant \
+pub const PERMISSION_DENIED: &str = "the user cannot create nodes under /locklab (not authorized). Grant \
     access with `setAcl /locklab`, or use another user, as in user:password@host:port";
 
 /// Whether a node exists, from the reply to `exists`. Since 3.8.4 and 3.9.2, it rejects that call
@@ -22,7 +22,7 @@ pub const NO_RIGHT: &str = "the user cannot create nodes under /locklab (not aut
 ///
 /// # Errors
 /// ZooKeeper did not say whether the node exists.
-pub fn is_there(found: Result<Option<Stat>, Error>) -> Result<bool, Error> {
+pub fn node_exists(found: Result<Option<Stat>, Error>) -> Result<bool, Error> {
     match found {
         Err(Error::NoAuth) => Ok(true),
         found => Ok(found?.is_some()),
@@ -34,7 +34,7 @@ pub fn is_there(found: Result<Option<Stat>, Error>) -> Result<bool, Error> {
 /// # Errors
 /// [`Error::NoAuth`]: we may not. Any other error: the ensemble did not say.
 pub async fn may_create(session: &Client, acls: Acls<'_>) -> Result<(), Error> {
-    let parent = if is_there(session.check_stat(LOCKS).await)? { LOCKS } else { ROOT };
+    let parent = if node_exists(session.check_stat(LOCKS).await)? { LOCKS } else { ROOT };
     let path = if parent == LOCKS { "/locklab/.locklab" } else { LOCKS };
     let options = CreateMode::Persistent.with_acls(acls);
     let mut writer = session.new_multi_writer();
@@ -54,8 +54,8 @@ mod tests {
     /// Locks need no more than the right to create nodes, so other users' nodes are not read.
     #[test]
     fn a_node_that_may_not_be_read_exists() {
-        assert_eq!(is_there(Err(Error::NoAuth)), Ok(true));
-        assert_eq!(is_there(Ok(None)), Ok(false));
-        assert_eq!(is_there(Err(Error::ConnectionLoss)), Err(Error::ConnectionLoss));
+        assert_eq!(node_exists(Err(Error::NoAuth)), Ok(true));
+        assert_eq!(node_exists(Ok(None)), Ok(false));
+        assert_eq!(node_exists(Err(Error::ConnectionLoss)), Err(Error::ConnectionLoss));
     }
 }

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hosts_as_people_write_them() {
+    fn connection_strings_are_parsed() {
         for (text, is_tls, user, servers, root) in [
             ("a:2181", false, None, "a:2181", None),
             ("a:1,10.0.0.1:1,[::1]:65535", false, None, "a:1,10.0.0.1:1,[::1]:65535", None),

@@ -33,7 +33,7 @@ pub(super) struct EnsembleConnector {
     /// The way to servers that speak TLS, which is opened when it is first needed.
     tunnel: OnceCell<Tunnel>,
     /// The last connection error for these servers, if any.
-    pub(super) trouble: LastError,
+    pub(super) tls_error: LastError,
     /// Whether the servers were found to be no ensemble.
     pub(super) are_separate: AtomicBool,
 }
@@ -42,8 +42,8 @@ impl EnsembleConnector {
     pub(super) fn new(options: ZooKeeperOptions) -> Self {
         let session_timeout = options.session_timeout.min(SESSION_MAX);
         let options = ZooKeeperOptions { session_timeout, ..options };
-        let (trouble, are_separate) = (LastError::default(), AtomicBool::default());
-        Self { options, tunnel: OnceCell::new(), trouble, are_separate }
+        let (tls_error, are_separate) = (LastError::default(), AtomicBool::default());
+        Self { options, tunnel: OnceCell::new(), tls_error, are_separate }
     }
 
     /// Where a client that speaks no TLS finds the servers.
@@ -52,7 +52,7 @@ impl EnsembleConnector {
         if !hosts.is_tls {
             return Ok(&hosts.servers);
         }
-        let open = || Tunnel::open(&hosts.servers, tls, &self.trouble);
+        let open = || Tunnel::open(&hosts.servers, tls, &self.tls_error);
         let tunnel = self.tunnel.get_or_try_init(open).await;
         Ok(&tunnel.map_err(|error| Error::UnexpectedError(error.to_string()))?.ports)
     }
@@ -86,7 +86,7 @@ impl EnsembleConnector {
         let options = CreateMode::Persistent.with_acls(self.options.acls());
         let made = whole.mkdir(root, &options).await;
         // Without the create permission, this is denied even if the node already exists.
-        if made == Err(Error::NoAuth) && acl::is_there(whole.check_stat(root).await)? {
+        if made == Err(Error::NoAuth) && acl::node_exists(whole.check_stat(root).await)? {
             return Ok(());
         }
         made
@@ -108,6 +108,6 @@ impl ZooKeeperOptions {
 
     /// Who may do what with the nodes that we create.
     pub(super) fn acls(&self) -> Acls<'static> {
-        Acls::new(if self.hosts.user.is_some() { acl::OURS } else { acl::OPEN })
+        Acls::new(if self.hosts.user.is_some() { acl::CREATOR_ACL } else { acl::OPEN })
     }
 }

@@ -25,7 +25,7 @@ use crate::clients::tls::{self, InvalidFiles, TlsFiles};
 /// How long it may take to connect to a server, with the TLS handshake.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The delay before the next accept, after the operating system ran out of sockets.
-const PAUSE: Duration = Duration::from_millis(100);
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
 /// The last connection error; `None` if the last attempt succeeded.
 pub(super) type LastError = Arc<Mutex<Option<String>>>;
@@ -43,21 +43,21 @@ impl Tunnel {
     pub(super) async fn open(
         servers: &str,
         files: &TlsFiles,
-        trouble: &LastError,
+        tls_error: &LastError,
     ) -> io::Result<Self> {
         if !cfg!(target_os = "linux") {
             let why = "TLS for ZooKeeper requires Linux. Remove tls:// from the hosts";
-            *trouble.lock() = Some(why.to_owned());
+            *tls_error.lock() = Some(why.to_owned());
             return Err(io::Error::new(io::ErrorKind::Unsupported, why));
         }
         let (mut ports, mut tasks) = (Vec::new(), Vec::new());
         for server in servers.split(',') {
             let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
             ports.push(listener.local_addr()?.to_string());
-            let end = End {
+            let end = Forwarder {
                 server: server.to_owned(),
                 files: files.clone(),
-                trouble: Arc::clone(trouble),
+                tls_error: Arc::clone(tls_error),
             };
             tasks.push(AbortOnDropHandle::new(tokio::spawn(end.serve(listener))));
         }
@@ -67,24 +67,24 @@ impl Tunnel {
 
 /// What connects a local port to its server.
 #[derive(Clone)]
-struct End {
+struct Forwarder {
     /// The host and the port of the server.
     server: String,
     files: TlsFiles,
-    trouble: LastError,
+    tls_error: LastError,
 }
 
-impl End {
+impl Forwarder {
     async fn serve(self, listener: TcpListener) {
         let mut connections = JoinSet::new();
         loop {
             tokio::select! {
                 accepted = listener.accept() => match accepted {
-                    Ok((near, from)) if is_ours(&listener, from) => {
-                        connections.spawn(self.clone().carry(near));
+                    Ok((downstream, from)) if is_same_user(&listener, from) => {
+                        connections.spawn(self.clone().forward(downstream));
                     }
                     Ok(_) => {}
-                    Err(_) => time::sleep(PAUSE).await,
+                    Err(_) => time::sleep(ACCEPT_BACKOFF).await,
                 },
                 Some(_) = connections.join_next() => {}
             }
@@ -92,20 +92,20 @@ impl End {
     }
 
     /// Passes everything on between the client and the server, until either closes.
-    async fn carry(self, near: TcpStream) {
+    async fn forward(self, downstream: TcpStream) {
         let connected = time::timeout(CONNECT_TIMEOUT, self.connect()).await;
         match connected.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
-            Ok(far) => {
-                *self.trouble.lock() = None;
+            Ok(upstream) => {
+                *self.tls_error.lock() = None;
                 // A server may reject our certificate after we have accepted its own.
-                if let Err(error) = pass(near, far).await
+                if let Err(error) = copy_both_ways(downstream, upstream).await
                     && let Some(why) = tls::explain(&error)
                 {
-                    *self.trouble.lock() = Some(why);
+                    *self.tls_error.lock() = Some(why);
                 }
             }
             Err(error) => {
-                *self.trouble.lock() = tls::explain(&error).or_else(|| unusable(&error));
+                *self.tls_error.lock() = tls::explain(&error).or_else(|| unusable(&error));
             }
         }
     }
@@ -115,12 +115,12 @@ impl End {
         // The files are read for each connection, so that renewed certificates are used. There may
         // be hundreds, which must not block other tasks.
         let config = task::spawn_blocking(move || files.read(false)).await??;
-        let far = TcpStream::connect(&self.server).await?;
-        far.set_nodelay(true)?;
+        let upstream = TcpStream::connect(&self.server).await?;
+        upstream.set_nodelay(true)?;
         let host = self.server.rsplit_once(':').map_or(&*self.server, |(host, _)| host);
         let host = host.trim_matches(['[', ']']).to_owned();
         let name = ServerName::try_from(host).map_err(io::Error::other)?;
-        TlsConnector::from(config).connect(name, far).await
+        TlsConnector::from(config).connect(name, upstream).await
     }
 }
 
@@ -132,22 +132,22 @@ fn unusable(error: &io::Error) -> Option<String> {
 
 /// Passes everything on between two streams, until either closes. `copy_bidirectional` would wait
 /// until both have closed, and a server that has vanished never does.
-async fn pass(
-    near: impl AsyncRead + AsyncWrite,
-    far: impl AsyncRead + AsyncWrite,
+async fn copy_both_ways(
+    downstream: impl AsyncRead + AsyncWrite,
+    upstream: impl AsyncRead + AsyncWrite,
 ) -> io::Result<u64> {
-    let (mut from_near, mut to_near) = split(near);
-    let (mut from_far, mut to_far) = split(far);
+    let (mut downstream_read, mut downstream_write) = split(downstream);
+    let (mut upstream_read, mut upstream_write) = split(upstream);
     tokio::select! {
-        passed = copy(&mut from_near, &mut to_far) => passed,
-        passed = copy(&mut from_far, &mut to_near) => passed,
+        copied = copy(&mut downstream_read, &mut upstream_write) => copied,
+        copied = copy(&mut upstream_read, &mut downstream_write) => copied,
     }
 }
 
 /// Whether the process that connects runs as the same user as we do. Otherwise, other users of this
 /// machine could reach the server as if they were us.
 #[cfg(target_os = "linux")]
-fn is_ours(listener: &TcpListener, from: SocketAddr) -> bool {
+fn is_same_user(listener: &TcpListener, from: SocketAddr) -> bool {
     let (Ok(here), Ok(sockets)) = (listener.local_addr(), procfs::net::tcp()) else { return false };
     let owner = |address: SocketAddr| {
         // A socket that its owner has closed is shown without an inode, as if it were root's.
@@ -159,7 +159,7 @@ fn is_ours(listener: &TcpListener, from: SocketAddr) -> bool {
 
 /// Other systems do not identify the peer.
 #[cfg(not(target_os = "linux"))]
-fn is_ours(_: &TcpListener, _: SocketAddr) -> bool {
+fn is_same_user(_: &TcpListener, _: SocketAddr) -> bool {
     false
 }
 
@@ -171,14 +171,14 @@ mod tests {
 
     /// The client abandons a server that goes silent without closing the connection.
     #[tokio::test(start_paused = true)]
-    async fn nothing_is_left_of_a_connection_that_its_client_has_closed() {
-        let ((mut client, near), (far, mut server)) = (duplex(64), duplex(64));
+    async fn tunnel_closes_with_its_client() {
+        let ((mut client, downstream), (upstream, mut server)) = (duplex(64), duplex(64));
         client.write_all(b"ping").await.unwrap();
         drop(client);
-        let passed = time::timeout(CONNECT_TIMEOUT, pass(near, far)).await;
-        assert_eq!(passed.expect("it ends with its client").unwrap(), 4);
-        let mut heard = String::new();
-        server.read_to_string(&mut heard).await.unwrap();
-        assert_eq!(heard, "ping", "what was sent before that arrives");
+        let copied = time::timeout(CONNECT_TIMEOUT, copy_both_ways(downstream, upstream)).await;
+        assert_eq!(copied.expect("it ends with its client").unwrap(), 4);
+        let mut received = String::new();
+        server.read_to_string(&mut received).await.unwrap();
+        assert_eq!(received, "ping", "what was sent before that arrives");
     }
 }

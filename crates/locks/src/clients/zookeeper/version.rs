@@ -19,17 +19,17 @@ const PREFIX: &str = "Zookeeper version: ";
 
 impl ZooKeeperClient {
     /// The version of each server; `None` for one that does not report it within the timeout
-    /// `patience`.
+    /// `max_wait`.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.
-    pub async fn versions(&self, patience: Duration) -> Vec<Option<String>> {
+    pub async fn versions(&self, max_wait: Duration) -> Vec<Option<String>> {
         let servers = self.connector.servers().await.unwrap_or_default();
-        let ask = servers.split(',').map(|server| async move {
-            let answer = time::timeout(patience, srvr(server)).await.ok()?.ok()?;
-            version(&answer)
+        let query = servers.split(',').map(|server| async move {
+            let response = time::timeout(max_wait, srvr(server)).await.ok()?.ok()?;
+            version(&response)
         });
-        join_all(ask).await
+        join_all(query).await
     }
 }
 
@@ -37,14 +37,14 @@ impl ZooKeeperClient {
 pub(super) async fn srvr(server: impl ToSocketAddrs) -> io::Result<String> {
     let mut stream = TcpStream::connect(server).await?;
     stream.write_all(b"srvr").await?;
-    let mut answer = String::new();
-    stream.take(ANSWER_MAX).read_to_string(&mut answer).await?;
-    Ok(answer)
+    let mut response = String::new();
+    stream.take(ANSWER_MAX).read_to_string(&mut response).await?;
+    Ok(response)
 }
 
 /// The version without the commit that it was built from.
-fn version(answer: &str) -> Option<String> {
-    let line = answer.lines().find_map(|line| line.strip_prefix(PREFIX))?;
+fn version(response: &str) -> Option<String> {
+    let line = response.lines().find_map(|line| line.strip_prefix(PREFIX))?;
     let version = line.split([',', '-', ' ']).next().filter(|version| !version.is_empty())?;
     Some(format!("ZooKeeper {version}"))
 }
@@ -55,9 +55,9 @@ mod tests {
 
     #[test]
     fn servers_name_their_version() {
-        let answer = "Zookeeper version: 3.8.0-5a02a05eddb59aee6ac762f7ea82e92a68eb9c0f, built on \
+        let response = "Zookeeper version: 3.8.0-5a02a05eddb59aee6ac762f7ea82e92a68eb9c0f, built on \
                       2022-02-25 08:49 UTC\nLatency min/avg/max: 0/0.0/0\n";
-        assert_eq!(version(answer).as_deref(), Some("ZooKeeper 3.8.0"));
+        assert_eq!(version(response).as_deref(), Some("ZooKeeper 3.8.0"));
         let forbidden = "srvr is not executed because it is not in the whitelist.\n";
         assert_eq!(version(forbidden), None);
     }

@@ -19,16 +19,20 @@ use crate::{
 
 impl EtcdLock {
     /// The holder of a lock, who owns its oldest key `first`. `keys` is how many keys the lock has.
-    async fn seen(&self, first: KeyValue, keys: i64) -> Result<Holder, BackendError> {
+    async fn holder_of(&self, first: KeyValue, keys: i64) -> Result<Holder, BackendError> {
         let id = first.lease();
         // This crate and `etcdctl lock` name a key by its lease. Keys of other clients may have no
         // lease.
         let ends = if id == 0 {
             Expiry::Never
         } else {
-            let ask = |mut client: Client| async move { client.lease_time_to_live(id, None).await };
-            let left =
-                self.etcd.command_or_not_found(Op::Look, ask).await?.map_or(0, |lease| lease.ttl());
+            let request =
+                |mut client: Client| async move { client.lease_time_to_live(id, None).await };
+            let left = self
+                .etcd
+                .command_or_not_found(Op::Look, request)
+                .await?
+                .map_or(0, |lease| lease.ttl());
             Expiry::After(Duration::from_secs(left.max(0).unsigned_abs()))
         };
         let queue = Some(keys.max(1).unsigned_abs() - 1);
@@ -54,7 +58,7 @@ impl Holders for EtcdLock {
             let TxnOpResponse::Get(mut found) = found else { return Ok(None) };
             let keys = found.count();
             match found.take_kvs().pop() {
-                Some(first) => self.seen(first, keys).await.map(Some),
+                Some(first) => self.holder_of(first, keys).await.map(Some),
                 None => Ok(None),
             }
         };

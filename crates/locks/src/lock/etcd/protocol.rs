@@ -33,10 +33,10 @@ use crate::{
 
 const KEEP_ALIVES_PER_LEASE: u32 = 3;
 /// The delay before a failed check is retried.
-const RETRY: Duration = Duration::from_millis(100);
+const RETRY_DELAY: Duration = Duration::from_millis(100);
 /// How long a waiter relies on its watch alone. Before 3.5.18, etcd drops a delete event if it
 /// compacted at that revision before the watch began.
-const LOOK_INTERVAL: Duration = Duration::from_secs(30);
+const RECHECK_INTERVAL: Duration = Duration::from_secs(30);
 /// The most deletions in one transaction. etcd allows 128 operations by default.
 const DELETES_MAX: usize = 100;
 
@@ -62,7 +62,7 @@ fn granted(deadline: Instant, revision: i64) -> Attempt {
     Attempt::Granted(Grant { fencing_token, ..Grant::until(deadline) }).renewed()
 }
 
-enum Place {
+enum QueuePosition {
     /// No other key is before the claim's.
     First,
     /// Another key is just before the claim's; seen at this revision of the store.
@@ -154,16 +154,22 @@ impl EtcdLock {
     }
 
     /// Finds the claim's position in the queue. `created` is its key's create revision.
-    async fn place(&self, claim: &Claim, created: i64) -> Result<Place, BackendError> {
+    async fn queue_position(
+        &self,
+        claim: &Claim,
+        created: i64,
+    ) -> Result<QueuePosition, BackendError> {
         let own = TxnOp::get(key(claim), None);
         let before = TxnOp::get(prefix(&claim.name), Some(newest_before(created)));
-        let seen = self.transact(Op::Acquire, &Txn::new().and_then([own, before])).await?;
-        if found(&seen, 0).is_none_or(|own| own.create_revision() != created) {
-            return Ok(Place::Lost);
+        let response = self.transact(Op::Acquire, &Txn::new().and_then([own, before])).await?;
+        if found(&response, 0).is_none_or(|own| own.create_revision() != created) {
+            return Ok(QueuePosition::Lost);
         }
-        Ok(match found(&seen, 1) {
-            None => Place::First,
-            Some(predecessor) => Place::Behind { predecessor, revision: revision(&seen) },
+        Ok(match found(&response, 1) {
+            None => QueuePosition::First,
+            Some(predecessor) => {
+                QueuePosition::Behind { predecessor, revision: revision(&response) }
+            }
         })
     }
 
@@ -172,41 +178,41 @@ impl EtcdLock {
         &self,
         claim: &Claim,
         created: i64,
-        lasts: Duration,
+        lease_ttl: Duration,
     ) -> Result<bool, BackendError> {
-        let interval = lasts / KEEP_ALIVES_PER_LEASE;
-        let mut ends = Instant::now() + lasts;
+        let interval = lease_ttl / KEEP_ALIVES_PER_LEASE;
+        let mut expires_at = Instant::now() + lease_ttl;
         // Carries over between predecessors, because several may leave within one interval.
         let mut next = Instant::now() + interval;
         // While etcd does not answer, the claim keeps its place for as long as its lease may last.
-        let unless_lost = |error: BackendError, ends| {
-            if Instant::now() < ends { Ok(()) } else { Err(error) }
+        let ignore_until_expiry = |error: BackendError, expires_at| {
+            if Instant::now() < expires_at { Ok(()) } else { Err(error) }
         };
         loop {
-            let (predecessor, revision) = match self.place(claim, created).await {
-                Ok(Place::First) => return Ok(true),
-                Ok(Place::Lost) => return Ok(false),
-                Ok(Place::Behind { predecessor, revision }) => (predecessor, revision),
+            let (predecessor, revision) = match self.queue_position(claim, created).await {
+                Ok(QueuePosition::First) => return Ok(true),
+                Ok(QueuePosition::Lost) => return Ok(false),
+                Ok(QueuePosition::Behind { predecessor, revision }) => (predecessor, revision),
                 Err(error) => {
-                    unless_lost(error, ends)?;
-                    time::sleep(RETRY).await;
+                    ignore_until_expiry(error, expires_at)?;
+                    time::sleep(RETRY_DELAY).await;
                     continue;
                 }
             };
             let key = predecessor.key_str().unwrap_or_default();
             let deleted = self.etcd.until_deleted(key, revision);
-            let mut deleted = pin!(time::timeout(LOOK_INTERVAL, deleted));
+            let mut deleted = pin!(time::timeout(RECHECK_INTERVAL, deleted));
             loop {
                 tokio::select! {
                     _ = &mut deleted => break,
                     () = time::sleep_until(next) => {}
                 }
-                let asked = Instant::now();
-                next = asked + interval;
+                let sent_at = Instant::now();
+                next = sent_at + interval;
                 match self.keep_alive(claim).await {
-                    Ok(true) => ends = asked + lasts,
+                    Ok(true) => expires_at = sent_at + lease_ttl,
                     Ok(false) => return Ok(false),
-                    Err(error) => unless_lost(error, ends)?,
+                    Err(error) => ignore_until_expiry(error, expires_at)?,
                 }
             }
         }
@@ -225,11 +231,11 @@ impl Lock for EtcdLock {
         }
         let deadline = Instant::now() + claim.ttl;
         self.lease(claim).await?;
-        let nobody = Compare::create_revision(prefix(&claim.name), CompareOp::Equal, 0);
+        let no_holder = Compare::create_revision(prefix(&claim.name), CompareOp::Equal, 0);
         let options = PutOptions::new().with_lease(lease_id(&claim.token));
         let put = TxnOp::put(key(claim), value(claim), Some(options));
         let first = TxnOp::get(prefix(&claim.name), Some(oldest()));
-        let take = Txn::new().when([nobody.with_prefix()]).and_then([put]).or_else([first]);
+        let take = Txn::new().when([no_holder.with_prefix()]).and_then([put]).or_else([first]);
         let Some(taken) = self.create(Op::Acquire, &take).await? else { return Ok(Attempt::Busy) };
         if taken.succeeded() {
             return Ok(granted(deadline, revision(&taken)));
@@ -251,7 +257,7 @@ impl Lock for EtcdLock {
     async fn queue(&self, claim: &Claim, limit: WaitLimit<'_>) -> Result<Attempt, BackendError> {
         self.etcd.ensure_healthy()?;
         let deadline = Instant::now() + claim.ttl;
-        let lasts = self.lease(claim).await?;
+        let lease_ttl = self.lease(claim).await?;
         let Some((created, is_first)) = self.enqueue(claim).await? else {
             // The claim has lost its place before it had one.
             return Ok(Attempt::Busy);
@@ -259,14 +265,14 @@ impl Lock for EtcdLock {
         if is_first {
             return Ok(granted(deadline, created));
         }
-        let turn = time::timeout_at(limit.until, self.wait_turn(claim, created, lasts));
-        let is_called = match limit.gone.run_until_cancelled(turn).await {
-            Some(Ok(called)) => called.map_err(BackendError::into_unknown)?,
+        let turn = time::timeout_at(limit.until, self.wait_turn(claim, created, lease_ttl));
+        let is_first_in_queue = match limit.gone.run_until_cancelled(turn).await {
+            Some(Ok(reached_front)) => reached_front.map_err(BackendError::into_unknown)?,
             // Timed out or cancelled.
             Some(Err(_)) | None => false,
         };
         // The wait may have taken longer than a ttl, and the key may have just gone.
-        if is_called
+        if is_first_in_queue
             && let Some(deadline) = self.renew(claim).await.map_err(BackendError::into_unknown)?
         {
             return Ok(granted(deadline, created));

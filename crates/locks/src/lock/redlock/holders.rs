@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// The holder that at least `quorum` nodes report for one lock.
-fn elected(votes: impl Iterator<Item = Holder>, quorum: usize) -> Option<Holder> {
+fn majority_holder(votes: impl Iterator<Item = Holder>, quorum: usize) -> Option<Holder> {
     let mut by_owner: HashMap<Owner, Vec<Expiry>> = HashMap::new();
     for Holder { owner, ends, .. } in votes {
         by_owner.entry(owner).or_default().push(ends);
@@ -41,13 +41,13 @@ impl Holders for RedlockLock {
     }
 
     async fn held(&self, names: &[Name]) -> Result<Vec<Option<Holder>>, BackendError> {
-        let look = |node: Arc<RedisClient>| async move {
+        let query = |node: Arc<RedisClient>| async move {
             safe::held(&node, names.iter().map(Name::as_str)).await
         };
-        let answers = self.majority(self.nodes.ask(look).await)?;
-        let of_name = |place: usize| {
-            let votes = answers.iter().filter_map(|held| held.get(place)?.clone());
-            elected(votes, self.nodes.quorum())
+        let answers = self.majority(self.nodes.ask(query).await)?;
+        let of_name = |index: usize| {
+            let votes = answers.iter().filter_map(|held| held.get(index)?.clone());
+            majority_holder(votes, self.nodes.quorum())
         };
         Ok((0..names.len()).map(of_name).collect())
     }
@@ -63,8 +63,8 @@ mod tests {
     }
 
     #[test]
-    fn a_majority_says_who_holds_and_for_how_long() {
-        let of = |votes: &[Holder]| elected(votes.iter().cloned(), 2);
+    fn majority_determines_holder_and_expiry() {
+        let of = |votes: &[Holder]| majority_holder(votes.iter().cloned(), 2);
         assert_eq!(of(&[vote("a", Some(5)), vote("b", Some(5))]), None, "the votes are split");
         let three = [vote("a", Some(1)), vote("a", Some(9)), vote("a", Some(5))];
         assert_eq!(of(&three), Some(vote("a", Some(5))), "then one node is left");

@@ -10,7 +10,7 @@ use crate::token::{TAG_LEN, TAG_MAGIC};
 /// a node without the mark may vote. The mark is the node's `run_id`. A restarted node may load an
 /// old mark from disk but have lost later votes; its new `run_id` invalidates that mark. A node
 /// that hides its `run_id` may not vote.
-const IS_OUT: &str = r"ARGV[#ARGV] == '0' and redis.call('GET', KEYS[2]) ~=
+const IS_QUARANTINED: &str = r"ARGV[#ARGV] == '0' and redis.call('GET', KEYS[2]) ~=
             string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')";
 
 /// Requests a node's vote. KEYS: lock, mark. ARGV: token, TTL in ms, whether a node without the
@@ -19,7 +19,7 @@ const IS_OUT: &str = r"ARGV[#ARGV] == '0' and redis.call('GET', KEYS[2]) ~=
 pub(super) static VOTE: LazyLock<Script> = LazyLock::new(|| {
     Script::new(&format!(
         r"
-        if {IS_OUT} then return {{-1, ''}} end
+        if {IS_QUARANTINED} then return {{-1, ''}} end
         if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return {{1, ''}} end
         local holder = redis.pcall('GET', KEYS[1])
         return {{0, type(holder) == 'string' and holder or ''}}
@@ -33,7 +33,7 @@ pub(super) static VOTE: LazyLock<Script> = LazyLock::new(|| {
 pub(super) static EXTEND: LazyLock<Script> = LazyLock::new(|| {
     Script::new(&format!(
         r"
-        if {IS_OUT} then return {{-1, ''}} end
+        if {IS_QUARANTINED} then return {{-1, ''}} end
         if redis.pcall('GET', KEYS[1]) ~= ARGV[1] then return {{0, ''}} end
         return {{redis.call('PEXPIRE', KEYS[1], ARGV[2]), ''}}
         ",
@@ -44,7 +44,7 @@ pub(super) static EXTEND: LazyLock<Script> = LazyLock::new(|| {
 /// may vote. Returns the lock's PTTL. If this node does not vote, returns -1, the PTTL of a key
 /// without expiry.
 pub(super) static TIME_LEFT: LazyLock<Script> = LazyLock::new(|| {
-    Script::new(&format!("return ({IS_OUT}) and -1 or redis.call('PTTL', KEYS[1])"))
+    Script::new(&format!("return ({IS_QUARANTINED}) and -1 or redis.call('PTTL', KEYS[1])"))
 });
 
 /// Deletes the lock unless its holder has another tag, and wakes a waiter. KEYS: lock. ARGV:
@@ -64,7 +64,7 @@ pub(super) static EVICT: LazyLock<Script> = LazyLock::new(|| {
 /// Releases a claim on a node. KEYS: lock. ARGV: token, optional channel. Returns 1: released; 0:
 /// not held; -1: held by another claim. Always publishes on the channel, whatever the result: a
 /// waiter subscribes to only one node, which may not have voted for the holder.
-pub(super) static FORGET: LazyLock<Script> = LazyLock::new(|| {
+pub(super) static RELEASE: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
         if ARGV[2] then redis.pcall('PUBLISH', ARGV[2], '') end

@@ -80,7 +80,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         open.session.holds(true);
         open.ttl = open.ttl.max(claim.ttl);
         let mut since = Instant::now();
-        let (open, answer) = match limit {
+        let (open, reply) = match limit {
             None => self.try_lock(open, claim).await,
             Some(limit) => {
                 shared.is_queued.store(true, Ordering::Release);
@@ -93,12 +93,12 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
             }
         };
         *slot = open.map(|mut open| {
-            open.locks += u32::from(matches!(answer, Ok(Some(_))));
+            open.locks += u32::from(matches!(reply, Ok(Some(_))));
             open.settle();
             open
         });
         drop(slot);
-        let Some(id) = answer? else { return Ok(Attempt::Busy) };
+        let Some(id) = reply? else { return Ok(Attempt::Busy) };
         self.held.lock().insert(claim.token.as_str().to_owned(), Pinned { id, shared });
         // This process may have paused since the reply, and its connection may be closed.
         if limit.is_some() && !self.is_held(claim, Op::Acquire).await {
@@ -122,11 +122,11 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
                 let session = self.client.session_soon().await?;
                 (self.admission.try_admit(names), session)
             }
-            Some(WaitLimit { until, gone }) => {
-                let Some(permit) = self.admission.admit(names, until, gone).await else {
+            Some(WaitLimit { until, gone: cancel_token }) => {
+                let Some(permit) = self.admission.admit(names, until, cancel_token).await else {
                     return Ok(None);
                 };
-                let session = gone.run_until_cancelled(self.client.session(until)).await;
+                let session = cancel_token.run_until_cancelled(self.client.session(until)).await;
                 let Some(session) = session else { return Ok(None) };
                 (Some(permit), session?)
             }
@@ -147,8 +147,8 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         claim: &Claim,
     ) -> (Option<OpenSession>, Answer) {
         let key = W::key(&claim.name);
-        let answer = W::acquire(&mut open.session, &key, tag(claim), open.ttl, None).await;
-        match answer {
+        let reply = W::acquire(&mut open.session, &key, tag(claim), open.ttl, None).await;
+        match reply {
             Ok(Some(id)) => (Some(open), Ok((id != 0).then_some(id))),
             Ok(None) => (None, Err(self.null())),
             // The database frees the lock of a closed connection, so this claim is not the holder.
@@ -161,7 +161,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         &self,
         mut open: OpenSession,
         claim: &Claim,
-        WaitLimit { until, gone }: WaitLimit<'_>,
+        WaitLimit { until, gone: cancel_token }: WaitLimit<'_>,
         interrupt: &CancellationToken,
     ) -> (Option<OpenSession>, Answer) {
         let (key, has_others) = (W::key(&claim.name), open.locks > 0);
@@ -174,16 +174,16 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         self.waiting.lock().insert(claim.token.as_str().to_owned(), waiting);
         let wait = Some(until.saturating_duration_since(Instant::now()));
         let acquired = W::acquire(&mut open.session, &key, tag(claim), open.ttl, wait);
-        let answer = tokio::select! {
+        let reply = tokio::select! {
             biased;
-            answer = acquired => Some(answer),
-            () = gone.cancelled() => None,
+            reply = acquired => Some(reply),
+            () = cancel_token.cancelled() => None,
             () = interrupt.cancelled() => None,
             // An unreachable server would never reply.
             () = self.client.health().until(false) => None,
         };
-        let (open, answer) = match answer {
-            Some(Ok(Some(answer))) => (Some(open), Ok((answer == 1).then_some(waiting.id))),
+        let (open, reply) = match reply {
+            Some(Ok(Some(reply))) => (Some(open), Ok((reply == 1).then_some(waiting.id))),
             Some(Ok(None)) => (None, Err(self.null())),
             // Postgres may grant the lock at the very moment at which the wait is over. The session
             // then keeps the lock, although the answer is an error. So the connection is closed,
@@ -193,13 +193,13 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
                 let is_busy = matches!(error, BackendError::Contended { .. });
                 (is_kept.then_some(open), if is_busy { Ok(None) } else { Err(error) })
             }
-            unanswered => {
+            interrupted => {
                 drop(open);
                 // If this fails, the release task ends the session.
                 if let Err(error) = self.end(claim, waiting).await {
                     return (None, Err(error.into_unknown()));
                 }
-                match unanswered {
+                match interrupted {
                     Some(Err(error)) => (None, Err(error.into_not_executed())),
                     _ => (None, Ok(None)),
                 }
@@ -209,7 +209,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         if has_others && open.is_none() {
             return (None, Err(self.lost_group()));
         }
-        (open, answer)
+        (open, reply)
     }
 
     /// Ends a session whose connection is closed, but which may still wait for the lock, or hold it

@@ -7,7 +7,7 @@ use crate::{error::BackendError, name::Name};
 
 /// Maps `NoAuth` to `None`: the node's ACL denies access, which says nothing about the health of
 /// the ensemble.
-pub fn unless_foreign<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
+pub fn none_if_no_auth<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
     match answer {
         Err(Error::NoAuth) => Ok(None),
         answer => answer.map(Some),

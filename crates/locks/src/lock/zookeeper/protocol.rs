@@ -9,7 +9,7 @@ use tokio::time::{self, Duration, Instant};
 use zookeeper_client::{Client, CreateMode, Stat};
 
 use super::{
-    no_auth::{ours, unless_foreign},
+    no_auth::{none_if_no_auth, ours},
     paths::{parent, prefix, tag},
     sequence_numbers,
 };
@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// The delay before a failed check is retried.
-const RETRY: Duration = Duration::from_millis(100);
+const RETRY_DELAY: Duration = Duration::from_millis(100);
 /// The maximum attempts to create a node: ZooKeeper may delete the parent while it is empty.
 const CREATES_MAX: u32 = 3;
 
@@ -35,7 +35,7 @@ const CREATES_MAX: u32 = 3;
 pub struct ZooKeeperLock {
     pub(super) zookeeper: Arc<ZooKeeperClient>,
     /// The dedicated sessions of claims with a crash fault.
-    apart: Mutex<HashMap<OwnerToken, Client>>,
+    dedicated_sessions: Mutex<HashMap<OwnerToken, Client>>,
     /// Each claim's node name, cached to avoid listing a long queue.
     nodes: Mutex<HashMap<OwnerToken, String>>,
     hints: BusyHints,
@@ -57,20 +57,26 @@ impl ZooKeeperLock {
     /// Creates the lock over this client.
     #[must_use]
     pub fn new(zookeeper: &Arc<ZooKeeperClient>) -> Self {
-        let (apart, nodes) = (Mutex::default(), Mutex::default());
-        Self { zookeeper: Arc::clone(zookeeper), apart, nodes, hints: BusyHints::new() }
+        let (dedicated_sessions, nodes) = (Mutex::default(), Mutex::default());
+        Self {
+            zookeeper: Arc::clone(zookeeper),
+            dedicated_sessions,
+            nodes,
+            hints: BusyHints::new(),
+        }
     }
 
     /// The session of a claim: its own while that lives, and otherwise the shared one.
     fn session(&self, claim: &Claim) -> Result<Client, BackendError> {
-        let apart = self.apart.lock().get(&claim.token).cloned();
-        let apart = apart.filter(|session| !session.state().is_terminated());
-        apart.map_or_else(|| self.zookeeper.session(), Ok)
+        let dedicated_sessions = self.dedicated_sessions.lock().get(&claim.token).cloned();
+        let dedicated_sessions =
+            dedicated_sessions.filter(|session| !session.state().is_terminated());
+        dedicated_sessions.map_or_else(|| self.zookeeper.session(), Ok)
     }
 
     /// Forgets a claim that has ended.
     fn forget(&self, claim: &Claim) {
-        self.apart.lock().remove(&claim.token);
+        self.dedicated_sessions.lock().remove(&claim.token);
         self.nodes.lock().remove(&claim.token);
     }
 
@@ -82,9 +88,9 @@ impl ZooKeeperLock {
         limit: Option<WaitLimit<'_>>,
     ) -> Result<Attempt, BackendError> {
         let session = if claim.faults.iter().any(|fault| fault.action == Action::Crash) {
-            let apart = self.zookeeper.session_apart().await?;
-            self.apart.lock().insert(claim.token.clone(), apart.clone());
-            apart
+            let dedicated_sessions = self.zookeeper.session_apart().await?;
+            self.dedicated_sessions.lock().insert(claim.token.clone(), dedicated_sessions.clone());
+            dedicated_sessions
         } else {
             self.zookeeper.session()?
         };
@@ -131,7 +137,7 @@ impl ZooKeeperLock {
         node: &str,
     ) -> Result<Option<i64>, BackendError> {
         let path = format!("{}/{node}", parent(name));
-        let stat = async |session: &Client| unless_foreign(session.check_stat(&path).await);
+        let stat = async |session: &Client| none_if_no_auth(session.check_stat(&path).await);
         Ok(match self.zookeeper.command_or_not_found(op, session, stat).await? {
             // An unreadable node may be the holder's, so it goes first.
             Some(None) => Some(i64::MIN),
@@ -147,7 +153,7 @@ impl ZooKeeperLock {
         name: &Name,
     ) -> Result<Vec<String>, BackendError> {
         let path = parent(name);
-        let list = async |session: &Client| unless_foreign(session.list_children(&path).await);
+        let list = async |session: &Client| none_if_no_auth(session.list_children(&path).await);
         let listed = self.zookeeper.command_or_not_found(op, session, list).await?;
         Ok(ours(listed, name)?.unwrap_or_default())
     }
@@ -164,7 +170,7 @@ impl ZooKeeperLock {
             // Both are pipelined, and processed in order.
             let (synced, listed) = (session.sync(&path), session.list_children(&path));
             synced.await?;
-            unless_foreign(listed.await)
+            none_if_no_auth(listed.await)
         };
         let listed = self.zookeeper.command_or_not_found(op, session, list).await?;
         Ok(ours(listed, name)?.unwrap_or_default())
@@ -183,7 +189,7 @@ impl ZooKeeperLock {
         loop {
             let create = async |session: &Client| {
                 let options = CreateMode::EphemeralSequential.with_acls(self.zookeeper.acls());
-                unless_foreign(session.create(&path, &[], &options).await)
+                none_if_no_auth(session.create(&path, &[], &options).await)
             };
             let created = self.zookeeper.command_or_not_found(Op::Enqueue, session, create).await;
             match created.and_then(|created| ours(created, &claim.name)) {
@@ -230,13 +236,13 @@ impl ZooKeeperLock {
         }
         let Some(name) = known else { return Ok(None) };
         let path = format!("{}/{name}", parent(&claim.name));
-        let look = async |session: &Client| {
+        let read_stat = async |session: &Client| {
             // Both are sent at once, as in `all_contenders`.
             let (synced, stat) = (session.sync(&path), session.check_stat(&path));
             synced.await?;
             stat.await
         };
-        let stat = self.zookeeper.command_or_not_found(op, session, look).await?.flatten();
+        let stat = self.zookeeper.command_or_not_found(op, session, read_stat).await?.flatten();
         Ok(stat.map(|stat| (name, stat)))
     }
 
@@ -249,7 +255,7 @@ impl ZooKeeperLock {
         node: &str,
     ) -> Result<bool, BackendError> {
         let path = format!("{}/{node}", parent(name));
-        let delete = async |session: &Client| unless_foreign(session.delete(&path, None).await);
+        let delete = async |session: &Client| none_if_no_auth(session.delete(&path, None).await);
         let deleted = self.zookeeper.command_or_not_found(op, session, delete).await?;
         Ok(ours(deleted, name)?.is_some())
     }
@@ -276,15 +282,16 @@ impl ZooKeeperLock {
         &self,
         session: &Client,
         claim: &Claim,
-        WaitLimit { until, gone }: WaitLimit<'_>,
+        WaitLimit { until, gone: cancel_token }: WaitLimit<'_>,
     ) -> Result<Attempt, BackendError> {
         let (name, stat) = self.create(session, claim).await?;
         let turn = time::timeout_at(until, self.wait_turn(session, claim, &name));
         // False: timed out, cancelled, or the node is gone.
-        let is_called = matches!(gone.run_until_cancelled(turn).await, Some(Ok(true)));
+        let is_first_in_queue =
+            matches!(cancel_token.run_until_cancelled(turn).await, Some(Ok(true)));
         // The wait may have taken longer than a ttl. The node may have just gone, or may be left
         // over from a session that has ended.
-        if is_called
+        if is_first_in_queue
             && let Some(deadline) = self.renew(claim).await.map_err(BackendError::into_unknown)?
         {
             return Ok(granted(deadline, &stat));
@@ -301,11 +308,11 @@ impl ZooKeeperLock {
                 // While ZooKeeper does not answer, the claim keeps its place for as long as the
                 // session lasts.
                 self.zookeeper.reconnected(session).await;
-                time::sleep(RETRY).await;
+                time::sleep(RETRY_DELAY).await;
                 continue;
             };
-            let Some(place) = names.iter().position(|other| other == name) else { return false };
-            let Some(predecessor) = names[..place].last() else { return true };
+            let Some(index) = names.iter().position(|other| other == name) else { return false };
+            let Some(predecessor) = names[..index].last() else { return true };
             let path = format!("{}/{predecessor}", parent(&claim.name));
             self.zookeeper.until_deleted(session, &path).await;
         }

@@ -33,20 +33,21 @@ impl Drop for Item {
     }
 }
 
-type TestLines = FifoQueues<&'static str, u32, Item>;
+type TestQueues = FifoQueues<&'static str, u32, Item>;
 type TestTurn = FifoPermit<&'static str, u32, Item>;
 type Waiting<'a> = Pin<Box<dyn Future<Output = Option<TestTurn>> + 'a>>;
 
-fn lines() -> TestLines {
+fn queues() -> TestQueues {
     FifoQueues::new(|item, wanted| item.kind == *wanted)
 }
 
 /// A waiter in the queue for "p", with more time than it needs.
-fn waiter<'a>(lines: &'a TestLines, wants: u32) -> Waiting<'a> {
+fn waiter<'a>(queues: &'a TestQueues, requirements: u32) -> Waiting<'a> {
     // The tests poll by hand, far more often than tokio lets a task do.
     Box::pin(task::unconstrained(async move {
-        let (later, gone) = (Instant::now() + Duration::from_secs(600), CancellationToken::new());
-        lines.turn("p", wants, later, &gone).await
+        let (later, cancel_token) =
+            (Instant::now() + Duration::from_secs(600), CancellationToken::new());
+        queues.turn("p", requirements, later, &cancel_token).await
     }))
 }
 
@@ -57,17 +58,17 @@ fn now(waiting: &mut Waiting<'_>) -> Option<TestTurn> {
 
 #[tokio::test(start_paused = true)]
 async fn waiter_leaves_on_timeout_or_cancellation() {
-    let (lines, gone) = (lines(), CancellationToken::new());
-    let mut first = waiter(&lines, 0);
+    let (queues, cancel_token) = (queues(), CancellationToken::new());
+    let mut first = waiter(&queues, 0);
     let turn = now(&mut first).unwrap();
     let deadline = Instant::now() + Duration::from_secs(1);
-    assert!(lines.turn("q", 0, deadline, &gone).await.is_some(), "that is another line");
-    assert!(lines.turn("p", 0, deadline, &gone).await.is_none());
+    assert!(queues.turn("q", 0, deadline, &cancel_token).await.is_some(), "that is another line");
+    assert!(queues.turn("p", 0, deadline, &cancel_token).await.is_none());
     assert_eq!(Instant::now(), deadline);
-    gone.cancel();
-    assert!(lines.turn("p", 0, deadline + Duration::from_secs(1), &gone).await.is_none());
-    assert_eq!((Instant::now(), lines.waiting()), (deadline, 0));
-    let mut next = waiter(&lines, 0);
+    cancel_token.cancel();
+    assert!(queues.turn("p", 0, deadline + Duration::from_secs(1), &cancel_token).await.is_none());
+    assert_eq!((Instant::now(), queues.waiting()), (deadline, 0));
+    let mut next = waiter(&queues, 0);
     assert!(now(&mut next).is_none());
     drop(turn);
     assert!(now(&mut next).is_some());
@@ -77,16 +78,16 @@ async fn waiter_leaves_on_timeout_or_cancellation() {
 /// goes to the next waiter.
 #[tokio::test(start_paused = true)]
 async fn item_skips_a_cancelled_waiter() {
-    let (lines, alive) = (lines(), Arc::default());
-    let turn = now(&mut waiter(&lines, 0)).unwrap();
+    let (queues, alive) = (queues(), Arc::default());
+    let turn = now(&mut waiter(&queues, 0)).unwrap();
     {
         // The head of the queue, which has closed its channel but is still queued.
-        let (call, _) = oneshot::channel();
-        let mut state = lines.0.state.lock();
+        let (sender, _) = oneshot::channel();
+        let mut state = queues.0.state.lock();
         state.next_ticket = 1;
-        state.lines.get_mut("p").unwrap().insert(0, Waiter { wants: 1, call });
+        state.queues.get_mut("p").unwrap().insert(0, Waiter { wants: 1, sender });
     }
-    let mut next = waiter(&lines, 1);
+    let mut next = waiter(&queues, 1);
     assert!(now(&mut next).is_none());
     turn.hand_over(Item::new(&alive, 1)).unwrap();
     assert!(now(&mut next).unwrap().take().is_some());
@@ -94,10 +95,10 @@ async fn item_skips_a_cancelled_waiter() {
 
 /// Random arrivals, departures and turns, compared with a queue that is simple enough to be right.
 #[tokio::test(start_paused = true)]
-async fn the_order_is_that_of_arrival() {
+async fn waiters_are_served_in_fifo_order() {
     for seed in 0..300 {
         let mut rng = StdRng::seed_from_u64(seed);
-        let (lines, alive) = (lines(), Arc::default());
+        let (queues, alive) = (queues(), Arc::default());
         let mut queue: VecDeque<(u32, Waiting)> = VecDeque::new();
         // The model knows that the turn is taken before the woken waiter is polled.
         let mut turn: Option<TestTurn> = None;
@@ -107,13 +108,13 @@ async fn the_order_is_that_of_arrival() {
         for step in 0..200 {
             match rng.random_range(0..4) {
                 0 | 1 => {
-                    let wants = rng.random_range(0..2);
-                    let mut arrival = waiter(&lines, wants);
+                    let requirements = rng.random_range(0..2);
+                    let mut arrival = waiter(&queues, requirements);
                     let at_once = now(&mut arrival);
                     assert_eq!(at_once.is_some(), !is_taken, "seed {seed}, step {step}");
                     match at_once {
                         Some(first) => turn = Some(first),
-                        None => queue.push_back((wants, arrival)),
+                        None => queue.push_back((requirements, arrival)),
                     }
                     is_taken = true;
                 }
@@ -122,7 +123,7 @@ async fn the_order_is_that_of_arrival() {
                     drop(queue.remove(place));
                     // This may have been a woken waiter that was not polled yet. Then the item goes
                     // to the next, if it suits.
-                    let next = queue.front().map(|(wants, _)| *wants);
+                    let next = queue.front().map(|(requirements, _)| *requirements);
                     given = given.filter(|kind| place > 0 || next == Some(*kind));
                     is_taken = turn.is_some() || !queue.is_empty();
                 }
@@ -130,7 +131,7 @@ async fn the_order_is_that_of_arrival() {
                     let kind = rng.random_range(0..2);
                     match turn.take() {
                         Some(held) if rng.random_bool(0.5) => {
-                            let next = queue.front().map(|(wants, _)| *wants);
+                            let next = queue.front().map(|(requirements, _)| *requirements);
                             match held.hand_over(Item::new(&alive, kind)) {
                                 Ok(()) => {
                                     assert_eq!(next, Some(kind));
@@ -154,19 +155,19 @@ async fn the_order_is_that_of_arrival() {
                 && rng.random_bool(0.7)
                 && let Some((_, mut first)) = queue.pop_front()
             {
-                let mut called = now(&mut first).expect("the first has the turn");
-                assert_eq!(called.take().map(|item| item.kind), given.take(), "seed {seed}");
-                turn = Some(called);
+                let mut woken = now(&mut first).expect("the first has the turn");
+                assert_eq!(woken.take().map(|item| item.kind), given.take(), "seed {seed}");
+                turn = Some(woken);
             }
             assert_eq!(alive.load(Ordering::SeqCst), usize::from(given.is_some()), "seed {seed}");
             let others = usize::from(turn.is_none());
             for (_, other) in queue.iter_mut().skip(others) {
                 assert!(now(other).is_none(), "seed {seed}, step {step}: not its turn");
             }
-            assert_eq!(lines.turns(), usize::from(is_taken), "seed {seed}, step {step}");
+            assert_eq!(queues.turns(), usize::from(is_taken), "seed {seed}, step {step}");
         }
         drop((turn, queue));
-        assert_eq!(lines.turns(), 0);
+        assert_eq!(queues.turns(), 0);
         assert_eq!(alive.load(Ordering::SeqCst), 0, "seed {seed}");
     }
 }
@@ -175,23 +176,24 @@ async fn the_order_is_that_of_arrival() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nothing_is_lost_between_threads() {
     const KEYS: [&str; 2] = ["p", "q"];
-    let (lines, alive) = (Arc::new(lines()), Arc::<AtomicUsize>::default());
+    let (queues, alive) = (Arc::new(queues()), Arc::<AtomicUsize>::default());
     let inside: Arc<[AtomicBool; 2]> = Arc::default();
     let tasks = (0..16).map(|seed| {
-        let (lines, alive, inside) = (Arc::clone(&lines), Arc::clone(&alive), Arc::clone(&inside));
+        let (queues, alive, inside) =
+            (Arc::clone(&queues), Arc::clone(&alive), Arc::clone(&inside));
         tokio::spawn(async move {
             let mut rng = StdRng::seed_from_u64(seed);
             let mut turns = 0;
             for _ in 0..2_000 {
-                let (at, wants) = (rng.random_range(0..2), rng.random_range(0..2));
+                let (at, requirements) = (rng.random_range(0..2), rng.random_range(0..2));
                 let now = Instant::now();
-                let patience = match rng.random_range(0..3) {
+                let max_wait = match rng.random_range(0..3) {
                     0 => Duration::ZERO,
                     1 => Duration::from_micros(rng.random_range(0..2_000)),
                     _ => Duration::from_secs(600),
                 };
-                let gone = CancellationToken::new();
-                let turn = lines.turn(KEYS[at], wants, now + patience, &gone);
+                let cancel_token = CancellationToken::new();
+                let turn = queues.turn(KEYS[at], requirements, now + max_wait, &cancel_token);
                 let yields = rng.random_range(0..40);
                 let given = if rng.random_bool(0.3) {
                     let leave = async {
@@ -214,8 +216,8 @@ async fn nothing_is_lost_between_threads() {
                     inside[at].store(false, Ordering::SeqCst);
                     continue;
                 }
-                let item = given.take().unwrap_or_else(|| Item::new(&alive, wants));
-                assert_eq!(item.kind, wants, "it does not suit");
+                let item = given.take().unwrap_or_else(|| Item::new(&alive, requirements));
+                assert_eq!(item.kind, requirements, "it does not suit");
                 inside[at].store(false, Ordering::SeqCst);
                 if rng.random_bool(0.7)
                     && let Err((turn, item)) = given.hand_over(item)
@@ -230,6 +232,6 @@ async fn nothing_is_lost_between_threads() {
     let turns = time::timeout(Duration::from_secs(300), join_all(tasks)).await;
     let turns: u32 = turns.expect("a turn was lost").into_iter().map(Result::unwrap).sum();
     assert!(turns > 5_000, "{turns}");
-    assert_eq!(lines.turns(), 0);
-    assert_eq!((lines.waiting(), alive.load(Ordering::SeqCst)), (0, 0));
+    assert_eq!(queues.turns(), 0);
+    assert_eq!((queues.waiting(), alive.load(Ordering::SeqCst)), (0, 0));
 }

@@ -18,8 +18,8 @@ use crate::{
         metrics::Op,
         redis::{
             RedisClient, Reply,
-            connection::{Chosen, DedicatedConnection},
-            connector::Link,
+            connection::{ClientRef, DedicatedConnection},
+            connector::RedisConnection,
             errors,
             request::Request,
         },
@@ -30,7 +30,7 @@ use crate::{
 /// How many redirects are followed without a delay.
 const IMMEDIATE_TRIES: u32 = 2;
 /// The retry delay while a slot is migrating.
-const PAUSE: Duration = Duration::from_millis(10);
+const REDIRECT_DELAY: Duration = Duration::from_millis(10);
 
 impl RedisClient {
     /// Whether the keys are spread over the nodes of a cluster.
@@ -46,9 +46,9 @@ impl RedisClient {
         if !self.is_cluster() {
             return true;
         }
-        let mut places = names.into_iter().map(slots::of_name);
-        let first = places.next();
-        places.all(|place| Some(place) == first)
+        let mut hash_slots = names.into_iter().map(slots::of_name);
+        let first = hash_slots.next();
+        hash_slots.all(|slot| Some(slot) == first)
     }
 
     pub(in crate::clients::redis) fn primary(
@@ -58,38 +58,38 @@ impl RedisClient {
     ) -> Result<Arc<Node>, BackendError> {
         cluster.owner(slot).ok_or_else(|| {
             // The supervisor knows more: perhaps no node accepts our login.
-            let why = format!("slot {slot} has no primary ({})", self.client_state.reason());
-            self.client_state.unavailable(why)
+            let reason = format!("slot {slot} has no primary ({})", self.client_state.reason());
+            self.client_state.unavailable(reason)
         })
     }
 
-    /// Carries out a request at the nodes that have its keys. If it `is_alone`, the connection that
+    /// Carries out a request at the nodes that have its keys. If it `is_dedicated`, the connection that
     /// it had to itself is given as well.
     pub(in crate::clients::redis) fn route<'a>(
         &'a self,
         cluster: &'a Cluster,
         op: Op,
         request: Request<'a>,
-        is_alone: bool,
+        is_dedicated: bool,
     ) -> BoxFuture<'a, Result<(Value, Option<DedicatedConnection<'static>>), BackendError>> {
         Box::pin(async move {
             let (started, own, node, unsent) = (Instant::now(), None, None, None);
             let mut route =
-                Route { front: self, cluster, op, started, is_alone, own, node, unsent };
+                Route { entry_client: self, cluster, op, started, is_dedicated, own, node, unsent };
             let reply = request.send_through(&mut route).await;
-            Ok((route.settle(reply)?, route.own))
+            Ok((route.record_reply(reply)?, route.own))
         })
     }
 }
 
 /// The routing state of one request. Acts as a connection for redis-rs.
 struct Route<'a> {
-    front: &'a RedisClient,
+    entry_client: &'a RedisClient,
     cluster: &'a Cluster,
     op: Op,
     started: Instant,
     /// Whether each command has a connection to itself.
-    is_alone: bool,
+    is_dedicated: bool,
     /// That connection, after the command.
     own: Option<DedicatedConnection<'static>>,
     /// The node that was tried last.
@@ -100,18 +100,18 @@ struct Route<'a> {
 
 impl Route<'_> {
     /// Records the request's outcome on the node that was tried last.
-    fn settle(&mut self, reply: RedisResult<Value>) -> Reply {
+    fn record_reply(&mut self, reply: RedisResult<Value>) -> Reply {
         let result = match (self.unsent.take(), &self.node) {
             (Some(error), _) => Err(error),
-            (None, Some(node)) => node.client.settle(self.op, self.started, reply),
-            (None, None) => self.front.settle(self.op, self.started, reply),
+            (None, Some(node)) => node.client.record_reply(self.op, self.started, reply),
+            (None, None) => self.entry_client.record_reply(self.op, self.started, reply),
         };
         // An error from a healthy node is transient, and needs no slot map refresh.
-        let is_well = |node: &Arc<Node>| node.client.health().is_up();
+        let is_healthy = |node: &Arc<Node>| node.client.health().is_up();
         if result.as_ref().is_err_and(BackendError::is_outage)
-            && !self.node.as_ref().is_some_and(is_well)
+            && !self.node.as_ref().is_some_and(is_healthy)
         {
-            self.cluster.doubt();
+            self.cluster.request_refresh();
         }
         result
     }
@@ -119,22 +119,24 @@ impl Route<'_> {
     /// Sends a packet to the node that has this slot, or, without a slot, to the node that was
     /// tried last. Follows redirects until the command timeout.
     async fn send(&mut self, slot: Option<u16>, packet: Packet<'_>) -> RedisResult<Vec<Value>> {
-        let deadline = Instant::now() + self.front.manager.connector.timeout;
+        let deadline = Instant::now() + self.entry_client.manager.connector.timeout;
         let (mut tries, mut next) = (0, None);
         loop {
             let is_asking = next.is_some();
             let node = match (next.take(), slot) {
                 (Some(node), _) => Ok(node),
-                (None, Some(slot)) => self.front.primary(self.cluster, slot),
+                (None, Some(slot)) => self.entry_client.primary(self.cluster, slot),
                 (None, None) => {
                     let none = || {
-                        self.front.client_state.unavailable("the command's hash slot is unknown")
+                        self.entry_client
+                            .client_state
+                            .unavailable("the command's hash slot is unknown")
                     };
                     self.node.clone().ok_or_else(none)
                 }
             };
-            let node = node.map_err(|error| self.give_up(error))?;
-            let replies = self.ask(&node, packet, is_asking).await;
+            let node = node.map_err(|error| self.fail_unsent(error))?;
+            let replies = self.send_to_node(&node, packet, is_asking).await;
             let Some(redirect) = Redirect::of(&replies, &node.host) else { return replies };
             if Instant::now() >= deadline {
                 return replies;
@@ -147,13 +149,13 @@ impl Route<'_> {
                 Redirect::Later => is_moving = true,
             }
             if is_moving {
-                time::sleep(PAUSE).await;
+                time::sleep(REDIRECT_DELAY).await;
             }
         }
     }
 
     /// Sends a packet to a node, once.
-    async fn ask(
+    async fn send_to_node(
         &mut self,
         node: &Arc<Node>,
         packet: Packet<'_>,
@@ -161,24 +163,24 @@ impl Route<'_> {
     ) -> RedisResult<Vec<Value>> {
         self.node = Some(Arc::clone(node));
         self.own = None;
-        let (mut own, mut common) = (None, None);
-        let link: &mut Link = if self.is_alone {
-            let lent = Chosen::Node(Arc::clone(node)).lend().await;
-            &mut own.insert(lent.map_err(|error| self.give_up(error))?).conn
+        let (mut own, mut shared) = (None, None);
+        let link: &mut RedisConnection = if self.is_dedicated {
+            let checked_out = ClientRef::Node(Arc::clone(node)).dedicated_connection().await;
+            &mut own.insert(checked_out.map_err(|error| self.fail_unsent(error))?).conn
         } else {
-            let reached = node.client.reach(self.op, self.started).await;
-            common.insert(reached.map_err(|error| self.give_up(error))?).link()
+            let connected = node.client.get_connection(self.op, self.started).await;
+            shared.insert(connected.map_err(|error| self.fail_unsent(error))?).link()
         };
         // If this future is dropped, the reply is still pending, and must not reach the next user.
-        link.in_doubt = self.is_alone;
+        link.in_doubt = self.is_dedicated;
         let replies = packet.exchange(&mut link.connection, is_asking).await;
-        link.in_doubt = errors::is_lost(&replies);
+        link.in_doubt = errors::is_reply_lost(&replies);
         self.own = own;
         replies
     }
 
     /// Keeps the reason why a command was not sent. redis-rs only needs some error.
-    fn give_up(&mut self, error: BackendError) -> RedisError {
+    fn fail_unsent(&mut self, error: BackendError) -> RedisError {
         self.unsent = Some(error);
         RedisError::from((ErrorKind::Client, "the command was not sent"))
     }

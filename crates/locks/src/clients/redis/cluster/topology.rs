@@ -20,7 +20,7 @@ const TIMEOUT: Duration = Duration::from_millis(500);
 /// refresh.
 const STRAGGLER_TIMEOUT: Duration = Duration::from_millis(200);
 
-pub(in crate::clients::redis) struct Answer {
+pub(in crate::clients::redis) struct Topology {
     /// Whether the node is in touch with most primaries, and the number of the latest failover that
     /// it knows of. Of two nodes, the one with the higher rank knows better.
     pub(in crate::clients::redis) rank: (bool, u64),
@@ -49,52 +49,52 @@ impl FromRedisValue for Range {
     }
 }
 
-/// Queries the topology from the connected node, whose host is `asked`.
-pub(in crate::clients::redis) async fn ask(
+/// Queries the topology from the connected node, whose host is `queried_host`.
+pub(in crate::clients::redis) async fn fetch_topology(
     connector: &Connector,
-    asked: &str,
-) -> Result<Answer, ConnectError> {
+    queried_host: &str,
+) -> Result<Topology, ConnectError> {
     let mut link = connector.link().await?;
-    let mut ask = redis::pipe();
-    ask.cmd("CLUSTER").arg("INFO").cmd("CLUSTER").arg("SLOTS");
-    let told: (InfoDict, Vec<Range>) = ask.query_async(&mut link.connection).await?;
-    let (info, mut ranges) = told;
+    let mut pipeline = redis::pipe();
+    pipeline.cmd("CLUSTER").arg("INFO").cmd("CLUSTER").arg("SLOTS");
+    let reply: (InfoDict, Vec<Range>) = pipeline.query_async(&mut link.connection).await?;
+    let (info, mut ranges) = reply;
     for (host, _) in ranges.iter_mut().flat_map(|range| range.hosts.iter_mut()) {
-        *host = known(host, asked);
+        *host = resolve_host(host, queried_host);
     }
     let is_ok = info.get::<String>("cluster_state").is_some_and(|state| state == "ok");
     let epoch = info.get::<u64>("cluster_current_epoch").unwrap_or_default();
-    Ok(Answer { rank: (is_ok, epoch), ranges })
+    Ok(Topology { rank: (is_ok, epoch), ranges })
 }
 
 /// Waits for the answers of several nodes, and gives that of the one which knows of the latest
 /// failover: another may have been cut off. Takes half of the time that a connection may take, so
 /// that others can be asked if none of these answers.
 pub(in crate::clients::redis) async fn latest(
-    mut asked: FuturesUnordered<impl Future<Output = Result<Answer, ConnectError>>>,
+    mut queries: FuturesUnordered<impl Future<Output = Result<Topology, ConnectError>>>,
     timeout: Duration,
-) -> Result<Answer, ConnectError> {
-    let (mut latest, mut until) = (None::<Answer>, Instant::now() + (timeout / 2).max(TIMEOUT));
+) -> Result<Topology, ConnectError> {
+    let (mut latest, mut until) = (None::<Topology>, Instant::now() + (timeout / 2).max(TIMEOUT));
     let mut failure = ConnectError::Away("all nodes timed out on CLUSTER SLOTS".into());
-    while let Ok(Some(answer)) = time::timeout_at(until, asked.next()).await {
-        match answer {
-            Ok(answer) => {
+    while let Ok(Some(reply)) = time::timeout_at(until, queries.next()).await {
+        match reply {
+            Ok(reply) => {
                 until = until.min(Instant::now() + STRAGGLER_TIMEOUT);
-                if latest.as_ref().is_none_or(|before| before.rank < answer.rank) {
-                    latest = Some(answer);
+                if latest.as_ref().is_none_or(|before| before.rank < reply.rank) {
+                    latest = Some(reply);
                 }
             }
             // A rejection says what to do.
-            Err(why) if !matches!(failure, ConnectError::Refused(_)) => failure = why,
+            Err(reason) if !matches!(failure, ConnectError::Refused(_)) => failure = reason,
             Err(_) => {}
         }
     }
     latest.ok_or(failure)
 }
 
-/// The host that a node reports. An unknown host is the node's own, `asked`.
-fn known(host: &str, asked: &str) -> String {
-    if ["", "?"].contains(&host) { asked } else { host }.to_owned()
+/// The host that a node reports. An unknown host is the node's own, `queried_host`.
+fn resolve_host(host: &str, queried_host: &str) -> String {
+    if ["", "?"].contains(&host) { queried_host } else { host }.to_owned()
 }
 
 /// Where a command has to be sent instead. Nothing of it was carried out.
@@ -109,34 +109,37 @@ pub(in crate::clients::redis) enum Redirect {
 }
 
 impl Redirect {
-    /// Parses the last of these replies. `asked` is the host that sent it.
+    /// Parses the last of these replies. `queried_host` is the host that sent it.
     pub(in crate::clients::redis) fn of(
         replies: &RedisResult<Vec<Value>>,
-        asked: &Host,
+        queried_host: &Host,
     ) -> Option<Self> {
         match replies {
             Ok(replies) => match replies.last()? {
-                Value::ServerError(reply) => Self::of_reply(reply, asked),
+                Value::ServerError(reply) => Self::of_reply(reply, queried_host),
                 _ => None,
             },
-            Err(error) => Self::of_error(error, asked),
+            Err(error) => Self::of_error(error, queried_host),
         }
     }
 
-    pub(in crate::clients::redis) fn of_error(error: &RedisError, asked: &Host) -> Option<Self> {
+    pub(in crate::clients::redis) fn of_error(
+        error: &RedisError,
+        queried_host: &Host,
+    ) -> Option<Self> {
         let replies = error.clone().into_server_errors()?;
-        replies.iter().find_map(|(_, reply)| Self::of_reply(reply, asked))
+        replies.iter().find_map(|(_, reply)| Self::of_reply(reply, queried_host))
     }
 
-    fn of_reply(reply: &ServerError, asked: &Host) -> Option<Self> {
-        let there = || -> Option<(u16, Host)> {
+    fn of_reply(reply: &ServerError, queried_host: &Host) -> Option<Self> {
+        let target = || -> Option<(u16, Host)> {
             let (slot, address) = reply.details()?.split_once(' ')?;
             let (host, port) = address.rsplit_once(':')?;
-            Some((slot.parse().ok()?, (known(host, &asked.0), port.parse().ok()?)))
+            Some((slot.parse().ok()?, (resolve_host(host, &queried_host.0), port.parse().ok()?)))
         };
         match reply.kind()? {
-            ServerErrorKind::Moved => there().map(|(slot, host)| Self::Moved(slot, host)),
-            ServerErrorKind::Ask => there().map(|(slot, host)| Self::Ask(slot, host)),
+            ServerErrorKind::Moved => target().map(|(slot, host)| Self::Moved(slot, host)),
+            ServerErrorKind::Ask => target().map(|(slot, host)| Self::Ask(slot, host)),
             ServerErrorKind::TryAgain => Some(Self::Later),
             _ => None,
         }
@@ -161,10 +164,10 @@ mod tests {
 
     #[test]
     fn redirects_are_read() {
-        let asked = ("a".to_owned(), 1);
+        let queried_host = ("a".to_owned(), 1);
         let of = |reply: &str| {
             let reply = redis::parse_redis_value(format!("-{reply}\r\n").as_bytes()).unwrap();
-            Redirect::of(&Ok(vec![reply]), &asked)
+            Redirect::of(&Ok(vec![reply]), &queried_host)
         };
         let host = |host: &str, port| (host.to_owned(), port);
         assert_eq!(of("MOVED 3999 10.0.0.1:7"), Some(Redirect::Moved(3_999, host("10.0.0.1", 7))));

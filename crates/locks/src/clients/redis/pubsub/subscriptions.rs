@@ -19,14 +19,14 @@ use crate::clients::{
 };
 
 /// The backoff before retrying a channel that Redis denied.
-const DENIED_PAUSE: Duration = Duration::from_secs(5);
+const DENIAL_TTL: Duration = Duration::from_secs(5);
 
 /// The error message, and the end of the backoff.
 type Denial = (Arc<str>, Instant);
 
 #[derive(Default)]
-pub(super) struct Table {
-    rows: Mutex<Rows>,
+pub(super) struct SubscriptionTable {
+    rows: Mutex<Channels>,
     /// The channels that Redis has denied us lately.
     denied: Mutex<HashMap<Arc<str>, Denial>>,
     /// Wakes the task to update its subscriptions in Redis.
@@ -34,21 +34,21 @@ pub(super) struct Table {
     /// Why there is no connection. This changes each time that a connection could not be made.
     pub(super) failure: OrderedWatch<Option<String>>,
     /// Whether the task is backing off after the server denied access.
-    pub(super) rests: AtomicBool,
+    pub(super) is_backing_off: AtomicBool,
 }
 
 #[derive(Default)]
-struct Rows {
+struct Channels {
     /// A channel without subscribers keeps its row until it is unsubscribed.
-    channels: BTreeMap<Arc<str>, Row>,
+    channels: BTreeMap<Arc<str>, ChannelState>,
     /// The channels to subscribe or unsubscribe. Sorted, for deterministic simulation.
     changed: BTreeSet<Arc<str>>,
 }
 
-struct Row {
+struct ChannelState {
     subscribers: usize,
     /// Whether the subscription was requested on the current connection.
-    is_asked: bool,
+    is_requested: bool,
     wakeup: Arc<Notify>,
     watch: Arc<Watch>,
     phase: OrderedWatch<Phase>,
@@ -66,7 +66,7 @@ pub(super) enum Phase {
 
 /// Counts its owner as a subscriber, until dropped.
 struct Membership {
-    table: Arc<Table>,
+    table: Arc<SubscriptionTable>,
     channel: Arc<str>,
 }
 
@@ -76,7 +76,7 @@ impl Drop for Membership {
     }
 }
 
-impl Table {
+impl SubscriptionTable {
     /// Counts one more subscriber of a channel, until the subscription is dropped.
     pub(super) fn join(table: &Arc<Self>, name: &str) -> (Subscription, OrderedWatch<Phase>) {
         let mut guard = table.rows.lock();
@@ -84,15 +84,15 @@ impl Table {
         let known = rows.channels.get_key_value(name);
         let channel: Arc<str> =
             known.map_or_else(|| name.into(), |(channel, _)| Arc::clone(channel));
-        let row = rows.channels.entry(Arc::clone(&channel)).or_insert_with(|| Row {
+        let row = rows.channels.entry(Arc::clone(&channel)).or_insert_with(|| ChannelState {
             subscribers: 0,
-            is_asked: false,
+            is_requested: false,
             wakeup: Arc::default(),
             watch: Arc::default(),
             phase: OrderedWatch::new(Phase::New),
         });
         row.subscribers += 1;
-        if !row.is_asked {
+        if !row.is_requested {
             row.forget();
             rows.changed.insert(Arc::clone(&channel));
             table.changed.notify_one();
@@ -110,7 +110,7 @@ impl Table {
         if row.subscribers > 0 {
             return;
         }
-        if row.is_asked {
+        if row.is_requested {
             rows.changed.insert(Arc::clone(channel));
             self.changed.notify_one();
         } else {
@@ -134,18 +134,18 @@ impl Table {
     pub(super) fn changes(&self) -> (Vec<Arc<str>>, Vec<Arc<str>>) {
         let mut guard = self.rows.lock();
         let rows = &mut *guard;
-        let (mut wanted, mut unwanted) = (Vec::new(), Vec::new());
+        let (mut to_subscribe, mut to_unsubscribe) = (Vec::new(), Vec::new());
         for channel in mem::take(&mut rows.changed) {
             let Some(row) = rows.channels.get_mut(&channel) else { continue };
             if row.subscribers == 0 {
                 rows.channels.remove(&channel);
-                unwanted.push(channel);
-            } else if !row.is_asked {
-                row.is_asked = true;
-                wanted.push(channel);
+                to_unsubscribe.push(channel);
+            } else if !row.is_requested {
+                row.is_requested = true;
+                to_subscribe.push(channel);
             }
         }
-        (wanted, unwanted)
+        (to_subscribe, to_unsubscribe)
     }
 
     pub(super) fn confirm(&self, channels: &[Arc<str>]) {
@@ -161,14 +161,14 @@ impl Table {
 
     /// Records that Redis denied access to a channel, and notifies its subscribers and those that
     /// subscribe soon. Returns whether there was no other recent denial.
-    pub(super) fn deny(&self, channel: &Arc<str>, why: Arc<str>) -> bool {
+    pub(super) fn deny(&self, channel: &Arc<str>, reason: Arc<str>) -> bool {
         let (mut denied, now) = (self.denied.lock(), Instant::now());
         denied.retain(|_, (_, until)| *until > now);
         let is_first = denied.is_empty();
-        denied.insert(Arc::clone(channel), (why, now + DENIED_PAUSE));
+        denied.insert(Arc::clone(channel), (reason, now + DENIAL_TTL));
         drop(denied);
         if let Some(row) = self.rows.lock().channels.get_mut(channel) {
-            row.is_asked = false;
+            row.is_requested = false;
             row.enter(Phase::Denied);
         }
         is_first
@@ -177,8 +177,8 @@ impl Table {
     /// Why Redis has denied us a channel lately.
     pub(super) fn denial(&self, channel: &str) -> Option<Arc<str>> {
         let denied = self.denied.lock();
-        let (why, until) = denied.get(channel)?;
-        (*until > Instant::now()).then(|| Arc::clone(why))
+        let (reason, until) = denied.get(channel)?;
+        (*until > Instant::now()).then(|| Arc::clone(reason))
     }
 
     pub(super) fn wake(&self, channel: &str) {
@@ -194,13 +194,13 @@ impl Table {
         rows.channels.retain(|_, row| row.subscribers > 0);
         rows.changed = rows.channels.keys().cloned().collect();
         for row in rows.channels.values_mut() {
-            row.is_asked = false;
+            row.is_requested = false;
             row.forget();
         }
     }
 }
 
-impl Row {
+impl ChannelState {
     /// Clears Redis's reply, if any, because the subscription is being retried.
     fn forget(&self) {
         let is_answered = [Phase::Confirmed, Phase::Denied].contains(&*self.phase.read());
@@ -219,7 +219,7 @@ impl Row {
 
     /// Notifies the subscribers of a new phase, and returns the previous one.
     fn enter(&self, phase: Phase) -> Phase {
-        self.watch.hears(phase == Phase::Confirmed);
+        self.watch.set_connected(phase == Phase::Confirmed);
         self.phase.set(phase)
     }
 }
