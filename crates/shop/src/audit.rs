@@ -24,7 +24,7 @@ mod tests;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use self::{findings::Findings, leases::Judged};
+use self::{findings::Findings, leases::LeaseOverlaps};
 use crate::{
     history::{Record, trace::Traces},
     stock::{AuditInput, ledger::Tally},
@@ -116,11 +116,11 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
     let traces = Traces::new(history);
     let dropped = recorded.saturating_sub(history.len() as u64);
     let mut findings = Findings::default();
-    conserve(tally, &mut findings);
+    check_conservation(tally, &mut findings);
     let effects = sales::judge(tally, &traces, &mut findings);
     let ok = findings.is_empty();
     let leases = leases::judge(&traces, &mut findings);
-    let Judged { grants, beliefs, unclear, .. } = leases;
+    let LeaseOverlaps { grants, beliefs, unclear, .. } = leases;
     Verdict {
         ok,
         oversold: tally.oversold(),
@@ -136,7 +136,7 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
 
 /// Judges whether units were conserved: sold + left = initial, and sold ≤ initial. The ledger says
 /// how many were sold. The stock says how many are left, which is too many after a lost update.
-fn conserve(tally: &Tally, findings: &mut Findings) {
+fn check_conservation(tally: &Tally, findings: &mut Findings) {
     let (Tally { initial, stock, sold }, expected) = (*tally, tally.expected());
     if tally.oversold() > 0 {
         let line = format!("{} from a stock of {initial}", findings::units_sold(sold));
@@ -162,7 +162,7 @@ fn gaps(
     recorded: u64,
     dropped: u64,
     unexplained: i64,
-    leases: &Judged,
+    leases: &LeaseOverlaps,
 ) -> Vec<String> {
     let mut gaps = Vec::new();
     if dropped > 0 {
@@ -179,7 +179,7 @@ fn gaps(
         ));
     }
     let clocks = leases::clocks(traces);
-    if clocks > 1 && !leases.is_whole {
+    if clocks > 1 && !leases.is_complete {
         gaps.push(format!(
             "the lease times come from {clocks} different clocks. Some offsets between those \
              clocks are unknown. The audit may therefore have missed overlaps between machines"

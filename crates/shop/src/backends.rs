@@ -122,7 +122,7 @@ impl Backends {
     #[must_use]
     pub fn found(&self) -> Vec<BackendStatus> {
         let all = Backend::VARIANTS.iter();
-        all.filter_map(|backend| self.look(*backend).ok()).collect()
+        all.filter_map(|backend| self.status_of(*backend).ok()).collect()
     }
 
     /// The state of the parts of these servers that have metrics, and so alerts, of their own: the
@@ -130,21 +130,21 @@ impl Backends {
     #[must_use]
     pub fn parts(&self) -> Vec<BackendStatus> {
         let nodes = self.redlock.iter().flat_map(|nodes| nodes.clients());
-        let nodes = nodes.map(|node| self.find(Backend::Redlock, node.health()));
+        let nodes = nodes.map(|node| self.status_from(Backend::Redlock, node.health()));
         let databases = [(Backend::Postgres, &self.postgres), (Backend::MySql, &self.mysql)];
         let sessions = databases.into_iter().filter_map(|(backend, database)| {
-            Some(self.find(backend, database.as_ref().ok()?.locks.health()))
+            Some(self.status_from(backend, database.as_ref().ok()?.locks.health()))
         });
         nodes.chain(sessions).collect()
     }
 
-    fn find(&self, backend: Backend, health: &Health) -> BackendStatus {
+    fn status_from(&self, backend: Backend, health: &Health) -> BackendStatus {
         BackendStatus::of(backend, health, self.private.contains(&backend))
     }
 
     /// The state of one kind of server, or why it is not configured.
-    fn look(&self, backend: Backend) -> Result<BackendStatus, &String> {
-        let found = |health| self.find(backend, health);
+    fn status_of(&self, backend: Backend) -> Result<BackendStatus, &String> {
+        let found = |health| self.status_from(backend, health);
         Ok(match backend {
             Backend::Redis => found(self.redis.health()),
             Backend::Redlock => {
@@ -153,8 +153,8 @@ impl Backends {
                     true => "Restart locklab to restart its embedded nodes",
                     false => "Start the nodes that are down, or change --redlock-urls",
                 };
-                let (quorum, seen) = (nodes.quorum(), nodes.describe());
-                let reason = format!("Redlock needs {quorum} votes, but only {seen}. {fix}");
+                let (quorum, summary) = (nodes.quorum(), nodes.describe());
+                let reason = format!("Redlock needs {quorum} votes, but only {summary}. {fix}");
                 let reason = (!nodes.is_up()).then_some(reason);
                 let (name, circuit) = (backend.into(), circuit::State::Closed);
                 BackendStatus { backend, name, up: nodes.is_up(), circuit, reason, fullness: None }
@@ -230,18 +230,18 @@ impl Backends {
     /// Whether all servers that a strategy needs are configured, in whatever state they are.
     #[must_use]
     pub fn has(&self, strategy: &Strategy) -> bool {
-        [strategy.store.into(), strategy.backend].into_iter().all(|it| self.look(it).is_ok())
+        [strategy.store.into(), strategy.backend].into_iter().all(|it| self.status_of(it).is_ok())
     }
 
     /// Why a strategy cannot be used now, and what to do; `None` if it can.
     #[must_use]
     pub fn unavailable_reason(&self, strategy: &Strategy) -> Option<String> {
-        let against = |backend| match self.look(backend) {
+        let reason_for = |backend| match self.status_of(backend) {
             Ok(found) => found.reason,
             Err(reason) => Some(reason.clone()),
         };
-        let (store, granter) = (strategy.store.into(), strategy.backend);
-        if let Some(reason) = against(store) {
+        let (store, lock_backend) = (strategy.store.into(), strategy.backend);
+        if let Some(reason) = reason_for(store) {
             return Some(reason);
         }
         if strategy.id == StrategyId::Optimistic
@@ -257,13 +257,13 @@ impl Backends {
         {
             return Some(format!("redis: {why}"));
         }
-        if granter != store {
+        if lock_backend != store {
             // `layered` can be used without the Redis that grants its lock, because the database
             // also guards the stock.
-            return (store == Backend::Redis).then(|| against(granter)).flatten();
+            return (store == Backend::Redis).then(|| reason_for(lock_backend)).flatten();
         }
         // Locks of a database are held by sessions of another pool, which may be in another state.
-        self.find(granter, self.sessions(strategy)?.health()).reason
+        self.status_from(lock_backend, self.sessions(strategy)?.health()).reason
     }
 }
 

@@ -28,7 +28,7 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use self::{fifo::BuyerLines, locked_purchase::LockedPurchase, reset::Resets};
+use self::{fifo::LockQueues, locked_purchase::LockedPurchase, reset::Resets};
 use crate::{
     history::{EventKind, recorder::Recorder},
     lock_free::{Dependencies, oversell_attribution::Oversells},
@@ -39,7 +39,7 @@ use crate::{
     outcome::Outcome,
     product::{Item, Product},
     shop::{
-        factory::StrategyImpl, lock_holders::LastLook, metrics::ShopMetrics,
+        factory::StrategyImpl, lock_holders::SnapshotCache, metrics::ShopMetrics,
         recent_products::RecentProducts,
     },
     stock::{AuditInput, Stock, ledger::Tally, stores::Stocks},
@@ -53,7 +53,7 @@ use locklab_locks::{
 };
 
 /// How long to wait after a lost reply: by then, there is a new connection to the store.
-const RECONNECTED: Duration = Duration::from_millis(100);
+const RECONNECT_DELAY: Duration = Duration::from_millis(100);
 
 /// Why nothing can be said of a product.
 #[derive(Debug, thiserror::Error)]
@@ -72,22 +72,22 @@ pub enum LookupError {
 
 /// Sells products under any strategy.
 pub struct Shop {
-    methods: EnumMap<StrategyId, StrategyImpl>,
+    strategies: EnumMap<StrategyId, StrategyImpl>,
     stocks: Stocks,
     redis: Arc<RedisClient>,
-    lines: BuyerLines,
+    lines: LockQueues,
     resets: Resets,
     latest: RecentProducts,
-    last_look: LastLook,
+    last_snapshot: SnapshotCache,
     claims: Claims,
     /// How long a store keeps an idle product.
     keep: Duration,
     /// Notified when a request finds the default product missing from its store.
-    missed: Notify,
+    default_missing: Notify,
     recorder: Recorder,
     /// The lock of `fenced` with renewal, for leaders: they hold the lock for longer than a
     /// purchase takes.
-    renewed: Arc<LockManager>,
+    leader_manager: Arc<LockManager>,
     metrics: ShopMetrics,
     oversells: Oversells,
 }
@@ -95,22 +95,22 @@ pub struct Shop {
 impl Shop {
     /// Opens the shop with every strategy that can be built from these parts.
     #[must_use]
-    pub fn new(parts: &Dependencies<'_>) -> Self {
+    pub fn new(dependencies: &Dependencies<'_>) -> Self {
         Self {
-            methods: EnumMap::from_fn(|id| parts.connect(id)),
-            redis: Arc::clone(&parts.backends.redis),
-            stocks: Stocks::new(parts.backends, parts.history, parts.keep),
+            strategies: EnumMap::from_fn(|id| dependencies.connect(id)),
+            redis: Arc::clone(&dependencies.backends.redis),
+            stocks: Stocks::new(dependencies.backends, dependencies.history, dependencies.keep),
             lines: fifo::lines(),
             resets: Resets::default(),
             latest: RecentProducts::default(),
-            last_look: LastLook::default(),
-            claims: parts.releases.claims().clone(),
-            keep: parts.keep,
-            missed: Notify::new(),
-            recorder: parts.recorder.clone(),
-            renewed: parts.renewed_fenced(),
-            metrics: ShopMetrics::new(parts.registry, |id| parts.registry_of(id)),
-            oversells: Oversells::new(parts.backends, parts.registry),
+            last_snapshot: SnapshotCache::default(),
+            claims: dependencies.releases.claims().clone(),
+            keep: dependencies.keep,
+            default_missing: Notify::new(),
+            recorder: dependencies.recorder.clone(),
+            leader_manager: dependencies.renewed_fenced(),
+            metrics: ShopMetrics::new(dependencies.registry, |id| dependencies.registry_of(id)),
+            oversells: Oversells::new(dependencies.backends, dependencies.registry),
         }
     }
 
@@ -137,7 +137,7 @@ impl Shop {
     /// The lock manager of a strategy's lock. `None`: it needs no lock, or has no server here.
     #[must_use]
     pub fn lock_manager(&self, strategy: StrategyId) -> Option<&Arc<LockManager>> {
-        match &self.methods[strategy] {
+        match &self.strategies[strategy] {
             StrategyImpl::Lock(manager) => Some(manager),
             StrategyImpl::Absent(_) | StrategyImpl::LockFree(_) => None,
         }
@@ -148,7 +148,7 @@ impl Shop {
     #[must_use]
     pub fn leader_lock(&self, strategy: StrategyId) -> Option<Arc<LockManager>> {
         if strategy == StrategyId::Fenced {
-            return Some(Arc::clone(&self.renewed));
+            return Some(Arc::clone(&self.leader_manager));
         }
         self.lock_manager(strategy).cloned()
     }
@@ -162,7 +162,7 @@ impl Shop {
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
         Box::pin(async move {
             let receipt = self.execute(order).await;
-            self.measure(order, &receipt);
+            self.record_metrics(order, &receipt);
             receipt
         })
     }
@@ -180,7 +180,7 @@ impl Shop {
             }
         };
         let mut recorder = self.recorder.begin(order);
-        match &self.methods[order.strategy] {
+        match &self.strategies[order.strategy] {
             StrategyImpl::Lock(manager) => {
                 let purchase = LockedPurchase {
                     order,
@@ -199,13 +199,13 @@ impl Shop {
                 let error = BackendError::Unavailable { backend, cause };
                 receipt.fail(failed_at(Step::Acquire)(error));
             }
-            StrategyImpl::LockFree(seller) => {
-                seller.sell(order, stock, &mut receipt, &mut recorder).await;
+            StrategyImpl::LockFree(lock_free) => {
+                lock_free.sell(order, stock, &mut receipt, &mut recorder).await;
                 receipt.lock_acquired = receipt.outcome != Outcome::Busy;
                 receipt.paused = order.faults.paused();
             }
         }
-        recorder.end(&ending(&receipt));
+        recorder.end(&completion_event(&receipt));
         if receipt.outcome.is_decided() && !matches!(receipt.failure, Some(Failure::Absent(_))) {
             for Item { product, .. } in &order.items {
                 self.latest.note(product, Some(order.strategy));
@@ -216,11 +216,11 @@ impl Shop {
         receipt
     }
 
-    fn measure(&self, order: &Order, receipt: &Receipt) {
+    fn record_metrics(&self, order: &Order, receipt: &Receipt) {
         if let Some(Failure::Absent(product)) = &receipt.failure
             && *product == Product::default()
         {
-            self.missed.notify_waiters();
+            self.default_missing.notify_waiters();
         }
         let metrics = &self.metrics.strategies[order.strategy];
         metrics.retries.increment(receipt.retries.into());
@@ -268,10 +268,10 @@ impl Shop {
             let stock = self.stock(store)?;
             match stock.evidence(product).await {
                 Err(error) if error.is_unknown() => {
-                    time::sleep(RECONNECTED).await;
+                    time::sleep(RECONNECT_DELAY).await;
                     stock.evidence(product).await
                 }
-                read => read,
+                result => result,
             }
         })
     }
@@ -314,15 +314,15 @@ impl Shop {
     /// # Cancellation
     /// Safe: nothing is changed.
     pub async fn until_missed(&self) {
-        self.missed.notified().await;
+        self.default_missing.notified().await;
     }
 
     /// Stops the strategies' background tasks, and flushes the history. Call it after the last
     /// order.
     pub async fn close(&self) {
-        for method in self.methods.values() {
-            if let StrategyImpl::LockFree(seller) = method {
-                seller.close().await;
+        for strategy_impl in self.strategies.values() {
+            if let StrategyImpl::LockFree(lock_free) = strategy_impl {
+                lock_free.close().await;
             }
         }
         self.flush().await;
@@ -341,7 +341,7 @@ impl Shop {
 }
 
 /// The last event of an order in the history.
-fn ending(receipt: &Receipt) -> EventKind {
+fn completion_event(receipt: &Receipt) -> EventKind {
     match &receipt.failure {
         // After a crash, it is unknown whether an in-flight command took effect.
         Some(Failure::Backend { step, error }) if error.is_unknown() || error.is_crash() => {
@@ -358,10 +358,10 @@ fn ending(receipt: &Receipt) -> EventKind {
 async fn tally(stock: &dyn Stock, product: &Product) -> Result<Option<Tally>, BackendError> {
     match stock.tally(product).await {
         Err(error) if error.is_unknown() => {
-            time::sleep(RECONNECTED).await;
+            time::sleep(RECONNECT_DELAY).await;
             stock.tally(product).await
         }
-        read => read,
+        result => result,
     }
 }
 

@@ -111,8 +111,8 @@ impl AuditInput {
         recorded: u64,
         read: impl FnOnce() -> Vec<Record> + Send + 'static,
     ) -> Result<Self, BackendError> {
-        let made = task::spawn_blocking(move || Self::new(tally, read(), recorded));
-        made.await.map_err(|error| BackendError::Refused {
+        let task = task::spawn_blocking(move || Self::new(tally, read(), recorded));
+        task.await.map_err(|error| BackendError::Refused {
             backend: "the history store",
             cause: error.into(),
         })
@@ -330,7 +330,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the records may have been added.
-    async fn record(&self, notes: &[PendingRecord]) -> Result<(), BackendError>;
+    async fn record(&self, records: &[PendingRecord]) -> Result<(), BackendError>;
 
     /// Refreshes the expiry of these products, in a store that expires idle ones.
     ///
@@ -359,7 +359,7 @@ mod tests {
     use crate::history::{EventKind, examples};
 
     #[test]
-    fn a_record_that_was_sent_twice_counts_once() {
+    fn duplicate_record_counts_once() {
         let record =
             |id: &str, at_ns| examples::record(id, "s", &[examples::event(at_ns, EventKind::Ok)]);
         let tally = Tally { initial: 1, stock: 1, sold: 0 };

@@ -4,7 +4,7 @@
 use crate::history::trace::{Origin, Traces};
 
 /// How many findings of one kind are listed one by one.
-pub(super) const TOLD_MAX: usize = 5;
+pub(super) const EXAMPLES_MAX: usize = 5;
 /// How many characters of an id are shown: enough to find the order again.
 const NAME_CHARS: usize = 8;
 
@@ -15,18 +15,18 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    /// Adds findings of one kind, and lists the first [`TOLD_MAX`] of them.
+    /// Adds findings of one kind, and lists the first [`EXAMPLES_MAX`] of them.
     pub(super) fn add(&mut self, kind: &str, lines: impl IntoIterator<Item = String>) {
         let mut lines = lines.into_iter();
-        let told: Vec<String> = lines.by_ref().take(TOLD_MAX).collect();
-        let count = (told.len() + lines.count()) as u64;
-        self.tell(kind, told, count);
+        let examples: Vec<String> = lines.by_ref().take(EXAMPLES_MAX).collect();
+        let count = (examples.len() + lines.count()) as u64;
+        self.add_examples(kind, examples, count);
     }
 
-    /// Adds `count` findings of one kind, of which `told` are listed.
-    pub(super) fn tell(&mut self, kind: &str, told: Vec<String>, count: u64) {
-        let more = count - told.len() as u64;
-        self.lines.extend(told.into_iter().map(|line| format!("{kind}: {line}")));
+    /// Adds `count` findings of one kind, of which `examples` are listed.
+    pub(super) fn add_examples(&mut self, kind: &str, examples: Vec<String>, count: u64) {
+        let more = count - examples.len() as u64;
+        self.lines.extend(examples.into_iter().map(|line| format!("{kind}: {line}")));
         if more > 0 {
             self.lines.push(format!("{kind}: the audit found {more} more of this kind"));
         }
@@ -52,7 +52,7 @@ pub(super) fn short(order_id: &str) -> String {
 }
 
 /// Identifies a request in evidence.
-pub(super) fn who(Origin { order_id, server, lock, .. }: Origin<'_>) -> String {
+pub(super) fn describe_order(Origin { order_id, server, lock, .. }: Origin<'_>) -> String {
     format!("order {} (server {server}, lock={lock})", short(order_id))
 }
 

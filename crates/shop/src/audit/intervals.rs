@@ -7,7 +7,7 @@ use crate::history::{lease::HeldLease, store_clock::StoreClock};
 
 /// A time without a break during which a lease was valid, or its holders relied on it.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Stretch<'a> {
+pub(super) struct Interval<'a> {
     pub(super) from_ns: u64,
     pub(super) to_ns: u64,
     /// How the clock compared to that of the store all the time, if that is known.
@@ -18,31 +18,34 @@ pub(super) struct Stretch<'a> {
 
 /// Joins leases to intervals, sorted by when they began. A lease is left out if it ended before its
 /// holder knew of it.
-pub(super) fn stretches<'a>(
+pub(super) fn intervals<'a>(
     leases: impl Iterator<Item = (HeldLease<'a>, u64)>,
-) -> Vec<Stretch<'a>> {
-    let mut pieces: Vec<Stretch<'_>> = leases
+) -> Vec<Interval<'a>> {
+    let mut segments: Vec<Interval<'_>> = leases
         .map(|(lease, to_ns)| {
             let (from_ns, store_clock) = (lease.at_ns, lease.store_clock);
-            Stretch { from_ns, to_ns, store_clock, lease }
+            Interval { from_ns, to_ns, store_clock, lease }
         })
-        .filter(|piece| piece.from_ns < piece.to_ns)
+        .filter(|segment| segment.from_ns < segment.to_ns)
         .collect();
-    let identity = |piece: &Stretch<'a>| (piece.from_ns, piece.to_ns, piece.lease.origin.order_id);
-    pieces.sort_unstable_by_key(|piece| (piece.lease.token, identity(piece)));
-    let mut stretches: Vec<Stretch<'_>> = Vec::new();
-    for piece in pieces {
-        match stretches.last_mut() {
-            Some(last) if last.lease.token == piece.lease.token && piece.from_ns <= last.to_ns => {
-                last.to_ns = last.to_ns.max(piece.to_ns);
+    let identity =
+        |segment: &Interval<'a>| (segment.from_ns, segment.to_ns, segment.lease.origin.order_id);
+    segments.sort_unstable_by_key(|segment| (segment.lease.token, identity(segment)));
+    let mut intervals: Vec<Interval<'_>> = Vec::new();
+    for segment in segments {
+        match intervals.last_mut() {
+            Some(last)
+                if last.lease.token == segment.lease.token && segment.from_ns <= last.to_ns =>
+            {
+                last.to_ns = last.to_ns.max(segment.to_ns);
                 last.store_clock =
-                    last.store_clock.zip(piece.store_clock).map(|(one, next)| one.or(next));
+                    last.store_clock.zip(segment.store_clock).map(|(one, next)| one.or(next));
             }
-            _ => stretches.push(piece),
+            _ => intervals.push(segment),
         }
     }
-    stretches.sort_unstable_by_key(identity);
-    stretches
+    intervals.sort_unstable_by_key(identity);
+    intervals
 }
 
 /// Counts the pairs that overlap, of spans that are sorted by when they began: all pairs, less
@@ -51,23 +54,23 @@ pub(super) fn stretches<'a>(
 pub(super) fn count<T: Copy + Ord>(spans: &[(T, T)]) -> u64 {
     let mut ends: Vec<T> = spans.iter().map(|(_, to)| *to).collect();
     ends.sort_unstable();
-    let (mut ended, mut apart) = (0, 0);
+    let (mut ended, mut disjoint) = (0, 0);
     for (from, _) in spans {
         while ends.get(ended).is_some_and(|end| end <= from) {
             ended += 1;
         }
-        apart += ended as u64;
+        disjoint += ended as u64;
     }
     let all = spans.len() as u64;
-    all * all.saturating_sub(1) / 2 - apart
+    all * all.saturating_sub(1) / 2 - disjoint
 }
 
 /// The overlapping pairs, one by one, in the order in which the first interval of each began.
 pub(super) fn first_pairs<'s, 'a>(
-    stretches: &'s [Stretch<'a>],
-) -> impl Iterator<Item = (Stretch<'a>, Stretch<'a>)> + use<'s, 'a> {
-    stretches.iter().enumerate().flat_map(|(at, first)| {
-        let later = stretches[at + 1..].iter();
+    intervals: &'s [Interval<'a>],
+) -> impl Iterator<Item = (Interval<'a>, Interval<'a>)> + use<'s, 'a> {
+    intervals.iter().enumerate().flat_map(|(at, first)| {
+        let later = intervals[at + 1..].iter();
         later.take_while(|second| second.from_ns < first.to_ns).map(move |second| (*first, *second))
     })
 }
@@ -89,14 +92,14 @@ mod tests {
 
     /// The clock may be known less well, or not at all, while the next holder has the lease.
     #[test]
-    fn a_lease_that_was_handed_over_has_the_clock_bounds_of_all_its_holders() {
+    fn handed_over_lease_merges_clock_bounds() {
         let first = StoreClock { since_us: 1, least_us: -5, most_us: 4 };
         let next = StoreClock { since_us: 2, least_us: -3, most_us: 9 };
         for (next, both) in [(Some(next), Some(first.or(next))), (None, None)] {
             let history = [holder("a", 0, Some(first)), holder("b", 10, next)];
             let traces = Traces::new(&history);
             let leases = traces.exclusive_leases().map(|lease| (lease, lease.believed_until()));
-            let clocks: Vec<_> = stretches(leases).iter().map(|it| it.store_clock).collect();
+            let clocks: Vec<_> = intervals(leases).iter().map(|it| it.store_clock).collect();
             assert_eq!(clocks, [both]);
         }
     }

@@ -9,9 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     audit::{
-        cross_clock::{self, Across},
-        findings::{Findings, TOLD_MAX, ms, who},
-        intervals::{Stretch, count, first_pairs, stretches},
+        cross_clock::{self, CrossClockOverlaps},
+        findings::{EXAMPLES_MAX, Findings, describe_order, ms},
+        intervals::{Interval, count, first_pairs, intervals},
     },
     history::{
         lease::{HeldLease, Released},
@@ -21,38 +21,40 @@ use crate::{
 };
 
 /// The counts of double grants and stale holders.
-pub(super) struct Judged {
+pub(super) struct LeaseOverlaps {
     pub(super) grants: u64,
     pub(super) beliefs: u64,
     /// Pairs of leases of different machines that may have overlapped.
     pub(super) unclear: u64,
     /// Whether all leases could be compared with each other.
-    pub(super) is_whole: bool,
+    pub(super) is_complete: bool,
 }
 
 /// Counts double grants and stale holders, and adds them to the findings.
-pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> Judged {
+pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> LeaseOverlaps {
     let leases: Vec<HeldLease<'_>> = traces.exclusive_leases().collect();
     let at = |lease: &HeldLease<'_>, at_ns| ms(traces, lease.origin.clock, at_ns);
     // The holder of an interval, its beginning and its end, in words.
-    let words = |Stretch { from_ns, to_ns, lease, .. }: &Stretch<'_>| {
-        (who(lease.origin), at(lease, *from_ns), at(lease, *to_ns))
+    let describe = |Interval { from_ns, to_ns, lease, .. }: &Interval<'_>| {
+        (describe_order(lease.origin), at(lease, *from_ns), at(lease, *to_ns))
     };
-    let (grants, told, apart) = overlaps_of_each_lock(traces, &leases, findings);
-    let told = told.iter().map(|(first, second)| {
-        let ((one, granted, ended), (other, meanwhile, _)) = (words(first), words(second));
+    let (grants, examples, cross) = overlaps_of_each_lock(traces, &leases, findings);
+    let examples = examples.iter().map(|(first, second)| {
+        let ((one, granted, ended), (other, other_granted, _)) =
+            (describe(first), describe(second));
         format!(
             "{one} held the lock from {granted} to {ended}. But the same lock was also granted to \
-             {other} at {meanwhile}"
+             {other} at {other_granted}"
         )
     });
-    let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
-        format!(
-            "{one} and {other} both held a valid lease for {ms}. They ran on different machines"
-        )
-    }));
-    let (grants, unclear, is_whole) = (grants + apart.certain, apart.unclear, apart.is_whole);
-    findings.tell("double grant", told.take(TOLD_MAX).collect(), grants);
+    let examples =
+        examples.chain(cross.examples.iter().map(describe_overlap).map(|(one, other, ms)| {
+            format!(
+                "{one} and {other} both held a valid lease for {ms}. They ran on different machines"
+            )
+        }));
+    let (grants, unclear, is_complete) = (grants + cross.certain, cross.unclear, cross.is_complete);
+    findings.add_examples("double grant", examples.take(EXAMPLES_MAX).collect(), grants);
     let lost = leases.iter().filter(|lease| lease.was_lost());
     let lost = lost.filter_map(|lease| {
         let Released { at_ns, how, .. } = lease.released?;
@@ -60,34 +62,35 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> Judged {
             || "with no expiry".to_owned(),
             |until| format!("until {}", at(lease, until)),
         );
-        let found = at(lease, at_ns);
-        let holder = who(lease.origin);
+        let detected_at = at(lease, at_ns);
+        let holder = describe_order(lease.origin);
         let state = if how == "stolen" { "held by another client" } else { "already gone" };
-        Some(format!("{holder} had a lease {until}. But at {found}, its lock was {state}"))
+        Some(format!("{holder} had a lease {until}. But at {detected_at}, its lock was {state}"))
     });
     findings.add("lease lost", lost);
     let forced = leases.iter().filter_map(|lease| {
         let at = at(lease, lease.forced_ns?);
-        Some(format!("a user revoked the lease of {} at {at}", who(lease.origin)))
+        Some(format!("a user revoked the lease of {} at {at}", describe_order(lease.origin)))
     });
     findings.add("lease revoked", forced);
-    let (beliefs, told, apart) = overlaps(traces, &leases, HeldLease::believed_until);
-    let told = told.iter().map(|(first, second)| {
-        let ((one, from, to), (other, since, until)) = (words(first), words(second));
+    let (beliefs, examples, cross) = overlaps(traces, &leases, HeldLease::believed_until);
+    let examples = examples.iter().map(|(first, second)| {
+        let ((one, from, to), (other, since, until)) = (describe(first), describe(second));
         format!(
             "{one} assumed that it held the lock from {from} to {to}. But {other} also assumed \
              that it held the lock from {since} to {until}"
         )
     });
-    let told = told.chain(apart.told.iter().map(both).map(|(one, other, ms)| {
-        format!(
-            "{one} and {other} both assumed that they held the lock for {ms}. They ran on \
+    let examples =
+        examples.chain(cross.examples.iter().map(describe_overlap).map(|(one, other, ms)| {
+            format!(
+                "{one} and {other} both assumed that they held the lock for {ms}. They ran on \
              different machines"
-        )
-    }));
-    let beliefs = beliefs + apart.certain;
-    findings.tell("stale holder", told.take(TOLD_MAX).collect(), beliefs);
-    Judged { grants, beliefs, unclear, is_whole }
+            )
+        }));
+    let beliefs = beliefs + cross.certain;
+    findings.add_examples("stale holder", examples.take(EXAMPLES_MAX).collect(), beliefs);
+    LeaseOverlaps { grants, beliefs, unclear, is_complete }
 }
 
 /// How many clocks recorded exclusive leases.
@@ -96,13 +99,15 @@ pub(super) fn clocks(traces: &Traces<'_>) -> usize {
 }
 
 /// Two holders on different machines, and for how long both were it at least, in words.
-fn both((first, second, us): &(Stretch<'_>, Stretch<'_>, i64)) -> (String, String, String) {
+fn describe_overlap(
+    (first, second, us): &(Interval<'_>, Interval<'_>, i64),
+) -> (String, String, String) {
     let ms = format!("at least {}.{:03} ms", us / 1_000, us % 1_000);
-    (who(first.lease.origin), who(second.lease.origin), ms)
+    (describe_order(first.lease.origin), describe_order(second.lease.origin), ms)
 }
 
 /// Where the lock of a lease is: leases of the same place keep each other out.
-fn place<'a>(lease: &HeldLease<'a>) -> &'a str {
+fn lock_backend<'a>(lease: &HeldLease<'a>) -> &'a str {
     let lock = lease.origin.lock;
     lock.parse::<StrategyId>().map_or(lock, |id| id.row().lock_place())
 }
@@ -113,35 +118,35 @@ fn overlaps_of_each_lock<'a>(
     traces: &Traces<'a>,
     leases: &[HeldLease<'a>],
     findings: &mut Findings,
-) -> (u64, Vec<(Stretch<'a>, Stretch<'a>)>, Across<'a>) {
-    let mut places: BTreeMap<&str, Vec<HeldLease<'a>>> = BTreeMap::new();
+) -> (u64, Vec<(Interval<'a>, Interval<'a>)>, CrossClockOverlaps<'a>) {
+    let mut by_backend: BTreeMap<&str, Vec<HeldLease<'a>>> = BTreeMap::new();
     for lease in leases {
-        places.entry(place(lease)).or_default().push(*lease);
+        by_backend.entry(lock_backend(lease)).or_default().push(*lease);
     }
     let all = overlaps(traces, leases, HeldLease::stood_until);
-    if places.len() <= 1 {
+    if by_backend.len() <= 1 {
         return all;
     }
-    let (all, _, Across { certain: all_apart, unclear, is_whole, .. }) = all;
-    let (mut grants, mut told) = (0, Vec::new());
-    let mut apart = Across { unclear, is_whole, ..Across::default() };
-    for leases in places.values() {
+    let (all, _, CrossClockOverlaps { certain: all_cross, unclear, is_complete, .. }) = all;
+    let (mut grants, mut examples) = (0, Vec::new());
+    let mut cross = CrossClockOverlaps { unclear, is_complete, ..CrossClockOverlaps::default() };
+    for leases in by_backend.values() {
         let (pairs, first, across) = overlaps(traces, leases, HeldLease::stood_until);
         grants += pairs;
-        told.extend(first);
-        apart.certain += across.certain;
-        apart.told.extend(across.told);
+        examples.extend(first);
+        cross.certain += across.certain;
+        cross.examples.extend(across.examples);
     }
-    let mixed = (all + all_apart).saturating_sub(grants + apart.certain);
+    let mixed = (all + all_cross).saturating_sub(grants + cross.certain);
     if mixed > 0 {
-        let places = places.into_keys().collect::<Vec<_>>().join(" and ");
+        let by_backend = by_backend.into_keys().collect::<Vec<_>>().join(" and ");
         let line = format!(
-            "this product was sold with different locks ({places}), which do not exclude each \
+            "this product was sold with different locks ({by_backend}), which do not exclude each \
              other. The number of overlapping lease pairs is {mixed}"
         );
         findings.add("different locks", [line]);
     }
-    (grants, told, apart)
+    (grants, examples, cross)
 }
 
 /// Counts the pairs of intervals of one clock that overlap, and gives the first of them. Then
@@ -150,16 +155,16 @@ fn overlaps<'a>(
     traces: &Traces<'a>,
     leases: &[HeldLease<'a>],
     until: impl Fn(&HeldLease<'a>) -> u64,
-) -> (u64, Vec<(Stretch<'a>, Stretch<'a>)>, Across<'a>) {
+) -> (u64, Vec<(Interval<'a>, Interval<'a>)>, CrossClockOverlaps<'a>) {
     let (mut pairs, mut first, mut all) = (0, Vec::new(), Vec::new());
     for clock in traces.clocks() {
         let leases = leases.iter().filter(|lease| lease.origin.clock == clock);
-        let stretches = stretches(leases.map(|lease| (*lease, until(lease))));
-        let ends: Vec<_> = stretches.iter().map(|it| (it.from_ns, it.to_ns)).collect();
+        let intervals = intervals(leases.map(|lease| (*lease, until(lease))));
+        let ends: Vec<_> = intervals.iter().map(|it| (it.from_ns, it.to_ns)).collect();
         pairs += count(&ends);
-        let more = TOLD_MAX - first.len();
-        first.extend(first_pairs(&stretches).take(more));
-        all.extend(stretches);
+        let more = EXAMPLES_MAX - first.len();
+        first.extend(first_pairs(&intervals).take(more));
+        all.extend(intervals);
     }
     (pairs, first, cross_clock::compare(&all))
 }

@@ -13,14 +13,14 @@
 use std::collections::HashMap;
 
 use crate::{
-    audit::findings::{Findings, ms, short, units, who},
+    audit::findings::{Findings, describe_order, ms, short, units},
     history::trace::{ConfirmedSale, End, Read, Trace, Traces},
     stock::ledger::Tally,
     strategy::StrategyId,
 };
 
 /// What the sales of a history add up to.
-pub(super) struct Effects {
+pub(super) struct SaleAnomalies {
     /// Sales for which another request sold between the read and the write.
     pub(super) interleaved: u64,
     /// Sales under an older fencing token than one before; `None` if no sale had a token.
@@ -39,13 +39,13 @@ struct OrderSale<'t, 'a> {
 }
 
 /// Judges the sales of a history against its ledger.
-pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings) -> Effects {
+pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings) -> SaleAnomalies {
     let of = |trace| Trace::sales(trace).map(move |sale| OrderSale { trace, sale });
     let mut sales: Vec<OrderSale<'_, '_>> = traces.iter().flat_map(of).collect();
     // Sorted as the store committed them. Two sales with the same count are a finding of their own;
     // sorting them by token keeps them from also looking like a fencing regression.
     sales.sort_by_key(|OrderSale { sale, .. }| (sale.sold, sale.fencing_token));
-    let (lost, unexplained) = account(tally, traces, &sales);
+    let (lost, unexplained) = reconcile(tally, traces, &sales);
     if lost > 0 {
         let line = format!(
             "the data store confirmed the sale of {}, but now counts only {} as sold. The data \
@@ -55,8 +55,8 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
         );
         findings.add("lost sales", [line]);
     }
-    findings.add("duplicate sale", sold_twice(traces, &sales));
-    findings.add("denied sale", traces.iter().filter_map(denied));
+    findings.add("duplicate sale", duplicate_sales(traces, &sales));
+    findings.add("denied sale", traces.iter().filter_map(denied_sale));
     let interleaved: Vec<_> = sales.iter().filter_map(|sold| interleaved(traces, sold)).collect();
     let count = interleaved.len() as u64;
     findings.add("stale read", interleaved);
@@ -66,22 +66,22 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     findings.add("fencing regression", regressions);
     let is_unknown = |trace: &&Trace<'_>| matches!(trace.end(), End::Unknown(_) | End::Open);
     let unknown = traces.iter().filter(is_unknown).count() as u64;
-    Effects { interleaved: count, regressions: fencing, unknown, unexplained }
+    SaleAnomalies { interleaved: count, regressions: fencing, unknown, unexplained }
 }
 
 /// Returns two numbers of units: those that the store confirmed although the ledger lacks them, and
 /// those in the ledger that neither a confirmed sale nor an order with an unknown end explains.
-fn account(tally: &Tally, traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> (i64, i64) {
+fn reconcile(tally: &Tally, traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> (i64, i64) {
     let (mut confirmed, mut possible) = (0, 0);
     for trace in traces.iter() {
         let written: i64 = trace.sales().map(|sale| sale.quantity).sum();
-        let wanted = trace.invoked().map_or(0, |(_, quantity)| i64::from(quantity));
+        let requested = trace.invoked().map_or(0, |(_, quantity)| i64::from(quantity));
         if written > 0 {
             confirmed += written;
         } else if trace.end() == End::Sold {
-            confirmed += wanted;
+            confirmed += requested;
         } else if trace.may_have_sold() {
-            possible += wanted;
+            possible += requested;
         }
     }
     // The ledger only counts up, so the highest count in the history also shows lost sales, even if
@@ -92,14 +92,14 @@ fn account(tally: &Tally, traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> (
 }
 
 /// Orders that were written more than once, and units that two orders got.
-fn sold_twice(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
-    let mut found = Vec::new();
+fn duplicate_sales(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
+    let mut lines = Vec::new();
     for trace in traces.iter() {
         let counts: Vec<String> = trace.sales().map(|sale| unit(&sale)).collect();
         if counts.len() > 1 {
             let (order, times) = (short(trace.order_id), counts.len());
             let counts = counts.join(", then as ");
-            found.push(format!("order {order} was recorded {times} times, first as {counts}"));
+            lines.push(format!("order {order} was recorded {times} times, first as {counts}"));
         }
     }
     // The sale that reaches furthest is kept, because a big sale can cover several small ones.
@@ -110,11 +110,11 @@ fn sold_twice(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
             Some(other)
                 if other.sale.sold > before && other.trace.order_id != sold.trace.order_id =>
             {
-                found.push(format!(
+                lines.push(format!(
                     "{} got {}, but {} also got {}",
-                    who(other.sale.origin),
+                    describe_order(other.sale.origin),
                     unit(&other.sale),
-                    who(sold.sale.origin),
+                    describe_order(sold.sale.origin),
                     unit(&sold.sale)
                 ));
             }
@@ -124,16 +124,16 @@ fn sold_twice(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
             furthest = Some(sold);
         }
     }
-    found
+    lines
 }
 
 /// A request that reported no sale, although the ledger has one.
-fn denied(trace: &Trace<'_>) -> Option<String> {
+fn denied_sale(trace: &Trace<'_>) -> Option<String> {
     let outcome: &str = trace.failure()?.into();
     let sale = trace.sales().next()?;
     Some(format!(
         "{} bought {}, but the response reported no sale (outcome: {outcome})",
-        who(sale.origin),
+        describe_order(sale.origin),
         unit(&sale)
     ))
 }
@@ -153,7 +153,7 @@ fn interleaved(traces: &Traces<'_>, sold: &OrderSale<'_, '_>) -> Option<String> 
     Some(format!(
         "{} read the stock at {}, but did not buy {} until {}. In between, the number of units \
          sold went from {read} to {before}",
-        who(sold.sale.origin),
+        describe_order(sold.sale.origin),
         ms(traces, sale.origin.clock, read_ns),
         unit(sale),
         ms(traces, sale.origin.clock, sale.at_ns)
@@ -163,41 +163,41 @@ fn interleaved(traces: &Traces<'_>, sold: &OrderSale<'_, '_>) -> Option<String> 
 /// Sales under an older fencing token than the newest of the same issuer that the store had seen. A
 /// sale that the store has lost is not one of them: newer tokens may have come after it.
 fn regressions(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut lines = Vec::new();
     let mut by_issuer: HashMap<&str, Option<(u64, &OrderSale<'_, '_>)>> = HashMap::new();
-    for (sold, is_forgotten) in sales.iter().zip(forgotten(tally, sales)) {
+    for (sold, is_rolled_back) in sales.iter().zip(rolled_back(tally, sales)) {
         let Some(token) = sold.sale.fencing_token else { continue };
         let strategy = sold.sale.origin.lock.parse::<StrategyId>();
         let issuer = strategy.map_or("", |id| id.row().backend.into());
         let newest = by_issuer.entry(issuer).or_default();
         match newest.filter(|(newer, _)| token < *newer) {
             None => *newest = Some((token, sold)),
-            Some(_) if is_forgotten => {}
-            Some((newer, before)) => found.push(format!(
+            Some(_) if is_rolled_back => {}
+            Some((newer, before)) => lines.push(format!(
                 "{} bought {} with fencing token {token}. Earlier, {} had bought {} with the \
                  higher token {newer}",
-                who(sold.sale.origin),
+                describe_order(sold.sale.origin),
                 unit(&sold.sale),
-                who(before.sale.origin),
+                describe_order(before.sale.origin),
                 unit(&before.sale)
             )),
         }
     }
-    found
+    lines
 }
 
 /// Whether the store may have lost each of these sales: its ledger ends before, or another order
 /// got the same units.
-fn forgotten(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<bool> {
+fn rolled_back(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<bool> {
     // Without a gap, each sale begins where the one before has ended.
     let mut next = tally.sold;
-    let mut forgotten = Vec::with_capacity(sales.len());
+    let mut rolled_back = Vec::with_capacity(sales.len());
     for OrderSale { sale, .. } in sales.iter().rev() {
-        forgotten.push(sale.sold > next);
+        rolled_back.push(sale.sold > next);
         next = next.min(first_unit(sale));
     }
-    forgotten.reverse();
-    forgotten
+    rolled_back.reverse();
+    rolled_back
 }
 
 /// The units that were sold before this sale.

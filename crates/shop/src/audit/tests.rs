@@ -60,25 +60,25 @@ fn tally(initial: i64, stock: i64, sold: i64) -> Tally {
     Tally { initial, stock, sold }
 }
 
-fn judged(tally: &Tally, history: &[Record]) -> Verdict {
+fn audit_of(tally: &Tally, history: &[Record]) -> Verdict {
     judge(tally, history, history.len() as u64)
 }
 
 #[test]
 fn conservation() {
-    let judged = |initial, stock, sold| {
+    let audit_of = |initial, stock, sold| {
         let verdict = judge(&tally(initial, stock, sold), &[], 0);
         assert_eq!(verdict.ok, verdict.evidence.is_empty());
         (verdict.ok, verdict.oversold, verdict.lost_updates)
     };
-    assert_eq!(judged(10, 10, 0), (true, 0, 0), "nothing sold");
-    assert_eq!(judged(10, 7, 3), (true, 0, 0), "three sold");
-    assert_eq!(judged(10, 0, 10), (true, 0, 0), "sold out");
-    assert_eq!(judged(1, 0, 7), (false, 6, 6), "the race that the stock hides");
-    assert_eq!(judged(10, 8, 3), (false, 0, 1), "a lost update without oversell");
-    assert_eq!(judged(10, 6, 3), (false, 0, 0), "somebody else took a unit");
-    assert_eq!(judged(1, -1, 2), (false, 1, 0), "an oversell that the stock shows");
-    assert_eq!(judged(i64::MIN, 0, i64::MAX), (false, i64::MAX, i64::MAX), "no shop's numbers");
+    assert_eq!(audit_of(10, 10, 0), (true, 0, 0), "nothing sold");
+    assert_eq!(audit_of(10, 7, 3), (true, 0, 0), "three sold");
+    assert_eq!(audit_of(10, 0, 10), (true, 0, 0), "sold out");
+    assert_eq!(audit_of(1, 0, 7), (false, 6, 6), "the race that the stock hides");
+    assert_eq!(audit_of(10, 8, 3), (false, 0, 1), "a lost update without oversell");
+    assert_eq!(audit_of(10, 6, 3), (false, 0, 0), "somebody else took a unit");
+    assert_eq!(audit_of(1, -1, 2), (false, 1, 0), "an oversell that the stock shows");
+    assert_eq!(audit_of(i64::MIN, 0, i64::MAX), (false, i64::MAX, i64::MAX), "no shop's numbers");
 }
 
 /// Two buyers without a lock. The ledger shows the race, whatever the clocks say.
@@ -89,7 +89,7 @@ fn lost_update_without_a_lock_is_detected() {
         record(name, server, &events)
     };
     let history = [buyer("3f2a9c01d4", "7-a", 1, 4, 2), buyer("b", "8-c", 2, 3, 1)];
-    let verdict = judged(&tally(1, 0, 2), &history);
+    let verdict = audit_of(&tally(1, 0, 2), &history);
     let effects = Overlaps { effects: 1, ..Overlaps::default() };
     assert_eq!((verdict.ok, verdict.oversold, verdict.overlaps), (false, 1, effects));
     assert_eq!((verdict.events, verdict.unknown, verdict.fencing), (8, 0, None));
@@ -111,7 +111,7 @@ fn lost_update_without_a_lock_is_detected() {
 #[test]
 fn expired_lease_is_a_stale_holder_not_a_double_grant() {
     let until = Some(10);
-    let sleeper = [
+    let paused = [
         invoke(0),
         granted(1, "aa", until),
         read(2, 5, 0),
@@ -127,8 +127,8 @@ fn expired_lease_is_a_stale_holder_not_a_double_grant() {
         released(14, Some(20), "released"),
         ok(15),
     ];
-    let history = [record("a", "s", &sleeper), record("b", "t", &next)];
-    let verdict = judged(&tally(5, 4, 2), &history);
+    let history = [record("a", "s", &paused), record("b", "t", &next)];
+    let verdict = audit_of(&tally(5, 4, 2), &history);
     assert_eq!(verdict.overlaps, Overlaps { grants: 0, beliefs: 1, effects: 1, unclear: 0 });
     let line = "stale holder: order a (server s, lock=safe) assumed that it held the lock from \
         1.000 ms to 31.000 ms. But order b (server t, lock=safe) also assumed that it held the \
@@ -136,10 +136,10 @@ fn expired_lease_is_a_stale_holder_not_a_double_grant() {
     assert!(verdict.evidence.iter().any(|it| it == line), "{:#?}", verdict.evidence);
 
     // If the store rejects the late write, nothing is wrong.
-    let mut fenced = sleeper.to_vec();
+    let mut fenced = paused.to_vec();
     fenced.splice(3.., [released(31, until, "expired"), fail(32, Outcome::Fenced)]);
     let history = [record("a", "s", &fenced), record("b", "t", &next)];
-    let verdict = judged(&tally(5, 4, 1), &history);
+    let verdict = audit_of(&tally(5, 4, 1), &history);
     assert!(verdict.ok);
     assert_eq!(verdict.overlaps, Overlaps { grants: 0, beliefs: 1, effects: 0, unclear: 0 });
 }
@@ -147,13 +147,13 @@ fn expired_lease_is_a_stale_holder_not_a_double_grant() {
 /// The lock service lost a lease (FLUSHALL, or another client's DEL), and granted the lock to a
 /// second holder. Revoking a lease has the same effect, but is not the lock service's fault.
 #[test]
-fn a_lease_that_its_holder_lost() {
+fn lost_lease_is_reported() {
     let first = [granted(0, "aa", Some(100)), released(30, Some(100), "stolen")];
     let second = [granted(20, "bb", Some(120)), released(40, Some(120), "released")];
     let third = [granted(30, "cc", Some(130)), released(50, Some(130), "released")];
     let [first, second] = [record("a", "s", &first), record("b", "t", &second)];
     let forced = record("a", "s", &[released(15, None, FORCED)]);
-    let verdict = judged(&tally(1, 1, 0), &[first.clone(), second.clone(), forced]);
+    let verdict = audit_of(&tally(1, 1, 0), &[first.clone(), second.clone(), forced]);
     assert_eq!(verdict.overlaps, Overlaps { grants: 0, beliefs: 1, effects: 0, unclear: 0 });
     assert_eq!(
         verdict.evidence[0],
@@ -161,7 +161,7 @@ fn a_lease_that_its_holder_lost() {
     );
     assert_eq!(verdict.evidence.len(), 2, "and both believed to be alone: {verdict:?}");
 
-    let verdict = judged(&tally(1, 1, 0), &[first, second, record("c", "s", &third)]);
+    let verdict = audit_of(&tally(1, 1, 0), &[first, second, record("c", "s", &third)]);
     // Order `c` was granted the lock just when `a` gave it up, so these two do not overlap.
     assert_eq!(verdict.overlaps, Overlaps { grants: 2, beliefs: 2, effects: 0, unclear: 0 });
     assert!(verdict.ok, "nobody sold anything");
@@ -184,7 +184,8 @@ fn lease_validity_is_inferred_from_events() {
         record("b", "t", &[granted(50, "bb", Some(60)), released(55, Some(60), "released")]);
     let grants = |events: &[Event]| {
         let history = [record("a", "s", events), other.clone()];
-        let Overlaps { grants, beliefs, effects, .. } = judged(&tally(9, 9, 0), &history).overlaps;
+        let Overlaps { grants, beliefs, effects, .. } =
+            audit_of(&tally(9, 9, 0), &history).overlaps;
         assert_eq!(effects, 0);
         (grants, beliefs)
     };
@@ -218,12 +219,12 @@ fn an_unknown_sale_is_neither_a_sale_nor_a_failure() {
     for events in [lost.as_slice(), died.as_slice()] {
         let history = [record("a", "s", events)];
         for sold in [0, 1] {
-            let verdict = judged(&tally(5, 5 - sold, sold), &history);
+            let verdict = audit_of(&tally(5, 5 - sold, sold), &history);
             assert!(verdict.ok, "{verdict:#?}");
             assert_eq!((verdict.unknown, verdict.gaps.as_slice()), (1, [].as_slice()));
         }
         // An unknown sale explains no more units than it wanted.
-        let verdict = judged(&tally(5, 2, 3), &history);
+        let verdict = audit_of(&tally(5, 2, 3), &history);
         assert!(verdict.ok);
         assert!(
             verdict.gaps[0].starts_with("2 units were sold without a matching order"),
@@ -232,7 +233,7 @@ fn an_unknown_sale_is_neither_a_sale_nor_a_failure() {
     }
     // An order that broke off before anything could be sold explains nothing.
     let history = [record("a", "s", &[invoke(0), unknown(2, Step::Acquire)])];
-    let verdict = judged(&tally(5, 4, 1), &history);
+    let verdict = audit_of(&tally(5, 4, 1), &history);
     assert_eq!((verdict.unknown, verdict.gaps.len()), (1, 1));
 }
 
@@ -241,16 +242,16 @@ fn an_unknown_sale_is_neither_a_sale_nor_a_failure() {
 fn recorded_sale_with_unknown_outcome_counts_as_sold() {
     let events = [invoke(0), read(1, 5, 0), written(2, 4, 1), unknown(3, Step::AfterWrite)];
     let history = [record("a", "s", &events)];
-    let verdict = judged(&tally(5, 4, 1), &history);
+    let verdict = audit_of(&tally(5, 4, 1), &history);
     assert!(verdict.ok && verdict.gaps.is_empty(), "{verdict:#?}");
     assert_eq!(verdict.unknown, 1);
-    let verdict = judged(&tally(5, 5, 0), &history);
+    let verdict = audit_of(&tally(5, 5, 0), &history);
     assert!(verdict.evidence[0].starts_with("lost sales"), "it must be there: {verdict:#?}");
 }
 
 #[test]
 fn dropped_records_are_reported_as_a_gap() {
-    assert!(judged(&tally(9, 9, 0), &[]).gaps.is_empty(), "there was nothing to record");
+    assert!(audit_of(&tally(9, 9, 0), &[]).gaps.is_empty(), "there was nothing to record");
     let history = [record("a", "s", &[written(5, 0, 9), ok(6)])];
     for dropped in [1, 11] {
         let verdict = judge(&tally(9, 0, 9), &history, 1 + dropped);
@@ -274,7 +275,7 @@ fn known_outcome_overrides_unknown() {
     for end in [ok(9), fail(9, Outcome::SoldOut)] {
         let sold = i64::from(end.kind == EventKind::Ok);
         let tally = tally(5, 5 - sold, sold);
-        let verdict = judged(&tally, &[gave_up.clone(), record("a", "consumer", &[end])]);
+        let verdict = audit_of(&tally, &[gave_up.clone(), record("a", "consumer", &[end])]);
         assert!(verdict.ok && verdict.gaps.is_empty(), "{verdict:#?}");
         assert_eq!(verdict.unknown, 0);
     }
@@ -283,7 +284,7 @@ fn known_outcome_overrides_unknown() {
 /// A client that was told of a sale has the units, even if the history no longer has the write.
 #[test]
 fn confirmed_sale_missing_from_the_ledger_is_lost() {
-    let verdict = judged(&tally(5, 5, 0), &[record("a", "s", &[invoke(0), ok(9)])]);
+    let verdict = audit_of(&tally(5, 5, 0), &[record("a", "s", &[invoke(0), ok(9)])]);
     let lost = "lost sales: the data store confirmed the sale of 1 unit,";
     assert!(verdict.evidence[0].starts_with(lost));
     assert!(!verdict.ok);
@@ -295,20 +296,20 @@ fn retried_order_is_checked_against_its_last_read() {
     let rival = record("b", "s", &[invoke(0), written(2, 4, 1), ok(3)]);
     let mut events = vec![invoke(0), read(1, 5, 0), read(5, 4, 1), written(5, 3, 2), ok(6)];
     let tally = tally(5, 3, 2);
-    assert!(judged(&tally, &[record("a", "s", &events), rival.clone()]).ok);
+    assert!(audit_of(&tally, &[record("a", "s", &events), rival.clone()]).ok);
     // A read after the write makes no difference.
     events.insert(4, read(6, 3, 2));
-    assert!(judged(&tally, &[record("a", "s", &events), rival.clone()]).ok);
+    assert!(audit_of(&tally, &[record("a", "s", &events), rival.clone()]).ok);
     events.remove(2);
-    let verdict = judged(&tally, &[record("a", "s", &events), rival]);
+    let verdict = audit_of(&tally, &[record("a", "s", &events), rival]);
     assert_eq!(verdict.overlaps.effects, 1);
 }
 
 #[test]
-fn sales_of_the_same_units() {
+fn duplicate_sales_are_detected() {
     let sale = |name, sold| record(name, "s", &[invoke(0), written(5, 5 - sold, sold), ok(6)]);
     // A replica that lacked the last sale took over, and sold that unit again.
-    let verdict = judged(&tally(5, 3, 2), &[sale("a", 1), sale("b", 2), sale("c", 2)]);
+    let verdict = audit_of(&tally(5, 3, 2), &[sale("a", 1), sale("b", 2), sale("c", 2)]);
     assert_eq!(
         verdict.evidence,
         [
@@ -319,7 +320,7 @@ fn sales_of_the_same_units() {
         ]
     );
     let twice = [invoke(0), read(1, 5, 0), written(2, 4, 1), written(3, 3, 2), ok(4)];
-    let verdict = judged(&tally(5, 3, 2), &[record("a", "s", &twice)]);
+    let verdict = audit_of(&tally(5, 3, 2), &[record("a", "s", &twice)]);
     let line = "duplicate sale: order a was recorded 2 times, first as unit 1, then as unit 2";
     assert_eq!(verdict.evidence, [line]);
     assert!(!verdict.ok);
@@ -330,10 +331,10 @@ fn fencing_token_regression_is_detected() {
     let sale = |name, sold, token| record(name, "s", &[fenced(5, 9 - sold, sold, Some(token))]);
     // A lease may write several times under its token, and tokens may be skipped.
     let history = [sale("a", 1, 3), sale("b", 2, 3), sale("c", 3, 7), sale("d", 4, 9)];
-    assert_eq!(judged(&tally(9, 5, 4), &history).fencing, Some(0));
+    assert_eq!(audit_of(&tally(9, 5, 4), &history).fencing, Some(0));
     // Both sales after token 7 are late, even the second, which is newer than the first.
     let history = [sale("a", 1, 7), sale("b", 2, 4), sale("c", 3, 5), sale("d", 4, 7)];
-    let verdict = judged(&tally(9, 5, 4), &history);
+    let verdict = audit_of(&tally(9, 5, 4), &history);
     assert_eq!((verdict.ok, verdict.fencing), (false, Some(2)));
     assert_eq!(
         verdict.evidence[1],
@@ -350,7 +351,7 @@ fn token_of_a_lost_sale_is_not_a_regression() {
     let [one, two, three] = [sale("a", 1, 3), sale("b", 2, 4), sale("c", 3, 5)];
     let history = [one, two, three, sale("d", 2, 8), sale("e", 3, 9)];
     for sold in [2, 3] {
-        let verdict = judged(&tally(9, 9 - sold, sold), &history[..2 + sold as usize]);
+        let verdict = audit_of(&tally(9, 9 - sold, sold), &history[..2 + sold as usize]);
         assert_eq!((verdict.ok, verdict.fencing), (false, Some(0)), "{verdict:#?}");
     }
 }
@@ -358,7 +359,7 @@ fn token_of_a_lost_sale_is_not_a_regression() {
 #[test]
 fn sale_reported_as_a_failure_is_detected() {
     let events = [invoke(0), written(1, 4, 1), fail(2, Outcome::Error)];
-    let verdict = judged(&tally(5, 4, 1), &[record("a", "s", &events)]);
+    let verdict = audit_of(&tally(5, 4, 1), &[record("a", "s", &events)]);
     let line = "denied sale: order a (server s, lock=safe) bought unit 1, but the response \
         reported no sale (outcome: error)";
     assert_eq!((verdict.ok, verdict.evidence.as_slice()), (false, [line.to_owned()].as_slice()));

@@ -68,15 +68,15 @@ impl Backends {
             (Backend::MySql, mysql),
         ];
         let known = all.into_iter().filter(|(_, versions)| !versions.is_empty());
-        known.map(|(backend, versions)| together(backend.into(), versions)).collect()
+        known.map(|(backend, versions)| summarize(backend.into(), versions)).collect()
     }
 }
 
 async fn of_redis(client: &RedisClient) -> Option<String> {
-    let mut ask = redis::cmd("INFO");
-    ask.arg("server");
+    let mut query = redis::cmd("INFO");
+    query.arg("server");
     // Boxed, because callers are deeply nested and would hit the compiler's recursion limit.
-    let info = Box::pin(client.command::<redis::InfoDict>(Op::Info, &ask));
+    let info = Box::pin(client.command::<redis::InfoDict>(Op::Info, &query));
     let info = time::timeout(QUERY_TIMEOUT, info).await;
     let info = info.ok()?.ok()?;
     REDIS_NAMES
@@ -93,17 +93,17 @@ async fn of_database(database: &Result<Database, String>) -> Vec<Option<String>>
 
 /// The version of a database, if it answers.
 async fn of_sql(client: &Arc<SqlClient>) -> Option<String> {
-    let ask = async {
+    let query = async {
         let mut session = client.session_soon().await?;
         session.rows::<(String,)>(Op::Read, "SELECT version()", &[]).await
     };
-    let rows = time::timeout(QUERY_TIMEOUT, ask).await.ok()?.ok()?;
+    let rows = time::timeout(QUERY_TIMEOUT, query).await.ok()?.ok()?;
     let (text,) = rows.into_iter().next()?;
-    named(client.dialect(), &text)
+    parse_version(client.dialect(), &text)
 }
 
 /// The product and its version, from the result of `SELECT version()`.
-fn named(dialect: Dialect, text: &str) -> Option<String> {
+fn parse_version(dialect: Dialect, text: &str) -> Option<String> {
     let mut words = text.split_whitespace();
     match dialect {
         // The text continues with the platform and the compiler.
@@ -117,21 +117,21 @@ fn named(dialect: Dialect, text: &str) -> Option<String> {
 }
 
 /// The versions of all servers of one kind, with the number of servers that have each.
-fn together(backend: &'static str, versions: Vec<Option<String>>) -> ServerVersion {
+fn summarize(backend: &'static str, versions: Vec<Option<String>>) -> ServerVersion {
     let mut counts = BTreeMap::<String, usize>::new();
     for version in versions {
         *counts.entry(version.unwrap_or_else(|| UNKNOWN.to_owned())).or_default() += 1;
     }
-    let told = counts.into_iter().map(|(version, count)| match count {
+    let labels = counts.into_iter().map(|(version, count)| match count {
         1 => version,
         many => format!("{many} × {version}"),
     });
-    ServerVersion { backend, version: told.collect::<Vec<_>>().join(", ") }
+    ServerVersion { backend, version: labels.collect::<Vec<_>>().join(", ") }
 }
 
 /// The version of one database, for callers without [`Backends`].
 pub async fn of_client(client: &Arc<SqlClient>) -> ServerVersion {
-    together(client.dialect().into(), vec![of_sql(client).await])
+    summarize(client.dialect().into(), vec![of_sql(client).await])
 }
 
 #[cfg(test)]
@@ -142,17 +142,17 @@ mod tests {
     fn database_version_strings_are_parsed() {
         let postgres =
             "PostgreSQL 15.13 (Debian 15.13-0+deb12u1) on x86_64-pc-linux-gnu, compiled by";
-        assert_eq!(named(Dialect::Postgres, postgres).as_deref(), Some("PostgreSQL 15.13"));
-        let mysql = |text| named(Dialect::MySql, text).unwrap_or_default();
+        assert_eq!(parse_version(Dialect::Postgres, postgres).as_deref(), Some("PostgreSQL 15.13"));
+        let mysql = |text| parse_version(Dialect::MySql, text).unwrap_or_default();
         assert_eq!(mysql("10.11.11-MariaDB-0+deb12u1"), "MariaDB 10.11.11");
         assert_eq!(mysql("8.0.36"), "MySQL 8.0.36");
-        assert_eq!(named(Dialect::MySql, ""), None);
+        assert_eq!(parse_version(Dialect::MySql, ""), None);
     }
 
     #[test]
     fn identical_versions_are_grouped() {
         let of = |versions: &[Option<&str>]| {
-            together("etcd", versions.iter().map(|it| it.map(str::to_owned)).collect()).version
+            summarize("etcd", versions.iter().map(|it| it.map(str::to_owned)).collect()).version
         };
         assert_eq!(of(&[Some("etcd 3.4")]), "etcd 3.4");
         assert_eq!(of(&[None, Some("etcd 3.4"), Some("etcd 3.4")]), "2 × etcd 3.4, unknown");

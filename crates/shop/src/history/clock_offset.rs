@@ -47,7 +47,7 @@ pub async fn watch(
             let Ok(time) = stock.time().await else { break };
             times.push(time);
         }
-        if let Some(time) = quickest(times) {
+        if let Some(time) = fastest(times) {
             offset.lock().note(time.got_ns, reading(time));
         }
         time::sleep(INTERVAL).await;
@@ -56,8 +56,8 @@ pub async fn watch(
 
 impl Offset {
     fn note(&mut self, read_ns: u64, now: StoreClock) {
-        let apart_us = self.apart_us(read_ns);
-        let known_us = self.held.map_or(i64::MAX, |held| held.width_us() + 2 * apart_us);
+        let drift_us = self.drift_us(read_ns);
+        let known_us = self.held.map_or(i64::MAX, |held| held.width_us() + 2 * drift_us);
         if now.width_us() > SLACK_US.max(known_us) {
             // The round trip was too slow to narrow the bounds.
             return;
@@ -70,7 +70,7 @@ impl Offset {
     }
 
     /// How far the clocks can have run apart since the last reading, in µs: by 0.1 % of the time.
-    fn apart_us(&self, now_ns: u64) -> i64 {
+    fn drift_us(&self, now_ns: u64) -> i64 {
         (now_ns.saturating_sub(self.read_ns) / 1_000_000) as i64
     }
 
@@ -78,14 +78,14 @@ impl Offset {
     #[must_use]
     pub fn since(&self, at_ns: u64, now_ns: u64) -> Option<StoreClock> {
         let held = self.held.filter(|held| held.since_us <= held.bounds(at_ns).0)?;
-        let apart_us = self.apart_us(now_ns);
-        let (least_us, most_us) = (held.least_us - apart_us, held.most_us + apart_us);
+        let drift_us = self.drift_us(now_ns);
+        let (least_us, most_us) = (held.least_us - drift_us, held.most_us + drift_us);
         Some(StoreClock { least_us, most_us, ..held })
     }
 }
 
 /// The reading with the narrowest bounds.
-fn quickest(times: Vec<StoreTime>) -> Option<StoreTime> {
+fn fastest(times: Vec<StoreTime>) -> Option<StoreTime> {
     times.into_iter().min_by_key(|&time| reading(time).width_us())
 }
 
@@ -134,7 +134,7 @@ mod tests {
             store_us: 10_000_000,
             got_ns: 10 * S + took_ns,
         });
-        assert_eq!(quickest(times.to_vec()).unwrap().got_ns, 10 * S + 100_000);
+        assert_eq!(fastest(times.to_vec()).unwrap().got_ns, 10 * S + 100_000);
     }
 
     #[test]

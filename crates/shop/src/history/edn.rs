@@ -54,8 +54,8 @@ struct Operation<'a> {
     began_ns: u64,
     ended: Option<(u64, Completion)>,
     f: &'static str,
-    asked: String,
-    answered: String,
+    input: String,
+    output: String,
     error: Option<&'static str>,
 }
 
@@ -63,11 +63,11 @@ struct Operation<'a> {
 #[must_use]
 pub fn edn(history: &[Record]) -> String {
     let traces = Traces::new(history);
-    let (mut steps, mut alone) = (Vec::new(), Vec::new());
+    let (mut steps, mut standalone) = (Vec::new(), Vec::new());
     let mut unseen_writes = 0;
     for trace in traces.iter() {
-        alone.extend(purchase(trace));
-        steps.extend(refused_acquire(trace));
+        standalone.extend(purchase(trace));
+        steps.extend(failed_acquire(trace));
         for lane in trace.lanes() {
             steps.extend(lane.iter().filter_map(access));
             steps.extend(unconfirmed_write(trace, lane));
@@ -75,13 +75,13 @@ pub fn edn(history: &[Record]) -> String {
         let read = trace.lanes().any(|lane| last_read(lane, u64::MAX).is_some());
         unseen_writes += usize::from(trace.may_have_sold() && !read);
     }
-    hold(&traces, &mut steps, &mut alone);
+    add_lease_operations(&traces, &mut steps, &mut standalone);
     let mut processes = sequences(steps);
-    processes.extend(alone.into_iter().map(|op| vec![op]));
+    processes.extend(standalone.into_iter().map(|op| vec![op]));
     for op in processes.iter_mut().flatten() {
         op.began_ns = traces.since_first(op.origin.clock, op.began_ns);
         let ended = |at_ns| traces.since_first(op.origin.clock, at_ns).max(op.began_ns);
-        op.ended = op.ended.map(|(at_ns, how)| (ended(at_ns), how));
+        op.ended = op.ended.map(|(at_ns, completion)| (ended(at_ns), completion));
     }
     // Processes are numbered by their first operation, so that a reader finds them in that order.
     processes.sort_unstable_by_key(|ops| (ops[0].began_ns, ops[0].clone()));
@@ -94,7 +94,7 @@ pub fn edn(history: &[Record]) -> String {
 fn purchase<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
     let (invoked, quantity) = trace.invoked()?;
     let ended = trace.ended().filter(|traced| traced.origin.clock == invoked.origin.clock);
-    let (how, error) = match trace.end() {
+    let (completion, error) = match trace.end() {
         End::Sold => (Completion::Ok, None),
         End::Fail(outcome) => (Completion::Fail, Some(outcome.into())),
         End::Unknown(step) => (Completion::Info, Some(step.name())),
@@ -105,24 +105,24 @@ fn purchase<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
     Some(Operation {
         origin: invoked.origin,
         began_ns: invoked.event.at_ns,
-        ended: ended.map(|traced| (traced.event.at_ns, how)),
+        ended: ended.map(|traced| (traced.event.at_ns, completion)),
         f: "purchase",
-        asked: format!("[{quantity} nil]"),
-        answered: format!("[{quantity} {left}]"),
+        input: format!("[{quantity} nil]"),
+        output: format!("[{quantity} {left}]"),
         error,
     })
 }
 
 /// An acquire that was rejected, or whose reply was lost.
-fn refused_acquire<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
-    let how = match trace.end() {
+fn failed_acquire<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
+    let completion = match trace.end() {
         End::Fail(Outcome::Busy) => Completion::Fail,
         End::Unknown(Step::Acquire | Step::BetweenSetnxAndExpire) => Completion::Info,
         _ => return None,
     };
     let ((invoked, _), ended) = (trace.invoked()?, trace.ended()?);
     (invoked.origin == ended.origin).then(|| Operation {
-        ended: Some((ended.event.at_ns, how)),
+        ended: Some((ended.event.at_ns, completion)),
         ..op(invoked.origin, "acquire", invoked.event.at_ns)
     })
 }
@@ -132,11 +132,11 @@ fn access<'a>(&TracedEvent { origin, event, .. }: &TracedEvent<'a>) -> Option<Op
     let ended = Some((event.at_ns, Completion::Ok));
     match event.kind {
         EventKind::Read { since_ns, stock, .. } => {
-            Some(Operation { ended, answered: stock.to_string(), ..op(origin, "read", since_ns) })
+            Some(Operation { ended, output: stock.to_string(), ..op(origin, "read", since_ns) })
         }
         EventKind::Written { since_ns, stock, .. } => {
-            let (asked, answered) = (stock.to_string(), stock.to_string());
-            Some(Operation { ended, asked, answered, ..op(origin, "write", since_ns) })
+            let (input, output) = (stock.to_string(), stock.to_string());
+            Some(Operation { ended, input, output, ..op(origin, "write", since_ns) })
         }
         _ => None,
     }
@@ -149,60 +149,64 @@ fn unconfirmed_write<'a>(trace: &Trace<'a>, lane: &[TracedEvent<'a>]) -> Option<
     let origin = lane.first()?.origin;
     let lost = lane.iter().find(|traced| matches!(traced.event.kind, EventKind::Unknown { .. }));
     let ended = lost.map(|traced| (traced.event.at_ns, Completion::Info));
-    let asked = read.stock.saturating_sub(quantity).to_string();
+    let input = read.stock.saturating_sub(quantity).to_string();
     // A request that reads that there are too few units does not write.
     (read.stock >= quantity).then(|| Operation {
         ended,
-        asked,
+        input,
         ..op(origin, "write", read.at_ns.saturating_add(1))
     })
 }
 
 /// Adds the acquires and releases of all leases. A release that was never sent, or that had no
-/// effect, goes to `alone`, so that it gets a separate process.
-fn hold<'a>(traces: &Traces<'a>, steps: &mut Vec<Operation<'a>>, alone: &mut Vec<Operation<'a>>) {
+/// effect, goes to `standalone`, so that it gets a separate process.
+fn add_lease_operations<'a>(
+    traces: &Traces<'a>,
+    steps: &mut Vec<Operation<'a>>,
+    standalone: &mut Vec<Operation<'a>>,
+) {
     let mut leases: Vec<HeldLease<'_>> = traces.exclusive_leases().collect();
-    let turn = |it: &HeldLease<'a>| (it.origin.clock, it.token, it.at_ns, it.origin.order_id);
-    leases.sort_unstable_by_key(turn);
+    let sort_key = |it: &HeldLease<'a>| (it.origin.clock, it.token, it.at_ns, it.origin.order_id);
+    leases.sort_unstable_by_key(sort_key);
     for (at, lease) in leases.iter().enumerate() {
         let origin = lease.origin;
         let token = lease.fencing_token.map_or_else(nil, |token| token.to_string());
         // If several orders had the same lease, the first acquired it and the last released it,
         // unless the history has a release for each.
-        let passes = |one: &HeldLease<'_>, next: &HeldLease<'_>| {
+        let hands_over = |one: &HeldLease<'_>, next: &HeldLease<'_>| {
             let same = (one.origin.clock, one.token) == (next.origin.clock, next.token);
             same && one.released.is_none()
         };
-        let received = at.checked_sub(1).is_some_and(|before| passes(&leases[before], lease));
-        let passed_on = leases.get(at + 1).is_some_and(|next| passes(lease, next));
+        let received = at.checked_sub(1).is_some_and(|before| hands_over(&leases[before], lease));
+        let handed_over = leases.get(at + 1).is_some_and(|next| hands_over(lease, next));
         if !received {
             let ended = Some((lease.at_ns, Completion::Ok));
-            let answered = token.clone();
-            steps.push(Operation { ended, answered, ..op(origin, "acquire", lease.since_ns) });
+            let output = token.clone();
+            steps.push(Operation { ended, output, ..op(origin, "acquire", lease.since_ns) });
         }
         let mut confirmed = false;
         if let Some(released) = lease.released {
-            let how = match released.how {
+            let completion = match released.how {
                 "released" => Completion::Ok,
                 "expired" | "stolen" => Completion::Fail,
                 _ => Completion::Info,
             };
-            confirmed = how != Completion::Fail && released.since_ns <= lease.stood_until();
-            let (asked, answered) = (token.clone(), token.clone());
-            let ended = Some((released.at_ns, how));
+            confirmed = completion != Completion::Fail && released.since_ns <= lease.stood_until();
+            let (input, output) = (token.clone(), token.clone());
+            let ended = Some((released.at_ns, completion));
             let release = op(origin, "release", released.since_ns);
-            steps.push(Operation { ended, asked, answered, ..release });
+            steps.push(Operation { ended, input, output, ..release });
         }
-        if !confirmed && !passed_on {
+        if !confirmed && !handed_over {
             let end_ns = lease.stood_until();
             let ended = Some((end_ns, Completion::Info));
-            alone.push(Operation { ended, asked: token, ..op(origin, "release", end_ns) });
+            standalone.push(Operation { ended, input: token, ..op(origin, "release", end_ns) });
         }
     }
 }
 
 fn op<'a>(origin: Origin<'a>, f: &'static str, began_ns: u64) -> Operation<'a> {
-    Operation { origin, began_ns, ended: None, f, asked: nil(), answered: nil(), error: None }
+    Operation { origin, began_ns, ended: None, f, input: nil(), output: nil(), error: None }
 }
 
 fn nil() -> String {
@@ -214,7 +218,7 @@ fn nil() -> String {
 fn sequences(mut steps: Vec<Operation<'_>>) -> Vec<Vec<Operation<'_>>> {
     steps.sort_unstable();
     let follows = |one: &Operation<'_>, next: &Operation<'_>| {
-        let known = one.ended.filter(|(_, how)| *how != Completion::Info);
+        let known = one.ended.filter(|(_, completion)| *completion != Completion::Info);
         one.origin == next.origin && known.is_some_and(|(at_ns, _)| at_ns < next.began_ns)
     };
     steps.chunk_by(follows).map(<[_]>::to_vec).collect()
@@ -237,12 +241,12 @@ fn write(text: &mut String, processes: &[Vec<Operation<'_>>]) {
     let mut lines = Vec::new();
     for (process, ops) in processes.iter().enumerate() {
         for op in ops {
-            lines.push((op.began_ns, false, process, op, "invoke", &op.asked));
-            if let Some((at_ns, how)) = op.ended {
-                let (name, value) = match how {
-                    Completion::Ok => ("ok", &op.answered),
-                    Completion::Fail => ("fail", &op.asked),
-                    Completion::Info => ("info", &op.asked),
+            lines.push((op.began_ns, false, process, op, "invoke", &op.input));
+            if let Some((at_ns, completion)) = op.ended {
+                let (name, value) = match completion {
+                    Completion::Ok => ("ok", &op.output),
+                    Completion::Fail => ("fail", &op.input),
+                    Completion::Info => ("info", &op.input),
                 };
                 lines.push((at_ns, true, process, op, name, value));
             }

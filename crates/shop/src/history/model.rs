@@ -36,7 +36,7 @@ enum LockStrategy {
 
 /// What goes wrong for a buyer, if it gets that far.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Fate {
+enum Scenario {
     Served,
     /// The buyer gives up waiting for the lock.
     Busy,
@@ -44,17 +44,17 @@ enum Fate {
     /// The reply to the write is lost. True if the write took effect.
     WriteLost(bool),
     /// The server dies during the write. True if the write took effect.
-    Died(bool),
+    Crashed(bool),
     ReleaseLost,
     /// The buyer sleeps until its lease has expired, and its write is rejected.
-    Slept,
+    Paused,
 }
 
 /// A buyer to be simulated.
 #[derive(Debug, Clone)]
 struct Buyer {
     strategy: LockStrategy,
-    fate: Fate,
+    scenario: Scenario,
     server: usize,
     quantity: u32,
     waited_ns: u64,
@@ -88,9 +88,9 @@ pub struct SimulatedShop {
     /// The number of orders with an unknown outcome.
     pub unknown: u64,
     /// Units that were sold without confirmation to any client.
-    pub untold: i64,
+    pub unconfirmed: i64,
     /// Whether a buyer slept until its lease had expired.
-    pub slept: bool,
+    pub has_paused_holder: bool,
     pub now_ns: u64,
     fencing_token: u64,
     /// The time of the last sale, and the counts just before it.
@@ -101,19 +101,19 @@ pub struct SimulatedShop {
 
 fn buyer() -> impl Strategy<Value = Buyer> {
     let strategy = prop::sample::select(LockStrategy::VARIANTS);
-    let fate = prop_oneof![
-        6 => Just(Fate::Served),
-        1 => Just(Fate::Busy),
-        1 => Just(Fate::AcquireLost),
-        2 => any::<bool>().prop_map(Fate::WriteLost),
-        2 => any::<bool>().prop_map(Fate::Died),
-        1 => Just(Fate::ReleaseLost),
-        1 => Just(Fate::Slept),
+    let scenario = prop_oneof![
+        6 => Just(Scenario::Served),
+        1 => Just(Scenario::Busy),
+        1 => Just(Scenario::AcquireLost),
+        2 => any::<bool>().prop_map(Scenario::WriteLost),
+        2 => any::<bool>().prop_map(Scenario::Crashed),
+        1 => Just(Scenario::ReleaseLost),
+        1 => Just(Scenario::Paused),
     ];
     let numbers = (0..4_usize, 1..4_u32, 0..400_u64, 1..20_u64, any::<bool>());
-    (strategy, fate, numbers).prop_map(|(strategy, fate, numbers)| {
+    (strategy, scenario, numbers).prop_map(|(strategy, scenario, numbers)| {
         let (server, quantity, waited_ns, pace_ns, hands_over) = numbers;
-        Buyer { strategy, fate, server, quantity, waited_ns, pace_ns, hands_over }
+        Buyer { strategy, scenario, server, quantity, waited_ns, pace_ns, hands_over }
     })
 }
 
@@ -132,8 +132,8 @@ impl SimulatedShop {
             before: (0, counts),
             lanes: Vec::new(),
             unknown: 0,
-            untold: 0,
-            slept: false,
+            unconfirmed: 0,
+            has_paused_holder: false,
             now_ns: 1_000,
             fencing_token: 0,
             handed_over: None,
@@ -145,15 +145,15 @@ impl SimulatedShop {
     }
 
     fn serve(&mut self, number: usize, buyer: &Buyer) {
-        let Buyer { strategy, fate, server, quantity, .. } = *buyer;
+        let Buyer { strategy, scenario, server, quantity, .. } = *buyer;
         let (mut client, mut seller) = (Vec::new(), Vec::new());
         let invoked_ns = self.now_ns - buyer.waited_ns.min(self.now_ns);
         client.push(event(invoked_ns, EventKind::Invoke { quantity }));
-        let end = match (strategy, fate) {
+        let end = match (strategy, scenario) {
             (LockStrategy::Atomic, _) => self.take(buyer, &mut seller),
             (LockStrategy::Optimistic, _) => self.exec(buyer, invoked_ns, &mut seller),
-            (_, Fate::Busy) => Some(EventKind::Fail { outcome: Outcome::Busy }),
-            (_, Fate::AcquireLost) => {
+            (_, Scenario::Busy) => Some(EventKind::Fail { outcome: Outcome::Busy }),
+            (_, Scenario::AcquireLost) => {
                 // The buyer may have held the lock until the lease expired.
                 self.now_ns += TTL_NS;
                 Some(EventKind::Unknown { step: Step::Acquire })
@@ -193,29 +193,29 @@ impl SimulatedShop {
     }
 
     /// Buys under a lease. Records what the selling server sees, and gives the end of the order.
-    fn hold(&mut self, number: usize, buyer: &Buyer, seen: &mut Vec<Event>) -> Option<EventKind> {
-        let Buyer { strategy, fate, server, .. } = *buyer;
-        let handed = self.handed_over.take().filter(|it| (it.0, it.1) == (server, strategy));
-        self.fencing_token += u64::from(handed.is_none());
-        let token = handed.map_or_else(|| format!("t{number}"), |(.., token)| token);
+    fn hold(&mut self, number: usize, buyer: &Buyer, log: &mut Vec<Event>) -> Option<EventKind> {
+        let Buyer { strategy, scenario, server, .. } = *buyer;
+        let inherited = self.handed_over.take().filter(|it| (it.0, it.1) == (server, strategy));
+        self.fencing_token += u64::from(inherited.is_none());
+        let token = inherited.map_or_else(|| format!("t{number}"), |(.., token)| token);
         let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
         let until_ns = (strategy != LockStrategy::Mutex).then_some(since_ns + TTL_NS);
         let fencing_token = (strategy == LockStrategy::Fenced).then_some(self.fencing_token);
         let (exclusive, held) = (true, token.clone());
-        seen.push(event(
+        log.push(event(
             at_ns,
             EventKind::Granted { since_ns, token, fencing_token, until_ns, exclusive },
         ));
-        let enough = self.read(buyer, seen);
-        if fate == Fate::Slept && strategy == LockStrategy::Fenced {
-            self.slept = true;
+        let enough = self.read(buyer, log);
+        if scenario == Scenario::Paused && strategy == LockStrategy::Fenced {
+            self.has_paused_holder = true;
             let (since_ns, how) = (at_ns + 5 * TTL_NS, "expired".to_owned());
-            seen.push(event(since_ns + 1, EventKind::Released { since_ns, until_ns, how }));
+            log.push(event(since_ns + 1, EventKind::Released { since_ns, until_ns, how }));
             self.now_ns = at_ns + TTL_NS;
             return Some(EventKind::Fail { outcome: Outcome::Fenced });
         }
         let end = if enough {
-            self.write(buyer, fencing_token, seen)
+            self.write(buyer, fencing_token, log)
         } else {
             Some(EventKind::Fail { outcome: Outcome::SoldOut })
         };
@@ -225,8 +225,8 @@ impl SimulatedShop {
             return end;
         }
         let hands_over = buyer.hands_over && end == Some(EventKind::Ok);
-        let how = match (fate, hands_over) {
-            (Fate::ReleaseLost, _) => "unknown",
+        let how = match (scenario, hands_over) {
+            (Scenario::ReleaseLost, _) => "unknown",
             (_, true) => {
                 self.handed_over = Some((server, strategy, held));
                 "handed_over"
@@ -235,15 +235,15 @@ impl SimulatedShop {
         };
         let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
         let how = how.to_owned();
-        seen.push(event(at_ns, EventKind::Released { since_ns, until_ns, how }));
+        log.push(event(at_ns, EventKind::Released { since_ns, until_ns, how }));
         end
     }
 
     /// Reads the stock. Returns whether there are enough units.
-    fn read(&mut self, buyer: &Buyer, seen: &mut Vec<Event>) -> bool {
+    fn read(&mut self, buyer: &Buyer, log: &mut Vec<Event>) -> bool {
         let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
         let Counts { stock, sold, .. } = self.counts;
-        seen.push(event(at_ns, EventKind::Read { since_ns, stock, sold }));
+        log.push(event(at_ns, EventKind::Read { since_ns, stock, sold }));
         stock >= i64::from(buyer.quantity)
     }
 
@@ -252,47 +252,47 @@ impl SimulatedShop {
         &mut self,
         buyer: &Buyer,
         fencing_token: Option<u64>,
-        seen: &mut Vec<Event>,
+        log: &mut Vec<Event>,
     ) -> Option<EventKind> {
-        let Buyer { strategy, fate, quantity, .. } = *buyer;
-        if !matches!(fate, Fate::WriteLost(false) | Fate::Died(false)) {
+        let Buyer { strategy, scenario, quantity, .. } = *buyer;
+        if !matches!(scenario, Scenario::WriteLost(false) | Scenario::Crashed(false)) {
             self.sell(quantity);
         }
         let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
         let Counts { stock, sold, .. } = self.counts;
-        match fate {
-            Fate::WriteLost(took_effect) | Fate::Died(took_effect) => {
-                self.untold += if took_effect { i64::from(quantity) } else { 0 };
+        match scenario {
+            Scenario::WriteLost(took_effect) | Scenario::Crashed(took_effect) => {
+                self.unconfirmed += if took_effect { i64::from(quantity) } else { 0 };
                 let step = if strategy == LockStrategy::Atomic { Step::Take } else { Step::Write };
-                matches!(fate, Fate::WriteLost(_)).then_some(EventKind::Unknown { step })
+                matches!(scenario, Scenario::WriteLost(_)).then_some(EventKind::Unknown { step })
             }
             _ => {
                 let written = EventKind::Written { since_ns, stock, quantity, sold, fencing_token };
-                seen.push(event(at_ns, written));
+                log.push(event(at_ns, written));
                 Some(EventKind::Ok)
             }
         }
     }
 
     /// Buys in one atomic step.
-    fn take(&mut self, buyer: &Buyer, seen: &mut Vec<Event>) -> Option<EventKind> {
+    fn take(&mut self, buyer: &Buyer, log: &mut Vec<Event>) -> Option<EventKind> {
         if self.counts.stock < i64::from(buyer.quantity) {
             self.tick(buyer);
             return Some(EventKind::Fail { outcome: Outcome::SoldOut });
         }
-        self.write(buyer, None, seen)
+        self.write(buyer, None, log)
     }
 
     /// Reads the stock. If another buyer has sold since, reads again. Then sells.
-    fn exec(&mut self, buyer: &Buyer, invoked_ns: u64, seen: &mut Vec<Event>) -> Option<EventKind> {
+    fn exec(&mut self, buyer: &Buyer, invoked_ns: u64, log: &mut Vec<Event>) -> Option<EventKind> {
         let (sold_ns, Counts { stock, sold, .. }) = self.before;
         if invoked_ns < sold_ns {
             let (since_ns, at_ns) = (invoked_ns, self.tick(buyer));
-            seen.push(event(at_ns, EventKind::Read { since_ns, stock, sold }));
+            log.push(event(at_ns, EventKind::Read { since_ns, stock, sold }));
         }
-        if !self.read(buyer, seen) {
+        if !self.read(buyer, log) {
             return Some(EventKind::Fail { outcome: Outcome::SoldOut });
         }
-        self.write(buyer, None, seen)
+        self.write(buyer, None, log)
     }
 }

@@ -50,7 +50,7 @@ impl Event {
 }
 
 /// These records in parts, shuffled, and with some parts sent twice.
-pub fn shake(records: &[Record], seed: u64) -> Vec<Record> {
+pub fn split_and_shuffle(records: &[Record], seed: u64) -> Vec<Record> {
     let mut rng = SmallRng::seed_from_u64(seed);
     let mut shaken = split(records, &mut rng);
     let again: Vec<Record> = shaken.iter().filter(|_| rng.random_bool(0.2)).cloned().collect();

@@ -36,12 +36,12 @@ const TOKEN_DIGITS: usize = 12;
 
 /// Passes records to the tasks that send them. Cheap to clone.
 #[derive(Clone)]
-pub struct Recorder(Arc<Parts>);
+pub struct Recorder(Arc<RecorderInner>);
 
-struct Parts {
+struct RecorderInner {
     /// One for each store; none if nothing is to be recorded.
     queues: Vec<StoreQueue>,
-    here: Here,
+    identity: ProcessIdentity,
     owners: LeaseOwners,
     dropped: Counter,
 }
@@ -56,7 +56,7 @@ struct StoreQueue {
 
 /// This process and its clock, as records name them. The names are never freed, because every
 /// record has them, and a process has one recorder.
-struct Here {
+struct ProcessIdentity {
     server: &'static str,
     clock: &'static str,
     /// One instant by two clocks: tokio's, and the machine's monotonic clock.
@@ -67,7 +67,7 @@ struct Here {
     suspended_ns: u64,
 }
 
-impl Here {
+impl ProcessIdentity {
     fn new() -> Self {
         // Records name the clock of their times. All processes of a machine have one clock until it
         // restarts, and Linux has an id for that. Without this id, times cannot be compared with
@@ -97,14 +97,14 @@ pub fn channel(recording: bool, registry: &Registry) -> (Recorder, Vec<RecorderT
     let queue = |&store: &Store| {
         let (sender, receiver) = mpsc::channel(QUEUE_MAX);
         let (failing, is_failing) = watch::channel(false);
-        let (dropped, refusals) = (dropped.clone(), LogRateLimit::per_minute());
-        let task = RecorderTask { store, receiver, failing, dropped, refusals };
+        let (dropped, error_log_limit) = (dropped.clone(), LogRateLimit::per_minute());
+        let task = RecorderTask { store, receiver, failing, dropped, error_log_limit };
         (StoreQueue { store, sender, failing: is_failing }, task)
     };
     let stores = if recording { Store::VARIANTS } else { &[] };
     let (queues, tasks) = stores.iter().map(queue).unzip();
-    let (here, owners) = (Here::new(), LeaseOwners::default());
-    (Recorder(Arc::new(Parts { queues, here, owners, dropped })), tasks)
+    let (identity, owners) = (ProcessIdentity::new(), LeaseOwners::default());
+    (Recorder(Arc::new(RecorderInner { queues, identity, owners, dropped })), tasks)
 }
 
 impl Recorder {
@@ -113,7 +113,7 @@ impl Recorder {
     pub fn begin(&self, order: &Order) -> OrderRecorder {
         let products = order.items.iter().map(|item| &item.product);
         let mut recorder = self.join(&order.id, order.run_id.clone(), order.strategy, products);
-        (recorder.store, recorder.gives_up) = (order.store(), true);
+        (recorder.store, recorder.releases_on_drop) = (order.store(), true);
         for (index, item) in order.items.iter().enumerate() {
             recorder.note(index, EventKind::Invoke { quantity: item.quantity });
         }
@@ -129,16 +129,16 @@ impl Recorder {
         strategy: StrategyId,
         products: impl IntoIterator<Item = &'a Product>,
     ) -> OrderRecorder {
-        let path = |product: &Product| Path {
+        let item_log = |product: &Product| ItemLog {
             product: product.clone(),
             generation: None,
             events: Vec::with_capacity(8),
-            holds: false,
+            holds_lock: false,
         };
         // Nothing is recorded without a store.
-        let paths = match self.0.queues.is_empty() {
+        let item_logs = match self.0.queues.is_empty() {
             true => Vec::new(),
-            false => products.into_iter().map(path).collect(),
+            false => products.into_iter().map(item_log).collect(),
         };
         OrderRecorder {
             recorder: self.clone(),
@@ -146,15 +146,15 @@ impl Recorder {
             lock: strategy.row().name,
             run_id,
             store: strategy.row().store,
-            paths,
-            gives_up: false,
+            item_logs,
+            releases_on_drop: false,
         }
     }
 
     /// The name of the clock of this machine, as records have it.
     #[must_use]
     pub fn clock(&self) -> &'static str {
-        self.0.here.clock
+        self.0.identity.clock
     }
 
     /// The orders that hold leases now.
@@ -166,7 +166,8 @@ impl Recorder {
     /// Converts an instant to the machine's monotonic clock, in nanoseconds.
     #[must_use]
     pub fn ns(&self, instant: Instant) -> u64 {
-        let Here { started, started_ns, suspension, suspended_ns, .. } = &self.0.here;
+        let ProcessIdentity { started, started_ns, suspension, suspended_ns, .. } =
+            &self.0.identity;
         let started_ns = started_ns + suspension.since(*suspended_ns).as_nanos() as u64;
         started_ns.saturating_add_signed(match instant.checked_duration_since(*started) {
             Some(later) => later.as_nanos() as i64,
@@ -176,7 +177,7 @@ impl Recorder {
 
     fn send(&self, note: PendingRecord) {
         let Some(queue) = self.queue(note.store) else { return };
-        if queue.sender.try_send(Message::Note(note)).is_err() {
+        if queue.sender.try_send(Message::Append(note)).is_err() {
             self.0.dropped.increment(1);
         }
     }
@@ -219,17 +220,17 @@ pub struct OrderRecorder {
     run_id: Option<RunId>,
     store: Store,
     /// One for each item; none if nothing is recorded.
-    paths: Vec<Path>,
+    item_logs: Vec<ItemLog>,
     /// Whether a drop without an end means that its leases go to the release task.
-    gives_up: bool,
+    releases_on_drop: bool,
 }
 
-struct Path {
+struct ItemLog {
     product: Product,
     generation: Option<Generation>,
     events: Vec<Event>,
     /// Whether a lease was granted and has not been released yet.
-    holds: bool,
+    holds_lock: bool,
 }
 
 impl OrderRecorder {
@@ -254,42 +255,42 @@ impl OrderRecorder {
     /// Notes the generation of an item's product, once the order has learned it. What it did with
     /// the product before a reset is in no history.
     pub fn learn(&mut self, item: usize, generation: &Generation) {
-        if let Some(path) = self.paths.get_mut(item)
-            && path.generation.as_ref() != Some(generation)
-            && path.generation.replace(generation.clone()).is_some()
+        if let Some(item_log) = self.item_logs.get_mut(item)
+            && item_log.generation.as_ref() != Some(generation)
+            && item_log.generation.replace(generation.clone()).is_some()
         {
-            path.events.retain(|event| matches!(event.kind, EventKind::Invoke { .. }));
+            item_log.events.retain(|event| matches!(event.kind, EventKind::Invoke { .. }));
         }
     }
 
     /// Records that something has just happened to an item.
     pub fn note(&mut self, item: usize, kind: EventKind) {
         let at_ns = self.now();
-        if let Some(path) = self.paths.get_mut(item) {
+        if let Some(item_log) = self.item_logs.get_mut(item) {
             match kind {
-                EventKind::Granted { .. } => path.holds = true,
-                EventKind::Released { .. } => path.holds = false,
+                EventKind::Granted { .. } => item_log.holds_lock = true,
+                EventKind::Released { .. } => item_log.holds_lock = false,
                 _ => {}
             }
-            path.events.push(Event { at_ns, kind });
+            item_log.events.push(Event { at_ns, kind });
         }
     }
 
     /// Records how the order ended, and sends the record.
     pub fn end(mut self, kind: &EventKind) {
-        self.gives_up = false;
-        for item in 0..self.paths.len() {
+        self.releases_on_drop = false;
+        for item in 0..self.item_logs.len() {
             self.note(item, kind.clone());
         }
     }
 
     /// Sends what was recorded so far, in case the process dies during a long order.
     pub fn flush(&mut self) {
-        let Here { server, clock, .. } = self.recorder.0.here;
-        for path in &mut self.paths {
+        let ProcessIdentity { server, clock, .. } = self.recorder.0.identity;
+        for item_log in &mut self.item_logs {
             // During a reset, a product has no history that this could belong to.
-            let is_closed = path.generation.as_ref().is_some_and(Generation::is_closed);
-            if path.events.is_empty() || is_closed {
+            let is_closed = item_log.generation.as_ref().is_some_and(Generation::is_closed);
+            if item_log.events.is_empty() || is_closed {
                 continue;
             }
             let record = Record {
@@ -300,9 +301,9 @@ impl OrderRecorder {
                 store_clock: None,
                 lock: self.lock.into(),
                 run_id: self.run_id.clone(),
-                events: std::mem::take(&mut path.events),
+                events: std::mem::take(&mut item_log.events),
             };
-            let (product, generation) = (path.product.clone(), path.generation.clone());
+            let (product, generation) = (item_log.product.clone(), item_log.generation.clone());
             self.recorder.send(PendingRecord { store: self.store, product, generation, record });
         }
     }
@@ -310,8 +311,8 @@ impl OrderRecorder {
 
 impl Drop for OrderRecorder {
     fn drop(&mut self) {
-        for item in 0..self.paths.len() {
-            if self.gives_up && self.paths[item].holds {
+        for item in 0..self.item_logs.len() {
+            if self.releases_on_drop && self.item_logs[item].holds_lock {
                 // The release task will end the lease at some time from now on.
                 let (since_ns, how) = (self.now(), UNKNOWN.to_owned());
                 self.note(item, EventKind::Released { since_ns, until_ns: None, how });
@@ -343,11 +344,11 @@ mod tests {
 
     /// The clocks of stores and of other processes go on meanwhile, and leases run out.
     #[test]
-    fn the_time_for_which_the_machine_was_suspended_is_in_the_history() {
+    fn timestamps_include_suspend_time() {
         let (mut recorder, _) = channel(true, Exporter::default().registry());
         let machine = Suspension::simulated();
-        let here = &mut Arc::get_mut(&mut recorder.0).unwrap().here;
-        (here.suspension, here.suspended_ns) = (machine.clone(), 0);
+        let identity = &mut Arc::get_mut(&mut recorder.0).unwrap().identity;
+        (identity.suspension, identity.suspended_ns) = (machine.clone(), 0);
         let (now, hour) = (Instant::now(), Duration::from_secs(3_600));
         let before_ns = recorder.ns(now);
         machine.suspend(hour);
@@ -356,7 +357,7 @@ mod tests {
 
     /// The locks of before a reset overlap with nothing that came after.
     #[test]
-    fn what_was_done_before_a_reset_is_in_no_history() {
+    fn events_before_a_reset_are_dropped() {
         let order = Order::of(StrategyId::Safe, Product::default());
         let (recorder, mut tasks) = channel(true, Exporter::default().registry());
         let mut order_recorder = recorder.begin(&order);
@@ -366,7 +367,7 @@ mod tests {
         }
         drop(order_recorder);
         let task = tasks.iter_mut().find(|task| task.store == order.store()).unwrap();
-        let Ok(Message::Note(note)) = task.receiver.try_recv() else { panic!("no record") };
+        let Ok(Message::Append(note)) = task.receiver.try_recv() else { panic!("no record") };
         let kinds = note.record.events.iter().map(|event| <&str>::from(&event.kind));
         assert_eq!(kinds.collect::<Vec<_>>(), ["invoke", "read"]);
     }
@@ -374,7 +375,7 @@ mod tests {
     /// An order that crashed has an end, but does not release its lease. If it was dropped, the
     /// release task does.
     #[test]
-    fn only_an_order_that_was_dropped_leaves_its_lease_to_others() {
+    fn only_a_dropped_order_records_a_release() {
         let order = Order::of(StrategyId::Safe, Product::default());
         let crashed = EventKind::Unknown { step: Step::Work };
         for (end, last) in [(Some(crashed), "unknown"), (None, "released")] {
@@ -391,7 +392,7 @@ mod tests {
                 None => drop(order_recorder),
             }
             let task = tasks.iter_mut().find(|task| task.store == order.store()).unwrap();
-            let Ok(Message::Note(note)) = task.receiver.try_recv() else { panic!("no record") };
+            let Ok(Message::Append(note)) = task.receiver.try_recv() else { panic!("no record") };
             let kinds = note.record.events.iter().map(|event| <&str>::from(&event.kind));
             assert_eq!(kinds.collect::<Vec<_>>(), ["invoke", "granted", last]);
         }

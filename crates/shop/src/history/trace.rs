@@ -44,7 +44,7 @@ pub struct Trace<'a> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Traces<'a> {
     orders: Vec<Trace<'a>>,
-    zeros: BTreeMap<&'a str, u64>,
+    clock_origins: BTreeMap<&'a str, u64>,
 }
 
 /// An order's outcome, as reported to the client.
@@ -82,14 +82,14 @@ impl<'a> Traces<'a> {
     #[must_use]
     pub fn new(history: &'a [Record]) -> Self {
         let mut orders: BTreeMap<&str, Vec<TracedEvent<'_>>> = BTreeMap::new();
-        let mut zeros: BTreeMap<&str, u64> = BTreeMap::new();
+        let mut clock_origins: BTreeMap<&str, u64> = BTreeMap::new();
         for record in history {
             let Record { order_id, server, clock, lock, events, store_clock, .. } = record;
             let of_order = orders.entry(order_id).or_default();
             for event in events {
                 let origin = Origin { order_id, server, clock, lock };
                 of_order.push(TracedEvent { origin, event, store_clock: *store_clock });
-                let first = zeros.entry(clock).or_insert(u64::MAX);
+                let first = clock_origins.entry(clock).or_insert(u64::MAX);
                 *first = event.began_ns().min(*first);
             }
         }
@@ -98,7 +98,7 @@ impl<'a> Traces<'a> {
             events.dedup_by_key(|it| (it.origin, it.event));
             Trace { order_id, events }
         });
-        Self { orders: orders.collect(), zeros }
+        Self { orders: orders.collect(), clock_origins }
     }
 
     /// All orders.
@@ -114,13 +114,13 @@ impl<'a> Traces<'a> {
 
     /// The names of the clocks that the times are from.
     pub fn clocks(&self) -> impl Iterator<Item = &'a str> {
-        self.zeros.keys().copied()
+        self.clock_origins.keys().copied()
     }
 
     /// Converts a time to nanoseconds since the first event of the same clock.
     #[must_use]
     pub fn since_first(&self, clock: &str, at_ns: u64) -> u64 {
-        at_ns.saturating_sub(self.zeros.get(clock).copied().unwrap_or_default())
+        at_ns.saturating_sub(self.clock_origins.get(clock).copied().unwrap_or_default())
     }
 }
 

@@ -21,10 +21,10 @@ use crate::{
 use locklab_locks::{step::Step, wait::RetryOutcome};
 
 /// The result of an attempt: the write's outcome, and when it was sent. `None` on a conflict.
-pub type Ended = Result<Option<(WriteOutcome, u64)>, Failure>;
+pub type AttemptResult = Result<Option<(WriteOutcome, u64)>, Failure>;
 
 /// What a purchase has read and done in all its attempts.
-pub struct Tries<'a> {
+pub struct Attempts<'a> {
     pub receipt: &'a mut Receipt,
     pub recorder: &'a mut OrderRecorder,
     /// When the first attempt began.
@@ -32,41 +32,41 @@ pub struct Tries<'a> {
     /// Time spent working, which excludes waiting for others and retry delays.
     pub spent: Duration,
     /// Why the database rolled back the last attempt, if it did.
-    pub undone: Option<Failure>,
+    pub rollback: Option<Failure>,
 }
 
-impl<'a> Tries<'a> {
+impl<'a> Attempts<'a> {
     /// The attempts of a purchase that begins now.
     pub fn begin(receipt: &'a mut Receipt, recorder: &'a mut OrderRecorder) -> Mutex<Self> {
         let (started, spent) = (Instant::now(), Duration::ZERO);
-        Mutex::new(Self { receipt, recorder, started, spent, undone: None })
+        Mutex::new(Self { receipt, recorder, started, spent, rollback: None })
     }
 
     /// Records what was read of an item.
-    pub fn saw(
+    pub fn record_read(
         &mut self,
         item: usize,
         generation: &Generation,
-        seen: StockSnapshot,
+        snapshot: StockSnapshot,
         since_ns: u64,
     ) {
-        let StockSnapshot { stock, sold } = seen;
+        let StockSnapshot { stock, sold } = snapshot;
         self.recorder.learn(item, generation);
         self.recorder.note(item, EventKind::Read { since_ns, stock, sold });
         self.receipt.lines[item].stock_before = Some(stock);
     }
 
     /// Records the outcome on the receipt.
-    pub async fn end(self, order: &Order, tried: RetryOutcome<(WriteOutcome, u64), Failure>) {
-        let Self { receipt, recorder, started, spent, undone } = self;
-        receipt.retries = tried.retries;
+    pub async fn end(self, order: &Order, result: RetryOutcome<(WriteOutcome, u64), Failure>) {
+        let Self { receipt, recorder, started, spent, rollback } = self;
+        receipt.retries = result.retries;
         receipt.wait = started.elapsed().saturating_sub(spent);
-        match tried.result {
+        match result.result {
             Ok(Some((written, since_ns))) => {
                 receipt.settle(written, order);
                 note_sales(receipt, recorder, since_ns);
             }
-            Ok(None) => receipt.fail(undone.unwrap_or(Failure::Conflict)),
+            Ok(None) => receipt.fail(rollback.unwrap_or(Failure::Conflict)),
             Err(failure) => return receipt.fail(failure),
         }
         if let Err(crash) = order.faults.inject(Step::AfterWrite).await {
@@ -76,13 +76,13 @@ impl<'a> Tries<'a> {
 }
 
 /// Does the work between read and write. Returns the time at which the write begins.
-pub async fn work(order: &Order, tries: &Mutex<Tries<'_>>) -> Result<u64, Failure> {
+pub async fn work(order: &Order, attempts: &Mutex<Attempts<'_>>) -> Result<u64, Failure> {
     let faults = &order.faults;
     faults.inject(Step::Work).await.map_err(failed_at(Step::Work))?;
     let started = Instant::now();
     Receipt::work(order.delay).instrument(span::work()).await;
-    tries.lock().receipt.work += started.elapsed();
+    attempts.lock().receipt.work += started.elapsed();
     faults.inject(Step::BeforeWrite).await.map_err(failed_at(Step::BeforeWrite))?;
     faults.inject(Step::Write).await.map_err(failed_at(Step::Write))?;
-    Ok(tries.lock().recorder.now())
+    Ok(attempts.lock().recorder.now())
 }

@@ -24,7 +24,7 @@ use crate::{
     history::recorder::OrderRecorder,
     lock_free::{
         LockFreeStrategy,
-        attempts::{Ended, Tries, work},
+        attempts::{AttemptResult, Attempts, work},
     },
     order::{
         Order,
@@ -63,7 +63,7 @@ impl Optimistic {
 }
 
 /// A product as it was when it was watched.
-struct Watched {
+struct WatchedStock {
     seen: StockSnapshot,
     initial: i64,
     generation: Generation,
@@ -78,60 +78,62 @@ impl LockFreeStrategy for Optimistic {
         receipt: &mut Receipt,
         recorder: &mut OrderRecorder,
     ) {
-        let tries = Tries::begin(receipt, recorder);
+        let attempts = Attempts::begin(receipt, recorder);
         let attempt = || async {
             let started = Instant::now();
-            let tried = self.attempt(order, &tries).await;
-            tries.lock().spent += started.elapsed();
-            tried
+            let result = self.attempt(order, &attempts).await;
+            attempts.lock().spent += started.elapsed();
+            result
         };
-        let tried = wait::retry(&order.patience, &mut order.patience.rng(), attempt).await;
-        tries.into_inner().end(order, tried).await;
+        let result = wait::retry(&order.patience, &mut order.patience.rng(), attempt).await;
+        attempts.into_inner().end(order, result).await;
     }
 }
 
 impl Optimistic {
     /// Makes one attempt. Returns the write's outcome and when it was sent, or `None` on a
     /// conflict.
-    async fn attempt(&self, order: &Order, tries: &Mutex<Tries<'_>>) -> Ended {
+    async fn attempt(&self, order: &Order, attempts: &Mutex<Attempts<'_>>) -> AttemptResult {
         let Order { items, key, faults, .. } = order;
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
-        let place = items[0].product.as_str();
-        let mut conn = self.redis.exclusive(place).await.map_err(failed_at(Step::Read))?;
-        let since_ns = tries.lock().recorder.now();
+        let routing_key = items[0].product.as_str();
+        let mut conn = self.redis.exclusive(routing_key).await.map_err(failed_at(Step::Read))?;
+        let since_ns = attempts.lock().recorder.now();
         let mut read = watch(&self.redis, &mut conn, order).instrument(span::read()).await;
         if conn.has_moved() {
             // Another node of the cluster has the products now, and nothing is watched yet.
-            conn = self.redis.exclusive(place).await.map_err(failed_at(Step::Read))?;
+            conn = self.redis.exclusive(routing_key).await.map_err(failed_at(Step::Read))?;
             read = watch(&self.redis, &mut conn, order).instrument(span::read()).await;
         }
         let watched = match read.map_err(failed_at(Step::Read))? {
             Ok(watched) => watched,
-            Err(refused) => return Ok(Some((refused, since_ns))),
+            Err(rejection) => return Ok(Some((rejection, since_ns))),
         };
-        for (item, Watched { seen, generation, .. }) in watched.iter().enumerate() {
-            tries.lock().saw(item, generation, *seen, since_ns);
+        for (item, WatchedStock { seen: snapshot, generation, .. }) in watched.iter().enumerate() {
+            attempts.lock().record_read(item, generation, *snapshot, since_ns);
         }
-        let short =
-            |(item, watched): (&Item, &Watched)| watched.seen.stock < i64::from(item.quantity);
-        if let Some(item) = items.iter().zip(&watched).position(short) {
+        let is_insufficient =
+            |(item, watched): (&Item, &WatchedStock)| watched.seen.stock < i64::from(item.quantity);
+        if let Some(item) = items.iter().zip(&watched).position(is_insufficient) {
             let stock = watched[item].seen.stock;
             return Ok(Some((WriteOutcome::SoldOut { item, stock }, since_ns)));
         }
         let is_closed = watched.iter().any(|watched| watched.generation.is_closed());
-        let is_other = |key: &IdempotencyRecord| key.generation != watched[key.item].generation;
-        if is_closed || key.as_ref().is_some_and(is_other) {
+        let is_other_generation =
+            |key: &IdempotencyRecord| key.generation != watched[key.item].generation;
+        if is_closed || key.as_ref().is_some_and(is_other_generation) {
             return Ok(Some((WriteOutcome::Reset, since_ns)));
         }
-        let since_ns = work(order, tries).await?;
+        let since_ns = work(order, attempts).await?;
         let exec = exec(&self.redis, order, &watched).map_err(failed_at(Step::Write))?;
         let sold = conn.pipeline::<Option<Vec<i64>>>(Op::Write, &exec);
         let sold = sold.instrument(span::write()).await;
         let sold = faults.reply(Step::Write, sold).map_err(failed_at(Step::Write))?;
         let Some(sold) = sold else { return Ok(None) };
         conn.acked().await.map_err(failed_at(Step::Write))?;
-        let sale = |((item, watched), sold): ((&Item, Watched), i64)| {
-            let Watched { seen: StockSnapshot { stock: read, .. }, initial, generation } = watched;
+        let sale = |((item, watched), sold): ((&Item, WatchedStock), i64)| {
+            let WatchedStock { seen: StockSnapshot { stock: read, .. }, initial, generation } =
+                watched;
             let quantity = item.quantity;
             // EXEC succeeded, so the stock was still the one that was read.
             let (found, stock) = (read, read - i64::from(quantity));
@@ -143,14 +145,18 @@ impl Optimistic {
 }
 
 /// The transaction that sells all items and stores the result.
-fn exec(redis: &RedisClient, order: &Order, watched: &[Watched]) -> Result<Pipeline, BackendError> {
+fn exec(
+    redis: &RedisClient,
+    order: &Order,
+    watched: &[WatchedStock],
+) -> Result<Pipeline, BackendError> {
     let mut exec = redis::pipe();
     exec.atomic();
     // If Redis rejected MULTI, it would execute the commands after it one by one, without checking
     // the watch. BLPOP prevents that: outside of a transaction it waits forever, and within one it
     // returns immediately.
-    let place = order.items[0].product.as_str();
-    exec.cmd("BLPOP").arg(redis.key_beside(place, "lock:", "")).arg(0).ignore();
+    let routing_key = order.items[0].product.as_str();
+    exec.cmd("BLPOP").arg(redis.key_beside(routing_key, "lock:", "")).arg(0).ignore();
     let mut lines = Vec::with_capacity(watched.len());
     for (item, watched) in order.items.iter().zip(watched) {
         let left = watched.seen.stock - i64::from(item.quantity);
@@ -175,7 +181,7 @@ async fn watch(
     redis: &RedisClient,
     conn: &mut DedicatedConnection<'_>,
     order: &Order,
-) -> Result<Result<Vec<Watched>, WriteOutcome>, BackendError> {
+) -> Result<Result<Vec<WatchedStock>, WriteOutcome>, BackendError> {
     let mut read = Pipeline::new();
     // If the last request on this connection was dropped before its EXEC, its watch is still
     // active.
@@ -201,8 +207,8 @@ async fn watch(
         let (Some(stock), (Some(initial), Some(sold), Some(generation))) = (stock, fields) else {
             return Ok(Err(WriteOutcome::Absent { item }));
         };
-        let seen = StockSnapshot { stock: number(&stock)?, sold };
-        watched.push(Watched { seen, initial, generation: Generation(generation) });
+        let snapshot = StockSnapshot { stock: number(&stock)?, sold };
+        watched.push(WatchedStock { seen: snapshot, initial, generation: Generation(generation) });
     }
     let answer: Option<String> = next(&mut values)?;
     Ok(match answer.filter(|answer| answer.starts_with('{')) {

@@ -91,7 +91,8 @@ impl LockFreeStrategy for Queue {
         receipt: &mut Receipt,
         recorder: &mut OrderRecorder,
     ) {
-        match self.line_up(order, stock, receipt, recorder).instrument(span::queue()).await {
+        match self.enqueue_and_wait(order, stock, receipt, recorder).instrument(span::queue()).await
+        {
             Ok(answer) if answer.order_id.as_ref().is_none_or(|id| id == order.id.as_str()) => {
                 receipt.accept(answer);
             }
@@ -108,17 +109,21 @@ impl LockFreeStrategy for Queue {
 impl Queue {
     /// Sells the products in the Redis of these parts.
     #[must_use]
-    pub fn new(parts: &Dependencies<'_>) -> Self {
-        let redis = Arc::clone(&parts.backends.redis);
-        let tickets = Tickets::new(Arc::clone(&redis), parts.queue_max, Arc::clone(parts.faults));
-        let consumers = Consumers::new(parts, tickets.clone());
+    pub fn new(dependencies: &Dependencies<'_>) -> Self {
+        let redis = Arc::clone(&dependencies.backends.redis);
+        let tickets = Tickets::new(
+            Arc::clone(&redis),
+            dependencies.queue_max,
+            Arc::clone(dependencies.faults),
+        );
+        let consumers = Consumers::new(dependencies, tickets.clone());
         let acknowledgements = Arc::new(Semaphore::new(ACKNOWLEDGEMENTS_MAX));
         Self { redis, tickets, consumers, acknowledgements }
     }
 
     /// Enqueues the order, and waits for its result. When the wait times out, "busy" becomes the
     /// result, unless there is one by then.
-    async fn line_up(
+    async fn enqueue_and_wait(
         &self,
         order: &Order,
         stock: &dyn Stock,
@@ -132,9 +137,9 @@ impl Queue {
         order.faults.inject(Step::Enqueue).await.map_err(&failed)?;
         let started = Instant::now();
         let deadline = started + order.patience.wait;
-        let answered = self.redis.subscriber().subscribe(&self.tickets.channel(&key)).await;
+        let subscription = self.redis.subscriber().subscribe(&self.tickets.channel(&key)).await;
         // If the request cannot be notified, it polls for its result every [`POLL_INTERVAL`].
-        let answered = answered.unwrap_or_else(|_| Subscription::new(Arc::default(), ()));
+        let subscription = subscription.unwrap_or_else(|_| Subscription::new(Arc::default(), ()));
         // This server becomes a candidate before it enqueues the ticket, so that the ticket has a
         // consumer.
         let waiting = self.consumers.join(&item.product, order.ttl, order.delay);
@@ -150,24 +155,24 @@ impl Queue {
         };
         recorder.flush();
         // Under an idempotency key, there may be a result from before the subscription.
-        let mut look = order.key.is_some();
+        let mut check_now = order.key.is_some();
         loop {
-            if !std::mem::take(&mut look) {
+            if !std::mem::take(&mut check_now) {
                 tokio::select! {
                     biased;
                     // At once, if the ticket was answered since the subscription.
-                    () = answered.notified() => {}
+                    () = subscription.notified() => {}
                     () = order.patience.gone.cancelled() => break,
                     () = time::sleep_until(deadline) => break,
                     () = time::sleep(POLL_INTERVAL) => {}
                 }
             }
             // The ticket may have been served, so an error leaves the outcome unknown.
-            let there = self.tickets.answer(&key).await;
-            let there = there.map_err(|error| failed(error.into_unknown()))?;
-            if let Some(answer) = there {
+            let stored = self.tickets.answer(&key).await;
+            let stored = stored.map_err(|error| failed(error.into_unknown()))?;
+            if let Some(answer) = stored {
                 receipt.wait = started.elapsed();
-                let answer = self.confirmed(stock, &key, answer).await?;
+                let answer = self.confirm_replicated(stock, &key, answer).await?;
                 if let (Some(entry), true, None) = (entry, is_unique, &order.key) {
                     self.acknowledge(ticket, entry, answer.clone());
                 }
@@ -185,22 +190,22 @@ impl Queue {
                 self.tickets.leave(&item.product, entry).await.ok();
             }
             let cause = "the client is no longer waiting".into();
-            let gone = BackendError::Unknown { backend: "redis", cause };
-            return Err(failed(outage.map_or(gone, BackendError::into_unknown)));
+            let disconnected = BackendError::Unknown { backend: "redis", cause };
+            return Err(failed(outage.map_or(disconnected, BackendError::into_unknown)));
         }
         let lines = receipt.lines.clone();
         let (outcome, order) = (Outcome::Busy, key.order.clone());
         let busy = StoredResult { order, outcome, reset: false, order_id: None, lines };
-        let stands = stock.conclude(&key, busy).await;
-        if let (Ok(_), Some(entry)) = (&stands, &entry) {
+        let final_result = stock.conclude(&key, busy).await;
+        if let (Ok(_), Some(entry)) = (&final_result, &entry) {
             // The ticket would not be served any more. It is removed so that it takes up no slot in
             // the queue.
             self.tickets.leave(&item.product, entry).await.ok();
         }
-        let answer = stands.map_err(|error| failed(error.into_unknown()))?;
+        let answer = final_result.map_err(|error| failed(error.into_unknown()))?;
         match outage {
             Some(error) if answer.outcome == Outcome::Busy => Err(failed(error)),
-            _ => self.confirmed(stock, &key, answer).await,
+            _ => self.confirm_replicated(stock, &key, answer).await,
         }
     }
 
@@ -217,7 +222,7 @@ impl Queue {
 
     /// The result, once as many replicas have it as [`RedisClient::acks`] says. The result of a
     /// sale exists before that, and stays if the consumer timed out waiting for the replicas.
-    async fn confirmed(
+    async fn confirm_replicated(
         &self,
         stock: &dyn Stock,
         key: &IdempotencyRecord,
@@ -244,15 +249,15 @@ impl Queue {
         order: &Order,
         ticket: &Ticket,
     ) -> Result<(Option<Entry>, bool), Failure> {
-        let mut may_wait = false;
+        let mut may_be_enqueued = false;
         for _ in 0..ENQUEUES_MAX {
             let product = &order.items[0].product;
             let enqueued = self.tickets.enqueue(product, ticket, order.patience.wait).await;
             match order.faults.reply(Step::Enqueue, enqueued) {
-                Ok(Enqueued::Waiting(entry)) => return Ok((Some(entry), !may_wait)),
-                Err(error) if error.is_unknown() => may_wait = true,
+                Ok(Enqueued::Waiting(entry)) => return Ok((Some(entry), !may_be_enqueued)),
+                Err(error) if error.is_unknown() => may_be_enqueued = true,
                 // An earlier attempt may have succeeded, and even be what fills the queue.
-                _ if may_wait => break,
+                _ if may_be_enqueued => break,
                 Ok(Enqueued::Full(waiting)) => return Err(Failure::QueueFull(waiting)),
                 Err(error) => return Err(failed_at(Step::Enqueue)(error)),
             }

@@ -13,7 +13,7 @@ use crate::{
     history::recorder::OrderRecorder,
     lock_free::{
         LockFreeStrategy,
-        attempts::{Ended, Tries, work},
+        attempts::{AttemptResult, Attempts, work},
     },
     order::{
         Order,
@@ -55,61 +55,66 @@ impl LockFreeStrategy for Rows {
         recorder: &mut OrderRecorder,
     ) {
         let until = Instant::now() + order.patience.wait;
-        let tries = Tries::begin(receipt, recorder);
+        let attempts = Attempts::begin(receipt, recorder);
         let attempt = || async {
-            let (undone, tried) = match self.attempt(order, until, &tries).await {
-                Err(undone @ Failure::Backend { error: BackendError::Undone { .. }, .. }) => {
-                    (Some(undone), Ok(None))
+            let (rollback, result) = match self.attempt(order, until, &attempts).await {
+                Err(rollback @ Failure::Backend { error: BackendError::Undone { .. }, .. }) => {
+                    (Some(rollback), Ok(None))
                 }
-                tried => (None, tried),
+                result => (None, result),
             };
-            tries.lock().undone = undone;
-            tried
+            attempts.lock().rollback = rollback;
+            result
         };
-        let tried = wait::retry(&order.patience, &mut order.patience.rng(), attempt).await;
-        tries.into_inner().end(order, tried).await;
+        let result = wait::retry(&order.patience, &mut order.patience.rng(), attempt).await;
+        attempts.into_inner().end(order, result).await;
     }
 }
 
 impl Rows {
     /// Sells from the rows of this database.
     #[must_use]
-    pub fn new(client: Arc<SqlClient>, reading: ReadMode) -> Self {
-        Self { admission: Admission::new(client.pool_size()), client, reading }
+    pub fn new(client: Arc<SqlClient>, read_mode: ReadMode) -> Self {
+        Self { admission: Admission::new(client.pool_size()), client, reading: read_mode }
     }
 
     /// Makes one attempt. Returns the write's outcome and when it was sent, or `None` on a
     /// conflict.
-    async fn attempt(&self, order: &Order, until: Instant, tries: &Mutex<Tries<'_>>) -> Ended {
+    async fn attempt(
+        &self,
+        order: &Order,
+        until: Instant,
+        attempts: &Mutex<Attempts<'_>>,
+    ) -> AttemptResult {
         let faults = &order.faults;
         let paused = faults.paused();
-        let mut reading = self.reading;
-        if reading == ReadMode::ForUpdate {
+        let mut read_mode = self.reading;
+        if read_mode == ReadMode::ForUpdate {
             faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
             if faults.skip(Step::LockRow) {
-                reading = ReadMode::Plain;
+                read_mode = ReadMode::Plain;
             }
         }
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
-        let since_ns = tries.lock().recorder.now();
+        let since_ns = attempts.lock().recorder.now();
         let read = async {
-            let permit = self.admit(order, until, reading).await?;
-            Ok((permit, self.read(order, until, reading).await?))
+            let permit = self.admit(order, until, read_mode).await?;
+            Ok((permit, self.read(order, until, read_mode).await?))
         };
         let read = read.instrument(span::read());
         let read = order.patience.gone.run_until_cancelled(read).await;
         // Apart from that, the buyer has waited for the rows.
-        tries.lock().spent += faults.paused() - paused;
-        let read = read.ok_or_else(nobody_waits).and_then(|read| read);
+        attempts.lock().spent += faults.paused() - paused;
+        let read = read.ok_or_else(client_gone_error).and_then(|read| read);
         let (_permit, (transaction, rows)) = read.map_err(failed_at(Step::Read))?;
         let started = Instant::now();
-        let tried = self.sell(order, until, (transaction, rows), since_ns, tries).await;
-        let mut tries = tries.lock();
-        tries.spent += started.elapsed();
+        let result = self.sell(order, until, (transaction, rows), since_ns, attempts).await;
+        let mut attempts = attempts.lock();
+        attempts.spent += started.elapsed();
         if self.reading == ReadMode::ForUpdate {
-            tries.receipt.hold += started.elapsed();
+            attempts.receipt.hold += started.elapsed();
         }
-        tried
+        result
     }
 
     /// Waits for the right to a connection, if the order may have to wait for rows on it.
@@ -117,9 +122,9 @@ impl Rows {
         &self,
         order: &Order,
         until: Instant,
-        reading: ReadMode,
+        read_mode: ReadMode,
     ) -> Result<Option<Permit>, BackendError> {
-        if reading == ReadMode::Plain {
+        if read_mode == ReadMode::Plain {
             return Ok(None);
         }
         let products = order.items.iter().map(|item| item.product.clone()).collect();
@@ -135,7 +140,7 @@ impl Rows {
         &self,
         order: &Order,
         until: Instant,
-        reading: ReadMode,
+        read_mode: ReadMode,
     ) -> Result<(Option<Transaction>, Vec<Option<ProductRow>>), BackendError> {
         let mut rows = Vec::with_capacity(order.items.len());
         if self.reading == ReadMode::Plain {
@@ -147,11 +152,11 @@ impl Rows {
         }
         let mut transaction = Transaction::deferred_until(&self.client, until).await?;
         for (index, item) in order.items.iter().enumerate() {
-            if index > 0 && reading == ReadMode::ForUpdate {
+            if index > 0 && read_mode == ReadMode::ForUpdate {
                 // Drops the transaction without a rollback: a crash closes the connection.
                 order.faults.inject(Step::LockRow).await?;
             }
-            match transaction.read(&item.product, reading).await {
+            match transaction.read(&item.product, read_mode).await {
                 // The reset waits for this row, so it must not wait for the others as well.
                 Ok(Some(row)) if row.generation.is_closed() => {
                     rows.push(Some(row));
@@ -174,29 +179,29 @@ impl Rows {
         until: Instant,
         (transaction, rows): (Option<Transaction>, Vec<Option<ProductRow>>),
         since_ns: u64,
-        tries: &Mutex<Tries<'_>>,
-    ) -> Ended {
-        let refused = match rows.iter().position(Option::is_none) {
+        attempts: &Mutex<Attempts<'_>>,
+    ) -> AttemptResult {
+        let checked = match rows.iter().position(Option::is_none) {
             Some(item) => Err(WriteOutcome::Absent { item }),
             None => {
                 let rows: Vec<ProductRow> = rows.into_iter().flatten().collect();
                 for (item, row) in rows.iter().enumerate() {
-                    let seen = StockSnapshot { stock: row.stock, sold: row.sold };
-                    tries.lock().saw(item, &row.generation, seen, since_ns);
+                    let snapshot = StockSnapshot { stock: row.stock, sold: row.sold };
+                    attempts.lock().record_read(item, &row.generation, snapshot, since_ns);
                 }
                 check(order, &rows).map(|()| rows)
             }
         };
-        let rows = match refused {
+        let rows = match checked {
             Ok(rows) => rows,
-            Err(refused) => {
+            Err(checked) => {
                 if let Some(transaction) = transaction {
                     transaction.give_up().await;
                 }
-                return Ok(Some((refused, since_ns)));
+                return Ok(Some((checked, since_ns)));
             }
         };
-        let since_ns = work(order, tries).await?;
+        let since_ns = work(order, attempts).await?;
         let written = async {
             let mut transaction = match transaction {
                 Some(transaction) => transaction,
@@ -230,35 +235,35 @@ impl Rows {
         rows: &[ProductRow],
     ) -> Result<Option<WriteOutcome>, BackendError> {
         let Order { items, key, faults, .. } = order;
-        let mut places: Vec<usize> = (0..rows.len()).collect();
+        let mut indexes: Vec<usize> = (0..rows.len()).collect();
         if self.reading == ReadMode::Plain {
             // No row is locked yet. All transactions lock rows in the order of product names, so
             // that they cannot deadlock.
-            places.sort_by_key(|&item| &items[item].product);
+            indexes.sort_by_key(|&item| &items[item].product);
         }
         let mut sold: Vec<Option<Sold>> = vec![None; rows.len()];
-        for item in places {
-            let (row, wanted) = (&rows[item], &items[item]);
+        for item in indexes {
+            let (row, ordered) = (&rows[item], &items[item]);
             let mut found = row.stock;
             // If a fault left out the lock, the stock may have changed. It is read again, to tell
             // what this write overwrites.
             if self.reading == ReadMode::ForUpdate
                 && faults.skips(Step::LockRow)
-                && let Some(row) = transaction.read(&wanted.product, ReadMode::ForUpdate).await?
+                && let Some(row) = transaction.read(&ordered.product, ReadMode::ForUpdate).await?
             {
                 found = row.stock;
             }
-            let selling = Selling {
+            let update = Selling {
                 order_id: &order.id,
-                product: &wanted.product,
+                product: &ordered.product,
                 generation: Some(&row.generation),
                 version: (self.reading == ReadMode::Plain).then_some(row.version),
                 change: Change::From { read: row.stock, found },
-                quantity: wanted.quantity,
+                quantity: ordered.quantity,
                 fencing_token: None,
             };
-            let Some(sale) = transaction.sell(&selling).await? else { return Ok(None) };
-            transaction.record_lost_update(order.strategy, &wanted.product, &sale).await?;
+            let Some(sale) = transaction.sell(&update).await? else { return Ok(None) };
+            transaction.record_lost_update(order.strategy, &ordered.product, &sale).await?;
             sold[item] = Some(sale);
         }
         if let Some(key) = key
@@ -279,20 +284,20 @@ impl Rows {
 /// Whether the products are on sale, with enough units; or why not.
 fn check(order: &Order, rows: &[ProductRow]) -> Result<(), WriteOutcome> {
     let is_closed = rows.iter().any(|row| row.generation.is_closed());
-    let is_other =
+    let is_other_generation =
         order.key.as_ref().is_some_and(|key| key.generation != rows[key.item].generation);
-    if is_closed || is_other {
+    if is_closed || is_other_generation {
         return Err(WriteOutcome::Reset);
     }
-    let short =
+    let insufficient =
         order.items.iter().zip(rows).position(|(item, row)| row.stock < i64::from(item.quantity));
-    match short {
+    match insufficient {
         Some(item) => Err(WriteOutcome::SoldOut { item, stock: rows[item].stock }),
         None => Ok(()),
     }
 }
 
-fn nobody_waits() -> BackendError {
+fn client_gone_error() -> BackendError {
     let cause = "the client is no longer waiting".into();
     BackendError::Contended { backend: "the database", cause }
 }

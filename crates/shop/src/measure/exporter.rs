@@ -66,8 +66,8 @@ impl Exporter {
     /// The metrics for the client of a server. `name` becomes the value of a label, so it must come
     /// from a fixed list.
     #[must_use]
-    pub fn backend(&self, wire: BackendKind, name: &'static str) -> Arc<BackendMetrics> {
-        Arc::new(BackendMetrics::new(&self.shared_registry(), wire, name))
+    pub fn backend(&self, kind: BackendKind, name: &'static str) -> Arc<BackendMetrics> {
+        Arc::new(BackendMetrics::new(&self.shared_registry(), kind, name))
     }
 
     /// All metrics as text. After many samples this takes milliseconds, so it should not run where

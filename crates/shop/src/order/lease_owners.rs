@@ -12,7 +12,7 @@ use crate::{product::Product, strategy::StrategyId};
 use locklab_locks::token::OwnerToken;
 
 /// How many leases that were left behind are remembered.
-const LEFT_MAX: usize = 64;
+const ABANDONED_MAX: usize = 64;
 
 /// A lease that an order of this server has, or has left behind.
 #[derive(Debug, Clone)]
@@ -41,10 +41,10 @@ pub struct LeaseOwners(Arc<Mutex<Table>>);
 
 #[derive(Debug, Default)]
 struct Table {
-    next: u64,
+    next_id: u64,
     /// The leases of in-flight orders. There are no more than purchases in flight.
     held: BTreeMap<u64, LeaseOwner>,
-    left: VecDeque<LeaseOwner>,
+    abandoned: VecDeque<LeaseOwner>,
 }
 
 impl LeaseOwners {
@@ -58,7 +58,7 @@ impl LeaseOwners {
         order_id: Option<&OwnerToken>,
     ) -> LeaseOwnerGuard {
         let since = Instant::now();
-        let holding = LeaseOwner {
+        let owner = LeaseOwner {
             token: token.clone(),
             strategy,
             product: product.clone(),
@@ -68,17 +68,17 @@ impl LeaseOwners {
             is_left: false,
         };
         let mut table = self.0.lock();
-        let id = table.next;
-        table.next += 1;
-        table.held.insert(id, holding);
+        let id = table.next_id;
+        table.next_id += 1;
+        table.held.insert(id, owner);
         drop(table);
         LeaseOwnerGuard { owners: self.clone(), id, since, has_ended: false }
     }
 
     /// Marks a lease as revoked. Its holder is not notified.
     pub fn force(&self, token: &OwnerToken) {
-        for holding in self.0.lock().held.values_mut().filter(|it| it.token == *token) {
-            holding.is_forced = true;
+        for owner in self.0.lock().held.values_mut().filter(|it| it.token == *token) {
+            owner.is_forced = true;
         }
     }
 
@@ -86,7 +86,7 @@ impl LeaseOwners {
     #[must_use]
     pub fn all(&self) -> Vec<LeaseOwner> {
         let table = self.0.lock();
-        table.held.values().rev().chain(table.left.iter().rev()).cloned().collect()
+        table.held.values().rev().chain(table.abandoned.iter().rev()).cloned().collect()
     }
 }
 
@@ -105,7 +105,7 @@ impl LeaseOwnerGuard {
     /// Whether the lease was revoked. If so, no other order may use it.
     #[must_use]
     pub fn was_forced(&self) -> bool {
-        self.owners.0.lock().held.get(&self.id).is_some_and(|holding| holding.is_forced)
+        self.owners.0.lock().held.get(&self.id).is_some_and(|owner| owner.is_forced)
     }
 
     /// Unregisters the lease, because it has ended or was handed over.
@@ -118,13 +118,13 @@ impl LeaseOwnerGuard {
 impl Drop for LeaseOwnerGuard {
     fn drop(&mut self) {
         let mut table = self.owners.0.lock();
-        if let Some(holding) = table.held.remove(&self.id)
+        if let Some(owner) = table.held.remove(&self.id)
             && !self.has_ended
         {
-            if table.left.len() >= LEFT_MAX {
-                table.left.pop_front();
+            if table.abandoned.len() >= ABANDONED_MAX {
+                table.abandoned.pop_front();
             }
-            table.left.push_back(LeaseOwner { is_left: true, ..holding });
+            table.abandoned.push_back(LeaseOwner { is_left: true, ..owner });
         }
     }
 }
@@ -145,14 +145,15 @@ mod tests {
     fn dropped_guard_marks_its_lease_abandoned() {
         let (owners, product) = (LeaseOwners::default(), Product::default());
         let enter = |token| owners.enter(StrategyId::Safe, &product, token, None);
-        let tokens: Vec<OwnerToken> = (0..LEFT_MAX + 2).map(|_| OwnerToken::random()).collect();
-        let (ended, here) = (enter(&tokens[0]), enter(&tokens[1]));
+        let tokens: Vec<OwnerToken> =
+            (0..ABANDONED_MAX + 2).map(|_| OwnerToken::random()).collect();
+        let (ended, active) = (enter(&tokens[0]), enter(&tokens[1]));
         ended.end();
         assert_eq!(owners.all().len(), 1);
         tokens[1..].iter().for_each(|token| drop(enter(token)));
         let all = owners.all();
-        assert_eq!((all.len(), all[0].is_left, all[1].is_left), (LEFT_MAX + 1, false, true));
-        assert_eq!(all[1].token, tokens[LEFT_MAX + 1], "the oldest is forgotten");
-        drop(here);
+        assert_eq!((all.len(), all[0].is_left, all[1].is_left), (ABANDONED_MAX + 1, false, true));
+        assert_eq!(all[1].token, tokens[ABANDONED_MAX + 1], "the oldest is forgotten");
+        drop(active);
     }
 }

@@ -33,7 +33,7 @@ pub struct LogRateLimit {
 
 /// What was logged of one kind within the current window.
 struct Window {
-    ends: Instant,
+    ends_at: Instant,
     lines: u32,
     /// How many purchases were left out since the last line.
     unlogged: u64,
@@ -50,11 +50,11 @@ impl PurchaseLog {
     pub fn note(&self, order: &Order, receipt: &Receipt) {
         // These are backend faults, not caused by the request or by contention. A row lock timeout
         // only means a lost race.
-        let is_ours = |it: &&Failure| {
+        let is_server_error = |it: &&Failure| {
             matches!(it, Failure::Backend { .. } | Failure::Refused)
                 && !receipt.outcome.is_decided()
         };
-        let failure = receipt.failure.as_ref().filter(is_ours);
+        let failure = receipt.failure.as_ref().filter(is_server_error);
         let limit = match failure {
             Some(_) => &self.failed,
             None if receipt.duration >= self.slow => &self.delayed,
@@ -104,7 +104,7 @@ impl LogRateLimit {
     }
 
     fn within(within: Duration) -> Self {
-        let window = Window { ends: Instant::now() + within, lines: 0, unlogged: 0 };
+        let window = Window { ends_at: Instant::now() + within, lines: 0, unlogged: 0 };
         Self { within, window: Mutex::new(window) }
     }
 
@@ -112,8 +112,8 @@ impl LogRateLimit {
     #[must_use]
     pub fn admit(&self) -> Option<u64> {
         let (mut window, now) = (self.window.lock(), Instant::now());
-        if now >= window.ends {
-            (window.ends, window.lines) = (now + self.within, 0);
+        if now >= window.ends_at {
+            (window.ends_at, window.lines) = (now + self.within, 0);
         }
         if window.lines >= LINES_MAX {
             window.unlogged += 1;

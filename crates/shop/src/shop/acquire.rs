@@ -9,7 +9,7 @@ use tokio::time::{self, Duration, Instant};
 use tracing::{Instrument, Span};
 
 use super::{
-    fifo::{BuyerTurn, HAND_OVERS_MAX, TransferableLease, Wants},
+    fifo::{HAND_OVERS_MAX, LeaseRequirements, LockTurn, TransferableLease},
     lock_scope,
     locked_purchase::LockedPurchase,
 };
@@ -46,14 +46,14 @@ impl LockedPurchase<'_> {
     /// Acquires the lock of every item, in turn, within the order's wait timeout. If one lock is
     /// not acquired, all are released, and the result is `None`.
     pub async fn acquire_all(&mut self) -> Option<Vec<ItemLock>> {
-        let Order { items, patience, ttl, .. } = self.order;
-        let deadline = Instant::now() + patience.wait;
-        let mut rng = patience.rng();
+        let Order { items, patience: retry_options, ttl, .. } = self.order;
+        let deadline = Instant::now() + retry_options.wait;
+        let mut rng = retry_options.rng();
         loop {
             let mut held = Vec::with_capacity(items.len());
             for (item, Item { product, .. }) in items.iter().enumerate() {
                 // Wait for the next lock no longer than the leases that are already held will last.
-                let until = ends(&held).map_or(deadline, |ends| deadline.min(ends));
+                let until = earliest_expiry(&held).map_or(deadline, |expiry| deadline.min(expiry));
                 let span = span::acquire(product);
                 let group = self.group(&held);
                 // Pinned, so that it is not copied into the span.
@@ -63,20 +63,20 @@ impl LockedPurchase<'_> {
                     None => break,
                 }
             }
-            if held.len() == items.len() && self.will_last(&held) {
+            if held.len() == items.len() && self.leases_outlast_work(&held) {
                 return Some(held);
             }
             // The database has resolved a deadlock at this cart's expense, or ended its session.
-            let is_undone = matches!(
+            let is_rolled_back = matches!(
                 self.receipt.failure,
                 Some(Failure::Backend { step: Step::Acquire, error: BackendError::Undone { .. } })
             );
-            if self.receipt.failure.is_some() && !is_undone {
+            if self.receipt.failure.is_some() && !is_rolled_back {
                 self.release_all(held).await;
                 return None;
             }
-            let is_late = is_past_deadline(&held);
-            if is_late {
+            let is_expired = is_past_deadline(&held);
+            if is_expired {
                 // A lease expired while waiting for the next lock, so the items are no longer
                 // guarded together. This is how a deadlock between two orders ends.
                 self.violate(Violation::Acquire);
@@ -84,21 +84,22 @@ impl LockedPurchase<'_> {
             let is_complete = held.len() == items.len();
             self.release_all(held).await;
             self.receipt.outcome = Outcome::Busy;
-            let may_retry = patience.policy != RetryPolicy::None
-                && self.receipt.retries < patience.max_retries
+            let may_retry = retry_options.policy != RetryPolicy::None
+                && self.receipt.retries < retry_options.max_retries
                 && Instant::now() < deadline
-                && !patience.gone.is_cancelled();
-            if !may_retry || !(is_late || is_complete || is_undone) {
+                && !retry_options.gone.is_cancelled();
+            if !may_retry || !(is_expired || is_complete || is_rolled_back) {
                 return None;
             }
             self.receipt.failure = None;
             self.receipt.retries += 1;
             // The order that waited for our locks retries too. Jitter keeps the two from colliding
             // again.
-            let pause =
-                rng.random_range(Duration::ZERO..=if is_undone { patience.base } else { *ttl });
-            let pause = pause.min(deadline.saturating_duration_since(Instant::now()));
-            patience.gone.run_until_cancelled(time::sleep(pause)).await;
+            let backoff = rng.random_range(
+                Duration::ZERO..=if is_rolled_back { retry_options.base } else { *ttl },
+            );
+            let backoff = backoff.min(deadline.saturating_duration_since(Instant::now()));
+            retry_options.gone.run_until_cancelled(time::sleep(backoff)).await;
         }
     }
 
@@ -118,11 +119,11 @@ impl LockedPurchase<'_> {
     /// Whether all leases will last until the work is done. Waiting for the later locks has used up
     /// time of the first lease. An order whose work takes longer than its TTL is let through: no
     /// lease could last for it.
-    fn will_last(&self, held: &[ItemLock]) -> bool {
+    fn leases_outlast_work(&self, held: &[ItemLock]) -> bool {
         let Order { delay, ttl, .. } = *self.order;
         let work = if held.len() > 1 && delay < ttl { delay } else { Duration::ZERO };
         let is_lost = held.iter().any(|held| held.leased.lease.is_lost());
-        !is_lost && ends(held).is_none_or(|ends| Instant::now() + work < ends)
+        !is_lost && earliest_expiry(held).is_none_or(|expiry| Instant::now() + work < expiry)
     }
 
     /// Acquires one item's lock with the order's retry policy, and gives up at `until`.
@@ -133,105 +134,110 @@ impl LockedPurchase<'_> {
         group: Option<&Group>,
     ) -> Option<ItemLock> {
         let Self { order, metrics, shop, .. } = *self;
-        let (patience, started) = (&order.patience, Instant::now());
-        let waiting = shop.metrics.presence.wait(order.strategy, &order.items[item].product);
-        let (mut turn, mut busy) = (None, None);
-        let mut tried = RetryOutcome { result: Ok(None), retries: 0 };
+        let (retry_options, started) = (&order.patience, Instant::now());
+        let waiter_guard = shop.metrics.presence.wait(order.strategy, &order.items[item].product);
+        let (mut turn, mut busy_failure) = (None, None);
+        let mut outcome = RetryOutcome { result: Ok(None), retries: 0 };
         // A cart that has a session must not wait behind a request that still needs one.
         let has_session = group.is_some_and(|group| group.held.is_some());
-        let is_in_line =
-            patience.policy == RetryPolicy::Fifo && order.strategy.row().has_lock() && !has_session;
-        if is_in_line {
+        let is_fifo = retry_options.policy == RetryPolicy::Fifo
+            && order.strategy.row().has_lock()
+            && !has_session;
+        if is_fifo {
             turn = self.turn(item, until).await;
-            let handed = turn.as_mut().and_then(FifoPermit::take);
-            let live = handed.filter(|leased| !leased.lease.is_past_deadline());
-            tried.result = Ok(live.map(|mut leased| {
+            let handed_over = turn.as_mut().and_then(FifoPermit::take);
+            let live = handed_over.filter(|leased| !leased.lease.is_past_deadline());
+            outcome.result = Ok(live.map(|mut leased| {
                 leased.hand_overs += 1;
                 (leased, Instant::now())
             }));
         }
         let lock = self.manager.lock();
-        let was_in_vain = is_in_line && turn.is_none() && !patience.gone.is_cancelled();
-        if was_in_vain
+        let has_timed_out = is_fifo && turn.is_none() && !retry_options.gone.is_cancelled();
+        if has_timed_out
             && !lock.is_dispensable()
             && let Err(error) = lock.time_left(&order.items[item].product).await
             && error.is_outage()
         {
             // If the lock service does not respond, the wait was not caused by contention.
-            tried.result = Err(failed_at(Step::Acquire)(error));
+            outcome.result = Err(failed_at(Step::Acquire)(error));
         }
-        if matches!(tried.result, Ok(None)) && turn.is_some() == is_in_line {
+        if matches!(outcome.result, Ok(None)) && turn.is_some() == is_fifo {
             let wait = until.saturating_duration_since(Instant::now());
-            let patience = RetryOptions { wait, ..patience.clone() };
-            let last = Mutex::default();
-            tried = self.contend(item, group, &patience, &last).await;
-            (self.receipt.votes, busy) = last.into_inner();
+            let retry_options = RetryOptions { wait, ..retry_options.clone() };
+            let last_attempt = Mutex::default();
+            outcome = self.acquire_with_retry(item, group, &retry_options, &last_attempt).await;
+            (self.receipt.votes, busy_failure) = last_attempt.into_inner();
         }
-        self.receipt.retries += tried.retries;
-        let (won, ended) = match tried.result {
-            Ok(Some(won)) => {
-                waiting.granted();
-                (Some(won), Attempted::Acquired)
+        self.receipt.retries += outcome.retries;
+        let (grant, attempt_result) = match outcome.result {
+            Ok(Some(grant)) => {
+                waiter_guard.granted();
+                (Some(grant), Attempted::Acquired)
             }
             Ok(None) => {
-                (self.receipt.outcome, self.receipt.failure) = (Outcome::Busy, busy);
+                (self.receipt.outcome, self.receipt.failure) = (Outcome::Busy, busy_failure);
                 (None, Attempted::Contended)
             }
             Err(failure) => {
-                let ended = match &failure {
+                let attempt_result = match &failure {
                     Failure::Backend { error, .. } => Attempted::of_error(error),
                     _ => Attempted::Error,
                 };
                 self.receipt.fail(failure);
-                (None, ended)
+                (None, attempt_result)
             }
         };
-        metrics.acquisitions[ended].increment(1);
+        metrics.acquisitions[attempt_result].increment(1);
         let waited = started.elapsed();
-        metrics.wait[ended].record(waited);
+        metrics.wait[attempt_result].record(waited);
         if order.strategy.row().has_lock() {
-            shop.metrics.record_wait(patience.policy, ended, waited);
+            shop.metrics.record_wait(retry_options.policy, attempt_result, waited);
         }
-        metrics.retries[patience.policy].record(f64::from(tried.retries));
-        Span::current().record("retries", i64::from(tried.retries));
-        let (leased, asked) = won?;
+        metrics.retries[retry_options.policy].record(f64::from(outcome.retries));
+        Span::current().record("retries", i64::from(outcome.retries));
+        let (leased, sent_at) = grant?;
         self.recorder.learn(item, &leased.generation);
-        let asked_ns = self.recorder.ns(asked);
-        note_grant(self.recorder, item, &leased.lease, asked_ns);
+        let sent_ns = self.recorder.ns(sent_at);
+        note_grant(self.recorder, item, &leased.lease, sent_ns);
         let (product, token) = (&order.items[item].product, leased.lease.token());
-        let holds = self.shop.recorder.lease_owners().enter(
+        let owner_guard = self.shop.recorder.lease_owners().enter(
             order.strategy,
             product,
             token,
             Some(&order.id),
         );
-        Some(ItemLock { leased, turn, holds })
+        Some(ItemLock { leased, turn, owner_guard })
     }
 
     /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
-    async fn turn(&self, item: usize, until: Instant) -> Option<BuyerTurn> {
-        let Order { strategy, items, ttl, delay, patience, .. } = self.order;
+    async fn turn(&self, item: usize, until: Instant) -> Option<LockTurn> {
+        let Order { strategy, items, ttl, delay, patience: retry_options, .. } = self.order;
         let needs_own = self.order.needs_own_leases();
         // The TTL that the lock would grant, which may be less than the order asks for.
-        let wants = Wants { ttl: self.manager.lock().lease_ttl(*ttl), delay: *delay, needs_own };
+        let requirements = LeaseRequirements {
+            ttl: self.manager.lock().lease_ttl(*ttl),
+            delay: *delay,
+            needs_own,
+        };
         let key = (*strategy, items[item].product.clone());
-        self.shop.lines.turn(key, wants, until, &patience.gone).await
+        self.shop.lines.turn(key, requirements, until, &retry_options.gone).await
     }
 
     /// Competes for the lock at the lock service. Returns the lease, and when it was requested.
     ///
-    /// `last` receives what the last attempt found, if the lock service can tell: the votes of its
+    /// `last_attempt` receives what the last attempt found, if the lock service can tell: the votes of its
     /// nodes, and what kept it busy if that was not the lock itself.
-    async fn contend(
+    async fn acquire_with_retry(
         &self,
         item: usize,
         group: Option<&Group>,
-        patience: &RetryOptions,
-        last: &Mutex<(Option<Votes>, Option<Failure>)>,
+        retry_options: &RetryOptions,
+        last_attempt: &Mutex<(Option<Votes>, Option<Failure>)>,
     ) -> RetryOutcome<(TransferableLease, Instant), Failure> {
         let Self { order, manager, stock, metrics, .. } = *self;
-        let (product, wish) = (&order.items[item].product, order.lease_options());
-        let wish = &wish;
+        let (product, options) = (&order.items[item].product, order.lease_options());
+        let options = &options;
         let attempt = |limit| async move {
             // Read before the lease is requested, at each attempt: see `Generation`.
             let generation = match stock.generation(product).await {
@@ -241,41 +247,41 @@ impl LockedPurchase<'_> {
                 Ok(None) => return Err(Failure::Absent(product.clone())),
                 Err(error) => return Err(failed_at(Step::Read)(error)),
             };
-            let since = Instant::now();
+            let sent_at = Instant::now();
             let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
             let manager = scoped.as_deref().unwrap_or(manager);
-            let acquired = manager.attempt_in(product, wish, group, limit).await;
-            metrics.attempts[attempted(&acquired)].increment(1);
+            let acquired = manager.attempt_in(product, options, group, limit).await;
+            metrics.attempts[attempt_outcome(&acquired)].increment(1);
             match acquired {
                 Ok(Acquired::Lease(lease)) => {
-                    *last.lock() = (lease.votes(), None);
+                    *last_attempt.lock() = (lease.votes(), None);
                     let granted = Instant::now();
                     let leased = TransferableLease { generation, lease, granted, hand_overs: 0 };
-                    Ok(Some((leased, since)))
+                    Ok(Some((leased, sent_at)))
                 }
-                Ok(Acquired::Outvoted { votes: cast, .. }) => {
-                    *last.lock() = (Some(cast), None);
+                Ok(Acquired::Outvoted { votes: node_votes, .. }) => {
+                    *last_attempt.lock() = (Some(node_votes), None);
                     Ok(None)
                 }
                 Ok(Acquired::Busy | Acquired::Late) => {
-                    *last.lock() = (None, None);
+                    *last_attempt.lock() = (None, None);
                     Ok(None)
                 }
                 Err(error @ BackendError::Contended { .. }) => {
-                    *last.lock() = (None, Some(failed_at(Step::Acquire)(error)));
+                    *last_attempt.lock() = (None, Some(failed_at(Step::Acquire)(error)));
                     Ok(None)
                 }
                 Err(error) => Err(failed_at(Step::Acquire)(error)),
             }
         };
-        manager.retry_until_acquired(product, patience, attempt).await
+        manager.retry_until_acquired(product, retry_options, attempt).await
     }
 
     /// Ends all leases in reverse order: hands each over to the next waiter, or releases it.
     pub async fn release_all(&mut self, held: Vec<ItemLock>) {
         let has_crashed = self.receipt.has_crashed();
-        for (item, ItemLock { leased, turn, holds }) in held.into_iter().enumerate().rev() {
-            let is_late = leased.lease.is_past_deadline();
+        for (item, ItemLock { leased, turn, owner_guard }) in held.into_iter().enumerate().rev() {
+            let is_expired = leased.lease.is_past_deadline();
             self.receipt.renewals += leased.lease.renewals();
             let (strategy, product) = (self.order.strategy, &self.order.items[item].product);
             if has_crashed {
@@ -291,7 +297,7 @@ impl LockedPurchase<'_> {
                 self.recorder.note(item, EventKind::Released { since_ns, until_ns: None, how });
                 continue;
             }
-            if is_late {
+            if is_expired {
                 self.violate(Violation::Release);
             }
             if !leased.lease.excludes_nobody() {
@@ -300,15 +306,15 @@ impl LockedPurchase<'_> {
             let may_hand_over = turn.is_some()
                 && self.may_hand_over()
                 && self.is_current_generation(item, &leased).await
-                && !holds.was_forced();
+                && !owner_guard.was_forced();
             let ttl = leased.lease.fixed_deadline().map(|_| leased.lease.ttl());
-            let (now, since) = (Instant::now(), holds.since);
+            let (now, since) = (Instant::now(), owner_guard.since);
             let (age, since_ns) = (now - leased.granted, self.recorder.ns(now));
             let until_ns = leased.lease.deadline().map(|deadline| self.recorder.ns(deadline));
             let (leased, turn) = match turn {
                 Some(turn) if may_hand_over => match turn.hand_over(leased) {
                     Ok(()) => {
-                        holds.end();
+                        owner_guard.end();
                         self.metrics.hand_overs.increment(1);
                         self.metrics.hold.record(since.elapsed());
                         let how = HANDED_OVER.to_owned();
@@ -321,19 +327,19 @@ impl LockedPurchase<'_> {
             };
             // If the lock service has a queue, other instances' waiters are ahead of our next
             // waiter anyway.
-            let is_chain_over =
+            let is_hand_over_limit =
                 leased.hand_overs >= HAND_OVERS_MAX && !self.manager.lock().has_queue();
             let released = pin!(leased.lease.release());
             let release = released.instrument(span::release(product)).await;
             if release != ReleaseOutcome::Unknown {
-                holds.end();
+                owner_guard.end();
             }
             if let Some(turn) = turn {
                 // The turn is passed on only after the release: before, the next waiter would find
                 // the lock taken.
                 let (lock, product) = (Arc::clone(self.manager.lock()), product.clone());
                 tokio::spawn(async move {
-                    if is_chain_over {
+                    if is_hand_over_limit {
                         yield_to_others(&*lock, &product).await;
                     }
                     drop(turn);
@@ -354,8 +360,8 @@ impl LockedPurchase<'_> {
     fn may_hand_over(&self) -> bool {
         let Receipt { outcome, repeated, violation, degraded, .. } = &*self.receipt;
         let is_clean = matches!(outcome, Outcome::Sold | Outcome::SoldOut) && !repeated;
-        let is_whole = violation.is_none() && degraded.is_none();
-        is_clean && is_whole && !self.order.needs_own_leases() && !self.shares_session()
+        let is_lease_intact = violation.is_none() && degraded.is_none();
+        is_clean && is_lease_intact && !self.order.needs_own_leases() && !self.shares_session()
     }
 
     /// Whether the product was not reset since the lease was requested. Otherwise the next waiter,
@@ -371,7 +377,7 @@ impl LockedPurchase<'_> {
 }
 
 /// When the first lease expires, among those that are not renewed.
-fn ends(held: &[ItemLock]) -> Option<Instant> {
+fn earliest_expiry(held: &[ItemLock]) -> Option<Instant> {
     held.iter().filter_map(|held| held.leased.lease.fixed_deadline()).min()
 }
 
@@ -386,16 +392,16 @@ pub fn is_past_deadline(held: &[ItemLock]) -> bool {
 /// the others learn that it is free.
 async fn yield_to_others(lock: &dyn Waitable, product: &Product) {
     let deadline = Instant::now() + YIELD_MAX;
-    let mut is_waited_for = lock.waiters(product).await.is_ok_and(|waiters| waiters > 0);
-    while is_waited_for && Instant::now() < deadline {
+    let mut has_waiters = lock.waiters(product).await.is_ok_and(|waiters| waiters > 0);
+    while has_waiters && Instant::now() < deadline {
         time::sleep(YIELD_STEP).await;
         // Resolves when the lock is held, or the lock service cannot tell.
-        is_waited_for =
-            lock.time_left(product).await.is_ok_and(|left| left == Some(Duration::ZERO));
+        has_waiters =
+            lock.time_left(product).await.is_ok_and(|remaining| remaining == Some(Duration::ZERO));
     }
 }
 
-fn attempted(acquired: &Result<Acquired, BackendError>) -> Attempted {
+fn attempt_outcome(acquired: &Result<Acquired, BackendError>) -> Attempted {
     match acquired {
         Ok(Acquired::Lease(lease)) if lease.degraded_reason().is_some() => Attempted::Error,
         Ok(Acquired::Lease(_)) => Attempted::Acquired,

@@ -26,82 +26,82 @@ pub(super) fn registry_of_locks(registry: &Registry, id: StrategyId) -> &Registr
 
 /// The metrics, and the counts that they are computed from.
 pub struct ContentionTracker {
-    strategies: EnumMap<StrategyId, Places>,
+    strategies: EnumMap<StrategyId, StrategyContention>,
 }
 
 /// The locks of one strategy.
-struct Places {
+struct StrategyContention {
     /// Only locks that are held or waited for: bounded by the purchases in flight.
-    by_product: Mutex<HashMap<Product, Here>>,
+    by_product: Mutex<HashMap<Product, ProductContention>>,
     waiters: Gauge,
     inside: Gauge,
     peak: Gauge,
     overlaps: Counter,
     handoff: Histogram,
     /// Peak number of requests in one critical section since the last scrape.
-    most: AtomicU32,
+    peak_since_scrape: AtomicU32,
 }
 
 /// Who waits for one lock, and who is in its critical section.
 #[derive(Default)]
-struct Here {
+struct ProductContention {
     waiting: u32,
     inside: u32,
     /// When a holder began to release the lock. `None` if there were no waiters then, or the lock
     /// has been granted since.
-    freed: Option<Instant>,
+    released_at: Option<Instant>,
 }
 
 impl ContentionTracker {
     /// Starts every series at 0. `of` names the registry for the series of each strategy.
     #[must_use]
     pub fn new<'a>(of: impl Fn(StrategyId) -> &'a Registry) -> Self {
-        let places = |id: StrategyId| {
+        let contention = |id: StrategyId| {
             let (registry, lock) = (registry_of_locks(of(id), id), [("lock", id.row().name)]);
-            Places {
+            StrategyContention {
                 by_product: Mutex::default(),
                 waiters: def::LOCK_WAITERS.gauge(registry, &lock),
                 inside: def::CRITICAL_SECTIONS.gauge(registry, &lock),
                 peak: def::CRITICAL_SECTIONS_PEAK.gauge(registry, &lock),
                 overlaps: def::CRITICAL_SECTION_OVERLAPS.counter(registry, &lock),
                 handoff: def::LOCK_HANDOFF.histogram(registry, &lock),
-                most: AtomicU32::default(),
+                peak_since_scrape: AtomicU32::default(),
             }
         };
-        Self { strategies: EnumMap::from_fn(places) }
+        Self { strategies: EnumMap::from_fn(contention) }
     }
 
     /// Counts a request as waiting for a lock, until the guard is dropped.
     pub fn wait<'a>(&'a self, strategy: StrategyId, product: &'a Product) -> Waiting<'a> {
-        let places = &self.strategies[strategy];
-        places.by_product.lock().entry(product.clone()).or_default().waiting += 1;
-        places.waiters.increment(1);
-        Waiting { places, product, is_granted: false }
+        let contention = &self.strategies[strategy];
+        contention.by_product.lock().entry(product.clone()).or_default().waiting += 1;
+        contention.waiters.increment(1);
+        Waiting { contention, product, is_granted: false }
     }
 
     /// Records that a holder starts to release or hand over a lock.
     pub fn free(&self, strategy: StrategyId, product: &Product) {
-        if let Some(here) = self.strategies[strategy].by_product.lock().get_mut(product)
-            && here.waiting > 0
+        if let Some(counts) = self.strategies[strategy].by_product.lock().get_mut(product)
+            && counts.waiting > 0
         {
-            here.freed = Some(Instant::now());
+            counts.released_at = Some(Instant::now());
         }
     }
 
     /// Counts a request as inside the critical section of each item, until the guard is dropped.
     pub fn enter<'a>(&'a self, strategy: StrategyId, items: &'a [Item]) -> Inside<'a> {
-        let places = &self.strategies[strategy];
-        let mut by_product = places.by_product.lock();
+        let contention = &self.strategies[strategy];
+        let mut by_product = contention.by_product.lock();
         for Item { product, .. } in items {
-            let here = by_product.entry(product.clone()).or_default();
-            here.inside += 1;
-            if here.inside > 1 {
-                places.overlaps.increment(1);
+            let counts = by_product.entry(product.clone()).or_default();
+            counts.inside += 1;
+            if counts.inside > 1 {
+                contention.overlaps.increment(1);
             }
-            places.most.fetch_max(here.inside, Ordering::Relaxed);
-            places.inside.increment(1);
+            contention.peak_since_scrape.fetch_max(counts.inside, Ordering::Relaxed);
+            contention.inside.increment(1);
         }
-        Inside { places, items }
+        Inside { contention, items }
     }
 
     /// How many requests of a product wait for its lock on this instance, and how many are in its
@@ -109,35 +109,39 @@ impl ContentionTracker {
     #[must_use]
     pub fn at(&self, strategy: StrategyId, product: &Product) -> (u32, u32) {
         let by_product = self.strategies[strategy].by_product.lock();
-        by_product.get(product).map_or((0, 0), |here| (here.waiting, here.inside))
+        by_product.get(product).map_or((0, 0), |counts| (counts.waiting, counts.inside))
     }
 
     /// The products with a request in flight on this instance.
     pub fn products(&self) -> BTreeSet<Product> {
         let mut products = BTreeSet::new();
-        for places in self.strategies.values() {
-            products.extend(places.by_product.lock().keys().cloned());
+        for contention in self.strategies.values() {
+            products.extend(contention.by_product.lock().keys().cloned());
         }
         products
     }
 
     /// Sets the gauges of peaks to the highest values since the last call, and starts new peaks.
     pub fn show_peaks(&self) {
-        for places in self.strategies.values() {
-            let by_product = places.by_product.lock();
-            let inside = by_product.values().map(|here| here.inside).max().unwrap_or(0);
-            places.peak.set(places.most.swap(inside, Ordering::Relaxed));
+        for contention in self.strategies.values() {
+            let by_product = contention.by_product.lock();
+            let inside = by_product.values().map(|counts| counts.inside).max().unwrap_or(0);
+            contention.peak.set(contention.peak_since_scrape.swap(inside, Ordering::Relaxed));
         }
     }
 }
 
-impl Places {
+impl StrategyContention {
     /// Changes the counts of one lock, and removes its entry when it has no waiters or holders.
-    fn change<T>(&self, product: &Product, change: impl FnOnce(&mut Here) -> T) -> Option<T> {
+    fn update<T>(
+        &self,
+        product: &Product,
+        update: impl FnOnce(&mut ProductContention) -> T,
+    ) -> Option<T> {
         let mut by_product = self.by_product.lock();
-        let here = by_product.get_mut(product)?;
-        let result = change(here);
-        if here.waiting == 0 && here.inside == 0 {
+        let counts = by_product.get_mut(product)?;
+        let result = update(counts);
+        if counts.waiting == 0 && counts.inside == 0 {
             by_product.remove(product);
         }
         Some(result)
@@ -147,7 +151,7 @@ impl Places {
 /// Guard for a request that is waiting for a lock.
 #[must_use = "dropping this unregisters the waiter"]
 pub struct Waiting<'a> {
-    places: &'a Places,
+    contention: &'a StrategyContention,
     product: &'a Product,
     is_granted: bool,
 }
@@ -161,19 +165,19 @@ impl Waiting<'_> {
 
 impl Drop for Waiting<'_> {
     fn drop(&mut self) {
-        self.places.waiters.decrement(1);
-        let freed = self.places.change(self.product, |here| {
-            here.waiting -= 1;
-            let freed = here.freed.take();
+        self.contention.waiters.decrement(1);
+        let released_at = self.contention.update(self.product, |counts| {
+            counts.waiting -= 1;
+            let released_at = counts.released_at.take();
             if self.is_granted {
-                return freed;
+                return released_at;
             }
             // Without waiters, there is no hand-off to measure.
-            here.freed = freed.filter(|_| here.waiting > 0);
+            counts.released_at = released_at.filter(|_| counts.waiting > 0);
             None
         });
-        if let Some(freed) = freed.flatten() {
-            self.places.handoff.record(freed.elapsed());
+        if let Some(released_at) = released_at.flatten() {
+            self.contention.handoff.record(released_at.elapsed());
         }
     }
 }
@@ -181,15 +185,15 @@ impl Drop for Waiting<'_> {
 /// Guard for a request inside its critical sections.
 #[must_use = "dropping this leaves the critical section"]
 pub struct Inside<'a> {
-    places: &'a Places,
+    contention: &'a StrategyContention,
     items: &'a [Item],
 }
 
 impl Drop for Inside<'_> {
     fn drop(&mut self) {
         for Item { product, .. } in self.items {
-            self.places.inside.decrement(1);
-            self.places.change(product, |here| here.inside -= 1);
+            self.contention.inside.decrement(1);
+            self.contention.update(product, |counts| counts.inside -= 1);
         }
     }
 }
@@ -216,13 +220,13 @@ mod tests {
     }
 
     #[test]
-    fn overlaps_and_peaks_are_seen_however_short() {
+    fn short_overlaps_and_peaks_are_recorded() {
         let (recorder, presence) = presence();
         let safe = StrategyId::default();
         let [items, others] = ["default", "other"]
             .map(|product| [Item { product: product.parse().unwrap(), quantity: 1 }]);
         let first = presence.enter(safe, &items);
-        let elsewhere = presence.enter(safe, &others);
+        let other_product = presence.enter(safe, &others);
         let overlaps = "locklab_critical_section_overlaps_total{lock=\"safe\"}";
         assert_eq!(value(&recorder, overlaps), "0", "another product's is another section");
         drop([presence.enter(safe, &items), presence.enter(safe, &items)]);
@@ -233,7 +237,7 @@ mod tests {
             presence.show_peaks();
             assert_eq!(value(&recorder, peak), expected);
         }
-        drop((first, elsewhere));
+        drop((first, other_product));
         presence.show_peaks();
         assert_eq!(value(&recorder, peak), "1", "somebody was inside since the last time");
         presence.show_peaks();
@@ -242,7 +246,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_handoff_is_measured_when_somebody_waited() {
+    async fn handoff_is_measured_only_with_waiters() {
         use tokio::time::{Duration, advance};
         let (recorder, presence) = presence();
         let (safe, product) = (StrategyId::default(), Product::default());
@@ -250,10 +254,10 @@ mod tests {
         presence.free(safe, &product);
         presence.wait(safe, &product).granted();
         assert_eq!(value(&recorder, count), "0", "nobody waited");
-        let (next, gives_up) = (presence.wait(safe, &product), presence.wait(safe, &product));
+        let (next, cancelled) = (presence.wait(safe, &product), presence.wait(safe, &product));
         presence.free(safe, &product);
         advance(Duration::from_millis(250)).await;
-        drop(gives_up);
+        drop(cancelled);
         next.granted();
         assert_eq!(value(&recorder, count), "1");
         assert_eq!(value(&recorder, "locklab_lock_handoff_seconds_sum{lock=\"safe\"}"), "0.25");

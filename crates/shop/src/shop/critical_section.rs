@@ -25,7 +25,7 @@ use crate::{
 use locklab_locks::{error::BackendError, step::Step};
 
 /// Longer work is recorded before it begins, in case the process dies during it.
-const LONG_WORK: Duration = Duration::from_millis(20);
+const FLUSH_BEFORE_WORK: Duration = Duration::from_millis(20);
 /// Minimum wait for row locks, unless the wait timeout is shorter: the request may have acquired
 /// the lock on its last attempt, at its deadline.
 const ROW_WAIT_MIN: Duration = Duration::from_secs(1);
@@ -39,14 +39,14 @@ impl LockedPurchase<'_> {
     pub async fn sell(mut self) {
         let started = Instant::now();
         let acquired = self.acquire_all().await;
-        let granted = Instant::now();
-        self.receipt.wait = granted - started;
+        let granted_at = Instant::now();
+        self.receipt.wait = granted_at - started;
         let Some(mut held) = acquired else { return };
-        let paused = self.order.faults.paused();
+        let paused_before = self.order.faults.paused();
         self.receipt.degraded =
             held.iter().find_map(|held| held.leased.lease.degraded_reason()).map(str::to_owned);
         self.receipt.lock_acquired = self.receipt.degraded.is_none();
-        if let Err(failure) = self.critical(&mut held).await {
+        if let Err(failure) = self.run_critical_section(&mut held).await {
             self.receipt.fail(failure);
         }
         if !matches!(self.receipt.failure, Some(Failure::Backend { .. }))
@@ -55,34 +55,34 @@ impl LockedPurchase<'_> {
             self.receipt.fail(failed_at(Step::Release)(crash));
         }
         self.release_all(held).await;
-        self.receipt.hold = granted.elapsed();
-        self.receipt.paused = self.order.faults.paused() - paused;
+        self.receipt.hold = granted_at.elapsed();
+        self.receipt.paused = self.order.faults.paused() - paused_before;
     }
 
     /// Reads, works and writes. An expired lease is recorded here, but aborts the purchase only if
     /// the lock itself detects it: strategies differ in exactly that.
-    async fn critical(&mut self, held: &mut [ItemLock]) -> Result<(), Failure> {
+    async fn run_critical_section(&mut self, held: &mut [ItemLock]) -> Result<(), Failure> {
         let order = self.order;
         let Order { items, faults, .. } = order;
-        let _inside = self.shop.metrics.presence.enter(order.strategy, items);
+        let _section_guard = self.shop.metrics.presence.enter(order.strategy, items);
         faults.inject(Step::AfterAcquire).await.map_err(failed_at(Step::AfterAcquire))?;
         if !self.register_fencing_tokens(held).await? {
             return Err(Failure::Barred);
         }
-        let mut access = stock_access(order, self.patience_left(), self.stock, self.rows).await?;
+        let mut access = stock_access(order, self.remaining_wait(), self.stock, self.rows).await?;
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
         let mut is_sold_out = false;
         for (item, Item { product, quantity }) in items.iter().enumerate() {
             let since_ns = self.recorder.now();
-            let seen = access.read(product).instrument(span::read());
-            let seen = seen.await.map_err(failed_at(Step::Read))?;
-            let seen = seen.ok_or_else(|| Failure::Absent(product.clone()))?;
+            let snapshot = access.read(product).instrument(span::read());
+            let snapshot = snapshot.await.map_err(failed_at(Step::Read))?;
+            let snapshot = snapshot.ok_or_else(|| Failure::Absent(product.clone()))?;
             if access.relies_on_reads() {
-                let (stock, sold) = (seen.stock, seen.sold);
+                let (stock, sold) = (snapshot.stock, snapshot.sold);
                 self.recorder.note(item, EventKind::Read { since_ns, stock, sold });
             }
-            self.receipt.lines[item].stock_before = Some(seen.stock);
-            is_sold_out |= seen.stock < i64::from(*quantity);
+            self.receipt.lines[item].stock_before = Some(snapshot.stock);
+            is_sold_out |= snapshot.stock < i64::from(*quantity);
         }
         if is_sold_out {
             self.receipt.sold_out();
@@ -90,12 +90,12 @@ impl LockedPurchase<'_> {
             return Ok(());
         }
         faults.inject(Step::Work).await.map_err(failed_at(Step::Work))?;
-        let done = self.work(held).instrument(span::work()).await;
+        let is_complete = self.work(held).instrument(span::work()).await;
         faults.inject(Step::BeforeWrite).await.map_err(failed_at(Step::BeforeWrite))?;
         if is_past_deadline(held) {
             self.violate(Violation::Write);
         }
-        if !done || !are_held(held).await {
+        if !is_complete || !confirm_all_held(held).await {
             access.close().await;
             return Err(Failure::Lost);
         }
@@ -112,7 +112,7 @@ impl LockedPurchase<'_> {
     }
 
     /// What is left of the wait timeout after waiting for the lock.
-    fn patience_left(&self) -> Duration {
+    fn remaining_wait(&self) -> Duration {
         let wait = self.order.patience.wait;
         match self.receipt.degraded {
             // A lock service that does not answer has used up time meant for waiting for other
@@ -137,9 +137,9 @@ impl LockedPurchase<'_> {
             }
             faults.inject(Step::RaiseBar).await.map_err(failed_at(Step::RaiseBar))?;
             let (product, generation) = (&items[item].product, &held.leased.generation);
-            let raised =
+            let is_accepted =
                 self.stock.raise_bar_as(self.order.strategy, product, generation, token).await;
-            if !faults.reply(Step::RaiseBar, raised).map_err(failed_at(Step::RaiseBar))? {
+            if !faults.reply(Step::RaiseBar, is_accepted).map_err(failed_at(Step::RaiseBar))? {
                 return Ok(false);
             }
         }
@@ -149,7 +149,7 @@ impl LockedPurchase<'_> {
     /// Does the work, and returns whether it was finished: it is cancelled when a renewed lease is
     /// lost. If a lease that is not renewed expires, that is recorded, and the work continues.
     async fn work(&mut self, held: &[ItemLock]) -> bool {
-        if self.order.delay.max(self.order.faults.longest_pause()) >= LONG_WORK {
+        if self.order.delay.max(self.order.faults.longest_pause()) >= FLUSH_BEFORE_WORK {
             self.recorder.flush();
         }
         if self.order.delay.is_zero() {
@@ -165,22 +165,22 @@ impl LockedPurchase<'_> {
                 false => drop(select_all(lost).await),
             }
         };
-        let ends = held.iter().filter_map(|held| held.leased.lease.fixed_deadline()).min();
+        let expiry = held.iter().filter_map(|held| held.leased.lease.fixed_deadline()).min();
         tokio::pin!(work, lost);
-        let mut is_watched = ends.is_some();
-        let done = loop {
+        let mut watches_expiry = expiry.is_some();
+        let is_complete = loop {
             tokio::select! {
                 biased;
                 () = &mut work => break true,
                 () = &mut lost => break false,
-                () = time::sleep_until(ends.unwrap_or(started)), if is_watched => {
-                    is_watched = false;
+                () = time::sleep_until(expiry.unwrap_or(started)), if watches_expiry => {
+                    watches_expiry = false;
                     self.violate(Violation::Work);
                 }
             }
         };
         self.receipt.work = started.elapsed();
-        done
+        is_complete
     }
 
     /// Writes the sales. The leases are marked while the write is in flight, so that a lost reply
@@ -226,21 +226,21 @@ async fn stock_access<'a>(
     order: &Order,
     wait: Duration,
     stock: &'a dyn Stock,
-    rows: Option<&SqlStock>,
+    sql_stock: Option<&SqlStock>,
 ) -> Result<StockAccess<'a>, Failure> {
-    let Some(rows) = rows.filter(|_| order.strategy.row().locks_rows()) else {
+    let Some(sql_stock) = sql_stock.filter(|_| order.strategy.row().locks_rows()) else {
         return Ok(StockAccess::Plain(stock));
     };
     order.faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
     let is_locked = !order.faults.skip(Step::LockRow);
-    let reading = if is_locked { ReadMode::ForUpdate } else { ReadMode::Plain };
-    StockAccess::of_rows(rows, Instant::now() + wait, reading)
+    let read_mode = if is_locked { ReadMode::ForUpdate } else { ReadMode::Plain };
+    StockAccess::begin_transaction(sql_stock, Instant::now() + wait, read_mode)
         .await
         .map_err(failed_at(Step::LockRow))
 }
 
 /// Whether all locks are still held, as far as can be known.
-async fn are_held(held: &[ItemLock]) -> bool {
+async fn confirm_all_held(held: &[ItemLock]) -> bool {
     for ItemLock { leased, .. } in held {
         if leased.lease.is_lost() || !leased.lease.confirm().await {
             return false;

@@ -36,7 +36,7 @@ impl Shop {
     /// Sells under another lock than the strategy's own, such as one that you are writing.
     #[must_use]
     pub fn under(mut self, strategy: StrategyId, manager: Arc<LockManager>) -> Self {
-        self.methods[strategy] = StrategyImpl::Lock(manager);
+        self.strategies[strategy] = StrategyImpl::Lock(manager);
         self
     }
 }
@@ -61,38 +61,38 @@ impl Dependencies<'_> {
             StrategyId::Watchdog => lock(constructors::watchdog(redis())),
             StrategyId::Fenced => lock(constructors::fenced(redis(), false)),
             StrategyId::Redlock => {
-                at(redlock, |nodes| lock(Arc::new(RedlockLock::new(Arc::clone(nodes)))))
+                with_backend(redlock, |nodes| lock(Arc::new(RedlockLock::new(Arc::clone(nodes)))))
             }
             #[cfg(feature = "etcd")]
             StrategyId::Etcd => {
                 use locklab_locks::lock::etcd::EtcdLock;
-                at(etcd, |client| lock(shared(Arc::new(EtcdLock::new(client)))))
+                with_backend(etcd, |client| lock(shared(Arc::new(EtcdLock::new(client)))))
             }
             #[cfg(not(feature = "etcd"))]
-            StrategyId::Etcd => at(etcd, |client| match client.0 {}),
+            StrategyId::Etcd => with_backend(etcd, |client| match client.0 {}),
             #[cfg(feature = "zookeeper")]
             StrategyId::Zookeeper => {
                 use locklab_locks::lock::zookeeper::ZooKeeperLock;
-                at(zookeeper, |client| lock(shared(Arc::new(ZooKeeperLock::new(client)))))
+                with_backend(zookeeper, |client| lock(shared(Arc::new(ZooKeeperLock::new(client)))))
             }
             #[cfg(not(feature = "zookeeper"))]
-            StrategyId::Zookeeper => at(zookeeper, |client| match client.0 {}),
-            StrategyId::PostgresAdvisory => {
-                at(postgres, |it| lock(constructors::postgres_advisory(Arc::clone(&it.locks))))
-            }
-            StrategyId::MysqlLock => {
-                at(mysql, |it| lock(shared(constructors::mysql_lock(Arc::clone(&it.locks)))))
-            }
-            StrategyId::Layered => at(postgres, |_| lock(constructors::layered(redis()))),
-            StrategyId::Optimistic => sell(Optimistic::new(redis())),
-            StrategyId::Atomic => sell(Atomic),
-            StrategyId::Queue => sell(Queue::new(self)),
+            StrategyId::Zookeeper => with_backend(zookeeper, |client| match client.0 {}),
+            StrategyId::PostgresAdvisory => with_backend(postgres, |it| {
+                lock(constructors::postgres_advisory(Arc::clone(&it.locks)))
+            }),
+            StrategyId::MysqlLock => with_backend(mysql, |it| {
+                lock(shared(constructors::mysql_lock(Arc::clone(&it.locks))))
+            }),
+            StrategyId::Layered => with_backend(postgres, |_| lock(constructors::layered(redis()))),
+            StrategyId::Optimistic => lock_free_impl(Optimistic::new(redis())),
+            StrategyId::Atomic => lock_free_impl(Atomic),
+            StrategyId::Queue => lock_free_impl(Queue::new(self)),
             StrategyId::PostgresRow => rows(postgres, ReadMode::ForUpdate),
             StrategyId::MysqlRow => rows(mysql, ReadMode::ForUpdate),
             StrategyId::PostgresOptimistic => rows(postgres, ReadMode::Plain),
             StrategyId::MysqlOptimistic => rows(mysql, ReadMode::Plain),
-            StrategyId::PostgresAtomic => at(postgres, |_| sell(Atomic)),
-            StrategyId::MysqlAtomic => at(mysql, |_| sell(Atomic)),
+            StrategyId::PostgresAtomic => with_backend(postgres, |_| lock_free_impl(Atomic)),
+            StrategyId::MysqlAtomic => with_backend(mysql, |_| lock_free_impl(Atomic)),
         }
     }
 
@@ -130,20 +130,23 @@ impl Dependencies<'_> {
     }
 }
 
-fn sell(seller: impl LockFreeStrategy + 'static) -> StrategyImpl {
-    StrategyImpl::LockFree(Arc::new(seller))
+fn lock_free_impl(strategy: impl LockFreeStrategy + 'static) -> StrategyImpl {
+    StrategyImpl::LockFree(Arc::new(strategy))
 }
 
 /// Builds a strategy if its server is configured; otherwise keeps the reason why it is not.
-fn at<T>(server: &Result<T, String>, connect: impl FnOnce(&T) -> StrategyImpl) -> StrategyImpl {
+fn with_backend<T>(
+    server: &Result<T, String>,
+    connect: impl FnOnce(&T) -> StrategyImpl,
+) -> StrategyImpl {
     match server {
         Ok(server) => connect(server),
         Err(reason) => StrategyImpl::Absent(reason.clone()),
     }
 }
 
-fn rows(database: &Result<Database, String>, reading: ReadMode) -> StrategyImpl {
-    at(database, |it| sell(Rows::new(Arc::clone(&it.stock), reading)))
+fn rows(database: &Result<Database, String>, read_mode: ReadMode) -> StrategyImpl {
+    with_backend(database, |it| lock_free_impl(Rows::new(Arc::clone(&it.stock), read_mode)))
 }
 
 // Former names, kept for compatibility. Do not use them in new code.

@@ -12,12 +12,12 @@ use locklab_locks::{
 pub const HAND_OVERS_MAX: u32 = 16;
 
 /// The FIFO queues of this server, one for each strategy and product.
-pub type BuyerLines = FifoQueues<(StrategyId, Product), Wants, TransferableLease>;
+pub type LockQueues = FifoQueues<(StrategyId, Product), LeaseRequirements, TransferableLease>;
 /// The permit of the waiter at the head of the queue.
-pub type BuyerTurn = FifoPermit<(StrategyId, Product), Wants, TransferableLease>;
+pub type LockTurn = FifoPermit<(StrategyId, Product), LeaseRequirements, TransferableLease>;
 
 /// What the next waiter needs of a lease.
-pub struct Wants {
+pub struct LeaseRequirements {
     /// The TTL that the lock would grant this request.
     pub ttl: Duration,
     /// How long its work takes.
@@ -41,24 +41,25 @@ pub struct TransferableLease {
 
 /// Creates empty queues.
 #[must_use]
-pub fn lines() -> BuyerLines {
-    FifoQueues::new(suits)
+pub fn lines() -> LockQueues {
+    FifoQueues::new(can_hand_over)
 }
 
 /// Whether the next waiter can take over a lease: it is not lost, and enough of its time is left
 /// for the waiter's work and half of its TTL.
-fn suits(leased: &TransferableLease, wants: &Wants) -> bool {
+fn can_hand_over(leased: &TransferableLease, requirements: &LeaseRequirements) -> bool {
     let TransferableLease { lease, granted, hand_overs, .. } = leased;
     // A lease that is not renewed must last for the work as well. A renewed lease must instead be
     // far from the time after which it is no longer renewed.
-    let work = lease.fixed_deadline().map_or(Duration::ZERO, |_| wants.delay);
-    let enough = Instant::now() + work + wants.ttl / 2;
-    let lasts = lease.deadline().is_none_or(|deadline| deadline >= enough);
-    let is_young = granted.elapsed() + wants.delay < lease.ttl() * (HOLD_TTLS_MAX / 2);
-    lasts
+    let work = lease.fixed_deadline().map_or(Duration::ZERO, |_| requirements.delay);
+    let needed_until = Instant::now() + work + requirements.ttl / 2;
+    let is_long_enough = lease.deadline().is_none_or(|deadline| deadline >= needed_until);
+    let is_within_hold_limit =
+        granted.elapsed() + requirements.delay < lease.ttl() * (HOLD_TTLS_MAX / 2);
+    is_long_enough
         && !lease.is_lost()
-        && (is_young || lease.deadline().is_none())
-        && !wants.needs_own
+        && (is_within_hold_limit || lease.deadline().is_none())
+        && !requirements.needs_own
         && *hand_overs < HAND_OVERS_MAX
 }
 
@@ -118,43 +119,54 @@ mod tests {
     async fn leased(lock: Stub, hand_overs: u32) -> TransferableLease {
         let (releases, _) = release::channel();
         let (manager, product) = (LockManager::without_metrics(lock, releases), Product::default());
-        let (options, patience) = (LeaseOptions::with_ttl(10 * SECOND), RetryOptions::default());
-        let acquired = manager.acquire(&product, &options, &patience).await;
+        let (options, retry_options) =
+            (LeaseOptions::with_ttl(10 * SECOND), RetryOptions::default());
+        let acquired = manager.acquire(&product, &options, &retry_options).await;
         let Acquired::Lease(lease) = acquired.unwrap() else { panic!("it grants everything") };
         let generation = Generation("1".to_owned());
         TransferableLease { generation, lease, granted: Instant::now(), hand_overs }
     }
 
-    const WANTS: Wants = Wants { ttl: Duration::from_secs(10), delay: SECOND, needs_own: false };
+    const REQUIREMENTS: LeaseRequirements =
+        LeaseRequirements { ttl: Duration::from_secs(10), delay: SECOND, needs_own: false };
 
     #[tokio::test(start_paused = true)]
     async fn a_lease_is_handed_over_sixteen_times() {
-        assert!(suits(&leased(Stub::Fixed, 15).await, &WANTS));
-        assert!(!suits(&leased(Stub::Fixed, 16).await, &WANTS));
-        assert!(!suits(&leased(Stub::Fixed, 0).await, &Wants { needs_own: true, ..WANTS }));
+        assert!(can_hand_over(&leased(Stub::Fixed, 15).await, &REQUIREMENTS));
+        assert!(!can_hand_over(&leased(Stub::Fixed, 16).await, &REQUIREMENTS));
+        assert!(!can_hand_over(
+            &leased(Stub::Fixed, 0).await,
+            &LeaseRequirements { needs_own: true, ..REQUIREMENTS }
+        ));
     }
 
     /// The next waiter could do nothing with it, and would have to queue again.
     #[tokio::test(start_paused = true)]
     async fn a_lost_lease_is_not_handed_over() {
         let lost = leased(Stub::Lost, 0).await;
-        assert!(suits(&lost, &WANTS));
+        assert!(can_hand_over(&lost, &REQUIREMENTS));
         time::sleep(4 * SECOND).await;
-        assert!(!suits(&lost, &WANTS), "though its deadline is six seconds away");
+        assert!(!can_hand_over(&lost, &REQUIREMENTS), "though its deadline is six seconds away");
     }
 
     #[tokio::test(start_paused = true)]
-    async fn what_is_left_of_a_lease_must_last() {
+    async fn hand_over_needs_enough_remaining_ttl() {
         let (fixed, renewed) = (leased(Stub::Fixed, 0).await, leased(Stub::Renewed, 0).await);
-        assert!(suits(&fixed, &Wants { delay: 5 * SECOND, ..WANTS }));
-        assert!(!suits(&fixed, &Wants { delay: 6 * SECOND, ..WANTS }), "its work, and half a ttl");
+        assert!(can_hand_over(&fixed, &LeaseRequirements { delay: 5 * SECOND, ..REQUIREMENTS }));
+        assert!(
+            !can_hand_over(&fixed, &LeaseRequirements { delay: 6 * SECOND, ..REQUIREMENTS }),
+            "its work, and half a ttl"
+        );
         time::sleep(4 * SECOND).await;
-        assert!(suits(&fixed, &WANTS));
+        assert!(can_hand_over(&fixed, &REQUIREMENTS));
         time::sleep(SECOND).await;
-        assert!(!suits(&fixed, &WANTS));
+        assert!(!can_hand_over(&fixed, &REQUIREMENTS));
         time::sleep(93 * SECOND).await;
-        assert!(suits(&renewed, &WANTS), "half of the time for which it may be renewed");
+        assert!(
+            can_hand_over(&renewed, &REQUIREMENTS),
+            "half of the time for which it may be renewed"
+        );
         time::sleep(SECOND).await;
-        assert!(!suits(&renewed, &WANTS));
+        assert!(!can_hand_over(&renewed, &REQUIREMENTS));
     }
 }

@@ -28,10 +28,10 @@ use locklab_locks::{
 };
 
 /// The initial backoff for polling whether another request has finished the same order. It doubles
-/// each time, up to [`PAUSE_MAX`].
-const PAUSE_MIN: Duration = Duration::from_millis(5);
+/// each time, up to [`BACKOFF_MAX`].
+const BACKOFF_MIN: Duration = Duration::from_millis(5);
 /// The maximum delay.
-const PAUSE_MAX: Duration = Duration::from_millis(100);
+const BACKOFF_MAX: Duration = Duration::from_millis(100);
 
 impl Shop {
     /// Executes an order, or replays the stored result of an earlier order with the same key. If
@@ -78,7 +78,7 @@ impl Shop {
                 receipt.fail(failed_at(Step::Write)(error));
             }
             receipt.duration = started.elapsed();
-            self.measure(order, &receipt);
+            self.record_metrics(order, &receipt);
             receipt
         })
     }
@@ -98,13 +98,13 @@ async fn begin(
         return Err(Failure::Conflict);
     };
     let deadline = Instant::now() + order.patience.wait;
-    let mut pause = PAUSE_MIN;
+    let mut backoff = BACKOFF_MIN;
     let generation = loop {
         match stock.generation(product).await {
             // Others have all connections, and "busy" would say that nothing was sold: but an
             // earlier request may have sold the order.
             Err(BackendError::Contended { .. } | BackendError::Undone { .. }) => {
-                rest(order, deadline, &mut pause).await?;
+                back_off(order, deadline, &mut backoff).await?;
             }
             generation => break generation.map_err(failed_at(Step::Read))?,
         }
@@ -125,22 +125,22 @@ async fn begin(
         ttl,
     };
     loop {
-        let begun = stock.begin(&key, duration_max(order)).await;
-        if begun.is_err() {
+        let state = stock.begin(&key, duration_max(order)).await;
+        if state.is_err() {
             // The order may have been announced although the reply was lost. The announcement is
             // taken back, so that it does not keep others from trying; this fails if the store is
             // down.
             stock.abandon(&key).await.ok();
         }
-        let begun = match begun {
+        let state = match state {
             // Another transaction conflicted, so it is not known yet whether the order has a stored
             // result.
             Err(BackendError::Contended { .. } | BackendError::Undone { .. }) => {
                 IdempotencyState::UnderWay
             }
-            begun => begun.map_err(failed_at(Step::Read))?,
+            state => state.map_err(failed_at(Step::Read))?,
         };
-        match begun {
+        match state {
             IdempotencyState::First => return Ok((key, None)),
             IdempotencyState::Answered(answer) if key.is_answered_by(&answer) => {
                 return Ok((key, Some(answer)));
@@ -148,28 +148,28 @@ async fn begin(
             IdempotencyState::Answered(answer) => return Err(Failure::KeyReused(answer.order)),
             IdempotencyState::UnderWay => {}
         }
-        rest(order, deadline, &mut pause).await?;
+        back_off(order, deadline, &mut backoff).await?;
     }
 }
 
 /// Sleeps before polling the store again for a stored result. Fails when the caller stops waiting.
-async fn rest(order: &Order, deadline: Instant, pause: &mut Duration) -> Result<(), Failure> {
-    let left = deadline.saturating_duration_since(Instant::now());
-    let sleep = order.patience.gone.run_until_cancelled(time::sleep(left.min(*pause)));
-    if left.is_zero() || sleep.await.is_none() {
+async fn back_off(order: &Order, deadline: Instant, backoff: &mut Duration) -> Result<(), Failure> {
+    let remaining = deadline.saturating_duration_since(Instant::now());
+    let sleep = order.patience.gone.run_until_cancelled(time::sleep(remaining.min(*backoff)));
+    if remaining.is_zero() || sleep.await.is_none() {
         return Err(Failure::KeyInUse);
     }
-    *pause = (*pause * 2).min(PAUSE_MAX);
+    *backoff = (*backoff * 2).min(BACKOFF_MAX);
     Ok(())
 }
 
 /// The longest time that the order may take, from its own limits.
 fn duration_max(order: &Order) -> Duration {
-    let patience = &order.patience;
+    let retry_options = &order.patience;
     // Strategies without a lock may wait too: for a row, or in the queue.
-    let waits =
-        patience.policy != RetryPolicy::None || order.strategy.row().family == Family::LockFree;
-    let wait = if waits { patience.wait } else { Duration::ZERO };
+    let waits = retry_options.policy != RetryPolicy::None
+        || order.strategy.row().family == Family::LockFree;
+    let wait = if waits { retry_options.wait } else { Duration::ZERO };
     wait + order.delay + order.ttl
 }
 
@@ -178,19 +178,23 @@ async fn end(
     stock: &dyn Stock,
     key: &IdempotencyRecord,
     receipt: &mut Receipt,
-    patience: &RetryOptions,
+    retry_options: &RetryOptions,
 ) -> Result<(), BackendError> {
-    let is_taken = matches!(receipt.failure, Some(Failure::KeyReused(_)));
-    if receipt.has_crashed() || receipt.repeated || receipt.outcome == Outcome::Sold || is_taken {
+    let is_key_reused = matches!(receipt.failure, Some(Failure::KeyReused(_)));
+    if receipt.has_crashed()
+        || receipt.repeated
+        || receipt.outcome == Outcome::Sold
+        || is_key_reused
+    {
         // A crashed order cannot store a result; a sale's result was stored with the sale; and
         // another order may have used the key meanwhile.
         return Ok(());
     }
     // Then the outcome only says that the wait ended, and the client will retry.
-    let was_late = matches!(receipt.outcome, Outcome::Busy | Outcome::Conflict);
-    let is_forsaken = was_late && patience.gone.is_cancelled();
+    let has_timed_out = matches!(receipt.outcome, Outcome::Busy | Outcome::Conflict);
+    let is_client_gone = has_timed_out && retry_options.gone.is_cancelled();
     let is_full = matches!(receipt.failure, Some(Failure::QueueFull(_)));
-    if !receipt.outcome.is_decided() || is_forsaken || is_full {
+    if !receipt.outcome.is_decided() || is_client_gone || is_full {
         // If the store is down, this fails too. Then the in-flight marker expires.
         stock.abandon(key).await.ok();
         return Ok(());
@@ -202,9 +206,9 @@ async fn end(
         order_id: None,
         lines: receipt.lines.clone(),
     };
-    let stands = stock.conclude(key, answer.clone()).await?;
-    if stands != answer {
-        receipt.repeat(stands, Some(key));
+    let stored = stock.conclude(key, answer.clone()).await?;
+    if stored != answer {
+        receipt.repeat(stored, Some(key));
     }
     Ok(())
 }

@@ -26,7 +26,7 @@ use locklab_locks::{
 };
 
 /// Delay before the next campaign after a failure or a rejection.
-const PAUSE: Duration = Duration::from_millis(100);
+const RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// What happens to a candidate or leader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,7 +51,7 @@ pub enum LeaderEvent {
 
 impl Shop {
     /// Campaigns in a loop, and leads when elected, until the order's `patience.gone` is cancelled.
-    /// One piece of work takes the order's delay, and sells the order's first item. `told` is
+    /// One piece of work takes the order's delay, and sells the order's first item. `on_event` is
     /// notified of each step.
     ///
     /// # Errors
@@ -64,22 +64,22 @@ impl Shop {
         &self,
         manager: &LockManager,
         order: &Order,
-        mut told: impl FnMut(LeaderEvent),
+        mut on_event: impl FnMut(LeaderEvent),
     ) -> Result<(), BackendError> {
-        let unwanted = &order.patience.gone;
-        while !unwanted.is_cancelled() {
-            let ended = match self.stand(manager, order).await {
+        let cancel_token = &order.patience.gone;
+        while !cancel_token.is_cancelled() {
+            let result = match self.campaign(manager, order).await {
                 Ok(Some((generation, lease))) => {
-                    self.serve(order, &generation, lease, &mut told).await
+                    self.run_term(order, &generation, lease, &mut on_event).await
                 }
                 Ok(None) => Ok(()),
                 Err(error) => Err(error),
             };
-            match ended {
+            match result {
                 Err(error) if !error.is_transient() => return Err(error),
                 Err(error) => {
                     tracing::debug!(%error, "retrying leader election");
-                    unwanted.run_until_cancelled(time::sleep(PAUSE)).await;
+                    cancel_token.run_until_cancelled(time::sleep(RETRY_DELAY)).await;
                 }
                 Ok(()) => {}
             }
@@ -88,34 +88,34 @@ impl Shop {
     }
 
     /// Tries to be elected once. `None`: another candidate leads, or the product is not on sale.
-    async fn stand(
+    async fn campaign(
         &self,
         manager: &LockManager,
         order: &Order,
     ) -> Result<Option<(Generation, Lease)>, BackendError> {
-        let (patience, product) = (&order.patience, &order.items[0].product);
+        let (retry_options, product) = (&order.patience, &order.items[0].product);
         let stock = self.stock(order.strategy.row().store)?;
-        let wish = order.lease_options();
-        let (stock, wish) = (&stock, &wish);
+        let options = order.lease_options();
+        let (stock, options) = (&stock, &options);
         let attempt = |limit| async move {
             let Some(generation) = stock.generation(product).await? else { return Ok(None) };
             let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
             let manager = scoped.as_deref().unwrap_or(manager);
-            Ok(match manager.attempt(product, wish, limit).await? {
+            Ok(match manager.attempt(product, options, limit).await? {
                 Acquired::Lease(lease) => Some((generation, *lease)),
                 Acquired::Busy | Acquired::Late | Acquired::Outvoted { .. } => None,
             })
         };
-        manager.retry_until_acquired(product, patience, attempt).await.result
+        manager.retry_until_acquired(product, retry_options, attempt).await.result
     }
 
     /// Leads until the lease is lost, the work fails, or the leader resigns.
-    async fn serve(
+    async fn run_term(
         &self,
         order: &Order,
         generation: &Generation,
         mut lease: Lease,
-        told: &mut impl FnMut(LeaderEvent),
+        on_event: &mut impl FnMut(LeaderEvent),
     ) -> Result<(), BackendError> {
         let stock = self.stock(order.strategy.row().store)?;
         let epoch = lease.fencing_token();
@@ -127,20 +127,20 @@ impl Shop {
             // The store has already seen a newer leader. It may keep rejecting, as it does after
             // the lock service has reset its counter.
             let _ = lease.release().await;
-            order.patience.gone.run_until_cancelled(time::sleep(PAUSE)).await;
+            order.patience.gone.run_until_cancelled(time::sleep(RETRY_DELAY)).await;
             return Ok(());
         }
-        told(LeaderEvent::Elected { epoch });
+        on_event(LeaderEvent::Elected { epoch });
         // Before the limit of renewals: a lease is better released than lost.
         let until = Instant::now() + lease.ttl() * (HOLD_TTLS_MAX / 2);
         while !order.patience.gone.is_cancelled() && Instant::now() < until {
             if lease.is_lost() {
-                told(LeaderEvent::Deposed);
+                on_event(LeaderEvent::Deposed);
                 let _ = lease.release().await;
                 return Ok(());
             }
-            let outcome = self.work(order, generation, &mut lease, told).await;
-            told(match outcome {
+            let outcome = self.work(order, generation, &mut lease, on_event).await;
+            on_event(match outcome {
                 Ok(Outcome::Sold) => LeaderEvent::Done,
                 Ok(Outcome::Fenced) => LeaderEvent::Fenced,
                 Ok(_) | Err(_) => LeaderEvent::Deposed,
@@ -151,7 +151,7 @@ impl Shop {
             }
         }
         let _ = lease.release().await;
-        told(LeaderEvent::Resigned);
+        on_event(LeaderEvent::Resigned);
         Ok(())
     }
 
@@ -162,27 +162,27 @@ impl Shop {
         order: &Order,
         generation: &Generation,
         lease: &mut Lease,
-        told: &mut impl FnMut(LeaderEvent),
+        on_event: &mut impl FnMut(LeaderEvent),
     ) -> Result<Outcome, BackendError> {
         let item = &order.items[0];
         let product = &item.product;
         let stock = self.stock(order.strategy.row().store)?;
-        let piece = Order { id: OwnerToken::random(), ..order.clone() };
-        let mut recorder = self.recorder.begin(&piece);
+        let job = Order { id: OwnerToken::random(), ..order.clone() };
+        let mut recorder = self.recorder.begin(&job);
         recorder.learn(0, generation);
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);
-        let Some(seen) = stock.read(product).await? else { return Ok(Outcome::Conflict) };
-        recorder.note(0, EventKind::Read { since_ns, stock: seen.stock, sold: seen.sold });
+        let Some(snapshot) = stock.read(product).await? else { return Ok(Outcome::Conflict) };
+        recorder.note(0, EventKind::Read { since_ns, stock: snapshot.stock, sold: snapshot.sold });
         // Sent to the store now, so that the history shows the piece even if this process dies.
         recorder.flush();
-        told(LeaderEvent::Begun);
+        on_event(LeaderEvent::Begun);
         Receipt::work(order.delay).await;
         let since_ns = recorder.now();
         let (quantity, fencing_token) = (item.quantity, lease.fencing_token());
-        let sale = Sale { product, generation, read: seen.stock, quantity, fencing_token };
+        let sale = Sale { product, generation, read: snapshot.stock, quantity, fencing_token };
         lease.write_begins();
-        let written = stock.write_as(order.strategy, &piece.id, &[sale], None).await;
+        let written = stock.write_as(order.strategy, &job.id, &[sale], None).await;
         if !written.as_ref().is_err_and(BackendError::is_unknown) {
             // A write that was rejected will not land, and the next leader need not wait for it.
             lease.write_ended();

@@ -85,7 +85,7 @@ pub struct LockSnapshot {
 }
 
 /// Strategies that share their locks, and so exclude each other.
-struct Group<'a> {
+struct LockGroup<'a> {
     strategies: Vec<StrategyId>,
     manager: &'a Arc<LockManager>,
     /// The lock service, and its name for the lock of the default product. Strategies share their
@@ -94,10 +94,10 @@ struct Group<'a> {
 }
 
 /// The products whose holders a lock service did not report, grouped by reason.
-type Unreported = BTreeMap<String, Vec<Product>>;
+type QueryErrors = BTreeMap<String, Vec<Product>>;
 
 /// The latest snapshot of all lock services. Concurrent callers share one query.
-pub(super) type LastLook = Mutex<Option<Arc<LockSnapshot>>>;
+pub(super) type SnapshotCache = Mutex<Option<Arc<LockSnapshot>>>;
 
 impl Shop {
     /// The lock holders of the products recently requested at this server. The snapshot is never
@@ -108,17 +108,18 @@ impl Shop {
     pub fn latest_locks<'a>(&'a self) -> BoxFuture<'a, Arc<LockSnapshot>> {
         Box::pin(async move {
             let asked = Instant::now();
-            let mut last = self.last_look.lock().await;
-            if let Some(look) = last.as_ref().filter(|look| look.asked >= asked) {
-                return Arc::clone(look);
+            let mut last = self.last_snapshot.lock().await;
+            if let Some(snapshot) = last.as_ref().filter(|snapshot| snapshot.asked >= asked) {
+                return Arc::clone(snapshot);
             }
             // Products with a request in flight come first: `latest` lists one only after its
             // request ends.
             let now = self.metrics.presence.products();
-            let lately = self.latest.all().into_iter().map(|it| it.product);
-            let lately = lately.filter(|product| !now.contains(product));
-            let look = Arc::new(self.look(now.iter().cloned().chain(lately).collect()).await);
-            Arc::clone(last.insert(look))
+            let recent = self.latest.all().into_iter().map(|it| it.product);
+            let recent = recent.filter(|product| !now.contains(product));
+            let snapshot =
+                Arc::new(self.snapshot(now.iter().cloned().chain(recent).collect()).await);
+            Arc::clone(last.insert(snapshot))
         })
     }
 
@@ -129,14 +130,14 @@ impl Shop {
     /// Safe: nothing is changed.
     pub fn locks_of<'a>(&'a self, product: &'a Product) -> BoxFuture<'a, LockSnapshot> {
         Box::pin(async move {
-            let _alone = self.last_look.lock().await;
-            self.look(vec![product.clone()]).await
+            let _guard = self.last_snapshot.lock().await;
+            self.snapshot(vec![product.clone()]).await
         })
     }
 
     /// Asks every lock service who holds the locks of these products, at most [`NAMES_MAX`] of
     /// them.
-    async fn look(&self, mut products: Vec<Product>) -> LockSnapshot {
+    async fn snapshot(&self, mut products: Vec<Product>) -> LockSnapshot {
         let asked = Instant::now();
         products.truncate(NAMES_MAX);
         let mut locks =
@@ -145,8 +146,8 @@ impl Shop {
             return locks;
         }
         let groups = self.groups();
-        let looks = join_all(groups.iter().map(|group| group.look(self, &products))).await;
-        for (held, unseen) in looks {
+        let snapshots = join_all(groups.iter().map(|group| group.snapshot(self, &products))).await;
+        for (held, unseen) in snapshots {
             locks.held.extend(held);
             locks.unseen.extend(unseen);
         }
@@ -155,46 +156,46 @@ impl Shop {
     }
 
     /// Groups the strategies by their locks. Leaves out locks whose holders cannot be queried.
-    fn groups(&self) -> Vec<Group<'_>> {
-        let mut groups: Vec<Group<'_>> = Vec::new();
-        for (id, method) in &self.methods {
-            let StrategyImpl::Lock(manager) = method else { continue };
+    fn groups(&self) -> Vec<LockGroup<'_>> {
+        let mut groups: Vec<LockGroup<'_>> = Vec::new();
+        for (id, strategy_impl) in &self.strategies {
+            let StrategyImpl::Lock(manager) = strategy_impl else { continue };
             let Some(holders) = manager.lock().holders() else { continue };
             let place = (id.row().backend.into(), holders.called(&Product::default()));
             match groups.iter_mut().find(|group| group.place == place) {
                 Some(group) => group.strategies.push(id),
-                None => groups.push(Group { strategies: vec![id], manager, place }),
+                None => groups.push(LockGroup { strategies: vec![id], manager, place }),
             }
         }
         groups
     }
 }
 
-impl Group<'_> {
+impl LockGroup<'_> {
     /// Returns who holds the locks of these products, and of which of them that is not known.
-    async fn look(&self, shop: &Shop, products: &[Product]) -> (Vec<HeldLock>, Vec<Unseen>) {
-        let mut untold = Unreported::new();
-        let seen = self.ask(products, &mut untold).await;
+    async fn snapshot(&self, shop: &Shop, products: &[Product]) -> (Vec<HeldLock>, Vec<Unseen>) {
+        let mut errors = QueryErrors::new();
+        let found = self.query_holders(products, &mut errors).await;
         let owners = shop.recorder.lease_owners().all();
-        let mut held: Vec<HeldLock> = seen
+        let mut held: Vec<HeldLock> = found
             .into_iter()
             .map(|(product, holder)| self.held(shop, product, holder, &owners))
             .collect();
         let is_foreign = |lock: &HeldLock| lock.kind == HolderKind::Foreign;
-        let strange: Vec<Product> =
+        let foreign: Vec<Product> =
             held.iter().filter(|lock| is_foreign(lock)).map(|lock| lock.product.clone()).collect();
-        if !strange.is_empty() {
+        if !foreign.is_empty() {
             // Most leases last for a millisecond, so a lease of this server may have ended before
             // it was looked up. It then looks foreign. A holder that still has the lock when asked
             // again had it all the time, and is foreign.
-            let seen = self.ask(&strange, &mut untold).await;
-            let stays = |lock: &HeldLock| {
-                let now = seen.iter().find(|(product, _)| **product == lock.product);
+            let found = self.query_holders(&foreign, &mut errors).await;
+            let is_unchanged = |lock: &HeldLock| {
+                let now = found.iter().find(|(product, _)| **product == lock.product);
                 now.is_some_and(|(_, holder)| holder.owner == lock.holder.owner)
             };
-            held.retain(|lock| !is_foreign(lock) || stays(lock));
+            held.retain(|lock| !is_foreign(lock) || is_unchanged(lock));
         }
-        let unseen = untold.into_iter().map(|(mut reason, of)| {
+        let unseen = errors.into_iter().map(|(mut reason, of)| {
             if of.len() < products.len() {
                 let names: Vec<&str> = of.iter().map(Product::as_str).collect();
                 reason = format!("{reason} (only for {})", names.join(", "));
@@ -205,30 +206,31 @@ impl Group<'_> {
     }
 
     /// Asks the lock service who holds the locks of these products. Returns those that are held,
-    /// and adds to `untold` those whose state the service does not report.
-    async fn ask<'a>(
+    /// and adds to `errors` those whose state the service does not report.
+    async fn query_holders<'a>(
         &self,
         products: &'a [Product],
-        untold: &mut Unreported,
+        errors: &mut QueryErrors,
     ) -> Vec<(&'a Product, Holder)> {
         let Some(holders) = self.manager.lock().holders() else { return Vec::new() };
-        let together = if holders.fails_in_parts() { 1 } else { products.len().max(1) };
-        let parts = products.chunks(together);
-        let asked = parts.clone().map(|part| time::timeout(QUERY_TIMEOUT, holders.held(part)));
-        let mut seen = Vec::new();
-        for (part, answer) in parts.zip(join_all(asked).await) {
-            let reason = match answer {
+        let batch_size = if holders.fails_in_parts() { 1 } else { products.len().max(1) };
+        let batches = products.chunks(batch_size);
+        let queries =
+            batches.clone().map(|batch| time::timeout(QUERY_TIMEOUT, holders.held(batch)));
+        let mut found = Vec::new();
+        for (batch, reply) in batches.zip(join_all(queries).await) {
+            let reason = match reply {
                 Ok(Ok(held)) => {
-                    let held = part.iter().zip(held);
-                    seen.extend(held.filter_map(|(product, holder)| Some((product, holder?))));
+                    let held = batch.iter().zip(held);
+                    found.extend(held.filter_map(|(product, holder)| Some((product, holder?))));
                     continue;
                 }
                 Ok(Err(error)) => error.to_string(),
                 Err(_) => format!("timed out after {} s", QUERY_TIMEOUT.as_secs()),
             };
-            untold.entry(reason).or_default().extend_from_slice(part);
+            errors.entry(reason).or_default().extend_from_slice(batch);
         }
-        seen
+        found
     }
 
     /// Merges the lock service's report of a holder with what this instance knows.
@@ -243,8 +245,8 @@ impl Group<'_> {
         let owns = |token: &OwnerToken| {
             lock.and_then(|lock| lock.owner(token)).as_ref() == Some(&holder.owner)
         };
-        let is_it = |holding: &&LeaseOwner| holding.product == *product && owns(&holding.token);
-        let holding = owners.iter().find(is_it).cloned();
+        let is_owner = |holding: &&LeaseOwner| holding.product == *product && owns(&holding.token);
+        let holding = owners.iter().find(is_owner).cloned();
         let kind = match &holding {
             Some(LeaseOwner { is_left: true, .. }) => HolderKind::LeftBehind,
             Some(LeaseOwner { order_id: None, .. }) => HolderKind::Consumer,

@@ -6,7 +6,7 @@ use crate::{
     outcome::Violation,
     shop::{
         Shop,
-        fifo::{BuyerTurn, TransferableLease},
+        fifo::{LockTurn, TransferableLease},
         metrics::LockMetrics,
     },
     stock::{Stock, sql::SqlStock},
@@ -42,7 +42,7 @@ pub struct ItemLock {
     /// The lease, which may be handed over.
     pub leased: TransferableLease,
     /// The head of the FIFO queue. Dropping it admits the next waiter.
-    pub turn: Option<BuyerTurn>,
+    pub turn: Option<LockTurn>,
     /// Registers this order as the lease's owner, after a grant or a handover.
-    pub holds: LeaseOwnerGuard,
+    pub owner_guard: LeaseOwnerGuard,
 }

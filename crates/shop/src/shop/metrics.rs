@@ -67,13 +67,13 @@ impl StrategyMetrics {
     fn new(registry: &Registry, id: StrategyId) -> Self {
         let Strategy { name, family, store, expected, .. } = id.row();
         let lock = [("lock", *name)];
-        let about = [
+        let labels = [
             ("lock", *name),
             ("family", family.into()),
             ("store", store.into()),
             ("expected", expected.into()),
         ];
-        def::STRATEGY_INFO.gauge(registry, &about).set(1.0);
+        def::STRATEGY_INFO.gauge(registry, &labels).set(1.0);
         Self {
             purchases: def::PURCHASES.counters(registry, &lock, "outcome"),
             sales: SaleMetrics::new(registry, name),
@@ -158,9 +158,9 @@ impl ShopMetrics {
     }
 
     /// Records a lock wait under its retry policy.
-    pub(super) fn record_wait(&self, policy: RetryPolicy, ended: Attempted, wait: Duration) {
+    pub(super) fn record_wait(&self, policy: RetryPolicy, result: Attempted, wait: Duration) {
         let outcome =
-            if ended == Attempted::Acquired { WaitOutcome::Acquired } else { WaitOutcome::Failed };
+            if result == Attempted::Acquired { WaitOutcome::Acquired } else { WaitOutcome::Failed };
         self.policy_waits[policy][outcome].record(wait);
     }
 
@@ -169,7 +169,7 @@ impl ShopMetrics {
         self.resets.increment(1);
         #[expect(clippy::disallowed_types, reason = "dashboards need the time of day")]
         let now = std::time::SystemTime::now();
-        let since_1970 = now.duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
-        self.last_reset.set(since_1970);
+        let unix_time = now.duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
+        self.last_reset.set(unix_time);
     }
 }

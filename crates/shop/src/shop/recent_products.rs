@@ -14,7 +14,7 @@ use crate::{product::Product, stock::KEEP_MIN, strategy::StrategyId};
 use locklab_locks::lock::holders::NAMES_MAX;
 
 /// The number of expiry refreshes per expiry period.
-const TIMES: u32 = 8;
+const REFRESHES_PER_EXPIRY: u32 = 8;
 
 /// A product that was recently requested or put on sale.
 #[derive(Debug, Clone)]
@@ -32,7 +32,7 @@ struct Entry {
     at: Instant,
     strategy: Option<StrategyId>,
     /// Whether the product was requested since its expiry was last refreshed.
-    is_news: bool,
+    needs_refresh: bool,
 }
 
 /// The most recent products, and all whose expiry refresh is pending.
@@ -42,12 +42,13 @@ pub struct RecentProducts(Mutex<HashMap<Product, Entry>>);
 impl RecentProducts {
     /// Records that a product was requested under this strategy or, with `None`, put on sale.
     pub fn note(&self, product: &Product, strategy: Option<StrategyId>) {
-        let (at, is_news, mut latest) = (Instant::now(), strategy.is_some(), self.0.lock());
+        let (at, needs_refresh, mut latest) = (Instant::now(), strategy.is_some(), self.0.lock());
         if let Some(entry) = latest.get_mut(product) {
-            let (strategy, is_news) = (strategy.or(entry.strategy), is_news || entry.is_news);
-            *entry = Entry { at, strategy, is_news };
+            let (strategy, needs_refresh) =
+                (strategy.or(entry.strategy), needs_refresh || entry.needs_refresh);
+            *entry = Entry { at, strategy, needs_refresh };
         } else {
-            latest.insert(product.clone(), Entry { at, strategy, is_news });
+            latest.insert(product.clone(), Entry { at, strategy, needs_refresh });
         }
     }
 
@@ -55,12 +56,10 @@ impl RecentProducts {
     /// takes no more per query.
     #[must_use]
     pub fn all(&self) -> Vec<RecentProduct> {
-        let lately = |(product, &Entry { at, strategy, .. }): (&Product, &Entry)| RecentProduct {
-            product: product.clone(),
-            at,
-            strategy,
+        let to_recent = |(product, &Entry { at, strategy, .. }): (&Product, &Entry)| {
+            RecentProduct { product: product.clone(), at, strategy }
         };
-        let mut all: Vec<RecentProduct> = self.0.lock().iter().map(lately).collect();
+        let mut all: Vec<RecentProduct> = self.0.lock().iter().map(to_recent).collect();
         all.sort_by(|one, other| {
             other.at.cmp(&one.at).then_with(|| one.product.cmp(&other.product))
         });
@@ -69,15 +68,17 @@ impl RecentProducts {
     }
 
     /// The products requested since the last call. Evicts all but the most recent ones.
-    fn news(&self) -> Vec<Product> {
+    fn take_pending(&self) -> Vec<Product> {
         let mut latest = self.0.lock();
         let mut all: Vec<(Product, Entry)> = latest.drain().collect();
-        let news = all.iter().filter(|(_, entry)| entry.is_news);
-        let news = news.map(|(product, _)| product.clone()).collect();
+        let pending_products = all.iter().filter(|(_, entry)| entry.needs_refresh);
+        let pending_products = pending_products.map(|(product, _)| product.clone()).collect();
         all.sort_unstable_by_key(|(_, entry)| Reverse(entry.at));
         let last = all.into_iter().take(NAMES_MAX);
-        latest.extend(last.map(|(product, entry)| (product, Entry { is_news: false, ..entry })));
-        news
+        latest.extend(
+            last.map(|(product, entry)| (product, Entry { needs_refresh: false, ..entry })),
+        );
+        pending_products
     }
 }
 
@@ -94,21 +95,21 @@ impl Shop {
     /// # Cancellation
     /// Runs until the future is dropped. From then on, idle products expire from the stores.
     pub async fn refresh_expiry_loop(&self) {
-        let mut untold = HashSet::new();
+        let mut pending = HashSet::new();
         loop {
-            time::sleep(self.keep.min(KEEP_MIN) / TIMES).await;
+            time::sleep(self.keep.min(KEEP_MIN) / REFRESHES_PER_EXPIRY).await;
             // Newcomers buy the default product, so it is always kept.
-            untold.extend(self.latest.news().into_iter().chain([Product::default()]));
-            let wanted: Vec<Product> = untold.iter().cloned().collect();
-            let mut know_all = true;
+            pending.extend(self.latest.take_pending().into_iter().chain([Product::default()]));
+            let products: Vec<Product> = pending.iter().cloned().collect();
+            let mut all_refreshed = true;
             for (_, stock) in self.stocks.all() {
-                if let Err(error) = stock.keep(&wanted).await {
+                if let Err(error) = stock.keep(&products).await {
                     tracing::debug!(%error, "could not extend the expiry of recent products");
-                    know_all = false;
+                    all_refreshed = false;
                 }
             }
-            if know_all {
-                untold.clear();
+            if all_refreshed {
+                pending.clear();
             }
         }
     }
@@ -143,8 +144,8 @@ mod tests {
         }
         let all = latest.all();
         assert_eq!((all.len(), &all[0].product), (NAMES_MAX, &Product::default()));
-        assert_eq!(latest.news().len(), NAMES_MAX + 1, "stores keep all that were wanted");
+        assert_eq!(latest.take_pending().len(), NAMES_MAX + 1, "stores keep all that were wanted");
         assert_eq!(latest.0.lock().len(), NAMES_MAX);
-        assert!(latest.news().is_empty(), "they were told");
+        assert!(latest.take_pending().is_empty(), "they were told");
     }
 }

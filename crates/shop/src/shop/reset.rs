@@ -39,11 +39,11 @@ pub enum ResetError {
 const TRIES_MAX: u32 = 3;
 
 /// How many mutexes the products share, so that the number of mutexes is bounded.
-const SHARED: usize = 64;
+const SHARDS: usize = 64;
 
 /// Serializes resets of a product. Otherwise, a second reset would revoke the locks of requests
 /// that arrived after the first.
-pub struct Resets([Arc<Mutex<()>>; SHARED]);
+pub struct Resets([Arc<Mutex<()>>; SHARDS]);
 
 /// The right to reset a product. The next reset of this product begins when it is dropped.
 pub type ResetTurn = OwnedMutexGuard<()>;
@@ -56,8 +56,8 @@ impl Default for Resets {
 
 impl Resets {
     fn of(&self, product: &Product) -> &Arc<Mutex<()>> {
-        let place = BuildHasherDefault::<DefaultHasher>::default().hash_one(product);
-        &self.0[place as usize % SHARED]
+        let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one(product);
+        &self.0[hash as usize % SHARDS]
     }
 }
 
@@ -113,7 +113,7 @@ impl Shop {
             Some(store) => vec![(store, self.stock(store)?)],
             None => self.stocks.all().collect(),
         };
-        let mut uncleared = None;
+        let mut evict_error = None;
         for (store, stock) in stores {
             // The product is closed while its leases are cleared, so nothing is sold meanwhile. A
             // holder from before the reset has read the old generation, which the store rejects
@@ -133,7 +133,7 @@ impl Shop {
             };
             let mut remaining = Vec::new();
             for id in strategies() {
-                if let StrategyImpl::Lock(manager) = &self.methods[id] {
+                if let StrategyImpl::Lock(manager) = &self.strategies[id] {
                     let lock = manager.lock();
                     let scoped = lock_scope::scoped(manager, id, &lineage);
                     let manager = scoped.as_deref().unwrap_or(manager);
@@ -141,7 +141,7 @@ impl Shop {
                     // Only the lock that was specified has to be free afterwards. A database may
                     // sell and yet reject locks, for example behind a connection pooler. `layered`
                     // is spared too, because it can sell without its Redis lock.
-                    let is_spared = strategy != Some(id)
+                    let is_optional = strategy != Some(id)
                         || (id.row().backend != store.into() && lock.is_dispensable());
                     // The leases that remain keep requests waiting until they expire, but the store
                     // rejects their writes. So the reset continues: if the product stayed closed,
@@ -154,7 +154,7 @@ impl Shop {
                             let owner = holder(&**lock, product).await;
                             remaining.extend(owner.map(|owner| (id, lock, owner)));
                         }
-                        Err(error) if is_spared => {
+                        Err(error) if is_optional => {
                             tracing::warn!(
                                 %error,
                                 %product,
@@ -163,7 +163,7 @@ impl Shop {
                                  until they expire"
                             );
                         }
-                        Err(error) => uncleared = Some(error),
+                        Err(error) => evict_error = Some(error),
                     }
                 }
             }
@@ -186,12 +186,12 @@ impl Shop {
                 }
             }
             for (id, lock, owner) in remaining {
-                warn_if_spared(id, &**lock, product, &owner).await;
+                warn_if_still_held(id, &**lock, product, &owner).await;
             }
         }
         self.latest.note(product, None);
         self.metrics.reset();
-        match uncleared {
+        match evict_error {
             Some(error) => Err(ResetError::Lock(error)),
             None => Ok(()),
         }
@@ -206,7 +206,7 @@ async fn holder(lock: &dyn Lock, product: &Product) -> Option<Owner> {
 
 /// Warns if `owner`, who held the lock just after the eviction, still holds it. The second check
 /// filters out waiters that got the lock only to find that the product was reset.
-async fn warn_if_spared(id: StrategyId, lock: &dyn Lock, product: &Product, owner: &Owner) {
+async fn warn_if_still_held(id: StrategyId, lock: &dyn Lock, product: &Product, owner: &Owner) {
     if holder(lock, product).await.as_ref() != Some(owner) {
         return;
     }

@@ -29,30 +29,30 @@ impl Shop {
         Box::pin(async move {
             let all = self.recorder.lease_owners().all().into_iter();
             let mut own = all.filter_map(|it| Some((it.order_id.clone()?, it)));
-            let holding = own.find(|(id, it)| id.as_str() == order_id && it.product == *product);
-            let Some((order_id, holding)) = holding else { return Ok(None) };
-            let StrategyImpl::Lock(manager) = &self.methods[holding.strategy] else {
+            let owner = own.find(|(id, it)| id.as_str() == order_id && it.product == *product);
+            let Some((order_id, owner)) = owner else { return Ok(None) };
+            let StrategyImpl::Lock(manager) = &self.strategies[owner.strategy] else {
                 return Ok(None);
             };
             // Before it ends: otherwise, its holder could still hand it over.
-            self.recorder.lease_owners().force(&holding.token);
+            self.recorder.lease_owners().force(&owner.token);
             let claim = Claim {
                 name: product.clone(),
-                token: holding.token,
+                token: owner.token,
                 // A release uses only the name and the token.
                 ttl: Duration::ZERO,
                 extensions: 0,
                 faults: Faults::default(),
             };
             let mut recorder =
-                self.recorder.join(&order_id, None, holding.strategy, std::iter::once(product));
+                self.recorder.join(&order_id, None, owner.strategy, std::iter::once(product));
             let since_ns = recorder.now();
             let release = manager.lock().release(&claim).await?;
             if release == ReleaseOutcome::Released {
                 let how = FORCED.to_owned();
                 recorder.note(0, EventKind::Released { since_ns, until_ns: None, how });
                 self.metrics.ended_by_force.increment(1);
-                let (order_id, lock) = (order_id.as_str(), holding.strategy.row().name);
+                let (order_id, lock) = (order_id.as_str(), owner.strategy.row().name);
                 tracing::warn!(%product, order_id, lock, "lease revoked");
             }
             Ok(Some(release))

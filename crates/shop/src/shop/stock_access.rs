@@ -23,30 +23,31 @@ pub enum StockAccess<'a> {
     /// Writes the stock without looking at what it is by now: only the lock keeps others out.
     Plain(&'a dyn Stock),
     /// Subtracts from the stock as it is by now, while the database keeps the row locked.
-    Rows { transaction: Box<Transaction>, reading: ReadMode },
+    Rows { transaction: Box<Transaction>, read_mode: ReadMode },
 }
 
 impl<'a> StockAccess<'a> {
-    /// Begins a transaction, which waits for a connection and for rows until `until`. With
+    /// Begins a transaction, which waits for a connection and for rows until `deadline`. With
     /// [`ReadMode::ForUpdate`], it locks each row that it reads; with [`ReadMode::Plain`], it does
     /// not.
     ///
     /// # Errors
     /// The database did not answer, or had no connection in time.
-    pub async fn of_rows(
-        rows: &SqlStock,
-        until: Instant,
-        reading: ReadMode,
+    pub async fn begin_transaction(
+        sql_stock: &SqlStock,
+        deadline: Instant,
+        read_mode: ReadMode,
     ) -> Result<Self, BackendError> {
-        let transaction = Box::pin(Transaction::deferred_until(rows.client(), until)).await?;
-        Ok(Self::Rows { transaction: Box::new(transaction), reading })
+        let transaction =
+            Box::pin(Transaction::deferred_until(sql_stock.client(), deadline)).await?;
+        Ok(Self::Rows { transaction: Box::new(transaction), read_mode })
     }
 
     /// Whether the write depends on what was read. It does not if the row is left unlocked: then it
     /// subtracts from whatever is there.
     #[must_use]
     pub fn relies_on_reads(&self) -> bool {
-        !matches!(self, Self::Rows { reading: ReadMode::Plain, .. })
+        !matches!(self, Self::Rows { read_mode: ReadMode::Plain, .. })
     }
 
     /// Reads the stock of a product.
@@ -56,8 +57,8 @@ impl<'a> StockAccess<'a> {
     pub async fn read(&mut self, product: &Product) -> Result<Option<StockSnapshot>, BackendError> {
         match self {
             Self::Plain(stock) => stock.read(product).await,
-            Self::Rows { transaction, reading } => {
-                let row = Box::pin(transaction.read(product, *reading)).await?;
+            Self::Rows { transaction, read_mode } => {
+                let row = Box::pin(transaction.read(product, *read_mode)).await?;
                 Ok(row.map(|row| StockSnapshot { stock: row.stock, sold: row.sold }))
             }
         }
@@ -77,7 +78,8 @@ impl<'a> StockAccess<'a> {
         match self {
             Self::Plain(stock) => stock.write_as(strategy, order_id, sales, key).await,
             Self::Rows { mut transaction, .. } => {
-                let written = Box::pin(subtract(&mut transaction, order_id, sales, key)).await;
+                let written =
+                    Box::pin(decrement_stock(&mut transaction, order_id, sales, key)).await;
                 Box::pin(transaction.end(written)).await
             }
         }
@@ -91,7 +93,7 @@ impl<'a> StockAccess<'a> {
     }
 }
 
-async fn subtract(
+async fn decrement_stock(
     transaction: &mut Transaction,
     order_id: &OwnerToken,
     sales: &[Sale<'_>],
@@ -99,7 +101,7 @@ async fn subtract(
 ) -> Result<WriteOutcome, BackendError> {
     let mut sold = Vec::with_capacity(sales.len());
     for sale in sales {
-        let selling = Selling {
+        let update = Selling {
             order_id,
             product: sale.product,
             generation: Some(sale.generation),
@@ -108,14 +110,14 @@ async fn subtract(
             quantity: sale.quantity,
             fencing_token: None,
         };
-        let Some(sale) = transaction.sell(&selling).await? else { return Ok(WriteOutcome::Reset) };
+        let Some(sale) = transaction.sell(&update).await? else { return Ok(WriteOutcome::Reset) };
         sold.push(sale);
     }
     if let Some(key) = key {
         // All rows are locked by now. An order with the same key waits for them, or has already
         // stored its result.
-        if let Some(answer) = transaction.answer(key).await? {
-            return Ok(WriteOutcome::Repeated(answer));
+        if let Some(stored) = transaction.answer(key).await? {
+            return Ok(WriteOutcome::Repeated(stored));
         }
     }
     // The result has the stock after this sale, so that a replay matches the first response.

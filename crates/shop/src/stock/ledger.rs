@@ -30,7 +30,7 @@ impl ItemResult {
 
 /// Prefix for the mark of a server that has lost the product. No mark begins with this, because all
 /// of them are hexadecimal numbers.
-const FORGOTTEN: &str = "x";
+const DATA_LOSS_MARKER: &str = "x";
 
 /// Identifies the period between two resets of a product.
 ///
@@ -54,7 +54,7 @@ impl Generation {
     /// from elsewhere, because earlier sales are unknown.
     #[must_use]
     pub fn begun_again_at(server: &str) -> Self {
-        Self::begun_at(&format!("{FORGOTTEN}{server}"))
+        Self::begun_at(&format!("{DATA_LOSS_MARKER}{server}"))
     }
 
     /// Whether the product is closed for a reset, which the store marks by an empty generation.
@@ -74,7 +74,7 @@ impl Generation {
     pub fn is_from_elsewhere(&self, server: &str) -> bool {
         let reset_at = self.0.split_once('@').map_or("", |(_, reset_at)| reset_at);
         let is_another = !reset_at.is_empty() && !server.is_empty() && reset_at != server;
-        is_another || reset_at.starts_with(FORGOTTEN)
+        is_another || reset_at.starts_with(DATA_LOSS_MARKER)
     }
 }
 
@@ -198,7 +198,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_server_is_known_again() {
+    fn generation_identifies_its_server() {
         let generation = Generation::begun_at("b1ff");
         assert!(!generation.is_from_elsewhere("b1ff"));
         assert!(generation.is_from_elsewhere("b1fe"));

@@ -47,7 +47,7 @@ use locklab_locks::{
 };
 
 /// How many products have their expiry prolonged by one pipeline.
-const KEPT: usize = 250;
+const EXPIRE_BATCH: usize = 250;
 
 /// The products in one Redis.
 pub struct RedisStock {
@@ -57,14 +57,14 @@ pub struct RedisStock {
     /// The idle expiry of products; none with [`Duration::MAX`].
     keep: Duration,
     /// The generations of products that have no history slot, and when that was detected.
-    placeless: Mutex<HashMap<String, Instant>>,
+    without_history_slot: Mutex<HashMap<String, Instant>>,
 }
 
 impl RedisStock {
     /// The products in this Redis, with at most `records_max` records of each.
     #[must_use]
     pub fn new(redis: Arc<RedisClient>, records_max: u32) -> Self {
-        Self { redis, records_max, keep: Duration::MAX, placeless: Mutex::default() }
+        Self { redis, records_max, keep: Duration::MAX, without_history_slot: Mutex::default() }
     }
 
     /// Sets the default idle expiry of products, which a reset can override.
@@ -90,11 +90,11 @@ impl RedisStock {
     }
 
     /// Puts a product on sale. The script adds the mark of the server to the `generation`.
-    async fn put(
+    async fn write_stock(
         &self,
         product: &Product,
         stock: u64,
-        when: &str,
+        condition: &str,
         generation: Generation,
         keep: Option<Duration>,
     ) -> Result<bool, BackendError> {
@@ -103,7 +103,7 @@ impl RedisStock {
         let mut reset = ScriptCall::of(&scripts::RESET, 5);
         reset.arg(self.stock(product)).arg(self.ledger(product)).arg(self.history(product));
         reset.arg(self.recorded(product)).arg(histories);
-        reset.arg(stock).arg(generation.0).arg(when).arg(self.keep_ms());
+        reset.arg(stock).arg(generation.0).arg(condition).arg(self.keep_ms());
         reset.arg(keep.map(|keep| keep.as_millis() as u64));
         self.redis.script(Op::Reset, &reset).await
     }
@@ -125,25 +125,27 @@ impl RedisStock {
             write.arg(&sale.generation.0).arg(sale.left()).arg(sale.quantity).arg(token);
         }
         if let Some(key) = key {
-            let answer = encode(&key.sold(sales.iter().map(Sale::line).collect()))?;
-            write.arg(answer).arg(ttl_ms(key));
+            let stored = encode(&key.sold(sales.iter().map(Sale::line).collect()))?;
+            write.arg(stored).arg(ttl_ms(key));
         }
         let row = strategy.map(StrategyId::row);
         write.arg(row.map_or("", Strategy::lock_place)).arg(row.map_or("", |row| row.name));
-        let reply = self.redis.acked_script(Op::Write, &write, Reply::tells_of_sale).await?;
-        reply.judge(sales.iter().map(|sale| (sale.quantity, Some(sale.read)))).map_err(refused)
+        let reply = self.redis.acked_script(Op::Write, &write, Reply::is_sale).await?;
+        reply
+            .into_outcome(sales.iter().map(|sale| (sale.quantity, Some(sale.read))))
+            .map_err(refused)
     }
 
-    async fn present_token(
+    async fn register_fencing_token(
         &self,
         issuer: &str,
         product: &Product,
         generation: &Generation,
         token: u64,
     ) -> Result<bool, BackendError> {
-        let mut raise = ScriptCall::of(&scripts::RAISE_BAR, 1);
-        raise.arg(self.ledger(product)).arg(token).arg(&generation.0).arg(issuer);
-        self.redis.acked_script(Op::RaiseBar, &raise, |is_raised| *is_raised).await
+        let mut call = ScriptCall::of(&scripts::REGISTER_FENCING_TOKEN, 1);
+        call.arg(self.ledger(product)).arg(token).arg(&generation.0).arg(issuer);
+        self.redis.acked_script(Op::RaiseBar, &call, |is_accepted| *is_accepted).await
     }
 
     /// The default idle expiry of a product, in ms. 0: never.
@@ -152,11 +154,11 @@ impl RedisStock {
     }
 
     /// Reads stock and ledger at one instant.
-    async fn look(&self, op: Op, product: &Product) -> Result<Option<Tally>, BackendError> {
-        let mut look = ScriptCall::of(&scripts::LOOK, 2);
-        look.arg(self.stock(product)).arg(self.ledger(product));
+    async fn read_tally(&self, op: Op, product: &Product) -> Result<Option<Tally>, BackendError> {
+        let mut call = ScriptCall::of(&scripts::READ_TALLY, 2);
+        call.arg(self.stock(product)).arg(self.ledger(product));
         let (stock, (initial, sold)): (Option<String>, (Option<i64>, Option<i64>)) =
-            self.redis.script(op, &look).await?;
+            self.redis.script(op, &call).await?;
         tally(stock, initial, sold)
     }
 }
@@ -192,7 +194,7 @@ impl Stock for RedisStock {
     async fn read(&self, product: &Product) -> Result<Option<StockSnapshot>, BackendError> {
         if self.redis.is_cluster() {
             // While its slot is being moved, the keys may be at different nodes.
-            let tally = self.look(Op::Read, product).await?;
+            let tally = self.read_tally(Op::Read, product).await?;
             return Ok(tally.map(|Tally { stock, sold, .. }| StockSnapshot { stock, sold }));
         }
         let sold = short_command("HGET").arg(self.ledger(product)).arg("sold").take();
@@ -241,7 +243,7 @@ impl Stock for RedisStock {
         generation: &Generation,
         token: u64,
     ) -> Result<bool, BackendError> {
-        self.present_token("", product, generation, token).await
+        self.register_fencing_token("", product, generation, token).await
     }
 
     async fn raise_bar_as(
@@ -251,7 +253,7 @@ impl Stock for RedisStock {
         generation: &Generation,
         token: u64,
     ) -> Result<bool, BackendError> {
-        self.present_token(strategy.row().lock_place(), product, generation, token).await
+        self.register_fencing_token(strategy.row().lock_place(), product, generation, token).await
     }
 
     async fn attribute_oversell(
@@ -289,8 +291,8 @@ impl Stock for RedisStock {
             take.arg(encode(&key.sold(Vec::new()))?).arg(ttl_ms(key));
             take.arg(key.item + 1).arg(&key.generation.0);
         }
-        let reply = self.redis.acked_script(Op::Take, &take, Reply::tells_of_sale).await?;
-        reply.judge(items.iter().map(|item| (item.quantity, None))).map_err(refused)
+        let reply = self.redis.acked_script(Op::Take, &take, Reply::is_sale).await?;
+        reply.into_outcome(items.iter().map(|item| (item.quantity, None))).map_err(refused)
     }
 
     async fn close(&self, product: &Product) -> Result<(), BackendError> {
@@ -298,13 +300,13 @@ impl Stock for RedisStock {
         close.arg(self.ledger(product)).arg(self.history(product));
         let before: Option<String> = self.redis.script(Op::Reset, &close).await?;
         match before {
-            Some(generation) => self.forget(product, &generation).await,
+            Some(generation) => self.delete_idempotency_keys(product, &generation).await,
             None => Ok(()),
         }
     }
 
     async fn reset(&self, product: &Product, stock: u64) -> Result<(), BackendError> {
-        self.put(product, stock, "always", Generation::begun_at(""), None).await.map(|_| ())
+        self.write_stock(product, stock, "always", Generation::begun_at(""), None).await.map(|_| ())
     }
 
     async fn reset_for(
@@ -313,19 +315,21 @@ impl Stock for RedisStock {
         stock: u64,
         keep: Duration,
     ) -> Result<(), BackendError> {
-        self.put(product, stock, "always", Generation::begun_at(""), Some(keep)).await.map(|_| ())
+        self.write_stock(product, stock, "always", Generation::begun_at(""), Some(keep))
+            .await
+            .map(|_| ())
     }
 
     async fn open(&self, product: &Product, stock: u64) -> Result<bool, BackendError> {
-        self.put(product, stock, "if absent", Generation::begun_at(""), None).await
+        self.write_stock(product, stock, "if absent", Generation::begun_at(""), None).await
     }
 
     async fn open_again(&self, product: &Product, stock: u64) -> Result<bool, BackendError> {
-        self.put(product, stock, "if absent", Generation::begun_again_at(""), None).await
+        self.write_stock(product, stock, "if absent", Generation::begun_again_at(""), None).await
     }
 
     async fn tally(&self, product: &Product) -> Result<Option<Tally>, BackendError> {
-        self.look(Op::Tally, product).await
+        self.read_tally(Op::Tally, product).await
     }
 
     async fn evidence(&self, product: &Product) -> Result<Option<AuditInput>, BackendError> {
@@ -334,22 +338,18 @@ impl Stock for RedisStock {
 
     async fn keep(&self, products: &[Product]) -> Result<(), BackendError> {
         // In a cluster, a node that is down must not block the expiry refresh on other nodes.
-        let at_once = if self.redis.is_cluster() { 1 } else { KEPT };
-        let mut kept = Ok(());
-        for some in products.chunks(at_once) {
-            let mut prolong = ScriptCall::of(&scripts::PROLONG, 4 * some.len());
-            for product in some {
+        let batch_size = if self.redis.is_cluster() { 1 } else { EXPIRE_BATCH };
+        let mut result = Ok(());
+        for batch in products.chunks(batch_size) {
+            let mut call = ScriptCall::of(&scripts::EXTEND_EXPIRY, 4 * batch.len());
+            for product in batch {
                 let (stock, ledger) = (self.stock(product), self.ledger(product));
-                prolong
-                    .arg(ledger)
-                    .arg(stock)
-                    .arg(self.history(product))
-                    .arg(self.recorded(product));
+                call.arg(ledger).arg(stock).arg(self.history(product)).arg(self.recorded(product));
             }
-            prolong.arg(self.keep_ms());
-            kept = kept.and(self.redis.script(Op::Record, &prolong).await);
+            call.arg(self.keep_ms());
+            result = result.and(self.redis.script(Op::Record, &call).await);
         }
-        kept
+        result
     }
 
     async fn time(&self) -> Result<StoreTime, BackendError> {
@@ -363,8 +363,8 @@ impl Stock for RedisStock {
         self.redis.is_cluster()
     }
 
-    async fn record(&self, notes: &[PendingRecord]) -> Result<(), BackendError> {
-        self.add(notes).await
+    async fn record(&self, records: &[PendingRecord]) -> Result<(), BackendError> {
+        self.add(records).await
     }
 }
 

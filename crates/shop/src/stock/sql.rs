@@ -17,7 +17,7 @@ use async_trait::async_trait;
 use tokio::{sync::Mutex, time::Duration};
 
 pub use self::transaction::{Change, ProductRow, ReadMode, Selling, Transaction, look};
-use self::{generations::GenerationReader, idempotency::Cleared, reset::RESET_WAIT};
+use self::{generations::GenerationReader, idempotency::CleanupState, reset::RESET_WAIT};
 use crate::{
     measure::clock,
     product::{Item, Product},
@@ -38,7 +38,7 @@ use locklab_locks::{
 };
 
 /// How often a refused take looks at the row at most, to try again if that has enough units.
-const LOOKS_MAX: u32 = 3;
+const TAKE_ATTEMPTS_MAX: u32 = 3;
 
 /// The products in one database.
 pub struct SqlStock {
@@ -46,7 +46,7 @@ pub struct SqlStock {
     /// How many records are kept of each product.
     records_max: u32,
     /// Locked while expired results are deleted.
-    cleared: Arc<Mutex<Cleared>>,
+    cleanup: Arc<Mutex<CleanupState>>,
     generations: GenerationReader,
 }
 
@@ -57,7 +57,7 @@ impl SqlStock {
         Self {
             client,
             records_max,
-            cleared: Arc::default(),
+            cleanup: Arc::default(),
             generations: GenerationReader::default(),
         }
     }
@@ -85,9 +85,9 @@ impl SqlStock {
     ) -> Result<WriteOutcome, BackendError> {
         let wait = self.client.timeout();
         if let ([sale], None) = (sales, key) {
-            let (session, selling) =
-                (self.client.session_soon().await?, overwriting(order_id, sale, sale.read));
-            let sold = transaction::sell_if_unchanged(session, wait, &selling, sale.read).await?;
+            let (session, update) =
+                (self.client.session_soon().await?, overwrite_update(order_id, sale, sale.read));
+            let sold = transaction::sell_if_unchanged(session, wait, &update, sale.read).await?;
             if let Some(sold) = sold {
                 return Ok(WriteOutcome::Sold(vec![sold]));
             }
@@ -120,15 +120,15 @@ impl SqlStock {
             let Some(row) = row.filter(|row| row.is_at(sale.generation)) else {
                 return Ok(WriteOutcome::Reset);
             };
-            let selling = overwriting(order_id, sale, row.stock);
-            if row.bar.is_some_and(|bar| selling.fencing_token.is_none_or(|token| token < bar)) {
+            let update = overwrite_update(order_id, sale, row.stock);
+            if row.bar.is_some_and(|bar| update.fencing_token.is_none_or(|token| token < bar)) {
                 return Ok(WriteOutcome::Fenced);
             }
-            let Some(sale) = transaction.sell(&selling).await? else {
+            let Some(sale) = transaction.sell(&update).await? else {
                 return Ok(WriteOutcome::Reset);
             };
             if let Some(strategy) = strategy {
-                transaction.record_lost_update(strategy, selling.product, &sale).await?;
+                transaction.record_lost_update(strategy, update.product, &sale).await?;
             }
             sold.push(sale);
         }
@@ -145,8 +145,9 @@ impl SqlStock {
         let mut sold: Vec<Option<Sold>> = vec![None; items.len()];
         for item in by_name(items.iter().map(|item| &item.product)) {
             let of_key = key.filter(|key| key.item == item);
-            let selling = taking(order_id, &items[item], of_key.map(|key| &key.generation));
-            let sale = transaction.sell(&selling).await?;
+            let update =
+                decrement_update(order_id, &items[item], of_key.map(|key| &key.generation));
+            let sale = transaction.sell(&update).await?;
             // The row is locked: an order with the same key waits, or has already stored its
             // result.
             if let Some(key) = of_key
@@ -155,7 +156,7 @@ impl SqlStock {
                 return Ok(WriteOutcome::Repeated(answer));
             }
             if sale.is_none() {
-                return why(transaction, items, &sold, key).await;
+                return rejection_reason(transaction, items, &sold, key).await;
             }
             sold[item] = sale;
         }
@@ -177,11 +178,11 @@ impl SqlStock {
     ) -> Result<WriteOutcome, BackendError> {
         let mut session = self.client.session_soon().await?;
         let Item { product, quantity } = item;
-        let selling = taking(order_id, item, None);
+        let update = decrement_update(order_id, item, None);
         // A buyer under another strategy may have the row locked.
         let wait = self.client.timeout();
-        for _ in 0..LOOKS_MAX {
-            if let Some(sold) = transaction::sell(&mut session, wait, &selling).await? {
+        for _ in 0..TAKE_ATTEMPTS_MAX {
+            if let Some(sold) = transaction::sell(&mut session, wait, &update).await? {
                 return Ok(WriteOutcome::Sold(vec![sold]));
             }
             let row = look(&mut session, product).await.map_err(BackendError::into_not_executed)?;
@@ -189,7 +190,7 @@ impl SqlStock {
             let enough =
                 |row: &ProductRow| !row.generation.is_closed() && row.stock >= i64::from(*quantity);
             if !row.as_ref().is_some_and(enough) {
-                return Ok(refused(0, row, None));
+                return Ok(rejection(0, row, None));
             }
         }
         // There are enough units after all, so this is no shortage: resets were in the way.
@@ -198,7 +199,7 @@ impl SqlStock {
 }
 
 /// The sale of a lock holder, which overwrites the stock `found` based on the stock that it read.
-fn overwriting<'a>(order_id: &'a OwnerToken, sale: &Sale<'a>, found: i64) -> Selling<'a> {
+fn overwrite_update<'a>(order_id: &'a OwnerToken, sale: &Sale<'a>, found: i64) -> Selling<'a> {
     Selling {
         order_id,
         product: sale.product,
@@ -211,7 +212,7 @@ fn overwriting<'a>(order_id: &'a OwnerToken, sale: &Sale<'a>, found: i64) -> Sel
 }
 
 /// The sale of an item, if there are enough units of it.
-fn taking<'a>(
+fn decrement_update<'a>(
     order_id: &'a OwnerToken,
     item: &'a Item,
     generation: Option<&'a Generation>,
@@ -228,7 +229,7 @@ fn taking<'a>(
 }
 
 /// Why an order was refused, judged by its first item that could not be taken.
-async fn why(
+async fn rejection_reason(
     transaction: &mut Transaction,
     items: &[Item],
     sold: &[Option<Sold>],
@@ -242,7 +243,7 @@ async fn why(
             row.is_at(generation) && row.stock >= i64::from(*quantity)
         });
         if sold[item].is_none() && !is_enough {
-            return Ok(refused(item, row, of_key));
+            return Ok(rejection(item, row, of_key));
         }
     }
     // All items are there now, so one was reset or put on sale since.
@@ -251,13 +252,17 @@ async fn why(
 
 /// Indices of products, sorted by name: all transactions lock rows so, and cannot deadlock.
 fn by_name<'a>(products: impl Iterator<Item = &'a Product>) -> Vec<usize> {
-    let mut places: Vec<(usize, &Product)> = products.enumerate().collect();
-    places.sort_by_key(|(_, product)| *product);
-    places.into_iter().map(|(item, _)| item).collect()
+    let mut indexed: Vec<(usize, &Product)> = products.enumerate().collect();
+    indexed.sort_by_key(|(_, product)| *product);
+    indexed.into_iter().map(|(item, _)| item).collect()
 }
 
 /// Why nothing was taken from a row, judged by what the row is now.
-fn refused(item: usize, row: Option<ProductRow>, generation: Option<&Generation>) -> WriteOutcome {
+fn rejection(
+    item: usize,
+    row: Option<ProductRow>,
+    generation: Option<&Generation>,
+) -> WriteOutcome {
     match row {
         None => WriteOutcome::Absent { item },
         Some(row) if !row.is_at(generation.unwrap_or(&row.generation)) => WriteOutcome::Reset,
@@ -357,15 +362,15 @@ impl Stock for SqlStock {
     }
 
     async fn reset(&self, product: &Product, stock: u64) -> Result<(), BackendError> {
-        self.put(product, stock, true, Generation::begun_at).await.map(|_| ())
+        self.write_stock(product, stock, true, Generation::begun_at).await.map(|_| ())
     }
 
     async fn open(&self, product: &Product, stock: u64) -> Result<bool, BackendError> {
-        self.put(product, stock, false, Generation::begun_at).await
+        self.write_stock(product, stock, false, Generation::begun_at).await
     }
 
     async fn open_again(&self, product: &Product, stock: u64) -> Result<bool, BackendError> {
-        self.put(product, stock, false, Generation::begun_again_at).await
+        self.write_stock(product, stock, false, Generation::begun_again_at).await
     }
 
     async fn tally(&self, product: &Product) -> Result<Option<Tally>, BackendError> {
@@ -374,7 +379,7 @@ impl Stock for SqlStock {
     }
 
     async fn evidence(&self, product: &Product) -> Result<Option<AuditInput>, BackendError> {
-        self.whole(product).await
+        self.read_evidence(product).await
     }
 
     async fn time(&self) -> Result<StoreTime, BackendError> {

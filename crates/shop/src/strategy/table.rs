@@ -23,7 +23,7 @@ const PLAIN_STEPS: &[Step] = &[Read, Work, BeforeWrite, Write, AfterWrite];
 const TAKE_STEPS: &[Step] = &[Take, AfterTake, Work];
 
 /// The only failure mode of the atomic strategies and `layered`.
-const FORGETS: &str = "A failover of the data store can lose a confirmed sale.";
+const FAILOVER_LOSES_SALES: &str = "A failover of the data store can lose a confirmed sale.";
 
 /// An atomic sale. If it updates no row, the product is sold out.
 const ONE_STATEMENT: &str =
@@ -50,7 +50,7 @@ const LOCK: Strategy = Strategy {
 const FENCED: Strategy = Strategy { expected: Expected::ExactAlways, steps: FENCED_STEPS, ..LOCK };
 
 /// Defaults for lock-free strategies.
-const SELLER: Strategy =
+const LOCK_FREE: Strategy =
     Strategy { family: Family::LockFree, expected: Expected::Exact, steps: PLAIN_STEPS, ..LOCK };
 
 /// Defaults for row locks.
@@ -63,7 +63,7 @@ const ROW: Strategy = Strategy {
     fails: "Waiting requests can exhaust the connection pool. Any code that reads the stock \
         without `FOR UPDATE` can oversell.",
     steps: &[LockRow, Read, Work, BeforeWrite, Write, AfterWrite],
-    ..SELLER
+    ..LOCK_FREE
 };
 
 /// Defaults for optimistic locking with a version column.
@@ -71,7 +71,7 @@ const VERSION: Strategy = Strategy {
     summary: "The UPDATE succeeds only if the row's version is unchanged. On a conflict, the \
         request retries.",
     fails: "When many requests conflict, their retries waste work.",
-    ..SELLER
+    ..LOCK_FREE
 };
 
 impl Strategy {
@@ -196,7 +196,7 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         summary: "The request takes the same Redis lock as `lock=safe`. The database adds three \
             guards: a row lock, a CHECK constraint against negative stock, and idempotent orders.",
         expected: Expected::ExactInLayers,
-        fails: FORGETS,
+        fails: FAILOVER_LOSES_SALES,
         steps: &[
             Acquire,
             AfterAcquire,
@@ -213,15 +213,15 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
     Strategy {
         summary: "The request uses WATCH and MULTI/EXEC, and retries if the stock has changed.",
         fails: "When many requests conflict, their retries waste work.",
-        ..SELLER.named(StrategyId::Optimistic)
+        ..LOCK_FREE.named(StrategyId::Optimistic)
     },
     Strategy {
         summary: "One Lua script checks and decrements the stock.",
         code: "EVAL \"if tonumber(redis.call('GET', KEYS[1]) or 0) < 1 then return 0 end \
                redis.call('DECR', KEYS[1]) return 1\" 1 stock:p",
-        fails: FORGETS,
+        fails: FAILOVER_LOSES_SALES,
         steps: TAKE_STEPS,
-        ..SELLER.named(StrategyId::Atomic)
+        ..LOCK_FREE.named(StrategyId::Atomic)
     },
     Strategy {
         code: "each client: LPUSH orders ID\n\
@@ -232,7 +232,7 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         steps: &[Enqueue, Read, Work, BeforeWrite, Write, AfterWrite],
         sells_carts: false,
         renews_leases: true,
-        ..SELLER.named(StrategyId::Queue)
+        ..LOCK_FREE.named(StrategyId::Queue)
     },
     ROW.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresRow),
     ROW.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlRow),
@@ -242,17 +242,17 @@ pub static STRATEGIES: &[Strategy; StrategyId::COUNT] = &[
         summary: "A single conditional UPDATE checks and decrements the stock. A CHECK constraint \
             also keeps the stock from going negative.",
         code: ONE_STATEMENT,
-        fails: FORGETS,
+        fails: FAILOVER_LOSES_SALES,
         steps: TAKE_STEPS,
-        ..SELLER.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresAtomic)
+        ..LOCK_FREE.within(Store::Postgres, Backend::Postgres).named(StrategyId::PostgresAtomic)
     },
     Strategy {
         code: ONE_STATEMENT,
         summary: "A conditional UPDATE checks and decrements the stock. The same transaction \
             inserts the order. A CHECK constraint also keeps the stock from going negative.",
-        fails: FORGETS,
+        fails: FAILOVER_LOSES_SALES,
         steps: TAKE_STEPS,
-        ..SELLER.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlAtomic)
+        ..LOCK_FREE.within(Store::MySql, Backend::MySql).named(StrategyId::MysqlAtomic)
     },
 ];
 

@@ -25,8 +25,8 @@ fn machine() -> impl Strategy<Value = Machine> {
 }
 
 fn recorded(number: usize, &(at, from, length): &Held, machines: &[Machine]) -> Record {
-    let (zero_us, gains, below, above) = machines[at];
-    let clock_us = |true_us: i64| zero_us + true_us + true_us * gains / 1_000_000;
+    let (zero_us, drift_ppm, below, above) = machines[at];
+    let clock_us = |true_us: i64| zero_us + true_us + true_us * drift_ppm / 1_000_000;
     let ahead_us = |true_us: i64| STORE_US + true_us - clock_us(true_us);
     let until = from + length;
     let (one, other) = (ahead_us(from), ahead_us(until));
@@ -67,9 +67,9 @@ proptest! {
         let (certain, true_pairs) = (grants - pairs(true, 0), pairs(false, 0));
         prop_assert_eq!(beliefs, grants);
         prop_assert!(certain <= true_pairs && true_pairs <= certain + unclear);
-        let doubt = 4 * (machines.iter().map(|it| it.2 + it.3).max().unwrap_or_default() + 20);
-        prop_assert!(certain >= pairs(false, doubt));
-        prop_assert!(certain + unclear <= pairs(false, -doubt));
+        let uncertainty = 4 * (machines.iter().map(|it| it.2 + it.3).max().unwrap_or_default() + 20);
+        prop_assert!(certain >= pairs(false, uncertainty));
+        prop_assert!(certain + unclear <= pairs(false, -uncertainty));
         prop_assert!(!verdict.gaps.iter().any(|gap| gap.contains("those clocks are unknown")));
     }
 }
@@ -81,11 +81,11 @@ fn unmonitored_clock_proves_no_overlap() {
     let tally = Tally { initial: 0, stock: 0, sold: 0 };
     let (one, other) =
         (recorded(0, &(0, 0, 900), &machines), recorded(1, &(1, 100, 900), &machines));
-    let judged = |other: Record| judge(&tally, &[one.clone(), other], 2);
-    assert_eq!(judged(other.clone()).overlaps.grants, 1);
+    let audit_of = |other: Record| judge(&tally, &[one.clone(), other], 2);
+    assert_eq!(audit_of(other.clone()).overlaps.grants, 1);
     let late = other.store_clock.map(|it| StoreClock { since_us: STORE_US + 950, ..it });
     for store_clock in [late, None] {
-        let verdict = judged(Record { store_clock, ..other.clone() });
+        let verdict = audit_of(Record { store_clock, ..other.clone() });
         assert_eq!(verdict.overlaps, Overlaps::default());
         assert!(verdict.gaps[0].contains("2 different clocks. Some offsets"), "{verdict:?}");
         assert_eq!(verdict.gaps.len(), 1, "{verdict:?}");
@@ -98,23 +98,23 @@ fn clock_drift_is_not_a_clock_step() {
     let tally = Tally { initial: 0, stock: 0, sold: 0 };
     let later_us = 100_000_000;
     let held = [(0, 0, 900), (0, later_us, 900), (1, later_us + 100, 900)];
-    for (gains, grants) in [(500, 1), (2_000, 0)] {
-        let machines = [(5, gains, 1, 1), (7_000, 0, 1, 1)];
+    for (drift_ppm, grants) in [(500, 1), (2_000, 0)] {
+        let machines = [(5, drift_ppm, 1, 1), (7_000, 0, 1, 1)];
         let history: Vec<Record> =
             held.iter().enumerate().map(|(at, held)| recorded(at, held, &machines)).collect();
         let verdict = judge(&tally, &history, 3);
-        assert_eq!(verdict.overlaps.grants, grants, "{gains} µs in a second: {verdict:?}");
+        assert_eq!(verdict.overlaps.grants, grants, "{drift_ppm} µs in a second: {verdict:?}");
     }
 }
 
 /// A coarse offset estimate does not detect a small clock step.
 #[test]
-fn clocks_that_are_known_roughly_leave_an_overlap_unclear() {
+fn imprecise_clocks_leave_an_overlap_unclear() {
     let tally = Tally { initial: 0, stock: 0, sold: 0 };
-    for (rough, grants) in [(50, 1), (200, 0)] {
-        let machines = [(5, 0, rough, rough), (7_000, 0, rough, rough)];
+    for (error_us, grants) in [(50, 1), (200, 0)] {
+        let machines = [(5, 0, error_us, error_us), (7_000, 0, error_us, error_us)];
         let history = [(0, 0, 900), (1, 100, 900)].map(|held| recorded(held.0, &held, &machines));
         let Overlaps { grants: certain, unclear, .. } = judge(&tally, &history, 2).overlaps;
-        assert_eq!((certain, unclear), (grants, 1 - grants), "known to {rough} µs");
+        assert_eq!((certain, unclear), (grants, 1 - grants), "known to {error_us} µs");
     }
 }

@@ -3,7 +3,7 @@
 use proptest::{collection::vec, prelude::*};
 
 use crate::{
-    audit::{findings::TOLD_MAX, judge},
+    audit::{findings::EXAMPLES_MAX, judge},
     history::{
         EventKind, Record,
         examples::{granted, record, released},
@@ -28,7 +28,7 @@ fn records(holds: &[Hold]) -> Vec<Record> {
 
 /// Counts overlapping pairs of intervals, after looking at every nanosecond to find the intervals.
 fn naive(holds: &[Hold], end: impl Fn(&Hold) -> u64) -> u64 {
-    let mut stretches = Vec::new();
+    let mut intervals = Vec::new();
     for clock in 0..2 {
         for token in 0..u8::MAX {
             let same = holds.iter().filter(|hold| (hold.0, hold.1) == (clock, token));
@@ -40,7 +40,7 @@ fn naive(holds: &[Hold], end: impl Fn(&Hold) -> u64) -> u64 {
                 match (from, held(at)) {
                     (None, true) => from = Some(at),
                     (Some(began), false) => {
-                        stretches.push((clock, began, at));
+                        intervals.push((clock, began, at));
                         from = None;
                     }
                     _ => {}
@@ -51,8 +51,8 @@ fn naive(holds: &[Hold], end: impl Fn(&Hold) -> u64) -> u64 {
     let overlap = |(one, other): &(&(u8, u64, u64), &(u8, u64, u64))| {
         one.0 == other.0 && one.1 < other.2 && other.1 < one.2
     };
-    let pairs = stretches.iter().enumerate();
-    let pairs = pairs.flat_map(|(at, one)| stretches[..at].iter().map(move |other| (one, other)));
+    let pairs = intervals.iter().enumerate();
+    let pairs = pairs.flat_map(|(at, one)| intervals[..at].iter().map(move |other| (one, other)));
     pairs.filter(overlap).count() as u64
 }
 
@@ -66,8 +66,8 @@ proptest! {
         let verdict = judge(&tally, &records, records.len() as u64);
         let released = |hold: &Hold| hold.2 + hold.3;
         let until = |hold: &Hold| hold.4.map_or(u64::MAX, |after| hold.2 + after);
-        let stood = |hold: &Hold| released(hold).min(until(hold));
-        prop_assert_eq!(verdict.overlaps.grants, naive(&holds, stood));
+        let valid_until = |hold: &Hold| released(hold).min(until(hold));
+        prop_assert_eq!(verdict.overlaps.grants, naive(&holds, valid_until));
         prop_assert_eq!(verdict.overlaps.beliefs, naive(&holds, released));
         prop_assert_eq!(verdict.overlaps.effects, 0);
         prop_assert!(verdict.ok);
@@ -76,14 +76,14 @@ proptest! {
             ("stale holder: ", verdict.overlaps.beliefs),
         ] {
             let lines = verdict.evidence.iter().filter(|line| line.starts_with(kind));
-            prop_assert_eq!(lines.count() as u64, count.min(TOLD_MAX as u64 + 1));
+            prop_assert_eq!(lines.count() as u64, count.min(EXAMPLES_MAX as u64 + 1));
         }
     }
 }
 
 /// Millions of overlapping pairs are counted as fast as the leases can be sorted.
 #[test]
-fn many_pairs_take_no_longer_than_few() {
+fn overlap_count_scales_to_many_pairs() {
     const LEASES: u64 = 20_000;
     let mut records = Vec::new();
     for at in 0..LEASES {
@@ -98,6 +98,6 @@ fn many_pairs_take_no_longer_than_few() {
     let pairs = LEASES * (LEASES - 1) / 2;
     assert_eq!((verdict.overlaps.grants, verdict.overlaps.beliefs), (pairs, pairs));
     let more =
-        format!("double grant: the audit found {} more of this kind", pairs - TOLD_MAX as u64);
+        format!("double grant: the audit found {} more of this kind", pairs - EXAMPLES_MAX as u64);
     assert!(verdict.evidence.contains(&more), "{:?}", verdict.evidence);
 }

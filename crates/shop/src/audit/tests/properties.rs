@@ -12,7 +12,7 @@ use crate::{
         Event, EventKind,
         examples::{event, granted, released},
         model::{Counts, Lane, SimulatedShop, shops},
-        out_of_order::{drop_oldest, shake},
+        out_of_order::{drop_oldest, split_and_shuffle},
     },
     outcome::Outcome,
     stock::ledger::Tally,
@@ -88,16 +88,16 @@ fn holds(shop: &SimulatedShop) -> Vec<(usize, &'static str, u64, u64)> {
 proptest! {
     /// Replies were lost, servers died and holders slept, but no unit was sold wrongly.
     #[test]
-    fn nothing_is_found_in_a_good_history(shop in shops()) {
+    fn valid_history_has_no_findings(shop in shops()) {
         let verdict = verdict(&shop);
         prop_assert!(verdict.ok, "{verdict:#?}");
         prop_assert_eq!((verdict.oversold, verdict.lost_updates), (0, 0));
         prop_assert_eq!((verdict.overlaps.grants, verdict.overlaps.effects), (0, 0));
         prop_assert_eq!(verdict.fencing.unwrap_or(0), 0);
         prop_assert_eq!(verdict.unknown, shop.unknown);
-        let slept = BTreeSet::from(["stale holder"]);
-        prop_assert!(kinds(&verdict).is_subset(&slept), "{verdict:#?}");
-        prop_assert!(shop.slept || verdict.overlaps == Overlaps::default(), "{verdict:#?}");
+        let has_paused_holder = BTreeSet::from(["stale holder"]);
+        prop_assert!(kinds(&verdict).is_subset(&has_paused_holder), "{verdict:#?}");
+        prop_assert!(shop.has_paused_holder || verdict.overlaps == Overlaps::default(), "{verdict:#?}");
         let unexplained = verdict.gaps.iter().any(|gap| gap.contains("without a matching order"));
         prop_assert!(!unexplained, "{verdict:#?}");
     }
@@ -106,7 +106,7 @@ proptest! {
     #[test]
     fn trimmed_valid_history_has_no_findings(shop in shops(), seed: u64) {
         let (left, recorded) = drop_oldest(&shop.records(), seed);
-        let verdict = judge(&tally(&shop), &shake(&left, seed), recorded);
+        let verdict = judge(&tally(&shop), &split_and_shuffle(&left, seed), recorded);
         prop_assert!(verdict.ok, "{verdict:#?}");
         prop_assert_eq!((verdict.overlaps.grants, verdict.overlaps.effects), (0, 0));
         prop_assert_eq!(verdict.fencing.unwrap_or(0), 0);
@@ -125,9 +125,9 @@ proptest! {
         if !sales.is_empty() {
             *at.get_mut(&mut sales).0 += shift;
         }
-        let shaken = shake(&shop.records(), seed);
-        let recorded = shaken.len() as u64;
-        prop_assert_eq!(judge(&tally(&shop), &shaken, recorded), verdict(&shop));
+        let shuffled = split_and_shuffle(&shop.records(), seed);
+        let recorded = shuffled.len() as u64;
+        prop_assert_eq!(judge(&tally(&shop), &shuffled, recorded), verdict(&shop));
     }
 
     #[test]
@@ -185,9 +185,9 @@ proptest! {
     /// without persistence.
     #[test]
     fn a_lost_sale_is_found(mut shop in shops(), units in 1..4_i64) {
-        let known = shop.counts.sold - shop.untold;
+        let known = shop.counts.sold - shop.unconfirmed;
         prop_assume!(known > 0);
-        let forgotten = shop.untold + units.min(known);
+        let forgotten = shop.unconfirmed + units.min(known);
         shop.counts.sold -= forgotten;
         shop.counts.stock += forgotten;
         find(&shop, "lost sales", &[])?;
@@ -240,7 +240,7 @@ proptest! {
     }
 
     #[test]
-    fn numbers_that_do_not_add_up_are_found(mut shop in shops(), units in 1..5_i64, which in 0..3) {
+    fn conservation_violations_are_found(mut shop in shops(), units in 1..5_i64, which in 0..3) {
         let kind = match which {
             0 => {
                 prop_assume!(shop.counts.sold >= units);
@@ -264,7 +264,7 @@ proptest! {
 
     /// Counting an unknown sale as a failure is a common mistake. Telling the client so is a bug.
     #[test]
-    fn a_buyer_who_was_told_a_failure_is_found(mut shop in shops(), at: Index) {
+    fn denied_sale_is_found(mut shop in shops(), at: Index) {
         let mut sold: Vec<&mut Event> =
             events(&mut shop).into_iter().filter(|event| event.kind == EventKind::Ok).collect();
         prop_assume!(!sold.is_empty());

@@ -13,7 +13,7 @@ use crate::history::{
     Event,
     examples::{self, event},
     model::shops,
-    out_of_order::{drop_oldest, shake},
+    out_of_order::{drop_oldest, split_and_shuffle},
 };
 
 /// An operation that was read back from an export.
@@ -55,7 +55,7 @@ fn line(form: Value) -> Line {
 /// Checks the rules that every checker relies on.
 fn check_rules(lines: &[Line]) {
     let mut outstanding: BTreeMap<i64, Line> = BTreeMap::new();
-    let mut gone = Vec::new();
+    let mut crashed = Vec::new();
     let mut now = 0;
     for (at, line) in lines.iter().enumerate() {
         assert_eq!(line.index, at as i64);
@@ -63,7 +63,7 @@ fn check_rules(lines: &[Line]) {
         now = line.time;
         match line.kind.as_str() {
             "invoke" => {
-                assert!(!gone.contains(&line.process), "{line:?}: nobody knows where it is");
+                assert!(!crashed.contains(&line.process), "{line:?}: nobody knows where it is");
                 let other = outstanding.insert(line.process, line.clone());
                 assert!(other.is_none(), "{line:?} while {other:?}");
             }
@@ -73,7 +73,7 @@ fn check_rules(lines: &[Line]) {
                 match how {
                     "ok" => {}
                     "fail" => assert_eq!(invoked.value, line.value),
-                    "info" => gone.push(line.process),
+                    "info" => crashed.push(line.process),
                     _ => panic!("{line:?}"),
                 }
             }
@@ -101,7 +101,7 @@ proptest! {
         let orders = count(|it| matches!(it, EventKind::Invoke { .. }));
         prop_assert_eq!(lines.iter().filter(invoked).count(), orders);
         prop_assert_eq!(text.lines().filter(|it| !it.starts_with(';')).count(), lines.len());
-        prop_assert_eq!(edn(&shake(&records, seed)), text);
+        prop_assert_eq!(edn(&split_and_shuffle(&records, seed)), text);
     }
 
     #[test]
@@ -159,7 +159,7 @@ fn exported(records: &[Record]) -> Vec<String> {
 }
 
 #[test]
-fn a_purchase_from_beginning_to_end() {
+fn complete_purchase_is_exported() {
     let events = vec![
         event(100, EventKind::Invoke { quantity: 2 }),
         granted(103, "aa", Some(900)),
@@ -261,7 +261,7 @@ fn acknowledged_write_is_exported_once() {
 
 /// How leases end, as `type@time` of their releases.
 #[test]
-fn how_leases_end() {
+fn lease_endings_are_exported() {
     let releases = |records: &[Record]| -> Vec<String> {
         let lines = read_back(&edn(records)).into_iter();
         let releases = lines.filter(|line| line.f == "release");
@@ -324,7 +324,7 @@ fn a_bad_history_is_not_linearizable() {
 
 /// An order gets a new process if its last operation may be running, or has an unknown end.
 #[test]
-fn when_an_order_gets_another_process() {
+fn overlapping_operations_get_a_new_process() {
     let read = |since_ns, at_ns| event(at_ns, EventKind::Read { since_ns, stock: 5, sold: 0 });
     let events = vec![
         read(1, 4),

@@ -43,13 +43,13 @@ use locklab_locks::{
 };
 
 /// How long a server waits to be elected before it starts a new candidacy.
-const CANDIDACY: Duration = Duration::from_secs(10);
+const ELECTION_TIMEOUT: Duration = Duration::from_secs(10);
 /// The retry delay after a backend failure.
-const PAUSE: Duration = Duration::from_millis(100);
+const RETRY_DELAY: Duration = Duration::from_millis(100);
 /// How long the next ticket is cached. Its request may be cancelled, and should get nothing then.
 const PREFETCH_TTL: Duration = Duration::from_millis(50);
 /// Poll interval of an empty queue, while a request on this instance waits.
-const IDLE: Duration = Duration::from_millis(5);
+const IDLE_POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// How long an instance campaigns after a request was rejected, to clear dead tickets.
 const LINGER: Duration = Duration::from_secs(5);
 /// TTL of a failed order's result: the request polls every second.
@@ -69,7 +69,7 @@ pub struct Consumers {
     oversells: Oversells,
     candidates: Mutex<HashMap<Product, Candidate>>,
     /// Rate-limits the logging of rejected queues and tickets.
-    refusals: LogRateLimit,
+    error_log_limit: LogRateLimit,
     tasks: TaskTracker,
     /// Cancelled when the server stops.
     closing: CancellationToken,
@@ -78,9 +78,9 @@ pub struct Consumers {
 /// How serving a ticket ended.
 enum Served {
     /// The ticket has its answer.
-    Answered,
+    Completed,
     /// This server is no longer the consumer, or will soon not be.
-    Deposed,
+    LostLeadership,
 }
 
 /// The minimum TTL of a lease that is renewed until this work is done, in whole milliseconds.
@@ -91,18 +91,22 @@ fn ttl_for(work: Duration) -> Duration {
 impl Consumers {
     /// Candidates for the queues in the Redis of these parts. There are none until a request waits.
     #[must_use]
-    pub fn new(parts: &Dependencies<'_>, tickets: Tickets) -> Arc<Self> {
-        let redis = &parts.backends.redis;
+    pub fn new(dependencies: &Dependencies<'_>, tickets: Tickets) -> Arc<Self> {
+        let redis = &dependencies.backends.redis;
         let lock = constructors::fenced(Arc::clone(redis), true);
         Arc::new(Self {
-            manager: LockManager::new(lock, parts.releases.clone(), Arc::new(LeaseMetrics::noop())),
-            stock: RedisStock::new(Arc::clone(redis), parts.history),
+            manager: LockManager::new(
+                lock,
+                dependencies.releases.clone(),
+                Arc::new(LeaseMetrics::noop()),
+            ),
+            stock: RedisStock::new(Arc::clone(redis), dependencies.history),
             tickets,
-            recorder: parts.recorder.clone(),
-            metrics: QueueMetrics::new(parts.registry),
-            oversells: Oversells::new(parts.backends, parts.registry),
+            recorder: dependencies.recorder.clone(),
+            metrics: QueueMetrics::new(dependencies.registry),
+            oversells: Oversells::new(dependencies.backends, dependencies.registry),
             candidates: Mutex::default(),
-            refusals: LogRateLimit::per_minute(),
+            error_log_limit: LogRateLimit::per_minute(),
             tasks: TaskTracker::new(),
             closing: CancellationToken::new(),
         })
@@ -115,10 +119,11 @@ impl Consumers {
         let ttl = ttl.max(ttl_for(work));
         let mut candidates = self.candidates.lock();
         let candidate = candidates.entry(product.clone()).or_insert_with(|| {
-            let unwanted = self.closing.child_token();
-            let (consumers, product, gone) = (Arc::clone(self), product.clone(), unwanted.clone());
-            self.tasks.spawn(async move { consumers.stand(&product, &gone).await });
-            Candidate { waiting: 0, ttl, unwanted }
+            let cancel_token = self.closing.child_token();
+            let (consumers, product, task_token) =
+                (Arc::clone(self), product.clone(), cancel_token.clone());
+            self.tasks.spawn(async move { consumers.campaign(&product, &task_token).await });
+            Candidate { waiting: 0, ttl, cancel_token }
         });
         candidate.ttl = candidate.ttl.max(ttl);
         candidate.waiting += 1;
@@ -133,31 +138,31 @@ impl Consumers {
         self.tasks.wait().await;
     }
 
-    /// Campaigns, and serves when elected, until `unwanted`: no request here waits.
-    async fn stand(&self, product: &Product, unwanted: &CancellationToken) {
-        let patience = RetryOptions {
+    /// Campaigns, and serves when elected, until `cancel_token`: no request here waits.
+    async fn campaign(&self, product: &Product, cancel_token: &CancellationToken) {
+        let retry_options = RetryOptions {
             policy: RetryPolicy::Notify,
             max_retries: u32::MAX,
-            wait: CANDIDACY,
-            gone: unwanted.clone(),
+            wait: ELECTION_TIMEOUT,
+            gone: cancel_token.clone(),
             ..RetryOptions::default()
         };
-        while !unwanted.is_cancelled() {
+        while !cancel_token.is_cancelled() {
             let Some(ttl) = self.candidates.lock().get(product).map(|it| it.ttl) else { return };
             let acquired =
-                self.manager.acquire(product, &LeaseOptions::with_ttl(ttl), &patience).await;
-            let ended = match acquired {
+                self.manager.acquire(product, &LeaseOptions::with_ttl(ttl), &retry_options).await;
+            let result = match acquired {
                 Ok(Acquired::Lease(mut lease)) => {
                     let owners = self.recorder.lease_owners();
-                    let holds = owners.enter(StrategyId::Queue, product, lease.token(), None);
+                    let owner_guard = owners.enter(StrategyId::Queue, product, lease.token(), None);
                     // Before the limit of renewals: a lease is better released than lost.
                     let until = Instant::now() + ttl * (HOLD_TTLS_MAX / 2);
-                    match self.consume(product, until, unwanted, &mut lease).await {
+                    match self.consume(product, until, cancel_token, &mut lease).await {
                         Ok(()) => {
                             let release = lease.release().await;
                             self.metrics.leases[release].increment(1);
                             if release != ReleaseOutcome::Unknown {
-                                holds.end();
+                                owner_guard.end();
                             }
                             Ok(())
                         }
@@ -175,20 +180,20 @@ impl Consumers {
                 Ok(_) => Ok(()),
                 Err(error) => Err(error),
             };
-            if let Err(error) = ended {
-                self.tell(product, &error, "queue consumer failed");
-                unwanted.run_until_cancelled(time::sleep(PAUSE)).await;
+            if let Err(error) = result {
+                self.log_error(product, &error, "queue consumer failed");
+                cancel_token.run_until_cancelled(time::sleep(RETRY_DELAY)).await;
             }
         }
     }
 
     /// Logs an error that blocks requests. Unless it is transient, it needs an operator.
-    fn tell(&self, product: &Product, error: &BackendError, what: &str) {
+    fn log_error(&self, product: &Product, error: &BackendError, message: &str) {
         if error.is_transient() {
-            tracing::debug!(%product, %error, "{what}");
-        } else if let Some(unlogged) = self.refusals.admit() {
+            tracing::debug!(%product, %error, "{message}");
+        } else if let Some(unlogged) = self.error_log_limit.admit() {
             let unlogged = (unlogged > 0).then_some(unlogged);
-            tracing::warn!(%product, %error, unlogged, "{what}");
+            tracing::warn!(%product, %error, unlogged, "{message}");
         }
     }
 
@@ -197,7 +202,7 @@ impl Consumers {
         &self,
         product: &Product,
         until: Instant,
-        unwanted: &CancellationToken,
+        cancel_token: &CancellationToken,
         lease: &mut Lease,
     ) -> Result<(), BackendError> {
         self.metrics.elections.increment(1);
@@ -218,13 +223,14 @@ impl Consumers {
                 Some(head) => Some(head),
                 None => self.tickets.next(product, done.take().as_ref(), None).await?,
             };
-            if unwanted.is_cancelled() || Instant::now() >= until {
+            if cancel_token.is_cancelled() || Instant::now() >= until {
                 // If there are more tickets, their servers stand for election too.
                 break;
             }
             let Some(head) = head else {
                 // The request here has not enqueued its ticket yet, or has just got its answer.
-                if unwanted.run_until_cancelled(time::sleep(IDLE)).await.is_none() {
+                if cancel_token.run_until_cancelled(time::sleep(IDLE_POLL_INTERVAL)).await.is_none()
+                {
                     // Release immediately: the next purchase may want the same lock without
                     // waiting.
                     break;
@@ -246,36 +252,36 @@ impl Consumers {
                 break;
             }
             // The ticket before is removed at the same time, so that this one waits for less.
-            let (before, asked) = (done.take(), Instant::now());
-            let (following, served) = tokio::join!(
+            let (before, sent_at) = (done.take(), Instant::now());
+            let (prefetched, served) = tokio::join!(
                 self.tickets.next(product, before.as_ref(), Some(&head)),
                 self.serve(product, lease, &head),
             );
             match served {
-                Ok(Served::Answered) => done = Some(head),
-                Ok(Served::Deposed) => break,
+                Ok(Served::Completed) => done = Some(head),
+                Ok(Served::LostLeadership) => break,
                 Err(error) if error.is_crash() => return Err(error),
                 // A write may still land. A newer token must bar it before the next ticket.
                 Err(error) if error.is_unknown() => return Err(error),
                 Err(error) if error.is_transient() => {
-                    self.tell(product, &error, "could not process a queued order");
-                    time::sleep(PAUSE).await;
+                    self.log_error(product, &error, "could not process a queued order");
+                    time::sleep(RETRY_DELAY).await;
                 }
                 Err(error) => {
-                    self.tell(product, &error, "the data store rejected a queued order");
+                    self.log_error(product, &error, "the data store rejected a queued order");
                     self.conclude(&head.ticket, Outcome::Error, ItemResult::default()).await?;
                     done = Some(head);
                 }
             }
-            if let (Some(_), Err(error)) = (&before, &following) {
+            if let (Some(_), Err(error)) = (&before, &prefetched) {
                 // The answered ticket may still be queued, and its request may delete the answer
                 // once it is fetched again. A new fencing token prevents that: see `ACKNOWLEDGE`.
-                self.tell(product, error, "could not remove a completed order from the queue");
+                self.log_error(product, error, "could not remove a completed order from the queue");
                 break;
             }
             // If this returns nothing, Redis is queried again.
-            if done.is_some() && asked.elapsed() < PREFETCH_TTL {
-                next = following.unwrap_or_default();
+            if done.is_some() && sent_at.elapsed() < PREFETCH_TTL {
+                next = prefetched.unwrap_or_default();
             }
         }
         if done.is_some() {
@@ -310,7 +316,7 @@ impl Consumers {
         &self,
         product: &Product,
         lease: &mut Lease,
-        Head { ticket, ends, .. }: &Head,
+        Head { ticket, deadline, .. }: &Head,
         faults: &Faults,
         recorder: &mut OrderRecorder,
     ) -> Result<Served, BackendError> {
@@ -318,45 +324,45 @@ impl Consumers {
         let fencing_token = lease.fencing_token();
         if !faults.is_empty() && self.tickets.answer(key).await?.is_some() {
             // No fault is injected for a request that has left.
-            return Ok(Served::Answered);
+            return Ok(Served::Completed);
         }
         faults.inject(Step::Read).await?;
         let since_ns = recorder.now();
         // All questions leave in one message: all other tickets wait meanwhile.
-        let (answer, generation, seen) = tokio::try_join!(
+        let (answer, generation, snapshot) = tokio::try_join!(
             self.tickets.answer(key),
             self.stock.generation(product),
             self.stock.read(product)
         )?;
         if answer.is_some() {
             // The request has given up, or the ticket was served before.
-            return Ok(Served::Answered);
+            return Ok(Served::Completed);
         }
         let is_on_sale = generation.is_some_and(|it| !it.is_closed() && it == key.generation);
-        let Some(seen) = seen.filter(|_| is_on_sale) else {
+        let Some(snapshot) = snapshot.filter(|_| is_on_sale) else {
             return self.conclude(ticket, Outcome::Conflict, ItemResult::default()).await;
         };
-        recorder.note(0, EventKind::Read { since_ns, stock: seen.stock, sold: seen.sold });
-        if seen.stock < i64::from(*quantity) {
-            let (stock_before, stock_after) = (Some(seen.stock), Some(seen.stock));
+        recorder.note(0, EventKind::Read { since_ns, stock: snapshot.stock, sold: snapshot.sold });
+        if snapshot.stock < i64::from(*quantity) {
+            let (stock_before, stock_after) = (Some(snapshot.stock), Some(snapshot.stock));
             let line = ItemResult { stock_before, stock_after, fencing_token };
             return self.conclude(ticket, Outcome::SoldOut, line).await;
         }
-        if Instant::now() + ticket.delay() >= *ends {
+        if Instant::now() + ticket.delay() >= *deadline {
             // The request will have left when the work is done. And the work would make the next
             // ticket as late as this one, and so on forever.
             return self.conclude(ticket, Outcome::Busy, ItemResult::default()).await;
         }
         faults.inject(Step::Work).await?;
         if !self.work(ticket, lease).await {
-            return Ok(Served::Deposed);
+            return Ok(Served::LostLeadership);
         }
         faults.inject(Step::BeforeWrite).await?;
         if lease.is_lost() {
-            return Ok(Served::Deposed);
+            return Ok(Served::LostLeadership);
         }
         faults.inject(Step::Write).await?;
-        if Instant::now() >= *ends {
+        if Instant::now() >= *deadline {
             // The request has timed out, so its result is "busy", or will be.
             return self.conclude(ticket, Outcome::Busy, ItemResult::default()).await;
         }
@@ -364,7 +370,7 @@ impl Consumers {
         let sale = Sale {
             product,
             generation: &key.generation,
-            read: seen.stock,
+            read: snapshot.stock,
             quantity: *quantity,
             fencing_token,
         };
@@ -378,10 +384,10 @@ impl Consumers {
                 }
                 let items = [Item { product: product.clone(), quantity: *quantity }];
                 self.oversells.count(&self.stock, StrategyId::Queue, &items, &sales).await;
-                Served::Answered
+                Served::Completed
             }
-            WriteOutcome::Repeated(_) => Served::Answered,
-            WriteOutcome::Fenced => Served::Deposed,
+            WriteOutcome::Repeated(_) => Served::Completed,
+            WriteOutcome::Fenced => Served::LostLeadership,
             WriteOutcome::Reset | WriteOutcome::Absent { .. } | WriteOutcome::SoldOut { .. } => {
                 return self.conclude(ticket, Outcome::Conflict, ItemResult::default()).await;
             }
@@ -416,11 +422,11 @@ impl Consumers {
         let order = ticket.key.order.clone();
         let reset = outcome == Outcome::Conflict;
         let answer = StoredResult { order, outcome, reset, order_id: None, lines: vec![line] };
-        let most = if outcome.is_decided() { Duration::MAX } else { FAILURE_TTL };
+        let ttl_max = if outcome.is_decided() { Duration::MAX } else { FAILURE_TTL };
         let mut key = ticket.key.clone();
-        key.ttl = key.ttl.min(most);
+        key.ttl = key.ttl.min(ttl_max);
         self.stock.conclude(&key, answer).await?;
-        Ok(Served::Answered)
+        Ok(Served::Completed)
     }
 }
 
@@ -430,7 +436,7 @@ struct Candidate {
     /// How long the lease of this server lasts without renewal, from the next election on.
     ttl: Duration,
     /// Cancelled when no request waits any more.
-    unwanted: CancellationToken,
+    cancel_token: CancellationToken,
 }
 
 /// Guard for a request on this instance that waits for its ticket to be served.
@@ -442,8 +448,8 @@ pub struct Waiting {
 impl Waiting {
     /// Campaigns for another [`LINGER`], if no other request here waits for the product.
     pub fn linger(self) {
-        let here = self.consumers.candidates.lock().get(&self.product).map(|it| it.waiting);
-        if here == Some(1) {
+        let waiters = self.consumers.candidates.lock().get(&self.product).map(|it| it.waiting);
+        if waiters == Some(1) {
             tokio::spawn(async move {
                 self.consumers.closing.run_until_cancelled(time::sleep(LINGER)).await;
                 drop(self);
@@ -458,7 +464,7 @@ impl Drop for Waiting {
         if let Some(candidate) = candidates.get_mut(&self.product) {
             candidate.waiting -= 1;
             if candidate.waiting == 0 {
-                candidate.unwanted.cancel();
+                candidate.cancel_token.cancel();
                 candidates.remove(&self.product);
             }
         }

@@ -146,7 +146,7 @@ pub struct Head {
     /// The ticket to serve.
     pub ticket: Ticket,
     /// When the request gives up: afterwards, the ticket must not be sold.
-    pub ends: Instant,
+    pub deadline: Instant,
 }
 
 impl Head {
@@ -169,15 +169,15 @@ pub enum Enqueued {
 pub struct Tickets {
     redis: Arc<RedisClient>,
     /// How many tickets may wait for one product.
-    most: u32,
+    capacity: u32,
     faults: Arc<FaultMetrics>,
 }
 
 impl Tickets {
-    /// The queues in this Redis, each for at most `most` tickets.
+    /// The queues in this Redis, each for at most `capacity` tickets.
     #[must_use]
-    pub fn new(redis: Arc<RedisClient>, most: u32, faults: Arc<FaultMetrics>) -> Self {
-        Self { redis, most, faults }
+    pub fn new(redis: Arc<RedisClient>, capacity: u32, faults: Arc<FaultMetrics>) -> Self {
+        Self { redis, capacity, faults }
     }
 
     fn queue<'a>(&'a self, product: &'a Product) -> RedisKey<'a, &'a Product> {
@@ -208,11 +208,12 @@ impl Tickets {
     ) -> Result<Enqueued, BackendError> {
         let ticket_text = serde_json::to_string(ticket).map_err(refused)?;
         let mut join = ScriptCall::of(&ENQUEUE, 1);
-        join.arg(self.queue(product)).arg(&ticket_text).arg(self.most);
+        join.arg(self.queue(product)).arg(&ticket_text).arg(self.capacity);
         join.arg(wait.as_millis() as u64).arg(ticket.delay_us as f64 / 1_000.0);
-        let (before, ends): (u64, Option<String>) = self.redis.script(Op::Enqueue, &join).await?;
-        Ok(match ends {
-            Some(ends) => Enqueued::Waiting(Entry(format!("{ends} {ticket_text}").into())),
+        let (before, deadline): (u64, Option<String>) =
+            self.redis.script(Op::Enqueue, &join).await?;
+        Ok(match deadline {
+            Some(deadline) => Enqueued::Waiting(Entry(format!("{deadline} {ticket_text}").into())),
             None => Enqueued::Full(before),
         })
     }
@@ -244,18 +245,18 @@ impl Tickets {
             next.arg(self.queue(product)).arg(done.map(Head::bytes).unwrap_or_default());
             next.arg(done.map_or_else(String::new, |head| self.channel(&head.ticket.key)));
             next.arg(served.map(Head::bytes).unwrap_or_default());
-            let asked = Instant::now();
+            let sent_at = Instant::now();
             // The time of another program's entry may be beyond all numbers.
             let (entry, left): (Option<Vec<u8>>, Option<i64>) =
                 self.redis.script(Op::Next, &next).await?;
             let (Some(entry), Some(left)) = (entry, left) else { return Ok(None) };
-            let ends = asked + Duration::from_millis(left.max(0).unsigned_abs());
+            let deadline = sent_at + Duration::from_millis(left.max(0).unsigned_abs());
             let space = entry.iter().position(|byte| *byte == b' ');
             let ticket = space.map(|at| serde_json::from_slice::<Ticket>(&entry[at + 1..]));
             let entry = Entry(entry);
             if let Some(Ok(mut ticket)) = ticket {
                 ticket.key.product = product.clone();
-                return Ok(Some(Head { entry, ticket, ends }));
+                return Ok(Some(Head { entry, ticket, deadline }));
             }
             // Another program wrote this entry. It is removed, so that it does not block the queue.
             tracing::warn!(%product, "removed an invalid queue entry");
@@ -273,8 +274,8 @@ impl Tickets {
     ) -> Result<Option<StoredResult>, BackendError> {
         let mut get = redis::cmd("GET");
         get.arg(answer_key(&self.redis, key));
-        let there: Option<String> = self.redis.command(Op::Answer, &get).await?;
-        there.filter(|text| text.starts_with('{')).map(|text| decode(&text)).transpose()
+        let stored: Option<String> = self.redis.command(Op::Answer, &get).await?;
+        stored.filter(|text| text.starts_with('{')).map(|text| decode(&text)).transpose()
     }
 
     /// Deletes the answer to a ticket that was enqueued exactly once, after its request has read

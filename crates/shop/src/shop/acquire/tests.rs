@@ -5,13 +5,13 @@ use async_trait::async_trait;
 use super::*;
 
 /// A lock that is free until a request on another instance takes it.
-struct Free {
+struct ReleasedLock {
     waiters: u64,
     taken: Instant,
 }
 
 #[async_trait]
-impl Waitable for Free {
+impl Waitable for ReleasedLock {
     async fn waiters(&self, _: &Product) -> Result<u64, BackendError> {
         Ok(self.waiters)
     }
@@ -23,10 +23,10 @@ impl Waitable for Free {
 
 /// One waiter at another server is enough to leave the lock free until it is acquired.
 #[tokio::test(start_paused = true)]
-async fn others_get_a_released_lock() {
-    for (waiters, is_left) in [(0, false), (1, true)] {
+async fn release_yields_to_remote_waiters() {
+    for (waiters, has_yielded) in [(0, false), (1, true)] {
         let taken = Instant::now() + YIELD_MAX / 2;
-        yield_to_others(&Free { waiters, taken }, &Product::default()).await;
-        assert_eq!(Instant::now() > taken, is_left, "{waiters}");
+        yield_to_others(&ReleasedLock { waiters, taken }, &Product::default()).await;
+        assert_eq!(Instant::now() > taken, has_yielded, "{waiters}");
     }
 }

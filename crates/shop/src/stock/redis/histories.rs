@@ -22,15 +22,15 @@ use locklab_locks::{
 const HISTORIES_MAX: u32 = 100;
 /// For how long after its last record a history cannot be replaced by that of another product, in
 /// seconds.
-const HISTORY_REST_S: u32 = 5;
+const HISTORY_IDLE_S: u32 = 5;
 /// For how long after a product was found to have no place for a history, only how many records it
 /// has is sent.
-const PLACELESS: Duration = Duration::from_secs(2);
+const NO_SLOT_TTL: Duration = Duration::from_secs(2);
 /// How many products one call is about. Redis serves others between the calls.
-const PRODUCTS: usize = 32;
+const PRODUCTS_PER_CALL: usize = 32;
 
 /// How many records are read at once. Redis serves others between these pieces.
-const PIECE: u64 = 256;
+const PAGE_SIZE: u64 = 256;
 /// How often a history is read from its beginning at most: each reset of the product makes the
 /// reader start again.
 const HISTORY_READS_MAX: u32 = 5;
@@ -38,7 +38,7 @@ const HISTORY_READS_MAX: u32 = 5;
 /// One piece of a history: the stock; `initial`, `sold` and generation; how many records there were
 /// since the reset; the place of the first record that follows; the records; and the mark of the
 /// server.
-type Piece =
+type Page =
     (Option<String>, (Option<i64>, Option<i64>, Option<String>), u64, u64, Vec<Vec<u8>>, String);
 
 /// The answer to records: nothing, or the histories that there are too many of, and the generations
@@ -83,26 +83,26 @@ impl RedisStock {
         conn: &mut DedicatedConnection<'_>,
         product: &Product,
     ) -> Result<Option<Option<AuditInput>>, BackendError> {
-        let (mut begun, mut texts, mut next) = (None, Vec::new(), 0);
+        let (mut first_page, mut texts, mut next) = (None, Vec::new(), 0);
         loop {
             let mut pipe = redis::pipe();
             // Loaded each time: a pipeline cannot be retried after NOSCRIPT.
             pipe.cmd("SCRIPT").arg("LOAD").arg(scripts::READ_CODE).ignore();
             let read = pipe.cmd("EVALSHA").arg(scripts::READ.get_hash()).arg(4);
             read.arg(self.stock(product)).arg(self.ledger(product));
-            read.arg(self.history(product)).arg(self.recorded(product)).arg(next).arg(PIECE);
-            let (piece,): (Piece,) = conn.pipeline(Op::Tally, &pipe).await?;
-            let (stock, (initial, sold, generation), recorded, first, records, server) = piece;
+            read.arg(self.history(product)).arg(self.recorded(product)).arg(next).arg(PAGE_SIZE);
+            let (page,): (Page,) = conn.pipeline(Op::Tally, &pipe).await?;
+            let (stock, (initial, sold, generation), recorded, first, records, server) = page;
             let Some(now) = tally(stock, initial, sold)? else { return Ok(Some(None)) };
             // The result is as of the first piece: later records are about later sales.
-            let (tally, of, end) = begun.get_or_insert((now, generation.clone(), recorded));
+            let (tally, of, end) = first_page.get_or_insert((now, generation.clone(), recorded));
             if *of != generation {
                 return Ok(None);
             }
             next = first + records.len() as u64;
-            let is_whole = records.is_empty() || next >= *end;
+            let is_complete = records.is_empty() || next >= *end;
             texts.extend(records.into_iter().take(end.saturating_sub(first) as usize));
-            if is_whole {
+            if is_complete {
                 let evidence = AuditInput::beside(*tally, *end, move || parsed(texts)).await?;
                 let is_replaced =
                     generation.is_some_and(|it| Generation(it).is_from_elsewhere(&server));
@@ -112,62 +112,63 @@ impl RedisStock {
     }
 
     /// Adds records to the histories of their products.
-    pub(super) async fn add(&self, notes: &[PendingRecord]) -> Result<(), BackendError> {
+    pub(super) async fn add(&self, pending: &[PendingRecord]) -> Result<(), BackendError> {
         let same = |one: &PendingRecord, next: &PendingRecord| {
             (&one.product, &one.generation) == (&next.product, &next.generation)
         };
-        let each = notes.chunk_by(same);
+        let each = pending.chunk_by(same);
         if self.redis.is_cluster() {
-            return self.add_apart(&each.collect::<Vec<_>>()).await;
+            return self.add_per_product(&each.collect::<Vec<_>>()).await;
         }
-        let all = self.placed(each);
+        let all = self.with_slots(each);
         let mut pipe = redis::pipe();
         // Loaded each time: a pipeline cannot be retried after NOSCRIPT.
         pipe.cmd("SCRIPT").arg("LOAD").arg(scripts::RECORD_CODE).ignore();
-        for some in all.chunks(PRODUCTS) {
-            pipe.add_command(self.call(some));
+        for batches in all.chunks(PRODUCTS_PER_CALL) {
+            pipe.add_command(self.call(batches));
         }
         let mut added: Vec<Added> = self.redis.pipeline(Op::Record, &pipe).await?;
-        for placeless in added.iter_mut().filter_map(|parts| parts.get_mut(1)) {
-            let found = placeless.drain(..).map(|generation| (generation, Instant::now()));
-            self.placeless.lock().extend(found);
+        for without_history_slot in added.iter_mut().filter_map(|parts| parts.get_mut(1)) {
+            let found =
+                without_history_slot.drain(..).map(|generation| (generation, Instant::now()));
+            self.without_history_slot.lock().extend(found);
         }
         // The last call knows best.
         for history in added.pop().into_iter().flatten().next().unwrap_or_default() {
-            let mut oust = ScriptCall::of(&scripts::OUST, 2);
-            oust.arg(self.histories()).arg(history).arg(HISTORIES_MAX).arg(HISTORY_REST_S);
+            let mut evict = ScriptCall::of(&scripts::EVICT_HISTORY, 2);
+            evict.arg(self.histories()).arg(history).arg(HISTORIES_MAX).arg(HISTORY_IDLE_S);
             // If this fails, the next record leads to another try.
-            self.redis.script::<i64>(Op::Record, &oust).await.ok();
+            self.redis.script::<i64>(Op::Record, &evict).await.ok();
         }
         Ok(())
     }
 
     /// Says of each product whether there may be a place for its records.
-    fn placed<'a>(&self, all: impl Iterator<Item = &'a [PendingRecord]>) -> Vec<Batch<'a>> {
-        let (mut placeless, now) = (self.placeless.lock(), Instant::now());
-        placeless.retain(|_, since| now - *since < PLACELESS);
-        let is_placeless = |notes: &[PendingRecord]| {
-            let generation = notes[0].generation.as_ref();
-            generation.is_some_and(|it| placeless.contains_key(&it.0))
+    fn with_slots<'a>(&self, all: impl Iterator<Item = &'a [PendingRecord]>) -> Vec<Batch<'a>> {
+        let (mut without_history_slot, now) = (self.without_history_slot.lock(), Instant::now());
+        without_history_slot.retain(|_, since| now - *since < NO_SLOT_TTL);
+        let has_no_slot = |pending: &[PendingRecord]| {
+            let generation = pending[0].generation.as_ref();
+            generation.is_some_and(|it| without_history_slot.contains_key(&it.0))
         };
-        all.map(|notes| (notes, !is_placeless(notes))).collect()
+        all.map(|pending| (pending, !has_no_slot(pending))).collect()
     }
 
     /// Adds records to histories in a cluster. Each product has a call of its own, because others
     /// may be at another node. The products that have a history are counted first, in one set for
     /// all nodes.
-    async fn add_apart(&self, all: &[&[PendingRecord]]) -> Result<(), BackendError> {
-        for notes in all {
-            let product = &notes[0].product;
+    async fn add_per_product(&self, all: &[&[PendingRecord]]) -> Result<(), BackendError> {
+        for pending in all {
+            let product = &pending[0].product;
             // A product evicts no other while its node is down, or while its keys are apart because
             // their slot is being moved.
-            let mut look = redis::cmd("EXISTS");
-            look.arg(self.ledger(product)).arg(self.history(product)).arg(self.recorded(product));
-            self.redis.command::<i64>(Op::Record, &look).await?;
+            let mut exists = redis::cmd("EXISTS");
+            exists.arg(self.ledger(product)).arg(self.history(product)).arg(self.recorded(product));
+            self.redis.command::<i64>(Op::Record, &exists).await?;
             let mut admit = ScriptCall::of(&scripts::ADMIT, 1);
             admit.arg(self.redis.key("histories", "")).arg(product.as_str());
-            admit.arg(HISTORIES_MAX).arg(HISTORY_REST_S);
-            let (may_have, oldest): (u32, Option<String>) =
+            admit.arg(HISTORIES_MAX).arg(HISTORY_IDLE_S);
+            let (has_slot, oldest): (u32, Option<String>) =
                 self.redis.script(Op::Record, &admit).await?;
             if let Some(oldest) = oldest {
                 let mut delete = redis::cmd("DEL");
@@ -175,7 +176,7 @@ impl RedisStock {
                 // If this fails, the history ends with its product.
                 self.redis.command::<i64>(Op::Record, &delete).await.ok();
             }
-            let add = ScriptCall::written(&scripts::RECORD, self.call(&[(*notes, may_have > 0)]));
+            let add = ScriptCall::written(&scripts::RECORD, self.call(&[(*pending, has_slot > 0)]));
             self.redis.script::<Added>(Op::Record, &add).await?;
         }
         Ok(())
@@ -183,29 +184,31 @@ impl RedisStock {
 
     /// A call that adds the records of some products, those of each in a slice of their own. In a
     /// cluster, all of these products have to be in one slot.
-    fn call(&self, some: &[Batch<'_>]) -> Cmd {
-        let given = |(notes, may_have): &Batch<'_>| if *may_have { notes.len() } else { 0 };
-        let records: usize = some.iter().map(given).sum();
+    fn call(&self, batches: &[Batch<'_>]) -> Cmd {
+        let given = |(pending, has_slot): &Batch<'_>| if *has_slot { pending.len() } else { 0 };
+        let records: usize = batches.iter().map(given).sum();
         let histories = self.histories();
         // The record of a purchase has less than 1 kB, and comes with a few names.
-        let mut call =
-            Cmd::with_capacity(7 + 6 * some.len() + records, 256 * some.len() + 1_024 * records);
+        let mut call = Cmd::with_capacity(
+            7 + 6 * batches.len() + records,
+            256 * batches.len() + 1_024 * records,
+        );
         call.arg("EVALSHA").arg(scripts::RECORD.get_hash());
-        call.arg(3 * some.len() + usize::from(histories.is_some()));
-        for PendingRecord { product, .. } in some.iter().map(|(notes, _)| &notes[0]) {
+        call.arg(3 * batches.len() + usize::from(histories.is_some()));
+        for PendingRecord { product, .. } in batches.iter().map(|(pending, _)| &pending[0]) {
             call.arg(self.ledger(product)).arg(self.history(product)).arg(self.recorded(product));
         }
-        call.arg(histories).arg(self.records_max).arg(HISTORIES_MAX).arg(HISTORY_REST_S);
+        call.arg(histories).arg(self.records_max).arg(HISTORIES_MAX).arg(HISTORY_IDLE_S);
         // JSON comes in pieces of a few bytes. A command takes longer for each than a buffer does.
         let mut json: Vec<u8> = Vec::with_capacity(1_024);
-        for batch in some {
-            let (notes, given) = (batch.0, given(batch));
-            let generation = &notes[0].generation;
+        for batch in batches {
+            let (pending, given) = (batch.0, given(batch));
+            let generation = &pending[0].generation;
             call.arg(generation.as_ref().map_or("", |generation| &generation.0));
-            call.arg(notes.len()).arg(given);
-            for note in &notes[..given] {
+            call.arg(pending.len()).arg(given);
+            for entry in &pending[..given] {
                 json.clear();
-                serde_json::to_writer(&mut json, &note.record).ok();
+                serde_json::to_writer(&mut json, &entry.record).ok();
                 call.arg(&json);
             }
         }

@@ -31,11 +31,11 @@ pub fn ttl_ms(key: &IdempotencyRecord) -> u64 {
 }
 
 /// How many results one pipeline deletes at a reset.
-const FORGOTTEN: usize = 500;
+const DELETE_BATCH: usize = 500;
 
 /// The in-flight marker, stored while a request executes the order. Unlike a result, it does not
 /// begin with a brace.
-fn mark(key: &IdempotencyRecord) -> String {
+fn in_progress_marker(key: &IdempotencyRecord) -> String {
     format!("under way: {}", key.claim.as_str())
 }
 
@@ -68,26 +68,26 @@ impl RedisStock {
 
     /// Deletes all results of one generation of a product, in several pipelines: there may be many,
     /// and Redis serves others in between.
-    pub(super) async fn forget(
+    pub(super) async fn delete_idempotency_keys(
         &self,
         product: &Product,
         generation: &str,
     ) -> Result<(), BackendError> {
         let mut list = redis::cmd("LRANGE");
-        list.arg(self.answers(product)).arg(0).arg(FORGOTTEN - 1);
+        list.arg(self.answers(product)).arg(0).arg(DELETE_BATCH - 1);
         loop {
             let listed: Vec<String> = self.redis.command(Op::Reset, &list).await?;
             if listed.is_empty() {
                 return Ok(());
             }
-            let mut forget = redis::pipe();
-            let delete = forget.cmd("DEL").ignore();
+            let mut pipeline = redis::pipe();
+            let delete = pipeline.cmd("DEL").ignore();
             for (_, name) in listed.iter().filter_map(|listed| listed.split_once(' ')) {
                 let answer = format!("{generation}:{name}");
                 delete.arg(self.redis.key_beside(product.as_str(), "answer:", answer));
             }
-            forget.ltrim(self.answers(product), FORGOTTEN as isize, -1).ignore();
-            let () = self.redis.pipeline(Op::Reset, &forget).await?;
+            pipeline.ltrim(self.answers(product), DELETE_BATCH as isize, -1).ignore();
+            let () = self.redis.pipeline(Op::Reset, &pipeline).await?;
         }
     }
 }
@@ -101,14 +101,14 @@ impl IdempotencyStore for RedisStock {
     ) -> Result<IdempotencyState, BackendError> {
         let mut begin = ScriptCall::of(&idempotency_scripts::BEGIN, 2);
         begin.arg(answer_key(&self.redis, key)).arg(self.answers(&key.product));
-        begin.arg(mark(key)).arg(ttl.as_millis().max(1) as u64);
+        begin.arg(in_progress_marker(key)).arg(ttl.as_millis().max(1) as u64);
         begin.arg(key.name.as_str()).arg(ttl_ms(key));
         // This replays a sale whose original request may have got no response.
-        let is_answered = |there: &String| there.starts_with('{');
-        let there = self.redis.acked_script(Op::Answer, &begin, is_answered).await?;
-        Ok(match there.as_bytes().first() {
+        let is_answered = |stored: &String| stored.starts_with('{');
+        let stored = self.redis.acked_script(Op::Answer, &begin, is_answered).await?;
+        Ok(match stored.as_bytes().first() {
             None => IdempotencyState::First,
-            Some(b'{') => IdempotencyState::Answered(decode(&there)?),
+            Some(b'{') => IdempotencyState::Answered(decode(&stored)?),
             Some(_) => IdempotencyState::UnderWay,
         })
     }
@@ -120,13 +120,13 @@ impl IdempotencyStore for RedisStock {
     ) -> Result<StoredResult, BackendError> {
         let mut conclude = ScriptCall::of(&idempotency_scripts::CONCLUDE, 1);
         conclude.arg(answer_key(&self.redis, key)).arg(encode(&answer)?).arg(ttl_ms(key));
-        let stands: String = self.redis.script(Op::Answer, &conclude).await?;
-        decode(&stands)
+        let stored: String = self.redis.script(Op::Answer, &conclude).await?;
+        decode(&stored)
     }
 
     async fn abandon(&self, key: &IdempotencyRecord) -> Result<(), BackendError> {
         let mut abandon = ScriptCall::of(&idempotency_scripts::ABANDON, 1);
-        abandon.arg(answer_key(&self.redis, key)).arg(mark(key));
+        abandon.arg(answer_key(&self.redis, key)).arg(in_progress_marker(key));
         self.redis.script::<i64>(Op::Answer, &abandon).await.map(|_| ())
     }
 }

@@ -11,15 +11,15 @@ use crate::stock::{
 
 /// The reply of a script.
 pub struct Reply {
-    word: String,
+    status: String,
     rest: vec::IntoIter<Value>,
 }
 
 impl FromRedisValue for Reply {
     fn from_redis_value(value: Value) -> Result<Self, ParsingError> {
         let mut rest = Vec::<Value>::from_redis_value(value)?.into_iter();
-        let word = String::from_redis_value(rest.next().unwrap_or(Value::Nil))?;
-        Ok(Self { word, rest })
+        let status = String::from_redis_value(rest.next().unwrap_or(Value::Nil))?;
+        Ok(Self { status, rest })
     }
 }
 
@@ -39,24 +39,24 @@ fn parse_sale(sale: &str) -> Option<(Generation, [i64; 4])> {
 
 impl Reply {
     /// Whether the reply reports a sale: this one, or an earlier one with the same key.
-    pub fn tells_of_sale(&self) -> bool {
-        ["sold", "repeated"].contains(&self.word.as_str())
+    pub fn is_sale(&self) -> bool {
+        ["sold", "repeated"].contains(&self.status.as_str())
     }
 
-    /// Parses the reply. `wanted` has the requested units of each item, and the stock that the
+    /// Parses the reply. `items` has the requested units of each item, and the stock that the
     /// request had read of it, if it had read any.
     ///
     /// # Errors
     /// The reply cannot be parsed.
-    pub fn judge(
+    pub fn into_outcome(
         mut self,
-        wanted: impl Iterator<Item = (u32, Option<i64>)>,
+        items: impl Iterator<Item = (u32, Option<i64>)>,
     ) -> Result<WriteOutcome, ParsingError> {
         let mut next = || self.rest.next().unwrap_or(Value::Nil);
-        Ok(match self.word.as_str() {
+        Ok(match self.status.as_str() {
             "sold" => {
                 let mut sales = Vec::new();
-                for (quantity, read) in wanted {
+                for (quantity, read) in items {
                     let sale = String::from_redis_value(next())?;
                     let (generation, [found, stock, sold, initial]) =
                         parse_sale(&sale).ok_or_else(|| format!("unexpected sale {sale:?}"))?;
@@ -77,7 +77,7 @@ impl Reply {
                 let answer = serde_json::from_str(&answer);
                 WriteOutcome::Repeated(answer.map_err(|error| error.to_string())?)
             }
-            word => return Err(format!("unexpected reply {word:?}").into()),
+            status => return Err(format!("unexpected reply {status:?}").into()),
         })
     }
 }

@@ -92,7 +92,7 @@ pub static WRITE: LazyLock<Script> = LazyLock::new(|| {
 
 /// KEYS: ledger. ARGV: fencing token, generation, token issuer. Answers 1 if the bar is now at this
 /// token, or the product is not at this generation any more; 0 if the bar is higher.
-pub static RAISE_BAR: LazyLock<Script> = LazyLock::new(|| {
+pub static REGISTER_FENCING_TOKEN: LazyLock<Script> = LazyLock::new(|| {
     fencing::script(
         r"
         local ledger = read_ledger(KEYS[1], ARGV[3])
@@ -192,7 +192,7 @@ pub static TAKE: LazyLock<Script> = LazyLock::new(|| {
 
 /// KEYS: stock, ledger. Returns both atomically. A transaction would do too, but Redis rejects
 /// transactions when its memory is full, even those that only read.
-pub static LOOK: LazyLock<Script> = LazyLock::new(|| {
+pub static READ_TALLY: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         "return {redis.call('GET', KEYS[1]), redis.call('HMGET', KEYS[2], 'initial', 'sold')}",
     )
@@ -281,7 +281,7 @@ pub static RESET: LazyLock<Script> = LazyLock::new(|| {
 ///
 /// A key gets a longer TTL than it needs, and keeps that while it lasts: for `optimistic`, each
 /// change of its expiry is a change of the product.
-pub static PROLONG: LazyLock<Script> = LazyLock::new(|| {
+pub static EXTEND_EXPIRY: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
         for i = 1, #KEYS, 4 do
@@ -305,7 +305,7 @@ pub static PROLONG: LazyLock<Script> = LazyLock::new(|| {
 /// one product are rejected, those of the others are added.
 ///
 /// Drops the oldest records of a product. If there are too many histories, returns the least
-/// recently written, for [`OUST`] to delete. While all histories are in use, another product gets
+/// recently written, for [`EVICT_HISTORY`] to delete. While all histories are in use, another product gets
 /// none: otherwise products would keep deleting each other's history. After the clock was set back,
 /// histories seem to have been used later than now. They are noted as used now, or they would be in
 /// use until it has caught up. The second part of the answer has the generations of products
@@ -400,7 +400,7 @@ pub static ADMIT: LazyLock<Script> = LazyLock::new(|| {
 /// KEYS: set of histories, the history to delete. ARGV: how many products may have a history, how
 /// long a history cannot be replaced, in s. The history stays if it was added to since, or if
 /// another one has been deleted.
-pub static OUST: LazyLock<Script> = LazyLock::new(|| {
+pub static EVICT_HISTORY: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
         local used = redis.call('ZSCORE', KEYS[1], KEYS[2])

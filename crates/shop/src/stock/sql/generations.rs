@@ -20,7 +20,7 @@ use locklab_locks::{
 
 /// How long a read waits for a shared statement before it sends its own. A slow database thus adds
 /// little to the timeout of a purchase.
-const SHARING_MAX: Duration = Duration::from_millis(20);
+const BATCH_WAIT_MAX: Duration = Duration::from_millis(20);
 /// The most products in one statement. A power of two.
 const PRODUCTS_MAX: usize = 16;
 
@@ -48,12 +48,12 @@ impl GenerationReader {
         client: &Arc<SqlClient>,
         product: &Product,
     ) -> Result<Option<Generation>, BackendError> {
-        let (sender, answer) = oneshot::channel();
+        let (sender, receiver) = oneshot::channel();
         self.waiting.lock().push((product.clone(), sender));
         let _turn = tokio::select! {
             biased;
-            Ok(generation) = answer => return Ok(generation),
-            turn = time::timeout(SHARING_MAX, self.turn.acquire()) => turn,
+            Ok(generation) = receiver => return Ok(generation),
+            turn = time::timeout(BATCH_WAIT_MAX, self.turn.acquire()) => turn,
         };
         let others: Vec<_> = {
             let mut waiting = self.waiting.lock();

@@ -23,19 +23,19 @@ use tokio::time::Duration;
 const HISTORIES_MAX: i64 = 100;
 /// For how long after its last record a history cannot be replaced by that of another product, in
 /// ms.
-const HISTORY_REST_MS: i64 = 5_000;
+const HISTORY_IDLE_MS: i64 = 5_000;
 /// How many records are read at once. Each piece has the whole timeout of a statement to arrive,
 /// and there may be 100 of them.
-const PIECE: i64 = 1_000;
+const PAGE_SIZE: i64 = 1_000;
 
 impl SqlStock {
     /// Adds records to the histories, all in one transaction.
-    pub(super) async fn add(&self, notes: &[PendingRecord]) -> Result<(), BackendError> {
+    pub(super) async fn add(&self, pending: &[PendingRecord]) -> Result<(), BackendError> {
         let mut session = self.client.session_soon().await?;
         session.begin(Op::Record, Isolation::ReadCommitted, self.client.timeout()).await?;
-        for of_one in notes.chunk_by(|one, next| one.product == next.product) {
-            if !self.append(&mut session, of_one).await? {
-                self.add_batch(&mut session, of_one).await?;
+        for batch in pending.chunk_by(|one, next| one.product == next.product) {
+            if !self.append(&mut session, batch).await? {
+                self.add_batch(&mut session, batch).await?;
             }
         }
         session.run(Op::Record, "COMMIT").await?;
@@ -48,10 +48,10 @@ impl SqlStock {
     async fn append(
         &self,
         session: &mut Session,
-        notes: &[PendingRecord],
+        pending: &[PendingRecord],
     ) -> Result<bool, BackendError> {
-        let PendingRecord { product, generation, .. } = &notes[0];
-        let is_uniform = notes.iter().all(|note| note.generation == *generation);
+        let PendingRecord { product, generation, .. } = &pending[0];
+        let is_uniform = pending.iter().all(|entry| entry.generation == *generation);
         let Some(generation) = generation.as_ref().filter(|_| is_uniform) else { return Ok(false) };
         let (name, generation) = (Value::from(product.as_str()), generation.0.as_str().into());
         // Locks the history's row. A reset deletes that row, so it cannot come in between.
@@ -60,7 +60,7 @@ impl SqlStock {
              WHERE product = ? AND generation = ?",
             now_ms(session.dialect())
         );
-        let values = [(notes.len() as i64).into(), name, generation];
+        let values = [(pending.len() as i64).into(), name, generation];
         if session.change_prepared(Op::Record, &sql, &values).await? == 0 {
             return Ok(false);
         }
@@ -68,7 +68,7 @@ impl SqlStock {
         let rows: Vec<(i64,)> =
             session.rows_prepared(Duration::ZERO, Op::Record, sql, &[name]).await?;
         let recorded = rows.first().map_or(0, |(recorded,)| *recorded);
-        let records: Vec<&Record> = notes.iter().map(|note| &note.record).collect();
+        let records: Vec<&Record> = pending.iter().map(|entry| &entry.record).collect();
         self.insert(session, [name, generation], recorded, &records).await.map(|()| true)
     }
 
@@ -99,32 +99,32 @@ impl SqlStock {
     async fn add_batch(
         &self,
         session: &mut Session,
-        notes: &[PendingRecord],
+        pending: &[PendingRecord],
     ) -> Result<(), BackendError> {
-        let product = &notes[0].product;
+        let product = &pending[0].product;
         let name = product.as_str();
-        let Some((current, _)) = self::current(session, product, notes).await? else {
+        let Some((current, _)) = self::current(session, product, pending).await? else {
             return Ok(());
         };
         let sql = "SELECT COUNT(*) FROM locklab_histories WHERE product = ?";
-        let there: Vec<(i64,)> = session.rows(Op::Record, sql, &[name.into()]).await?;
-        if there == [(0,)] && !self.make_room(session).await? {
+        let existing: Vec<(i64,)> = session.rows(Op::Record, sql, &[name.into()]).await?;
+        if existing == [(0,)] && !self.evict_oldest(session).await? {
             return Ok(());
         }
         // Other servers add records too. This statement waits for their transactions, and locks the
         // row of the history: what is read from here on does not change until the commit.
-        let unless = match session.dialect() {
+        let on_conflict = match session.dialect() {
             Dialect::Postgres => "ON CONFLICT (product) DO UPDATE SET added_ms = excluded.added_ms",
             Dialect::MySql => "ON DUPLICATE KEY UPDATE added_ms = VALUES(added_ms)",
         };
         let now = now_ms(session.dialect());
         let sql = format!(
             "INSERT INTO locklab_histories (product, generation, recorded, added_ms) \
-             VALUES (?, ?, 0, {now}) {unless}"
+             VALUES (?, ?, 0, {now}) {on_conflict}"
         );
         let values = [name.into(), current.as_str().into()];
         session.change(Duration::ZERO, Op::Record, &sql, &values).await?;
-        let Some((current, records)) = self::current(session, product, notes).await? else {
+        let Some((current, records)) = self::current(session, product, pending).await? else {
             return Ok(());
         };
         let sql = "SELECT recorded FROM locklab_histories WHERE product = ? AND generation = ?";
@@ -140,7 +140,7 @@ impl SqlStock {
     /// Makes room for one more history, by deleting the one that was added to the longest time ago.
     /// False while all histories are in use: otherwise products would keep deleting each other's
     /// history.
-    async fn make_room(&self, session: &mut Session) -> Result<bool, BackendError> {
+    async fn evict_oldest(&self, session: &mut Session) -> Result<bool, BackendError> {
         let now = now_ms(session.dialect());
         let sql = format!(
             "SELECT product, {now} - added_ms, (SELECT COUNT(*) FROM locklab_histories), \
@@ -154,10 +154,10 @@ impl SqlStock {
         if count < HISTORIES_MAX {
             return Ok(true);
         }
-        if age_ms < HISTORY_REST_MS {
-            if ahead_ms > HISTORY_REST_MS {
+        if age_ms < HISTORY_IDLE_MS {
+            if ahead_ms > HISTORY_IDLE_MS {
                 // The clock was set back. These would seem to be in use until it has caught up.
-                let ahead = format!("added_ms > {now} + {HISTORY_REST_MS}");
+                let ahead = format!("added_ms > {now} + {HISTORY_IDLE_MS}");
                 let sql = format!("UPDATE locklab_histories SET added_ms = {now} WHERE {ahead}");
                 session.change(Duration::ZERO, Op::Record, &sql, &[]).await?;
             }
@@ -176,11 +176,11 @@ impl SqlStock {
 
     /// Reads numbers and history of a product at one instant: the history in pieces, which all come
     /// from the same snapshot.
-    pub(super) async fn whole(
+    pub(super) async fn read_evidence(
         &self,
         product: &Product,
     ) -> Result<Option<AuditInput>, BackendError> {
-        let (mut session, mark) = self.marked_session(Op::Tally).await?;
+        let (mut session, server_id) = self.session_with_server_id(Op::Tally).await?;
         session.begin(Op::Tally, Isolation::Snapshot, self.client.timeout()).await?;
         let Some(tally) = tally(&mut session, product).await? else {
             session.run(Op::Tally, "COMMIT").await?;
@@ -199,10 +199,10 @@ impl SqlStock {
                        AND place > ? AND place <= ? ORDER BY place";
         let oldest = (recorded - i64::from(self.records_max)).max(0);
         let mut batches: Vec<(String,)> = Vec::new();
-        for before in (oldest..recorded).step_by(PIECE as usize) {
-            let values = [name, of, before.into(), (before + PIECE).into()];
-            let piece: Vec<(String,)> = session.rows(Op::Tally, sql, &values).await?;
-            batches.extend(piece);
+        for before in (oldest..recorded).step_by(PAGE_SIZE as usize) {
+            let values = [name, of, before.into(), (before + PAGE_SIZE).into()];
+            let page: Vec<(String,)> = session.rows(Op::Tally, sql, &values).await?;
+            batches.extend(page);
         }
         session.run(Op::Tally, "COMMIT").await?;
         session.holds(false);
@@ -218,7 +218,7 @@ impl SqlStock {
             history
         };
         let evidence = AuditInput::beside(tally, recorded.unsigned_abs(), read).await?;
-        let is_replaced = Generation(generation).is_from_elsewhere(&mark);
+        let is_replaced = Generation(generation).is_from_elsewhere(&server_id);
         Ok(Some(AuditInput { is_replaced, ..evidence }))
     }
 }
@@ -229,15 +229,16 @@ impl SqlStock {
 async fn current<'a>(
     session: &mut Session,
     product: &Product,
-    notes: &'a [PendingRecord],
+    pending: &'a [PendingRecord],
 ) -> Result<Option<(String, Vec<&'a Record>)>, BackendError> {
     let sql = "SELECT generation FROM locklab_products WHERE product = ?";
     let now: Vec<(String,)> = session.rows(Op::Record, sql, &[product.as_str().into()]).await?;
     let Some((now,)) = now.into_iter().next() else { return Ok(None) };
-    let is_of_now = |note: &&PendingRecord| {
-        note.generation.as_ref().is_none_or(|meant| meant.is_closed() || meant.0 == now)
+    let is_current = |entry: &&PendingRecord| {
+        entry.generation.as_ref().is_none_or(|expected| expected.is_closed() || expected.0 == now)
     };
-    let records: Vec<&Record> = notes.iter().filter(is_of_now).map(|note| &note.record).collect();
+    let records: Vec<&Record> =
+        pending.iter().filter(is_current).map(|entry| &entry.record).collect();
     Ok((!records.is_empty()).then_some((now, records)))
 }
 

@@ -19,18 +19,18 @@ use locklab_locks::{
 };
 
 /// How many expired results are deleted at once.
-const PIECE: u32 = 1_000;
+const DELETE_BATCH: u32 = 1_000;
 /// How often a server looks for expired results, while orders come.
-const CLEAR_INTERVAL: Duration = Duration::from_secs(1);
+const CLEANUP_INTERVAL: Duration = Duration::from_secs(1);
 /// The timeout of each statement that deletes them. No request waits for it.
-const CLEAR_WAIT: Duration = Duration::from_secs(60);
+const CLEANUP_TIMEOUT: Duration = Duration::from_secs(60);
 /// How far back cleanup rescans for results that should be gone, in ms: another server may have
 /// died while it deleted them.
 const SLACK_MS: i64 = 10_000;
 
 /// What this server knows of expired results.
 #[derive(Debug, Default)]
-pub(super) struct Cleared {
+pub(super) struct CleanupState {
     /// When it last looked for them.
     at: Option<Instant>,
     /// It has deleted all that had expired by then, in milliseconds since 1970.
@@ -48,7 +48,7 @@ pub(super) fn now_ms(dialect: Dialect) -> &'static str {
     }
 }
 
-fn place(key: &IdempotencyRecord) -> [Value<'_>; 2] {
+fn primary_key(key: &IdempotencyRecord) -> [Value<'_>; 2] {
     [key.generation.0.as_str().into(), Value::Text(Some(key.name.as_str()))]
 }
 
@@ -66,12 +66,12 @@ async fn text(
     key: &IdempotencyRecord,
 ) -> Result<Option<String>, BackendError> {
     let sql = "SELECT answer FROM locklab_answers WHERE generation = ? AND name = ?";
-    let rows: Vec<(Option<String>,)> = session.rows(Op::Answer, sql, &place(key)).await?;
+    let rows: Vec<(Option<String>,)> = session.rows(Op::Answer, sql, &primary_key(key)).await?;
     Ok(rows.into_iter().next().and_then(|(answer,)| answer))
 }
 
 /// The result stored under a key, if there is one.
-pub(super) async fn kept(
+pub(super) async fn load_result(
     session: &mut Session,
     key: &IdempotencyRecord,
 ) -> Result<Option<StoredResult>, BackendError> {
@@ -79,13 +79,13 @@ pub(super) async fn kept(
 }
 
 /// Stores a result, unless there is one already.
-pub(super) async fn keep(
+pub(super) async fn store_result(
     session: &mut Session,
     key: &IdempotencyRecord,
     answer: &StoredResult,
 ) -> Result<(), BackendError> {
     let dialect = session.dialect();
-    let unless = match dialect {
+    let on_conflict = match dialect {
         Dialect::Postgres => {
             "ON CONFLICT (generation, name) DO UPDATE SET \
              answer = COALESCE(locklab_answers.answer, excluded.answer), \
@@ -99,17 +99,20 @@ pub(super) async fn keep(
     let now = now_ms(dialect);
     let sql = format!(
         "INSERT INTO locklab_answers (generation, name, claim, answer, until_ms) \
-         VALUES (?, ?, ?, ?, {now} + ?) {unless}"
+         VALUES (?, ?, ?, ?, {now} + ?) {on_conflict}"
     );
     let answer = serde_json::to_string(answer).map_err(refused)?;
     let (claim, ttl) = (key.claim.as_str().into(), (key.ttl.as_millis() as i64).into());
-    let values = [place(key).as_slice(), &[claim, answer.as_str().into(), ttl]].concat();
+    let values = [primary_key(key).as_slice(), &[claim, answer.as_str().into(), ttl]].concat();
     session.change(Duration::ZERO, Op::Answer, &sql, &values).await.map(|_| ())
 }
 
 /// Deletes expired results in batches. Does not rescan ranges that it has cleared: Postgres keeps
 /// dead rows until a vacuum, and during a backup, and would scan them all.
-async fn clear(client: &Arc<SqlClient>, cleared: &mut Cleared) -> Result<(), BackendError> {
+async fn delete_expired(
+    client: &Arc<SqlClient>,
+    cleanup: &mut CleanupState,
+) -> Result<(), BackendError> {
     let mut session = client.session_soon().await?;
     let clock = format!("SELECT {}", now_ms(session.dialect()));
     let now: Vec<(i64,)> = session.rows(Op::Answer, &clock, &[]).await?;
@@ -121,36 +124,37 @@ async fn clear(client: &Arc<SqlClient>, cleared: &mut Cleared) -> Result<(), Bac
         Dialect::MySql => "?",
     };
     let expired = format!("locklab_answers WHERE until_ms > {value} AND until_ms <= {value}");
-    let next = format!("SELECT until_ms FROM {expired} ORDER BY until_ms LIMIT 1 OFFSET {PIECE}");
+    let next =
+        format!("SELECT until_ms FROM {expired} ORDER BY until_ms LIMIT 1 OFFSET {DELETE_BATCH}");
     let delete = format!("DELETE FROM {expired}");
-    let mut from = cleared.until_ms - SLACK_MS;
+    let mut from = cleanup.until_ms - SLACK_MS;
     while from < now {
         let values = [from.into(), now.into()];
         let found: Vec<(i64,)> =
-            session.rows_within(CLEAR_WAIT, Op::Answer, &next, &values).await?;
+            session.rows_within(CLEANUP_TIMEOUT, Op::Answer, &next, &values).await?;
         let until = found.first().map_or(now, |(until,)| *until);
         let values = [from.into(), until.into()];
-        session.change(CLEAR_WAIT, Op::Answer, &delete, &values).await?;
+        session.change(CLEANUP_TIMEOUT, Op::Answer, &delete, &values).await?;
         from = until;
     }
-    cleared.until_ms = now;
+    cleanup.until_ms = now;
     Ok(())
 }
 
 impl SqlStock {
     /// Starts deleting expired results, unless that was done recently. No buyer waits for it.
-    fn clear_at_times(&self) {
+    fn spawn_cleanup_if_due(&self) {
         // It stays locked while they are deleted.
-        let Ok(mut cleared) = Arc::clone(&self.cleared).try_lock_owned() else { return };
-        if cleared.at.is_some_and(|at| at.elapsed() < CLEAR_INTERVAL) {
+        let Ok(mut cleanup) = Arc::clone(&self.cleanup).try_lock_owned() else { return };
+        if cleanup.at.is_some_and(|at| at.elapsed() < CLEANUP_INTERVAL) {
             return;
         }
         let client = Arc::clone(&self.client);
         tokio::spawn(async move {
-            if let Err(error) = clear(&client, &mut cleared).await {
+            if let Err(error) = delete_expired(&client, &mut cleanup).await {
                 tracing::debug!(%error, "could not delete expired idempotency keys");
             }
-            cleared.at = Some(Instant::now());
+            cleanup.at = Some(Instant::now());
         });
     }
 }
@@ -163,7 +167,7 @@ impl IdempotencyStore for SqlStock {
         ttl: Duration,
     ) -> Result<IdempotencyState, BackendError> {
         let mut session = self.client.session_soon().await?;
-        self.clear_at_times();
+        self.spawn_cleanup_if_due();
         let now = now_ms(session.dialect());
         let insert = match session.dialect() {
             Dialect::Postgres => ("INSERT", "ON CONFLICT DO NOTHING"),
@@ -175,21 +179,21 @@ impl IdempotencyStore for SqlStock {
             insert.0, insert.1
         );
         let (claim, ttl) = (key.claim.as_str().into(), (ttl.as_millis().max(1) as i64).into());
-        let values = [place(key).as_slice(), &[claim, ttl]].concat();
+        let values = [primary_key(key).as_slice(), &[claim, ttl]].concat();
         if session.change(Duration::ZERO, Op::Answer, &sql, &values).await? == 1 {
             return Ok(IdempotencyState::First);
         }
-        let there = text(&mut session, key).await?;
+        let existing = text(&mut session, key).await?;
         // An expired result no longer counts. If its row is still there, this order takes it over.
         let sql = format!(
             "UPDATE locklab_answers SET claim = ?, answer = NULL, until_ms = {now} + ? \
              WHERE generation = ? AND name = ? AND until_ms <= {now}"
         );
-        let values = [[claim, ttl].as_slice(), &place(key)].concat();
+        let values = [[claim, ttl].as_slice(), &primary_key(key)].concat();
         if session.change(Duration::ZERO, Op::Answer, &sql, &values).await? == 1 {
             return Ok(IdempotencyState::First);
         }
-        Ok(match there {
+        Ok(match existing {
             Some(answer) => IdempotencyState::Answered(decode(&answer)?),
             // If the other request has just given up, the next question finds that.
             None => IdempotencyState::UnderWay,
@@ -202,15 +206,15 @@ impl IdempotencyStore for SqlStock {
         answer: StoredResult,
     ) -> Result<StoredResult, BackendError> {
         let mut session = self.client.session_soon().await?;
-        keep(&mut session, key, &answer).await?;
-        Ok(kept(&mut session, key).await?.unwrap_or(answer))
+        store_result(&mut session, key, &answer).await?;
+        Ok(load_result(&mut session, key).await?.unwrap_or(answer))
     }
 
     async fn abandon(&self, key: &IdempotencyRecord) -> Result<(), BackendError> {
         let mut session = self.client.session_soon().await?;
         let sql = "DELETE FROM locklab_answers \
                    WHERE generation = ? AND name = ? AND claim = ? AND answer IS NULL";
-        let values = [place(key).as_slice(), &[key.claim.as_str().into()]].concat();
+        let values = [primary_key(key).as_slice(), &[key.claim.as_str().into()]].concat();
         session.change(Duration::ZERO, Op::Answer, sql, &values).await.map(|_| ())
     }
 }

@@ -24,7 +24,10 @@ impl SqlStock {
     ///
     /// # Errors
     /// The database did not answer.
-    pub(super) async fn marked_session(&self, op: Op) -> Result<(Session, String), BackendError> {
+    pub(super) async fn session_with_server_id(
+        &self,
+        op: Op,
+    ) -> Result<(Session, String), BackendError> {
         let sql = match self.client.dialect() {
             // Each promotion begins a timeline with the next number. Until the first checkpoint
             // after it, which may take minutes, only the end of the recovery names this timeline.
@@ -39,8 +42,9 @@ impl SqlStock {
         let rows: Result<Vec<(i64,)>, BackendError> = session.rows(op, sql, &[]).await;
         match rows {
             Ok(rows) => {
-                let mark = rows.first().map_or_else(String::new, |(mark,)| format!("{mark:x}"));
-                Ok((session, mark))
+                let server_id =
+                    rows.first().map_or_else(String::new, |(server_id,)| format!("{server_id:x}"));
+                Ok((session, server_id))
             }
             Err(error) if error.is_unknown() => Err(error),
             Err(_) => {
@@ -53,20 +57,20 @@ impl SqlStock {
 
     /// Puts a product on sale; without `is_reset`, only if it is new. Says whether it did. `begin`
     /// makes the generation from the mark of the server.
-    pub(super) async fn put(
+    pub(super) async fn write_stock(
         &self,
         product: &Product,
         stock: u64,
         is_reset: bool,
         begin: fn(&str) -> Generation,
     ) -> Result<bool, BackendError> {
-        let marked = self.marked_session(Op::Reset).await;
-        let (mut session, mark) = marked.map_err(BackendError::into_not_executed)?;
-        let generation = begin(&mark);
+        let marked = self.session_with_server_id(Op::Reset).await;
+        let (mut session, server_id) = marked.map_err(BackendError::into_not_executed)?;
+        let generation = begin(&server_id);
         let stock = i64::try_from(stock).unwrap_or(i64::MAX);
         let name = product.as_str();
         let values = [name.into(), generation.0.as_str().into(), stock.into(), stock.into()];
-        let (insert, unless) = match (self.client.dialect(), is_reset) {
+        let (insert, on_conflict) = match (self.client.dialect(), is_reset) {
             (Dialect::Postgres, false) => ("INSERT", "ON CONFLICT DO NOTHING"),
             (Dialect::MySql, false) => ("INSERT IGNORE", ""),
             (Dialect::Postgres, true) => (
@@ -84,12 +88,14 @@ impl SqlStock {
         };
         let sql = format!(
             "{insert} INTO locklab_products (product, generation, initial, stock) \
-             VALUES (?, ?, ?, ?) {unless}"
+             VALUES (?, ?, ?, ?) {on_conflict}"
         );
         if !is_reset {
             return Ok(session.change(Duration::ZERO, Op::Reset, &sql, &values).await? == 1);
         }
-        thin_out(&mut session, name).await.map_err(BackendError::into_not_executed)?;
+        delete_orders_in_batches(&mut session, name)
+            .await
+            .map_err(BackendError::into_not_executed)?;
         let mut transaction = Transaction::begin(session, RESET_WAIT).await?;
         // Locks the product's row first, as every sale does, so that the two cannot deadlock.
         transaction.change(Op::Reset, &sql, &values).await?;
@@ -106,7 +112,7 @@ impl SqlStock {
 /// Deletes the orders of a closed product in pieces, until a reset can delete the rest at once. If
 /// the reset deleted all of them at once, it would take longer with each sale. Some day it would
 /// take too long, and the product could never be put on sale again.
-async fn thin_out(session: &mut Session, name: &str) -> Result<(), BackendError> {
+async fn delete_orders_in_batches(session: &mut Session, name: &str) -> Result<(), BackendError> {
     // The first order after a piece. Each search begins where the last piece has ended, because
     // Postgres still has what was deleted.
     let next = format!(

@@ -166,10 +166,10 @@ impl Transaction {
     pub async fn read(
         &mut self,
         product: &Product,
-        reading: ReadMode,
+        read_mode: ReadMode,
     ) -> Result<Option<ProductRow>, BackendError> {
         let values = [product.as_str().into()];
-        let rows: Vec<Columns> = match reading {
+        let rows: Vec<Columns> = match read_mode {
             ReadMode::ForUpdate => {
                 if let Some(until) = self.until {
                     let wait = self.session.wait_less(Op::Begin, until).await;
@@ -207,7 +207,9 @@ impl Transaction {
         &mut self,
         key: &IdempotencyRecord,
     ) -> Result<Option<StoredResult>, BackendError> {
-        idempotency::kept(&mut self.session, key).await.map_err(BackendError::into_not_executed)
+        idempotency::load_result(&mut self.session, key)
+            .await
+            .map_err(BackendError::into_not_executed)
     }
 
     /// Sells, and stores the result of the order. If another result was stored meanwhile, that one
@@ -224,10 +226,10 @@ impl Transaction {
     ) -> Result<WriteOutcome, BackendError> {
         let Some(key) = key else { return Ok(WriteOutcome::Sold(sales)) };
         let answer = key.sold(lines);
-        let kept = idempotency::keep(&mut self.session, key, &answer).await;
-        kept.map_err(BackendError::into_not_executed)?;
+        let stored_result = idempotency::store_result(&mut self.session, key, &answer).await;
+        stored_result.map_err(BackendError::into_not_executed)?;
         Ok(match self.answer(key).await? {
-            Some(stands) if stands != answer => WriteOutcome::Repeated(stands),
+            Some(stored) if stored != answer => WriteOutcome::Repeated(stored),
             _ => WriteOutcome::Sold(sales),
         })
     }
@@ -272,8 +274,8 @@ impl Transaction {
 
     /// Rolls back. If that fails, the connection is closed, and the database rolls back by itself.
     pub async fn give_up(mut self) {
-        let undone = self.session.run(Op::Rollback, "ROLLBACK").await;
-        self.session.holds(undone.is_err());
+        let rollback = self.session.run(Op::Rollback, "ROLLBACK").await;
+        self.session.holds(rollback.is_err());
     }
 }
 

@@ -32,8 +32,8 @@ pub(super) fn inventory(stock: i64, op: &Line) -> Option<Option<i64>> {
     let Value::Vector(value) = &op.value else { return None };
     let Value::Integer(quantity) = value[0] else { return None };
     let left = stock - quantity;
-    let told = value[1] == Value::Integer(left) || value[1] == Value::Nil;
-    Some((left >= 0 && told).then_some(left))
+    let reply_matches = value[1] == Value::Integer(left) || value[1] == Value::Nil;
+    Some((left >= 0 && reply_matches).then_some(left))
 }
 
 /// Wing and Gong's algorithm. It looks for a sequence in which each successful operation takes
