@@ -49,7 +49,7 @@ use locklab_shop::audit::Overlaps;
 /// the router, which saves the route lookup and four allocations each. `/purchase` is listed for
 /// the API description and the 405 response. What must apply to every request goes in [`admit`].
 fn routes() -> OpenApiRouter<Arc<App>> {
-    OpenApiRouter::with_openapi(Description::openapi())
+    OpenApiRouter::with_openapi(ApiDoc::openapi())
         .routes(routes!(api::purchase::purchase, api::purchase::purchase_by_url))
         .routes(routes!(api::product::reset, api::product::reset_by_url))
         .routes(routes!(api::product::stock))
@@ -101,16 +101,16 @@ fn routes() -> OpenApiRouter<Arc<App>> {
         Overlaps,
     ))
 )]
-struct Description;
+struct ApiDoc;
 
 /// The API description, which `/openapi.json` returns.
 #[must_use]
 pub fn description() -> openapi::OpenApi {
-    described().1
+    router_and_openapi().1
 }
 
 /// All routes, and their description, to which this adds what the macros cannot say.
-fn described() -> (Router<Arc<App>>, openapi::OpenApi) {
+fn router_and_openapi() -> (Router<Arc<App>>, openapi::OpenApi) {
     let (router, mut description) = routes().split_for_parts();
     let bearer = SecurityScheme::Http(Http::new(HttpAuthScheme::Bearer));
     description.components.get_or_insert_default().add_security_scheme("admin", bearer);
@@ -140,9 +140,9 @@ pub struct Service {
 
 impl Service {
     pub(crate) fn new(app: Arc<App>, supervisor: Option<SocketAddr>) -> Self {
-        let (router, description) = described();
-        declare(&app.http, &description);
-        let router = router.fallback(no_such_route).method_not_allowed_fallback(no_such_method);
+        let (router, description) = router_and_openapi();
+        register_route_metrics(&app.http, &description);
+        let router = router.fallback(not_found).method_not_allowed_fallback(reject_method);
         let routes = TowerToHyperService::new(router.with_state(Arc::clone(&app)));
         Self { app, routes, supervisor }
     }
@@ -152,10 +152,10 @@ impl Service {
     /// several times per request.
     pub async fn answer(self, request: Request) -> Response {
         if let Some(supervisor) = self.supervisor
-            && forward::is_of_all(request.method(), request.uri())
+            && forward::is_supervisor_route(request.method(), request.uri())
         {
             // Boxed, to keep the future of other requests small.
-            return Box::pin(forward::pass(supervisor, &self.app.draining, request)).await;
+            return Box::pin(forward::to_supervisor(supervisor, &self.app.draining, request)).await;
         }
         let started = Instant::now();
         let method = match *request.method() {
@@ -164,10 +164,11 @@ impl Service {
             Method::HEAD => "HEAD",
             _ => "_OTHER",
         };
-        let route = known_route(request.uri().path()).unwrap_or("unmatched");
-        let mut measured = Measured { app: self.app, method, route, status: CLIENT_GONE, started };
-        let response = admit(&measured.app, &self.routes, request).await;
-        measured.status = response.status().as_u16();
+        let route = route_template(request.uri().path()).unwrap_or("unmatched");
+        let mut metrics_guard =
+            RequestMetricsGuard { app: self.app, method, route, status: CLIENT_GONE, started };
+        let response = admit(&metrics_guard.app, &self.routes, request).await;
+        metrics_guard.status = response.status().as_u16();
         response
     }
 }
@@ -179,15 +180,15 @@ const CLIENT_GONE: u16 = 499;
 /// Registers the commonly queried series, so that they start at 0: every status of the
 /// state-changing routes, including 499, and the successes of the others. Each costs one series per
 /// histogram bucket.
-fn declare(metrics: &HttpMetrics, description: &openapi::OpenApi) {
+fn register_route_metrics(metrics: &HttpMetrics, description: &openapi::OpenApi) {
     for (path, item) in &description.paths.paths {
-        let Some(route) = known_route(path) else { continue };
-        let has_effects = middleware::security::EFFECTIVE.contains(&route);
+        let Some(route) = route_template(path) else { continue };
+        let has_side_effects = middleware::security::MUTATING_ROUTES.contains(&route);
         for (method, operation) in [("GET", &item.get), ("POST", &item.post)] {
             let Some(operation) = operation else { continue };
             let statuses = operation.responses.responses.keys();
             let statuses = statuses.filter_map(|status| status.parse().ok()).chain([CLIENT_GONE]);
-            for status in statuses.filter(|status| has_effects || *status < 300) {
+            for status in statuses.filter(|status| has_side_effects || *status < 300) {
                 drop(metrics.histogram(method, route, status));
             }
         }
@@ -198,22 +199,22 @@ fn declare(metrics: &HttpMetrics, description: &openapi::OpenApi) {
 static ROUTES: LazyLock<Vec<String>> =
     LazyLock::new(|| description().paths.paths.into_keys().collect());
 
-fn known_route(path: &str) -> Option<&'static str> {
-    let is_like = |(part, given): (&str, &str)| {
-        let is_any = part.starts_with('{') && !given.is_empty();
-        is_any || part == given
+fn route_template(path: &str) -> Option<&'static str> {
+    let segment_matches = |(pattern, segment): (&str, &str)| {
+        let is_wildcard = pattern.starts_with('{') && !segment.is_empty();
+        is_wildcard || pattern == segment
     };
-    let leads_to = |route: &&str| {
-        let is_as_deep = route.split('/').count() == path.split('/').count();
-        is_as_deep && route.split('/').zip(path.split('/')).all(is_like)
+    let route_matches = |route: &&str| {
+        let has_same_depth = route.split('/').count() == path.split('/').count();
+        has_same_depth && route.split('/').zip(path.split('/')).all(segment_matches)
     };
     let mut routes = ROUTES.iter().map(String::as_str);
     // Nearly all requests are for a route without parameters, which is found sooner in this way.
-    routes.clone().find(|route| *route == path).or_else(|| routes.find(leads_to))
+    routes.clone().find(|route| *route == path).or_else(|| routes.find(route_matches))
 }
 
 /// A request in flight. Its metrics are recorded on drop, which also covers client disconnects.
-struct Measured {
+struct RequestMetricsGuard {
     app: Arc<App>,
     method: &'static str,
     route: &'static str,
@@ -221,7 +222,7 @@ struct Measured {
     started: Instant,
 }
 
-impl Drop for Measured {
+impl Drop for RequestMetricsGuard {
     fn drop(&mut self) {
         let Self { method, route, status, started, .. } = *self;
         self.app.http.response(method, route, status, started.elapsed());
@@ -229,38 +230,39 @@ impl Drop for Measured {
 }
 
 /// Health probes, which are served even under overload.
-const PROBES: [&str; 2] = ["/livez", "/readyz"];
+const PROBE_PATHS: [&str; 2] = ["/livez", "/readyz"];
 
 /// Applies the security checks and the connection limit, and adds the security headers.
 async fn admit(app: &Arc<App>, routes: &Routes, request: Request) -> Response {
-    let is_extra = request.extensions().get::<Client>().is_some_and(|client| client.is_extra);
-    let asked = ui::is_wanted(request.headers()).then(|| ui::Asked::of(&request, app.live.badge()));
-    let has_effects = middleware::security::EFFECTIVE.contains(&request.uri().path());
+    let is_overflow = request.extensions().get::<Client>().is_some_and(|client| client.is_overflow);
+    let page_request =
+        ui::wants_html(request.headers()).then(|| ui::PageContext::of(&request, app.live.badge()));
+    let has_side_effects = middleware::security::MUTATING_ROUTES.contains(&request.uri().path());
     let mut response = match app.guard.admit(&request) {
-        Ok(()) if is_extra && !PROBES.contains(&request.uri().path()) => {
+        Ok(()) if is_overflow && !PROBE_PATHS.contains(&request.uri().path()) => {
             Problem::overload("too many open connections; retry later").into_response()
         }
         Ok(()) => {
-            let answer = AssertUnwindSafe(handle(app, routes, request)).catch_unwind();
-            let answer = match &asked {
-                Some(asked) => Box::pin(asked.clone().answer(answer)).await,
-                None => answer.await,
+            let handler = AssertUnwindSafe(handle(app, routes, request)).catch_unwind();
+            let handler = match &page_request {
+                Some(page_request) => Box::pin(page_request.clone().answer(handler)).await,
+                None => handler.await,
             };
-            answer.unwrap_or_else(|_| {
+            handler.unwrap_or_else(|_| {
                 Problem::internal("internal error; see the server log").into_response()
             })
         }
         Err(problem) => problem.into_response(),
     };
-    if let Some(asked) = asked {
-        response = ui::in_words(response, asked);
+    if let Some(page_request) = page_request {
+        response = ui::render_problem(response, page_request);
     }
     middleware::security::protect(&mut response);
-    if has_effects && response.status() == StatusCode::METHOD_NOT_ALLOWED {
+    if has_side_effects && response.status() == StatusCode::METHOD_NOT_ALLOWED {
         // axum lists HEAD wherever there is a GET, but HEAD must not buy or reset anything.
         response.headers_mut().insert(header::ALLOW, HeaderValue::from_static("GET, POST"));
     }
-    if is_extra {
+    if is_overflow {
         // The client reconnects for its next request, when capacity may be free.
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
     }
@@ -269,15 +271,15 @@ async fn admit(app: &Arc<App>, routes: &Routes, request: Request) -> Response {
 
 /// Dispatches a request to its handler. Purchases bypass the router: see [`routes()`].
 fn handle(app: &Arc<App>, routes: &Routes, request: Request) -> impl Future<Output = Response> {
-    let may_buy = matches!(*request.method(), Method::GET | Method::POST);
-    if may_buy && request.uri().path() == "/purchase" {
+    let is_get_or_post = matches!(*request.method(), Method::GET | Method::POST);
+    if is_get_or_post && request.uri().path() == "/purchase" {
         let purchase = Box::pin(api::purchase::purchase(State(Arc::clone(app)), request));
         return purchase.map(IntoResponse::into_response).left_future();
     }
     routes.call(request).map(IntoResponse::into_response).right_future()
 }
 
-async fn no_such_route(request: Request) -> Problem {
+async fn not_found(request: Request) -> Problem {
     let path = request::params::shorten(request.uri().path());
     Problem::no_route(&path, closest_route(&path).as_deref(), &ROUTES)
 }
@@ -289,13 +291,13 @@ fn closest_route(path: &str) -> Option<String> {
     let mut segments = path.split('/').filter(|segment| !segment.is_empty());
     let name = segments.find_map(|segment| locklab_cli::suggest(segment, &names))?;
     let corrected = segments.fold(format!("/{name}"), |start, segment| start + "/" + segment);
-    if known_route(&corrected).is_some() {
+    if route_template(&corrected).is_some() {
         return Some(corrected);
     }
     ROUTES.iter().find(|route| route.split('/').nth(1) == Some(name)).cloned()
 }
 
-async fn no_such_method(request: Request) -> Problem {
+async fn reject_method(request: Request) -> Problem {
     Problem::method_not_allowed(format!(
         "this route does not accept {}. The Allow header of this response lists the accepted \
          methods",
@@ -308,7 +310,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_leads_to_one_route() {
+    fn path_matches_one_route_template() {
         for (path, route) in [
             ("/purchase", Some("/purchase")),
             ("/stock/p", Some("/stock/{product}")),
@@ -319,7 +321,7 @@ mod tests {
             ("/stock/p/q", None),
             ("*", None),
         ] {
-            assert_eq!(known_route(path), route, "{path}");
+            assert_eq!(route_template(path), route, "{path}");
         }
     }
 }

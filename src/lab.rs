@@ -15,7 +15,7 @@ use tokio_util::{
 use crate::http::{
     self,
     api::{history, product_lookup},
-    limits::{client_quota::ClientQuota, in_flight::InFlightLimiter, single_flight::SharedText},
+    limits::{client_quota::ClientQuota, in_flight::InFlightLimiter, single_flight::SingleFlight},
     middleware::{metrics::HttpMetrics, security::Guard},
     multi_process::Fleet,
     races::Races,
@@ -54,18 +54,18 @@ impl HttpLab {
     /// Redis is not an error, because it may recover.
     pub async fn open(config: &Config, stop: CancellationToken) -> Result<Self, LabError> {
         let inner = locklab_lab::Lab::open(config).await?;
-        let (draining, later) = match config.drain_delay {
+        let (draining, drain_task) = match config.drain_delay {
             Duration::ZERO => (stop.clone(), None),
             delay => {
                 let draining = CancellationToken::new();
-                let later = tokio::spawn(drain_later(stop.clone(), draining.clone(), delay));
-                (draining, Some(AbortOnDropHandle::new(later)))
+                let drain_task = tokio::spawn(drain_later(stop.clone(), draining.clone(), delay));
+                (draining, Some(AbortOnDropHandle::new(drain_task)))
             }
         };
         Ok(Self {
             app: Arc::new(app(config, &inner, stop, draining)),
             inner: Arc::new(inner),
-            _draining: later,
+            _draining: drain_task,
             drain_timeout: config.drain_timeout,
         })
     }
@@ -92,12 +92,12 @@ impl HttpLab {
     /// Serves HTTP until the token that was given to [`Self::open`] is cancelled, and finishes the
     /// requests in flight. Returns the deadline for [`Self::close`].
     pub async fn serve(&self, listener: TcpListener) -> Instant {
-        let drawing =
+        let live_updates =
             AbortOnDropHandle::new(tokio::spawn(http::ui::events::run(Arc::clone(&self.app))));
         let stop = self.app.draining.clone();
         let finished = http::serve(listener, self.service(), &stop, self.drain_timeout);
         let (requests_done, deadline) = finished.await;
-        drawing.abort();
+        live_updates.abort();
         if !requests_done {
             tracing::warn!("closed connections with unfinished requests");
         }
@@ -120,7 +120,7 @@ impl HttpLab {
     /// true if no purchase or reset was cancelled.
     pub async fn close(self, deadline: Instant) -> bool {
         let Self { inner, app, .. } = self;
-        app.leaving.cancel();
+        app.shutting_down.cancel();
         app.draining.cancel();
         app.purchases.close();
         // Also waits for purchases whose client has disconnected, which belong to no connection.
@@ -139,12 +139,12 @@ impl HttpLab {
     }
 }
 
-/// The handlers' shared state. `leaving` is cancelled on the shutdown signal, and `draining` when
+/// The handlers' shared state. `shutting_down` is cancelled on the shutdown signal, and `draining` when
 /// the server stops accepting purchases.
 fn app(
     config: &Config,
     lab: &locklab_lab::Lab,
-    leaving: CancellationToken,
+    shutting_down: CancellationToken,
     draining: CancellationToken,
 ) -> App {
     let http = HttpMetrics::new(Arc::clone(lab.exporter()));
@@ -156,14 +156,14 @@ fn app(
         limiter: InFlightLimiter::new(config.max_in_flight as usize, http.shed.clone()),
         http,
         readers: Arc::new(Semaphore::new(product_lookup::READERS_MAX)),
-        unsent: ClientQuota::new(history::UNSENT_MAX),
+        unsent_chunks: ClientQuota::new(history::UNSENT_CHUNKS_MAX),
         log: PurchaseLog::new(config.log_slow),
         purchases: TaskTracker::new(),
-        leaving,
+        shutting_down,
         draining,
         guard: Guard::new(config.listen.ip(), &config.allowed_hosts),
         admin_token: config.admin_token.as_ref().map(|token| token.expose().to_owned()),
-        scrapes: SharedText::default(),
+        scrapes: SingleFlight::default(),
         live: Live::default(),
         fleet: Arc::default(),
         races: Races::default(),

@@ -28,7 +28,7 @@ use locklab_scenarios::{ScenarioError, check};
 use locklab_shop::measure::revision;
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
-const LAST: Duration = Duration::from_millis(500);
+const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Parses the command line, runs the command, and returns the exit code.
 ///
@@ -37,20 +37,20 @@ const LAST: Duration = Duration::from_millis(500);
 pub fn run() -> ExitCode {
     revision::tell(env!("LOCKLAB_REVISION"));
     // Workers of `check` inherit the environment, and may need variables such as PGHOST.
-    let is_check = env::args_os().nth(1).is_some_and(|word| word == check::NAME);
-    let afresh = if is_check { Ok(()) } else { locklab_cli::reexec_with_clean_env() };
+    let is_check = env::args_os().nth(1).is_some_and(|arg| arg == check::NAME);
+    let reexec = if is_check { Ok(()) } else { locklab_cli::reexec_with_clean_env() };
     if let Err(error) = locklab_cli::check_threads() {
         writeln!(io::stderr(), "locklab: {error}").ok();
         return EXIT_USAGE.into();
     }
     let (cli, matches) = match Cli::read_with(&[check::command()]) {
-        Ok(read) => read,
-        Err(shown) => {
-            shown.print().ok();
-            return if shown.use_stderr() { EXIT_USAGE.into() } else { ExitCode::SUCCESS };
+        Ok(parsed) => parsed,
+        Err(clap_error) => {
+            clap_error.print().ok();
+            return if clap_error.use_stderr() { EXIT_USAGE.into() } else { ExitCode::SUCCESS };
         }
     };
-    let runtime = afresh.and_then(|()| may_start_threads()).and_then(|()| runtime(&cli));
+    let runtime = reexec.and_then(|()| check_thread_limit()).and_then(|()| runtime(&cli));
     let runtime = match runtime {
         Ok(runtime) => runtime,
         Err(error) => {
@@ -59,8 +59,8 @@ pub fn run() -> ExitCode {
             return EXIT_FAILURE.into();
         }
     };
-    let code = runtime.block_on(carry_out(cli, matches.subcommand_matches(check::NAME)));
-    runtime.shutdown_timeout(LAST);
+    let code = runtime.block_on(run_command(cli, matches.subcommand_matches(check::NAME)));
+    runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
     code
 }
 
@@ -75,7 +75,7 @@ const THREADS: usize = 8;
 
 /// Checks that this user may spawn a few more threads. Otherwise, tokio would panic later without
 /// naming the cause.
-fn may_start_threads() -> io::Result<()> {
+fn check_thread_limit() -> io::Result<()> {
     let gate = Mutex::new(());
     thread::scope(|scope| {
         // The gate keeps all threads alive at the same time.
@@ -114,22 +114,26 @@ fn runtime(cli: &Cli) -> io::Result<Runtime> {
     }
 }
 
-async fn carry_out(cli: Cli, check_args: Option<&ArgMatches>) -> ExitCode {
+async fn run_command(cli: Cli, check_args: Option<&ArgMatches>) -> ExitCode {
     let (config, command) = (cli.config, cli.command.unwrap_or(Command::Serve));
-    let done = match command {
+    let result = match command {
         Command::Serve => match check_args {
-            Some(args) => show(&config, async |config| check::run(config, args).await).await,
-            None => served(server::run(&config, None).await),
+            Some(args) => {
+                run_scenario(&config, async |config| check::run(config, args).await).await
+            }
+            None => server_exit(server::run(&config, None).await),
         },
-        Command::Member(args) => served(server::run(&config, Some(&args)).await),
-        Command::Completions(args) => succeeded(print(&args.script(&command_line()))),
-        Command::Man(args) => succeeded(args.write(&command_line()).and_then(|page| print(&page))),
-        Command::Healthcheck => succeeded(http_client::check(config.listen).await),
-        Command::Scenario(asked) => {
-            show(&config, async |config| scenario::run(config, &asked).await).await
+        Command::Member(args) => server_exit(server::run(&config, Some(&args)).await),
+        Command::Completions(args) => command_exit(print(&args.script(&command_line()))),
+        Command::Man(args) => {
+            command_exit(args.write(&command_line()).and_then(|page| print(&page)))
+        }
+        Command::Healthcheck => command_exit(http_client::check(config.listen).await),
+        Command::Scenario(requested) => {
+            run_scenario(&config, async |config| scenario::run(config, &requested).await).await
         }
     };
-    let code = done.unwrap_or_else(|(message, code)| {
+    let code = result.unwrap_or_else(|(message, code)| {
         // A JSON log should also contain the reason for the exit.
         if config.log_format == LogFormat::Json && tracing::enabled!(Level::ERROR) {
             tracing::error!("{message}");
@@ -142,7 +146,7 @@ async fn carry_out(cli: Cli, check_args: Option<&ArgMatches>) -> ExitCode {
 }
 
 /// Runs a scenario. On a signal, it reports its results so far and stops its processes and servers.
-async fn show(
+async fn run_scenario(
     config: &Config,
     run: impl AsyncFnOnce(&Config) -> Result<u8, ScenarioError>,
 ) -> Result<u8, (String, u8)> {
@@ -152,23 +156,23 @@ async fn show(
     config.stop = CancellationToken::new();
     // The scenario learns of the signal only after the hint, so it cannot finish without it.
     let stop = config.stop.clone();
-    let is_late = async {
+    let report_timeout = async {
         signals.first.cancelled().await;
         // On a terminal, the cursor may be at the end of the progress line.
-        let begin = if io::stderr().is_terminal() { "\n" } else { "" };
-        let told = "stopping with partial results. To exit immediately, send the signal again";
-        writeln!(io::stderr(), "{begin}locklab: {told}").ok();
+        let prefix = if io::stderr().is_terminal() { "\n" } else { "" };
+        let notice = "stopping with partial results. To exit immediately, send the signal again";
+        writeln!(io::stderr(), "{prefix}locklab: {notice}").ok();
         stop.cancel();
         time::sleep(REPORT_TIMEOUT).await;
     };
-    let shown = tokio::select! {
+    let result = tokio::select! {
         biased;
-        () = is_late => None,
-        shown = run(&config) => Some(shown),
+        () = report_timeout => None,
+        result = run(&config) => Some(result),
     };
-    match shown {
-        Some(shown) if !signals.first.is_cancelled() => {
-            shown.map_err(|error| (error.to_string(), error.exit()))
+    match result {
+        Some(result) if !signals.first.is_cancelled() => {
+            result.map_err(|error| (error.to_string(), error.exit()))
         }
         _ => {
             locklab_embedded::end_all().await;
@@ -177,13 +181,13 @@ async fn show(
     }
 }
 
-fn served(ended: Result<(), ServerError>) -> Result<u8, (String, u8)> {
-    ended.map(|()| 0).map_err(|error| (error.to_string(), error.exit()))
+fn server_exit(result: Result<(), ServerError>) -> Result<u8, (String, u8)> {
+    result.map(|()| 0).map_err(|error| (error.to_string(), error.exit()))
 }
 
 /// The result of a command that can only fail in one way.
-fn succeeded(done: Result<(), impl ToString>) -> Result<u8, (String, u8)> {
-    done.map(|()| 0).map_err(|error| (error.to_string(), EXIT_FAILURE))
+fn command_exit(result: Result<(), impl ToString>) -> Result<u8, (String, u8)> {
+    result.map(|()| 0).map_err(|error| (error.to_string(), EXIT_FAILURE))
 }
 
 /// Writes to standard output. It is not an error if the reader stops early, as `head` does.

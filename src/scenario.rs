@@ -18,24 +18,24 @@ pub use locklab_scenarios::{ScenarioError, run};
 /// Dropping the future ends the running race and its processes.
 pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
     if u64::from(config.history) < BUYERS_MAX {
-        let (kept, needed) = (config.history, BUYERS_MAX);
+        let (retained, needed) = (config.history, BUYERS_MAX);
         lab.races().refuse(format!(
-            "this server keeps only {kept} history records per product, which is too few to \
+            "this server keeps only {retained} history records per product, which is too few to \
              audit a race. Restart Locklab with --history {needed} or more"
         ));
         return;
     }
-    let mut asked = lab.races().attend();
+    let mut receiver = lab.races().attend();
     let races = async {
-        while let Some(Some(race)) = stop.run_until_cancelled(asked.recv()).await {
-            let shown = locklab_scenarios::carry_out(
+        while let Some(Some(race)) = stop.run_until_cancelled(receiver.recv()).await {
+            let race_run = locklab_scenarios::carry_out(
                 &lab.inner,
                 config,
                 &race.command,
                 &race.watched,
                 &stop,
             );
-            let report = AssertUnwindSafe(shown).catch_unwind().await;
+            let report = AssertUnwindSafe(race_run).catch_unwind().await;
             let report = report.unwrap_or_else(|_| {
                 Err(ScenarioError::NotMeasured(
                     "the race failed. See the server log for the cause".to_owned(),

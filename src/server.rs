@@ -11,7 +11,7 @@ mod shared_port;
 use tokio::net::TcpListener;
 
 pub use self::error::ServerError;
-use self::lifecycle::{Serving, announce};
+use self::lifecycle::{Server, announce};
 use crate::telemetry::Telemetry;
 use locklab_cli::{Config, MemberArgs};
 
@@ -37,7 +37,7 @@ async fn serve(config: &Config) -> Result<(), ServerError> {
         .await
         .map_err(|source| ServerError::Listen { address, source })?;
     let address = listener.local_addr()?;
-    let Some(serving) = Serving::open(config).await? else { return Ok(()) };
-    announce(config, &serving.lab, address);
-    serving.until_stopped(config, async |lab| lab.serve(listener).await).await
+    let Some(server) = Server::open(config).await? else { return Ok(()) };
+    announce(config, &server.lab, address);
+    server.until_stopped(config, async |lab| lab.serve(listener).await).await
 }

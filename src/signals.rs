@@ -22,7 +22,7 @@ use locklab_shop::measure::proc;
 const SIGNALS: [Signal; 3] = [Signal::SIGHUP, Signal::SIGINT, Signal::SIGTERM];
 /// A signal this soon after the first is ignored as a duplicate. Wrappers forward signals that the
 /// terminal has already sent to the group, and some supervisors send two at once.
-const ECHO: Duration = Duration::from_millis(100);
+const DEBOUNCE: Duration = Duration::from_millis(100);
 
 /// The shutdown signal listener.
 #[derive(Clone, Default)]
@@ -30,7 +30,7 @@ pub struct Signals {
     /// Cancelled by the first signal.
     pub first: CancellationToken,
     number: Arc<AtomicU8>,
-    is_patient: Arc<AtomicBool>,
+    ignores_second_signal: Arc<AtomicBool>,
 }
 
 impl Signals {
@@ -53,16 +53,16 @@ impl Signals {
             });
         }
         let listening = Self::default();
-        let Self { first, number, is_patient } = listening.clone();
+        let Self { first, number, ignores_second_signal } = listening.clone();
         tokio::spawn(async move {
             let Some(signal) = signals.recv().await else { return };
             number.store(signal as u8, Ordering::Relaxed);
             first.cancel();
             tracing::info!(%signal, "shutting down; a second signal exits immediately");
-            let echo = async { while signals.recv().await.is_some() {} };
-            time::timeout(ECHO, echo).await.ok();
+            let debounce = async { while signals.recv().await.is_some() {} };
+            time::timeout(DEBOUNCE, debounce).await.ok();
             let Some(signal) = signals.recv().await else { return };
-            if is_patient.load(Ordering::Relaxed) {
+            if ignores_second_signal.load(Ordering::Relaxed) {
                 return;
             }
             tracing::warn!(%signal, "exiting before shutdown completed");
@@ -74,7 +74,7 @@ impl Signals {
 
     /// Ignores further signals, so that graceful shutdown always completes.
     pub fn be_patient(&self) {
-        self.is_patient.store(true, Ordering::Relaxed);
+        self.ignores_second_signal.store(true, Ordering::Relaxed);
     }
 
     /// The exit code after the first signal has stopped a command.

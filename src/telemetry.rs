@@ -47,10 +47,10 @@ use locklab_shop::order::span;
 /// How long a collector may take to accept a batch of spans.
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The minimum interval between warnings about a failing collector.
-const SILENCE: Duration = Duration::from_secs(60);
+const WARNING_INTERVAL: Duration = Duration::from_secs(60);
 /// The events that OpenTelemetry logs for each lost batch. There may be many per second, and they
-/// name neither the collector nor the cause. [`Collector::tell`] does.
-const OF_EACH_BATCH: [&str; 5] = [
+/// name neither the collector nor the cause. [`Collector::warn_throttled`] does.
+const PER_BATCH_ERRORS: [&str; 5] = [
     "BatchSpanProcessor.ExportError",
     "BatchSpanProcessor.Shutdown.Timeout",
     "Export.Failed.DeadlineExceeded",
@@ -102,10 +102,11 @@ impl Telemetry {
         let spans = config.otlp_endpoint.as_ref().map(|url| provider(url, config.otlp_sample));
         let spans = spans.transpose()?;
         let log = lines(config.log_format, server, io::stderr);
-        let is_told = filter_fn(|metadata| !OF_EACH_BATCH.contains(&metadata.name()));
+        let is_logged = filter_fn(|metadata| !PER_BATCH_ERRORS.contains(&metadata.name()));
         // Without this hint, events of every level would be evaluated.
-        let filter = filter.and(is_told.with_max_level_hint(LevelFilter::TRACE));
-        let ours = filter_fn(|metadata| metadata.is_span() && metadata.target() == span::TARGET);
+        let filter = filter.and(is_logged.with_max_level_hint(LevelFilter::TRACE));
+        let own_spans =
+            filter_fn(|metadata| metadata.is_span() && metadata.target() == span::TARGET);
         let layer = spans.as_ref().map(|spans| {
             let tracer = spans.tracer(env!("CARGO_PKG_NAME"));
             tracing_opentelemetry::layer()
@@ -115,7 +116,7 @@ impl Telemetry {
                 .with_target(false)
                 .with_level(false)
                 .with_tracked_inactivity(false)
-                .with_filter(ours)
+                .with_filter(own_spans)
         });
         tracing_subscriber::registry().with(log.with_filter(filter)).with(layer).init();
         Ok(Self { spans })
@@ -138,8 +139,8 @@ impl Telemetry {
 /// # Errors
 /// The log filter is not valid.
 pub fn start_log(config: &Config) -> Result<(), TelemetryError> {
-    let wanted = config.log.as_deref().unwrap_or("locklab::configuration=warn");
-    let log = lines(config.log_format, None, above_progress).with_filter(filter(wanted)?);
+    let directives = config.log.as_deref().unwrap_or("locklab::configuration=warn");
+    let log = lines(config.log_format, None, above_progress).with_filter(filter(directives)?);
     tracing_subscriber::registry().with(log).init();
     Ok(())
 }
@@ -193,8 +194,8 @@ impl Write for Line {
             LogFormat::Human => ("\n", format!(" server={server}\n")),
             LogFormat::Json => ("}\n", format!(",\"server\":{server}}}\n")),
         };
-        let begin = line.strip_suffix(end.as_bytes()).unwrap_or(line);
-        self.stderr.write_all(&[begin, marked.as_bytes()].concat())?;
+        let prefix = line.strip_suffix(end.as_bytes()).unwrap_or(line);
+        self.stderr.write_all(&[prefix, marked.as_bytes()].concat())?;
         Ok(line.len())
     }
 
@@ -207,8 +208,8 @@ impl Write for Line {
 fn log_panic(panic: &PanicHookInfo<'_>) {
     // This is empty unless RUST_BACKTRACE asks for it.
     let backtrace = Backtrace::capture();
-    let is_wanted = backtrace.status() == BacktraceStatus::Captured;
-    let backtrace = is_wanted.then(|| tracing::field::display(&backtrace));
+    let is_captured = backtrace.status() == BacktraceStatus::Captured;
+    let backtrace = is_captured.then(|| tracing::field::display(&backtrace));
     tracing::error!(backtrace, "{panic}");
 }
 
@@ -259,7 +260,7 @@ struct Collector {
     port: u16,
     authorization: Option<HeaderValue>,
     /// When the last warning about the collector was logged.
-    told: Mutex<Option<Instant>>,
+    last_warning: Mutex<Option<Instant>>,
 }
 
 impl Collector {
@@ -284,15 +285,15 @@ impl Collector {
             host: host.trim_matches(['[', ']']).to_owned(),
             port: endpoint.port_or_known_default().unwrap_or(80),
             authorization,
-            told: Mutex::default(),
+            last_warning: Mutex::default(),
         })
     }
 
     /// Logs why a batch failed, with rate limiting.
-    fn tell(&self, reason: &dyn fmt::Display) {
-        let mut told = self.told.lock();
-        if told.is_none_or(|told| told.elapsed() >= SILENCE) {
-            *told = Some(Instant::now());
+    fn warn_throttled(&self, reason: &dyn fmt::Display) {
+        let mut last_warning = self.last_warning.lock();
+        if last_warning.is_none_or(|last_warning| last_warning.elapsed() >= WARNING_INTERVAL) {
+            *last_warning = Some(Instant::now());
             tracing::warn!(
                 host = self.host,
                 port = self.port,
@@ -317,12 +318,12 @@ impl HttpClient for Collector {
         let sent = self.runtime.spawn(async move {
             time::timeout(EXPORT_TIMEOUT, http_client::send(address, request)).await
         });
-        let late = || format!("no response within {} s", EXPORT_TIMEOUT.as_secs());
-        let sent = sent.await?.unwrap_or_else(|_| Err(late().into()));
+        let timeout_error = || format!("no response within {} s", EXPORT_TIMEOUT.as_secs());
+        let sent = sent.await?.unwrap_or_else(|_| Err(timeout_error().into()));
         match &sent {
             Ok(reply) if reply.status().is_success() => {}
-            Ok(reply) => self.tell(&format_args!("HTTP status {}", reply.status())),
-            Err(error) => self.tell(error),
+            Ok(reply) => self.warn_throttled(&format_args!("HTTP status {}", reply.status())),
+            Err(error) => self.warn_throttled(error),
         }
         sent
     }

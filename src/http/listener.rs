@@ -37,7 +37,7 @@ use crate::http::Service;
 /// The most connections that are open at once. The operating system may allow fewer.
 const CONNECTIONS_MAX: usize = 10_000;
 /// Extra connections that are accepted when all others are busy, for health checks only.
-const EXTRA_MAX: usize = 256;
+const OVERFLOW_CONNECTIONS_MAX: usize = 256;
 /// The value of `idle_since` while a request is in flight.
 const BUSY: u64 = u64::MAX;
 /// The timeout for the headers of its first request.
@@ -52,10 +52,10 @@ const KEEP_ALIVE: (HeaderName, HeaderValue) =
 const WRITE_TIMEOUT: Duration = Duration::from_secs(20);
 const HEADER_MAX: usize = 64 * 1024;
 /// The backoff after a failed `accept`, such as when file descriptors have run out.
-const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(10);
 /// How long idle connections stay open on shutdown, so that a request in transit does not hit a
 /// closed connection.
-const LAST_REQUESTS: Duration = Duration::from_millis(500);
+const SHUTDOWN_GRACE: Duration = Duration::from_millis(500);
 
 /// Serves until `stop` is cancelled, then drains connections for at most `drain` and closes the
 /// rest. Returns whether all drained in time, and the drain deadline.
@@ -74,7 +74,7 @@ pub async fn serve(
         match accepted {
             Ok(client) => {
                 failing = false;
-                connections.let_in(&service, client);
+                connections.spawn_connection(&service, client);
             }
             Err(error) => {
                 // Only the first of several failures in a row is logged. Without file descriptors,
@@ -82,26 +82,26 @@ pub async fn serve(
                 if !std::mem::replace(&mut failing, true) {
                     tracing::warn!(%error, "cannot accept connections");
                 }
-                connections.open.lock().make_room();
-                time::sleep(ACCEPT_PAUSE).await;
+                connections.open.lock().evict_idle();
+                time::sleep(ACCEPT_BACKOFF).await;
             }
         }
     }
-    for client in connected(listener) {
-        connections.let_in(&service, client);
+    for client in drain_backlog(listener) {
+        connections.spawn_connection(&service, client);
     }
     let deadline = Instant::now() + drain;
     connections.tasks.close();
-    let last_requests = LAST_REQUESTS.min(drain / 2);
-    time::timeout(last_requests, connections.tasks.wait()).await.ok();
-    connections.last.cancel();
+    let grace = SHUTDOWN_GRACE.min(drain / 2);
+    time::timeout(grace, connections.tasks.wait()).await.ok();
+    connections.close_idle.cancel();
     let finished = time::timeout_at(deadline, connections.tasks.wait()).await.is_ok();
-    connections.cut.cancel();
+    connections.close_all.cancel();
     (finished, deadline)
 }
 
 /// Accepts the connections in the backlog, which the kernel would reset, and closes the listener.
-fn connected(listener: TcpListener) -> impl Iterator<Item = (TcpStream, SocketAddr)> {
+fn drain_backlog(listener: TcpListener) -> impl Iterator<Item = (TcpStream, SocketAddr)> {
     // Calls `accept` directly: tokio may not have seen the readiness event yet.
     let listener = listener.into_std().ok();
     let accept = move || {
@@ -117,26 +117,26 @@ fn connected(listener: TcpListener) -> impl Iterator<Item = (TcpStream, SocketAd
 pub struct Client {
     pub address: IpAddr,
     /// Whether this connection is over the limit, and so only serves health checks.
-    pub is_extra: bool,
+    pub is_overflow: bool,
 }
 
 struct Connections {
     max: usize,
     since: Instant,
-    open: Mutex<Open>,
+    open: Mutex<OpenConnections>,
     /// One task per connection.
     tasks: TaskTracker,
     /// Cancelled when clients are to send no more requests.
     stop: CancellationToken,
     /// Cancelled when idle connections are closed.
-    last: CancellationToken,
+    close_idle: CancellationToken,
     /// Cancelled when all connections are closed.
-    cut: CancellationToken,
+    close_all: CancellationToken,
 }
 
 #[derive(Default)]
-struct Open {
-    next: u64,
+struct OpenConnections {
+    next_id: u64,
     /// A tree, because a hash map would keep the memory of a spike.
     by_id: BTreeMap<u64, Arc<Connection>>,
 }
@@ -145,82 +145,88 @@ impl Connections {
     /// Starts with no connections. Clients may use three quarters of the files that this process
     /// may open. The rest is for connections to the backends.
     fn new(stop: CancellationToken) -> Self {
-        let files = files().unwrap_or(usize::MAX);
-        let max = CONNECTIONS_MAX.min(files / 4 * 3);
-        let (last, cut) = (CancellationToken::new(), CancellationToken::new());
+        let file_limit = raise_file_limit().unwrap_or(usize::MAX);
+        let max = CONNECTIONS_MAX.min(file_limit / 4 * 3);
+        let (close_idle, close_all) = (CancellationToken::new(), CancellationToken::new());
         let (open, tasks) = (Mutex::default(), TaskTracker::new());
-        Self { max, since: Instant::now(), open, tasks, stop, last, cut }
+        Self { max, since: Instant::now(), open, tasks, stop, close_idle, close_all }
     }
 
     /// Spawns a task for a connection, if the limit allows.
-    fn let_in(self: &Arc<Self>, service: &Service, (stream, address): (TcpStream, SocketAddr)) {
-        let Some(seat) = self.enter(address.ip(), self.cut.child_token()) else { return };
+    fn spawn_connection(
+        self: &Arc<Self>,
+        service: &Service,
+        (stream, address): (TcpStream, SocketAddr),
+    ) {
+        let Some(permit) = self.try_admit(address.ip(), self.close_all.child_token()) else {
+            return;
+        };
         // This fails only if the client has already disconnected, which the connection notices too.
         stream.set_nodelay(true).ok();
-        let (seat, service) = (Arc::new(seat), service.clone());
-        let taken = Arc::clone(&seat);
+        let (permit, service) = (Arc::new(permit), service.clone());
+        let task_permit = Arc::clone(&permit);
         let service = service_fn(move |mut request: Request<Incoming>| {
-            request.extensions_mut().insert(seat.connection.client);
+            request.extensions_mut().insert(permit.connection.client);
             let request = request.map(axum::body::Body::new);
-            Arc::clone(&seat).serve(service.clone().answer(request))
+            Arc::clone(&permit).serve(service.clone().answer(request))
         });
         let mut stream = TimeoutStream::new(stream);
         stream.set_write_timeout(Some(WRITE_TIMEOUT));
         let stream = TokioIo::new(Box::pin(stream));
-        let last = self.last.clone();
+        let close_idle = self.close_idle.clone();
         self.tasks.spawn(async move {
             let mut http = http1::Builder::new();
-            // hyper would set a timer for each request. `ConnectionPermit::until_slow` takes its
+            // hyper would set a timer for each request. `ConnectionPermit::wait_for_header_timeout` takes its
             // place.
             http.header_read_timeout(None::<Duration>).max_buf_size(HEADER_MAX);
-            let mut served = pin!(http.serve_connection(stream, service));
-            let ended = async {
+            let mut serving = pin!(http.serve_connection(stream, service));
+            let result = async {
                 tokio::select! {
                     // Poll the connection first: during shutdown, hyper does not read a pending
                     // request.
                     biased;
-                    ended = served.as_mut() => return ended,
-                    () = last.cancelled() => served.as_mut().graceful_shutdown(),
+                    result = serving.as_mut() => return result,
+                    () = close_idle.cancelled() => serving.as_mut().graceful_shutdown(),
                 }
-                served.await
+                serving.await
             };
             tokio::select! {
-                // This comes first. After `cut`, purchases are abandoned, and their handlers would
+                // This comes first. After `close_all`, purchases are abandoned, and their handlers would
                 // reply that the server stops. Without this order, some clients would get that
                 // reply and others none.
                 biased;
-                () = taken.connection.closing.cancelled() => {}
+                () = task_permit.connection.close_signal.cancelled() => {}
                 // Client disconnects are normal. The purchase continues in its own task.
-                ended = ended => if let Err(error) = ended {
+                result = result => if let Err(error) = result {
                     tracing::debug!(%error, "connection");
                 },
-                () = taken.until_slow() => {}
+                () = task_permit.wait_for_header_timeout() => {}
             }
         });
     }
 
-    /// Admits a connection. At the limit, closes the longest-idle one through its `closing` token.
+    /// Admits a connection. At the limit, closes the longest-idle one through its `close_signal` token.
     /// `None` if all are busy and the extra capacity is used up.
-    fn enter(
+    fn try_admit(
         self: &Arc<Self>,
         address: IpAddr,
-        closing: CancellationToken,
+        close_signal: CancellationToken,
     ) -> Option<ConnectionPermit> {
         let mut open = self.open.lock();
         if open.by_id.len() >= self.max {
-            open.make_room();
+            open.evict_idle();
         }
-        let is_extra = open.by_id.len() >= self.max;
-        if open.by_id.len() >= self.max + EXTRA_MAX {
+        let is_overflow = open.by_id.len() >= self.max;
+        if open.by_id.len() >= self.max + OVERFLOW_CONNECTIONS_MAX {
             return None;
         }
-        let id = open.next;
-        open.next += 1;
+        let id = open.next_id;
+        open.next_id += 1;
         let connection = Arc::new(Connection {
-            client: Client { address, is_extra },
+            client: Client { address, is_overflow },
             idle_since: AtomicU64::new(self.now()),
-            has_asked: AtomicBool::new(false),
-            closing,
+            has_request: AtomicBool::new(false),
+            close_signal,
         });
         open.by_id.insert(id, Arc::clone(&connection));
         Some(ConnectionPermit { id, connection, connections: Arc::clone(self) })
@@ -231,13 +237,13 @@ impl Connections {
     }
 }
 
-impl Open {
+impl OpenConnections {
     /// Closes the connection that has been idle for the longest time, if any is idle.
-    fn make_room(&mut self) {
+    fn evict_idle(&mut self) {
         let idle = self.by_id.iter().map(|(id, it)| (it.idle_since.load(Ordering::Relaxed), *id));
-        let longest = idle.min().filter(|(since, _)| *since != BUSY);
-        if let Some(connection) = longest.and_then(|(_, id)| self.by_id.remove(&id)) {
-            connection.closing.cancel();
+        let longest_idle = idle.min().filter(|(since, _)| *since != BUSY);
+        if let Some(connection) = longest_idle.and_then(|(_, id)| self.by_id.remove(&id)) {
+            connection.close_signal.cancel();
         }
     }
 }
@@ -247,9 +253,9 @@ struct Connection {
     /// When the connection became idle, in µs since the server started, or [`BUSY`].
     idle_since: AtomicU64,
     /// Whether the client has ever sent the headers of a request.
-    has_asked: AtomicBool,
+    has_request: AtomicBool,
     /// Cancelled when the connection is evicted, or the drain deadline has passed.
-    closing: CancellationToken,
+    close_signal: CancellationToken,
 }
 
 /// A connection's slot, released on drop.
@@ -262,12 +268,12 @@ struct ConnectionPermit {
 impl ConnectionPermit {
     /// Resolves when the header timeout is exceeded. It checks every ten seconds, so a client may
     /// get that much longer.
-    async fn until_slow(&self) {
-        let Connection { idle_since, has_asked, .. } = &*self.connection;
+    async fn wait_for_header_timeout(&self) {
+        let Connection { idle_since, has_request, .. } = &*self.connection;
         loop {
             time::sleep(FIRST_HEADER_TIMEOUT).await;
             let idle = self.connections.now().saturating_sub(idle_since.load(Ordering::Relaxed));
-            if !has_asked.load(Ordering::Relaxed) || idle >= HEADER_TIMEOUT.as_micros() as u64 {
+            if !has_request.load(Ordering::Relaxed) || idle >= HEADER_TIMEOUT.as_micros() as u64 {
                 return;
             }
         }
@@ -276,17 +282,17 @@ impl ConnectionPermit {
     /// Serves one request. The connection is idle again once the response is sent.
     fn serve<B: Body>(
         self: Arc<Self>,
-        reply: impl Future<Output = Response<B>>,
-    ) -> impl Future<Output = Result<Response<Sending<B>>, Infallible>> {
-        let Connection { idle_since, has_asked, .. } = &*self.connection;
-        has_asked.store(true, Ordering::Relaxed);
+        response: impl Future<Output = Response<B>>,
+    ) -> impl Future<Output = Result<Response<GuardedBody<B>>, Infallible>> {
+        let Connection { idle_since, has_request, .. } = &*self.connection;
+        has_request.store(true, Ordering::Relaxed);
         idle_since.store(BUSY, Ordering::Relaxed);
-        let busy = Busy(self);
-        // An async function would store `reply` twice, as argument and as awaited future. That
+        let guard = RequestGuard(self);
+        // An async function would store `response` twice, as argument and as awaited future. That
         // costs memory for every connection, and a copy for every request.
-        reply.map(|mut reply| {
-            let (headers, (keep_alive, timeout)) = (reply.headers_mut(), KEEP_ALIVE);
-            if busy.0.connections.stop.is_cancelled() {
+        response.map(|mut response| {
+            let (headers, (keep_alive, timeout)) = (response.headers_mut(), KEEP_ALIVE);
+            if guard.0.connections.stop.is_cancelled() {
                 headers.insert(CONNECTION, HeaderValue::from_static("close"));
             }
             if headers.get(CONNECTION).is_some_and(|value| value == "close") {
@@ -295,15 +301,19 @@ impl ConnectionPermit {
             } else {
                 headers.insert(keep_alive, timeout);
             }
-            Ok(reply.map(|body| Sending { is_empty: body.is_end_stream(), body, _busy: busy }))
+            Ok(response.map(|body| GuardedBody {
+                is_empty: body.is_end_stream(),
+                body,
+                _guard: guard,
+            }))
         })
     }
 }
 
 /// Marks the connection as busy until it is dropped.
-struct Busy(Arc<ConnectionPermit>);
+struct RequestGuard(Arc<ConnectionPermit>);
 
-impl Drop for Busy {
+impl Drop for RequestGuard {
     fn drop(&mut self) {
         let ConnectionPermit { connection, connections, .. } = &*self.0;
         connection.idle_since.store(connections.now(), Ordering::Relaxed);
@@ -317,13 +327,13 @@ impl Drop for ConnectionPermit {
 }
 
 /// The body of a reply. The connection is busy until hyper drops it.
-struct Sending<B> {
+struct GuardedBody<B> {
     body: B,
     is_empty: bool,
-    _busy: Busy,
+    _guard: RequestGuard,
 }
 
-impl<B: Body + Unpin> Body for Sending<B> {
+impl<B: Body + Unpin> Body for GuardedBody<B> {
     type Data = B::Data;
     type Error = B::Error;
 
@@ -347,11 +357,11 @@ impl<B: Body + Unpin> Body for Sending<B> {
 
 /// The open file limit, after raising it as far as needed and allowed: shells set it to about a
 /// thousand.
-fn files() -> Option<usize> {
-    let (now, most) = getrlimit(Resource::RLIMIT_NOFILE).ok()?;
-    let wanted = now.max(most.min(2 * CONNECTIONS_MAX as u64));
-    let raised = setrlimit(Resource::RLIMIT_NOFILE, wanted, most).is_ok();
-    usize::try_from(if raised { wanted } else { now }).ok()
+fn raise_file_limit() -> Option<usize> {
+    let (soft_limit, hard_limit) = getrlimit(Resource::RLIMIT_NOFILE).ok()?;
+    let target = soft_limit.max(hard_limit.min(2 * CONNECTIONS_MAX as u64));
+    let is_raised = setrlimit(Resource::RLIMIT_NOFILE, target, hard_limit).is_ok();
+    usize::try_from(if is_raised { target } else { soft_limit }).ok()
 }
 
 #[cfg(test)]
@@ -374,16 +384,17 @@ mod tests {
         let connections = Connections::new(CancellationToken::new());
         let connections = Arc::new(Connections { max: 1, ..connections });
         let address = Ipv4Addr::LOCALHOST.into();
-        let enter = || Arc::new(connections.enter(address, CancellationToken::new()).unwrap());
-        let first = enter();
-        let reply = Arc::clone(&first).serve(async { Response::new("sold".to_owned()) }).await;
-        let mut body = reply.unwrap().into_body();
+        let try_admit =
+            || Arc::new(connections.try_admit(address, CancellationToken::new()).unwrap());
+        let first = try_admit();
+        let response = Arc::clone(&first).serve(async { Response::new("sold".to_owned()) }).await;
+        let mut body = response.unwrap().into_body();
         assert!(body.frame().await.is_some());
         assert!(!body.is_end_stream(), "hyper would drop it before it was sent");
-        drop(enter());
-        assert!(!first.connection.closing.is_cancelled());
+        drop(try_admit());
+        assert!(!first.connection.close_signal.is_cancelled());
         drop(body);
-        drop(enter());
-        assert!(first.connection.closing.is_cancelled());
+        drop(try_admit());
+        assert!(first.connection.close_signal.is_cancelled());
     }
 }

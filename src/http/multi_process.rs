@@ -36,7 +36,7 @@ pub struct Member {
 
 /// The metrics path for pages and load tests. Unlike a Prometheus scrape, which has no query, it
 /// does not consume the peak values since the last scrape.
-pub const FOR_PAGE: &str = "/metrics?for=page";
+pub const PAGE_METRICS_PATH: &str = "/metrics?for=page";
 
 /// The state of a server process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
@@ -66,8 +66,9 @@ impl Member {
 
     /// Its metrics as text. `None`: the scrape timed out.
     async fn metrics(&self, path: &'static str) -> Option<String> {
-        let asked = http_client::ask(http_client::connect_address(self.address), Method::GET, path);
-        let (status, text) = time::timeout(SCRAPE_TIMEOUT, asked).await.ok()?.ok()?;
+        let request =
+            http_client::ask(http_client::connect_address(self.address), Method::GET, path);
+        let (status, text) = time::timeout(SCRAPE_TIMEOUT, request).await.ok()?.ok()?;
         (status == StatusCode::OK).then(|| String::from_utf8_lossy(&text).into_owned())
     }
 }
@@ -101,31 +102,31 @@ impl Fleet {
     /// Scrapes this path on every server, omitting those that do not respond.
     pub async fn metrics(&self, path: &'static str) -> Vec<(Member, String)> {
         let serving = self.members().into_iter().filter(|it| it.does() == ProcessState::Serves);
-        let asked = serving.map(async |member| Some((member.metrics(path).await?, member)));
-        let answers = join_all(asked).await.into_iter().flatten();
-        answers.map(|(text, member)| (member, text)).collect()
+        let request = serving.map(async |member| Some((member.metrics(path).await?, member)));
+        let responses = join_all(request).await.into_iter().flatten();
+        responses.map(|(text, member)| (member, text)).collect()
     }
 }
 
 /// The metadata of the metric that shows which servers were scraped.
-const UP: &str = "\
+const UP_METRIC_HEADER: &str = "\
 # HELP locklab_server_up Whether the process answered in time. If 0, its metrics are omitted.
 # TYPE locklab_server_up gauge
 ";
 
 /// Merges the servers' metrics, and reports which of `all` were scraped. Every series gets a
 /// `server` label, because a sum would be wrong for most gauges.
-pub fn together(all: &[Member], texts: &[(Member, String)]) -> String {
+pub fn merge_metrics(all: &[Member], texts: &[(Member, String)]) -> String {
     // The exposition format requires a metric's series to be contiguous, after its metadata.
     let mut metrics: BTreeMap<&str, (Vec<&str>, String)> = BTreeMap::new();
     for (Member { number, .. }, text) in texts {
         let mut metric = "";
         for line in text.lines().filter(|line| !line.is_empty()) {
-            if let Some(about) = line.strip_prefix("# ") {
-                metric = about.split(' ').nth(1).unwrap_or_default();
-                let (said, _) = metrics.entry(metric).or_default();
-                if !said.contains(&line) {
-                    said.push(line);
+            if let Some(comment) = line.strip_prefix("# ") {
+                metric = comment.split(' ').nth(1).unwrap_or_default();
+                let (comments, _) = metrics.entry(metric).or_default();
+                if !comments.contains(&line) {
+                    comments.push(line);
                 }
                 continue;
             }
@@ -139,12 +140,12 @@ pub fn together(all: &[Member], texts: &[(Member, String)]) -> String {
         }
     }
     let metrics = metrics.into_values();
-    let metrics = metrics.map(|(said, series)| format!("{}\n{series}\n", said.join("\n")));
+    let metrics = metrics.map(|(comments, series)| format!("{}\n{series}\n", comments.join("\n")));
     let up = all.iter().map(|Member { number, .. }| {
         let is_up = texts.iter().any(|(it, _)| it.number == *number);
         format!("locklab_server_up{{server=\"{number}\"}} {}\n", u8::from(is_up))
     });
-    metrics.chain([UP.to_owned()]).chain(up).collect()
+    metrics.chain([UP_METRIC_HEADER.to_owned()]).chain(up).collect()
 }
 
 #[cfg(test)]
@@ -162,7 +163,7 @@ mod tests {
             format!("{metric}\n# TYPE a gauge\na 1\n")
         };
         let all = [member(1), member(2), member(3)];
-        let both = together(&all, &[(member(1), text(3)), (member(2), text(4))]);
+        let both = merge_metrics(&all, &[(member(1), text(3)), (member(2), text(4))]);
         let expected = [
             "# TYPE a gauge",
             "a{server=\"1\"} 1",
@@ -173,7 +174,7 @@ mod tests {
             "b{server=\"1\",lock=\"safe\"} 3",
             "b{server=\"2\",lock=\"safe\"} 4",
         ];
-        let (series, up) = both.split_once(UP).unwrap();
+        let (series, up) = both.split_once(UP_METRIC_HEADER).unwrap();
         assert_eq!(series.trim_end().lines().collect::<Vec<_>>(), expected);
         assert!(up.starts_with("locklab_server_up{server=\"1\"} 1\n"), "{up}");
         assert!(up.ends_with("locklab_server_up{server=\"3\"} 0\n"), "{up}");

@@ -22,7 +22,7 @@ use locklab_report::{Report, html, provenance};
 use locklab_scenarios::ProgressHandle;
 
 /// How many races are kept.
-pub const KEPT_MAX: usize = 50;
+pub const RACES_MAX: usize = 50;
 /// The most bytes of reports that are kept, because reports of large races have megabytes.
 const BYTES_MAX: usize = 64 << 20;
 /// How many characters of a random token are the id of a race.
@@ -32,23 +32,27 @@ pub struct Races {
     /// The channel to the host that runs races, or why there is none.
     host: Mutex<Result<mpsc::Sender<Arc<Race>>, String>>,
     /// The last races, the newest first.
-    kept: Mutex<VecDeque<Arc<Race>>>,
+    recent: Mutex<VecDeque<Arc<Race>>>,
     example: Example,
 }
 
 impl Default for Races {
     fn default() -> Self {
         let reason = "this server cannot run races".to_owned();
-        Self { host: Mutex::new(Err(reason)), kept: Mutex::default(), example: Example::default() }
+        Self {
+            host: Mutex::new(Err(reason)),
+            recent: Mutex::default(),
+            example: Example::default(),
+        }
     }
 }
 
 impl Races {
     /// Registers the caller as the host, which must run the races that it receives.
     pub fn attend(&self) -> mpsc::Receiver<Arc<Race>> {
-        let (sender, asked) = mpsc::channel(1);
+        let (sender, receiver) = mpsc::channel(1);
         *self.host.lock() = Ok(sender);
-        asked
+        receiver
     }
 
     pub fn refuse(&self, reason: String) {
@@ -64,21 +68,21 @@ impl Races {
     ///
     /// # Errors
     /// Another race is under way, or there can be no races here.
-    fn start(&self, wanted: RaceRequest) -> Result<Arc<Race>, Problem> {
+    fn start(&self, request: RaceRequest) -> Result<Arc<Race>, Problem> {
         let host = self.host.lock().clone().map_err(Problem::refused)?;
-        let mut kept = self.kept.lock();
-        if let Some(race) = kept.front().filter(|race| race.ended().is_none()) {
+        let mut recent = self.recent.lock();
+        if let Some(race) = recent.front().filter(|race| race.ended().is_none()) {
             let detail =
                 format!("the race at /races/{} is still running. Retry when it ends", race.id);
             return Err(Problem::race_under_way(detail));
         }
-        let race = Arc::new(Race::new(wanted));
+        let race = Arc::new(Race::new(request));
         host.try_send(Arc::clone(&race))
             .map_err(|_| Problem::draining("the server is shutting down"))?;
-        kept.push_front(Arc::clone(&race));
-        kept.truncate(KEPT_MAX);
+        recent.push_front(Arc::clone(&race));
+        recent.truncate(RACES_MAX);
         let mut bytes = 0;
-        kept.retain(|race| {
+        recent.retain(|race| {
             bytes += race.ended().map_or(0, |ended| ended.bytes());
             bytes <= BYTES_MAX
         });
@@ -90,14 +94,14 @@ impl Races {
     }
 
     pub fn all(&self) -> Vec<Arc<Race>> {
-        self.kept.lock().iter().cloned().collect()
+        self.recent.lock().iter().cloned().collect()
     }
 
     fn find(&self, id: &str) -> Result<Arc<Race>, Problem> {
-        let race = self.kept.lock().iter().find(|race| race.id == id).cloned();
+        let race = self.recent.lock().iter().find(|race| race.id == id).cloned();
         race.ok_or_else(|| {
             Problem::unknown_race(format!(
-                "race not found. The server keeps only the last {KEPT_MAX} races, and loses them \
+                "race not found. The server keeps only the last {RACES_MAX} races, and loses them \
                  when it restarts"
             ))
         })
@@ -113,29 +117,29 @@ pub struct Race {
     /// The command line that runs this race, without the name of the program.
     pub command: Vec<String>,
     pub watched: ProgressHandle,
-    shown: watch::Sender<Shown>,
+    shown: watch::Sender<RaceState>,
 }
 
 #[derive(Default)]
-struct Shown {
+struct RaceState {
     /// The progress of the race, as HTML.
     drawn: String,
-    ended: Option<Arc<Ended>>,
+    ended: Option<Arc<RaceResult>>,
 }
 
 impl Race {
-    fn new(wanted: RaceRequest) -> Self {
+    fn new(request: RaceRequest) -> Self {
         Self {
             id: OwnerToken::random().as_str()[..ID_CHARS].to_owned(),
-            command: wanted.command(),
-            wanted,
+            command: request.command(),
+            wanted: request,
             began: provenance::now(),
             watched: ProgressHandle::default(),
             shown: watch::Sender::default(),
         }
     }
 
-    fn show(&self, drawn: String) {
+    fn set_progress(&self, drawn: String) {
         self.shown.send_if_modified(|shown| {
             let is_new = shown.drawn != drawn;
             shown.drawn = drawn;
@@ -148,67 +152,68 @@ impl Race {
     }
 
     /// What the race found, or why it found nothing. `None`: the race is under way.
-    pub fn ended(&self) -> Option<Arc<Ended>> {
+    pub fn ended(&self) -> Option<Arc<RaceResult>> {
         self.shown.borrow().ended.clone()
     }
 
     pub async fn end(&self, report: Result<Report, String>) {
         // A report can have pictures and megabytes of records. Writing it must not delay purchases.
-        let written = task::spawn_blocking(move || Ended::new(report)).await;
-        let ended = written.unwrap_or_else(|error| Ended::failed(error.to_string()));
+        let files = task::spawn_blocking(move || RaceResult::new(report)).await;
+        let ended = files.unwrap_or_else(|error| RaceResult::failed(error.to_string()));
         self.shown.send_modify(|shown| shown.ended = Some(Arc::new(ended)));
     }
 }
 
-pub struct Ended {
+pub struct RaceResult {
     /// The verdicts and timelines as HTML, for the page of the race.
     pub shown: String,
     /// The numbers and evidence as HTML.
     pub details: String,
     /// What each lock did, in sentences for screen readers.
     pub told: String,
-    pub report: Result<Written, String>,
+    pub report: Result<ReportFiles, String>,
 }
 
 /// A report in the formats of the command line.
-pub struct Written {
+pub struct ReportFiles {
     /// The page that `--html` writes.
     pub page: Bytes,
     /// The JSON that `--json` prints.
     pub json: Bytes,
 }
 
-impl Ended {
+impl RaceResult {
     /// Writes the report in all formats. An error says why there is no report.
     pub fn new(report: Result<Report, String>) -> Self {
-        let written = report.and_then(|report| {
+        let files = report.and_then(|report| {
             let json = serde_json::to_vec_pretty(&report).map_err(|error| error.to_string())?;
-            let written = Written { page: html::page(&report).into(), json: json.into() };
-            let did = report.locks().into_iter();
-            let did = did.map(|(did, names)| format!(" {names}: {}.", did.words()));
-            let told = format!("The race has ended.{}", did.collect::<String>());
+            let files = ReportFiles { page: html::page(&report).into(), json: json.into() };
+            let outcomes = report.locks().into_iter();
+            let outcomes =
+                outcomes.map(|(outcomes, names)| format!(" {names}: {}.", outcomes.words()));
+            let told = format!("The race has ended.{}", outcomes.collect::<String>());
             let shown = html::race_summary(&report).into_string();
             let details = html::race_details(&report).into_string();
-            Ok(Self { shown, details, told, report: Ok(written) })
+            Ok(Self { shown, details, told, report: Ok(files) })
         });
-        written.unwrap_or_else(Self::failed)
+        files.unwrap_or_else(Self::failed)
     }
 
-    pub fn failed(why: String) -> Self {
+    pub fn failed(reason: String) -> Self {
         let shown = maud::html! {
-            p.verdict.not-passed { strong { "This race has no result." } " " (why) }
+            p.verdict.not-passed { strong { "This race has no result." } " " (reason) }
         };
         Self {
             shown: shown.into_string(),
             details: String::new(),
             told: "This race has no result.".to_owned(),
-            report: Err(why),
+            report: Err(reason),
         }
     }
 
     pub fn bytes(&self) -> usize {
-        let written = self.report.as_ref().map_or(0, |it| it.page.len() + it.json.len());
-        self.shown.len() + self.details.len() + written
+        let files = self.report.as_ref().map_or(0, |it| it.page.len() + it.json.len());
+        self.shown.len() + self.details.len() + files
     }
 }
 
@@ -226,15 +231,15 @@ mod tests {
     async fn races_are_bounded() {
         let races = Races::default();
         assert!(races.start(wanted()).is_err(), "nobody carries it out");
-        let mut asked = races.attend();
+        let mut receiver = races.attend();
         let mut last = String::new();
-        for _ in 0..=KEPT_MAX {
+        for _ in 0..=RACES_MAX {
             let race = races.start(wanted()).unwrap();
             assert!(races.start(wanted()).is_err(), "there is one at a time");
-            asked.recv().await.unwrap().end(Err("it was none".to_owned())).await;
+            receiver.recv().await.unwrap().end(Err("it was none".to_owned())).await;
             last.clone_from(&race.id);
         }
         let all = races.all();
-        assert_eq!((all.len(), &all[0].id), (KEPT_MAX, &last));
+        assert_eq!((all.len(), &all[0].id), (RACES_MAX, &last));
     }
 }

@@ -6,7 +6,7 @@ use tokio::sync::Semaphore;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 use crate::http::{
-    limits::{client_quota::ClientQuota, in_flight::InFlightLimiter, single_flight::SharedText},
+    limits::{client_quota::ClientQuota, in_flight::InFlightLimiter, single_flight::SingleFlight},
     middleware::{metrics::HttpMetrics, security::Guard},
     multi_process::Fleet,
     races::Races,
@@ -23,7 +23,7 @@ pub struct App {
     pub backends: Arc<Backends>,
     pub exporter: Arc<Exporter>,
     /// The text of `/metrics`.
-    pub scrapes: SharedText,
+    pub scrapes: SingleFlight,
     /// The last five minutes of metrics, and the live-updating pages.
     pub live: Live,
     /// The server processes that this process supervises, if any.
@@ -36,14 +36,14 @@ pub struct App {
     /// Limits how many requests read histories at once. The others wait.
     pub readers: Arc<Semaphore>,
     /// Limits the memory of history responses that clients have not read yet.
-    pub unsent: Arc<ClientQuota>,
+    pub unsent_chunks: Arc<ClientQuota>,
     /// Logs purchases that fail or take long.
     pub log: PurchaseLog,
     /// The purchases in flight, including those whose client has disconnected.
     pub purchases: TaskTracker,
     /// Cancelled on the shutdown signal. `/readyz` then fails, so that load balancers react before
     /// purchases are rejected.
-    pub leaving: CancellationToken,
+    pub shutting_down: CancellationToken,
     /// Cancelled when the server takes no more purchases.
     pub draining: CancellationToken,
     pub guard: Guard,

@@ -77,29 +77,29 @@ impl Page {
 
 impl IntoResponse for Page {
     fn into_response(self) -> Response {
-        let asked = ASKED.try_with(|it| (it.root.clone(), it.badge));
-        let (root, badge) = asked.unwrap_or_else(|_| ("/".to_owned(), Badge::default()));
-        let page = Html(relative(&draw(&self, &root, badge).into_string(), &root));
+        let context = PAGE_CONTEXT.try_with(|it| (it.root.clone(), it.badge));
+        let (root, badge) = context.unwrap_or_else(|_| ("/".to_owned(), Badge::default()));
+        let page = Html(relativize_links(&render_layout(&self, &root, badge).into_string(), &root));
         ([(header::CONTENT_SECURITY_POLICY, POLICY), (header::VARY, "accept")], page)
             .into_response()
     }
 }
 
 /// Makes the links of a page relative, because a proxy may serve Locklab below a path.
-fn relative(page: &str, root: &str) -> String {
-    let mut pieces = page.split("=\"/");
-    let mut page = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
+fn relativize_links(page: &str, root: &str) -> String {
+    let mut fragments = page.split("=\"/");
+    let mut page = fragments.next().unwrap_or_default().to_owned();
+    for fragment in fragments {
         // The value of a field is user input, not a link.
         let root = if page.ends_with(" value") { "/" } else { root };
-        page.extend(["=\"", root, piece]);
+        page.extend(["=\"", root, fragment]);
     }
     page
 }
 
 /// The request context that a page needs for its links and its navigation.
 #[derive(Debug, Clone)]
-pub struct Asked {
+pub struct PageContext {
     /// The relative path to the home page: `./`, or `../` for each folder.
     root: String,
     /// The name or address by which the browser knows this server, with the port.
@@ -108,10 +108,10 @@ pub struct Asked {
 }
 
 tokio::task_local! {
-    static ASKED: Asked;
+    static PAGE_CONTEXT: PageContext;
 }
 
-impl Asked {
+impl PageContext {
     pub fn of(request: &Request, badge: Badge) -> Self {
         let root = match request.uri().path().matches('/').count() {
             0 | 1 => "./".to_owned(),
@@ -123,21 +123,21 @@ impl Asked {
 
     /// Runs a handler in this context.
     pub fn answer<T>(self, answer: impl Future<Output = T>) -> impl Future<Output = T> {
-        ASKED.scope(self, answer)
+        PAGE_CONTEXT.scope(self, answer)
     }
 }
 
 /// Whether the client prefers HTML to JSON, by the quality values of `Accept`. JSON wins a tie.
-pub fn is_wanted(headers: &HeaderMap) -> bool {
-    let weight = |wanted: &str| {
+pub fn wants_html(headers: &HeaderMap) -> bool {
+    let weight = |media_type: &str| {
         let accepted = headers.get_all(header::ACCEPT).iter().filter_map(|it| it.to_str().ok());
-        let named = accepted.flat_map(|it| it.split(',')).filter_map(|range| {
+        let weights = accepted.flat_map(|it| it.split(',')).filter_map(|range| {
             let mut parts = range.split(';').map(str::trim);
-            parts.next().filter(|it| it.eq_ignore_ascii_case(wanted))?;
+            parts.next().filter(|it| it.eq_ignore_ascii_case(media_type))?;
             let weight = parts.find_map(|it| it.strip_prefix("q=").or(it.strip_prefix("Q=")));
             Some(weight.map_or(1.0, |it| it.trim().parse::<f32>().unwrap_or(1.0)))
         });
-        named.fold(0.0, f32::max)
+        weights.fold(0.0, f32::max)
     };
     let page = weight("text/html");
     page > 0.0 && page > weight("application/json")
@@ -146,7 +146,7 @@ pub fn is_wanted(headers: &HeaderMap) -> bool {
 /// The address of this server in a command. The script puts in the one that the browser uses, for a
 /// proxy may add TLS, or serve Locklab below a path.
 pub fn address() -> Markup {
-    let host = ASKED.try_with(|it| it.host.clone()).ok().flatten();
+    let host = PAGE_CONTEXT.try_with(|it| it.host.clone()).ok().flatten();
     html! { span data-address { "http://" (host.as_deref().unwrap_or("127.0.0.1:8080")) } }
 }
 
@@ -181,7 +181,7 @@ pub fn copyable(code: &Markup) -> Markup {
 }
 
 /// A whole number with thousands separators.
-pub fn grouped(number: f64) -> String {
+pub fn format_thousands(number: f64) -> String {
     let mut digits = (number.round() as u64).to_string();
     for index in (1..digits.len()).rev().skip(2).step_by(3) {
         digits.insert(index, ',');
@@ -196,29 +196,29 @@ pub fn strategy_name(name: &str) -> Markup {
 
 /// A button that sends these requests by POST, one after the other, and then loads the page again.
 /// Only the script can do that, and shows the button.
-pub fn sends(requests: &[&str], words: &str) -> Markup {
-    html! { button data-sends=(requests.join(" ")) hidden { (words) } }
+pub fn request_button(requests: &[&str], label: &str) -> Markup {
+    html! { button data-sends=(requests.join(" ")) hidden { (label) } }
 }
 
 /// Turns a problem into a page. Any other reply stays unchanged.
-pub fn in_words(reply: Response, asked: Asked) -> Response {
+pub fn render_problem(reply: Response, context: PageContext) -> Response {
     let Some(problem) = reply.extensions().get::<Problem>() else { return reply };
     let main = html! {
         p.verdict.not-passed role="alert" { (problem.detail) }
         @if let Some(fix) = &problem.fix {
-            p { (sends(&[fix], "Put one unit on sale")) }
+            p { (request_button(&[fix], "Put one unit on sale")) }
         } @else if reply.headers().contains_key(header::RETRY_AFTER) {
             p { a href="" { "Try again" } }
         }
         p { a href="/" { "Back to the home page" } }
     };
     let page = Page::new("", problem.title, main);
-    ASKED.sync_scope(asked, || instead(reply, page))
+    PAGE_CONTEXT.sync_scope(context, || replace_body(reply, page))
 }
 
 /// Replaces the body of a reply by a page. The status and the other headers stay, such as
 /// `Retry-After` and `Allow`.
-pub fn instead(reply: Response, page: Page) -> Response {
+pub fn replace_body(reply: Response, page: Page) -> Response {
     let (mut head, _) = reply.into_parts();
     let (page, body) = page.into_response().into_parts();
     head.headers.extend(page.headers);
@@ -230,7 +230,7 @@ pub fn instead(reply: Response, page: Page) -> Response {
     Response::from_parts(head, body)
 }
 
-fn draw(page: &Page, root: &str, badge: Badge) -> Markup {
+fn render_layout(page: &Page, root: &str, badge: Badge) -> Markup {
     let is_live = LIVE_TABS.iter().any(|(path, _)| *path == page.place);
     let tab = if is_live { "/live" } else { page.place };
     let [live_badge, problems_badge] = Badge::IDS.map(|id| badge.render(id));
@@ -300,7 +300,7 @@ fn live_tabs(place: &str, badge: &Markup) -> Markup {
 }
 
 /// A table header. `first` heads the row names, and `class` applies to the other columns.
-pub fn heads(first: &str, others: &[&str], class: Option<&str>) -> Markup {
+pub fn table_head(first: &str, others: &[&str], class: Option<&str>) -> Markup {
     html! {
         thead {
             tr {
@@ -312,9 +312,12 @@ pub fn heads(first: &str, others: &[&str], class: Option<&str>) -> Markup {
 }
 
 /// Numeric cells. Values that indicate a fault are red.
-pub fn numbers<T: Render>(heads: &[&str], numbers: impl IntoIterator<Item = (T, bool)>) -> Markup {
+pub fn numbers<T: Render>(
+    columns: &[&str],
+    numbers: impl IntoIterator<Item = (T, bool)>,
+) -> Markup {
     html! {
-        @for (head, (number, is_right)) in heads.iter().zip(numbers) {
+        @for (head, (number, is_right)) in columns.iter().zip(numbers) {
             td data-head=(head) class=(if is_right { "number" } else { "number wrong" }) {
                 (number)
             }

@@ -15,18 +15,18 @@ use tokio::{
     time::{self, Duration},
 };
 
-use super::child_process::SERVES;
+use super::child_process::READY_LINE;
 
 /// A server process. It is killed when this is dropped.
 pub(super) struct Process {
     pub(super) pid: Pid,
     child: Child,
     /// The process exits when its standard input closes.
-    _alive: Option<ChildStdin>,
+    _stdin: Option<ChildStdin>,
 }
 
 impl Process {
-    /// Starts a process. [`Self::until_it_serves`] waits for it.
+    /// Starts a process. [`Self::wait_until_ready`] waits for it.
     ///
     /// # Errors
     /// The process could not be spawned.
@@ -37,32 +37,32 @@ impl Process {
         let pid = child.id().and_then(|pid| i32::try_from(pid).ok());
         let pid = Pid::from_raw(pid.ok_or(io::ErrorKind::NotFound)?);
         // Waiting for a child would close its input.
-        let _alive = child.stdin.take();
-        Ok(Self { pid, child, _alive })
+        let _stdin = child.stdin.take();
+        Ok(Self { pid, child, _stdin })
     }
 
     /// Waits until the process is ready. Returns its exit status if it exits first.
-    pub(super) async fn until_it_serves(&mut self) -> io::Result<Result<(), ExitStatus>> {
+    pub(super) async fn wait_until_ready(&mut self) -> io::Result<Result<(), ExitStatus>> {
         let stdout = self.child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
         let mut line = String::new();
         BufReader::new(stdout).read_line(&mut line).await?;
-        if line.trim() == SERVES { Ok(Ok(())) } else { Ok(Err(self.ended().await?)) }
+        if line.trim() == READY_LINE { Ok(Ok(())) } else { Ok(Err(self.wait_for_exit().await?)) }
     }
 
     /// Waits until the process exits.
     ///
     /// # Cancellation
     /// Cancel-safe: the next call returns the exit status.
-    pub(super) async fn ended(&mut self) -> io::Result<ExitStatus> {
+    pub(super) async fn wait_for_exit(&mut self) -> io::Result<ExitStatus> {
         self.child.wait().await
     }
 
     /// Sends SIGTERM, and kills the process after the timeout. Returns whether it exited cleanly.
-    pub(super) async fn finish(mut self, patience: Duration) -> bool {
+    pub(super) async fn terminate(mut self, timeout: Duration) -> bool {
         // An error means that it has exited. A stopped process needs SIGCONT to handle SIGTERM.
         signal::kill(self.pid, Signal::SIGTERM).ok();
         signal::kill(self.pid, Signal::SIGCONT).ok();
-        let status = time::timeout(patience, self.child.wait()).await;
+        let status = time::timeout(timeout, self.child.wait()).await;
         matches!(status, Ok(Ok(status)) if status.success())
     }
 }

@@ -8,11 +8,11 @@ use std::{
 
 use tokio::time::Instant;
 
-use super::{error::ServerError, lifecycle::Serving, shared_port};
+use super::{error::ServerError, lifecycle::Server, shared_port};
 use locklab_cli::{Config, EXIT_FAILURE, MemberArgs};
 
 /// The readiness line that the supervisor reads from standard output.
-pub(super) const SERVES: &str = "serves";
+pub(super) const READY_LINE: &str = "serves";
 
 /// Serves on the port that is shared, and on an address of its own.
 ///
@@ -25,14 +25,14 @@ pub(super) async fn serve(config: &Config, member: &MemberArgs) -> Result<(), Se
         io::copy(&mut io::stdin().lock(), &mut io::sink()).ok();
         process::exit(EXIT_FAILURE.into());
     });
-    let Some(serving) = Serving::open(config).await? else { return Ok(()) };
+    let Some(server) = Server::open(config).await? else { return Ok(()) };
     // The supervisor's SIGTERM may be this process's second signal, and must not force an exit.
-    serving.signals.be_patient();
+    server.signals.be_patient();
     let (own, shared) = (shared_port::listen(member.own)?, shared_port::listen(config.listen)?);
     // An error means that the supervisor is gone, which the thread above notices.
-    writeln!(io::stdout(), "{SERVES}").ok();
+    writeln!(io::stdout(), "{READY_LINE}").ok();
     let serve = async |lab: &crate::lab::HttpLab| -> Instant {
         tokio::join!(lab.serve(own), lab.serve_shared(shared, member.supervisor)).0
     };
-    serving.until_stopped(config, serve).await
+    server.until_stopped(config, serve).await
 }

@@ -15,12 +15,12 @@ use locklab_cli::Config;
 use locklab_lab::http_client;
 
 /// An open lab that serves until the first signal.
-pub(super) struct Serving {
+pub(super) struct Server {
     pub(super) lab: HttpLab,
     pub(super) signals: Signals,
 }
 
-impl Serving {
+impl Server {
     /// Opens a lab. `None`: a signal came before it was open.
     ///
     /// # Errors
@@ -90,11 +90,11 @@ fn end_pauses_on_sigusr1(lab: &HttpLab) -> io::Result<()> {
 pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
     let url = format!("http://{}", http_client::connect_address(address));
     let mut banner = format!("Locklab {} on {url}\n", env!("CARGO_PKG_VERSION"));
-    for (backend, place) in &lab.servers {
+    for (backend, location) in &lab.servers {
         let name = <&str>::from(backend);
         let embedded = lab.embedded_version(*backend);
         let note = embedded.map(|version| format!(" (embedded {version}; stops with Locklab)"));
-        banner += &format!("  {name:<9} {place}{}\n", note.unwrap_or_default());
+        banner += &format!("  {name:<9} {location}{}\n", note.unwrap_or_default());
         if config.counts_anew(*backend) {
             let advice = format!("reset products previously sold with lock={name}");
             banner += &format!("            fencing tokens have restarted, so {advice}\n");

@@ -14,7 +14,7 @@ use tokio_util::sync::CancellationToken;
 use super::{
     child_handle::Process,
     error::ServerError,
-    lifecycle::{Serving, announce},
+    lifecycle::{Server, announce},
     shared_port::{self, Port},
 };
 use crate::{
@@ -39,13 +39,13 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
         return Err(ServerError::OnlyOnLinux);
     }
     let port = Port::take(config.listen)?;
-    let own = (1..=config.servers).map(|number| port.beside(config.listen, number));
+    let own = (1..=config.servers).map(|number| port.reserve_offset(config.listen, number));
     let own = own.collect::<Result<Vec<_>, _>>()?;
-    let supervisor = port.beside(config.listen, config.servers + 1)?;
-    let here = shared_port::listen(supervisor.address)?;
-    let Some(serving) = Serving::open(config).await? else { return Ok(()) };
-    let stop = serving.signals.first.clone();
-    let mut kept = Ok(());
+    let supervisor = port.reserve_offset(config.listen, config.servers + 1)?;
+    let listener = shared_port::listen(supervisor.address)?;
+    let Some(server) = Server::open(config).await? else { return Ok(()) };
+    let stop = server.signals.first.clone();
+    let mut supervised = Ok(());
     let serve = async |lab: &HttpLab| {
         let token = config.admin_token.as_ref().map(Secret::expose).unwrap_or_default();
         lab.fleet().supervise(supervisor.address);
@@ -60,15 +60,15 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
             shutdown_timeout: config.drain_delay + lab.longest_end(),
             stop: stop.clone(),
         };
-        let keep = async {
-            kept = group.keep(lab, &own).await;
+        let monitor = async {
+            supervised = group.monitor(lab, &own).await;
             // The supervisor has nothing to do without servers.
             stop.cancel();
         };
-        join(lab.serve(here), keep).await.0
+        join(lab.serve(listener), monitor).await.0
     };
-    let closed = serving.until_stopped(config, serve).await;
-    kept.and(closed)
+    let closed = server.until_stopped(config, serve).await;
+    supervised.and(closed)
 }
 
 /// What all servers have in common.
@@ -86,7 +86,7 @@ struct ProcessGroup<'a> {
 
 impl ProcessGroup<'_> {
     /// Starts a server for each of these addresses, and keeps them running until `stop`.
-    async fn keep(&self, lab: &HttpLab, own: &[Port]) -> Result<(), ServerError> {
+    async fn monitor(&self, lab: &HttpLab, own: &[Port]) -> Result<(), ServerError> {
         let slots = (1..).zip(own).map(|(number, own)| Slot {
             group: self,
             number,
@@ -102,8 +102,8 @@ impl ProcessGroup<'_> {
         if !self.stop.is_cancelled() {
             announce(self.config, lab, self.port);
         }
-        let ended = started.into_iter().map(|(slot, process)| slot.keep(process));
-        let have_finished = join_all(ended).await.into_iter().all(|has_finished| has_finished);
+        let exit = started.into_iter().map(|(slot, process)| slot.monitor(process));
+        let have_finished = join_all(exit).await.into_iter().all(|has_finished| has_finished);
         if have_finished { Ok(()) } else { Err(ServerError::Abandoned) }
     }
 }
@@ -126,7 +126,7 @@ impl Slot<'_> {
         command.args(["--supervisor", &self.group.supervisor.to_string()]);
         let mut process = Process::start(command)?;
         self.note(Some(process.pid), false);
-        if let Err(status) = process.until_it_serves().await? {
+        if let Err(status) = process.wait_until_ready().await? {
             return Err(ServerError::Member { number: self.number, status });
         }
         self.note(Some(process.pid), true);
@@ -140,37 +140,37 @@ impl Slot<'_> {
 
     /// Keeps a process running until shutdown, restarting it if it exits. Returns whether the last
     /// one exited cleanly.
-    async fn keep(mut self, mut process: Process) -> bool {
-        let (stop, mut pause) = (self.group.stop.clone(), BACKOFF);
+    async fn monitor(mut self, mut process: Process) -> bool {
+        let (stop, mut backoff) = (self.group.stop.clone(), BACKOFF);
         loop {
-            let since = Instant::now();
-            let Some(ended) = stop.run_until_cancelled(process.ended()).await else {
-                return process.finish(self.group.shutdown_timeout).await;
+            let started_at = Instant::now();
+            let Some(exit) = stop.run_until_cancelled(process.wait_for_exit()).await else {
+                return process.terminate(self.group.shutdown_timeout).await;
             };
-            if since.elapsed() > BACKOFF_RESET {
-                pause = BACKOFF;
+            if started_at.elapsed() > BACKOFF_RESET {
+                backoff = BACKOFF;
             }
             let (server, pid) = (self.number, process.pid.as_raw());
-            let how = ended.map_or_else(|error| error.to_string(), |status| status.to_string());
+            let how = exit.map_or_else(|error| error.to_string(), |status| status.to_string());
             tracing::error!(server, pid, how, "server process exited; restarting it");
-            let again = stop.run_until_cancelled(self.start_again(&mut pause));
-            let Some(next) = again.await else { return true };
+            let restarting = stop.run_until_cancelled(self.restart(&mut backoff));
+            let Some(next) = restarting.await else { return true };
             process = next;
             tracing::info!(server, pid = process.pid.as_raw(), "server process restarted");
         }
     }
 
     /// Restarts the process with backoff until it is ready.
-    async fn start_again(&mut self, pause: &mut Duration) -> Process {
+    async fn restart(&mut self, backoff: &mut Duration) -> Process {
         loop {
             self.note(None, false);
-            time::sleep(*pause).await;
-            *pause = BACKOFF_MAX.min(*pause * 2);
+            time::sleep(*backoff).await;
+            *backoff = BACKOFF_MAX.min(*backoff * 2);
             self.restarts = self.restarts.saturating_add(1);
             match self.start().await {
                 Ok(process) => return process,
                 Err(error) => {
-                    tracing::error!(%error, "restart failed; retrying in {} ms", pause.as_millis());
+                    tracing::error!(%error, "restart failed; retrying in {} ms", backoff.as_millis());
                 }
             }
         }

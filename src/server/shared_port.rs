@@ -16,7 +16,7 @@ const BACKLOG: u32 = 1_024;
 /// An address reserved for child processes. An exclusive bind fails, even while no child runs.
 pub(super) struct Port {
     pub(super) address: SocketAddr,
-    _kept: TcpSocket,
+    _socket: TcpSocket,
 }
 
 impl Port {
@@ -32,8 +32,8 @@ impl Port {
             }
             // With `SO_REUSEADDR`, another process could bind the port until a child listens. It is
             // only needed if an earlier process has left connections behind.
-            let kept = bind(address, false).or_else(|_| bind(address, true))?;
-            Ok(Self { address: kept.local_addr()?, _kept: kept })
+            let socket = bind(address, false).or_else(|_| bind(address, true))?;
+            Ok(Self { address: socket.local_addr()?, _socket: socket })
         };
         take().map_err(|source| ServerError::Listen { address, source })
     }
@@ -42,17 +42,21 @@ impl Port {
     ///
     /// # Errors
     /// There is no free port.
-    pub(super) fn beside(&self, wanted: SocketAddr, number: u16) -> Result<Self, ServerError> {
+    pub(super) fn reserve_offset(
+        &self,
+        base: SocketAddr,
+        number: u16,
+    ) -> Result<Self, ServerError> {
         let at = |port| SocketAddr::new(self.address.ip(), port);
-        let next = wanted.port().checked_add(number).filter(|_| wanted.port() > 0);
+        let next = base.port().checked_add(number).filter(|_| base.port() > 0);
         let next = next.and_then(|port| Self::take(at(port)).ok());
         next.map_or_else(|| Self::take(at(0)), Ok)
     }
 }
 
-fn bind(address: SocketAddr, may_be_reused: bool) -> io::Result<TcpSocket> {
+fn bind(address: SocketAddr, reuse_address: bool) -> io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4()? } else { TcpSocket::new_v6()? };
-    socket.set_reuseaddr(may_be_reused)?;
+    socket.set_reuseaddr(reuse_address)?;
     socket.set_reuseport(true)?;
     socket.bind(address)?;
     Ok(socket)

@@ -3,7 +3,7 @@
 
 /// Paths from before the split into packages, and what the split made of them. Of two paths with a
 /// common prefix, the longer one comes first.
-const PARTS: [(&str, &str); 27] = [
+const PACKAGE_ALIASES: [(&str, &str); 27] = [
     ("locklab::backends::embedded", "locklab_embedded"),
     ("locklab::backends::etcd", "locklab_locks::wires::etcd"),
     ("locklab::backends::redis", "locklab_locks::wires::redis"),
@@ -34,7 +34,7 @@ const PARTS: [(&str, &str); 27] = [
 ];
 
 /// Every module that logs and has moved since that split: its former and its current path.
-const MOVED: &[(&str, &str)] = &[
+const MODULE_ALIASES: &[(&str, &str)] = &[
     ("locklab::http::events", "locklab::http::ui::events"),
     ("locklab::http::purchase", "locklab::http::api::purchase"),
     ("locklab::http::serve", "locklab::http::listener"),
@@ -63,7 +63,9 @@ const MOVED: &[(&str, &str)] = &[
 
 /// The filter, followed by directives that give moved modules the level that it meant for them.
 pub fn with_current_targets(filter: &str) -> String {
-    let split = PARTS.iter().fold(filter.to_owned(), |text, (was, is)| text.replace(was, is));
+    let split = PACKAGE_ALIASES
+        .iter()
+        .fold(filter.to_owned(), |text, (former, current)| text.replace(former, current));
     let mut all = if split == filter { split } else { format!("{filter},{split}") };
     let mut directives: Vec<(&str, &str)> = all
         .split(',')
@@ -74,10 +76,11 @@ pub fn with_current_targets(filter: &str) -> String {
     let mut added = String::new();
     for (target, rest) in directives {
         // A target matches by prefix. Without one, a directive matches every module anyway.
-        for (_, is) in
-            MOVED.iter().filter(|(was, is)| was.starts_with(target) && !is.starts_with(target))
+        for (_, current) in MODULE_ALIASES
+            .iter()
+            .filter(|(former, current)| former.starts_with(target) && !current.starts_with(target))
         {
-            added.extend([",", is, rest]);
+            added.extend([",", current, rest]);
         }
     }
     all.push_str(&added);
@@ -91,7 +94,7 @@ mod tests {
     use tracing::Level;
     use tracing_subscriber::filter::Targets;
 
-    use super::{MOVED, with_current_targets};
+    use super::{MODULE_ALIASES, with_current_targets};
 
     fn logs_debug(filter: &str, target: &str) -> bool {
         let targets: Targets = with_current_targets(filter).parse().unwrap();
@@ -120,18 +123,18 @@ mod tests {
 
     #[test]
     fn a_moved_module_matches_by_its_former_path_and_its_former_parent() {
-        for (was, is) in MOVED {
-            let (parent, _) = was.rsplit_once("::").unwrap();
-            assert!(logs_debug(&format!("warn,{was}=debug"), is), "{was}");
-            assert!(logs_debug(&format!("warn,{parent}=debug"), is), "{was}");
-            assert!(!logs_debug(&format!("{was}=warn,{parent}=debug"), is), "{was}");
+        for (former, current) in MODULE_ALIASES {
+            let (parent, _) = former.rsplit_once("::").unwrap();
+            assert!(logs_debug(&format!("warn,{former}=debug"), current), "{former}");
+            assert!(logs_debug(&format!("warn,{parent}=debug"), current), "{former}");
+            assert!(!logs_debug(&format!("{former}=warn,{parent}=debug"), current), "{former}");
         }
     }
 
     #[test]
     fn every_current_path_is_a_module() {
-        for (_, is) in MOVED {
-            let (package, module) = is.split_once("::").unwrap();
+        for (_, current) in MODULE_ALIASES {
+            let (package, module) = current.split_once("::").unwrap();
             let folder = package.strip_prefix("locklab_").map(|name| format!("crates/{name}/"));
             let file =
                 format!("{}src/{}.rs", folder.unwrap_or_default(), module.replace("::", "/"));

@@ -19,11 +19,13 @@ use utoipa::{
 };
 
 use crate::http::{
-    api::product_lookup::{InPath, OfProduct, examine, look, look_by_query},
+    api::product_lookup::{
+        ProductPath, ProductPathParam, product_from_path, product_from_query, with_audit_input,
+    },
     limits::client_quota::QuotaPermit,
     listener::Client,
     request::{
-        param_table::{FORMAT, NAMED, STORE_OF, parameters},
+        param_table::{FORMAT, PRODUCT_QUERY, STORE_STRATEGY, parameters},
         param_types::Format,
         params::Fields,
     },
@@ -38,15 +40,15 @@ use locklab_shop::{
 };
 
 /// The chunk size of a history response, in bytes.
-const PIECE: usize = 64 * 1024;
+const CHUNK_BYTES: usize = 64 * 1024;
 /// The most chunks buffered across all history responses: 256 MiB.
-pub const UNSENT_MAX: usize = 4_096;
+pub const UNSENT_CHUNKS_MAX: usize = 4_096;
 
 const JSON_LINES: &str = "application/jsonl";
 const EDN: &str = "application/edn";
 
-parameters!(HistoryParameters: STORE_OF, FORMAT);
-parameters!(HistoryQueryParameters: NAMED, STORE_OF, FORMAT);
+parameters!(HistoryParameters: STORE_STRATEGY, FORMAT);
+parameters!(HistoryQueryParameters: PRODUCT_QUERY, STORE_STRATEGY, FORMAT);
 
 /// One event of a purchase. Each line of the response holds one event.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ToSchema)]
@@ -81,13 +83,13 @@ impl IntoResponses for HistoryReply {
             ContentBuilder::new().schema(Some(schema)).build()
         };
         let line = ContentBuilder::new().schema(Some(Ref::from_schema_name("EventReply"))).build();
-        let found = ResponseBuilder::new()
+        let response = ResponseBuilder::new()
             .description("The retained events, in chronological order")
             .content(JSON_LINES, line)
             .content(EDN, text("One operation per line, for Jepsen's checkers"));
         let problems = describe_responses::<()>(&[], &[400, 404, 500, 503]);
-        let found = ("200".to_owned(), RefOr::T(found.build()));
-        problems.into_iter().chain([found]).collect()
+        let response = ("200".to_owned(), RefOr::T(response.build()));
+        problems.into_iter().chain([response]).collect()
     }
 }
 
@@ -96,16 +98,17 @@ impl IntoResponses for HistoryReply {
     get,
     path = "/history/{product}",
     tag = "evidence",
-    params(OfProduct, HistoryParameters),
+    params(ProductPathParam, HistoryParameters),
     responses(HistoryReply)
 )]
 pub async fn history(
     State(app): State<Arc<App>>,
-    path: InPath,
+    path: ProductPath,
     uri: Uri,
     extensions: Extensions,
 ) -> Result<Response, Problem> {
-    read_history(&app, look(path, &uri, HistoryParameters::ALL)?, extensions.get()).await
+    read_history(&app, product_from_path(path, &uri, HistoryParameters::ALL)?, extensions.get())
+        .await
 }
 
 /// Returns the recorded events of the product given in the query string.
@@ -121,7 +124,8 @@ pub async fn history_by_query(
     uri: Uri,
     extensions: Extensions,
 ) -> Result<Response, Problem> {
-    read_history(&app, look_by_query(&uri, HistoryQueryParameters::ALL)?, extensions.get()).await
+    read_history(&app, product_from_query(&uri, HistoryQueryParameters::ALL)?, extensions.get())
+        .await
 }
 
 async fn read_history(
@@ -129,33 +133,33 @@ async fn read_history(
     (product, mut fields): (Product, Fields<'_>),
     client: Option<&Client>,
 ) -> Result<Response, Problem> {
-    let (store_of, format) = (fields.take(&STORE_OF)?, fields.take(&FORMAT)?);
+    let (store_strategy, format) = (fields.take(&STORE_STRATEGY)?, fields.take(&FORMAT)?);
     let write = move |_, AuditInput { history, .. }| match format.unwrap_or(Format::Jsonl) {
         Format::Jsonl => (JSON_LINES, lines(&history)),
         Format::Edn => (EDN, edn(&history)),
     };
-    let (media_type, text) = examine(app, &product, store_of, write).await?;
-    let text = unsent(app, client, text)?;
+    let (media_type, text) = with_audit_input(app, &product, store_strategy, write).await?;
+    let text = unsent_chunks(app, client, text)?;
     Ok(([(header::CONTENT_TYPE, media_type)], text).into_response())
 }
 
-/// Streams a large text. It counts against the `unsent` quota until the client has read it.
-fn unsent(app: &App, client: Option<&Client>, text: String) -> Result<Body, Problem> {
-    let pieces = text.len().div_ceil(PIECE);
-    let Some(quota) = app.unsent.take(client.map(|client| client.address), pieces) else {
+/// Streams a large text. It counts against the `unsent_chunks` quota until the client has read it.
+fn unsent_chunks(app: &App, client: Option<&Client>, text: String) -> Result<Body, Problem> {
+    let chunks = text.len().div_ceil(CHUNK_BYTES);
+    let Some(quota) = app.unsent_chunks.take(client.map(|client| client.address), chunks) else {
         return Err(Problem::overload(
             "too many history downloads are still in progress. Finish reading earlier responses, \
              or retry later",
         ));
     };
     let text = Bytes::from(text);
-    let piece = move |place: usize| {
+    let chunk = move |index: usize| {
         // Moves the permit into the closure, so it is held until the body is dropped.
         let _: &QuotaPermit = &quota;
-        let from = place * PIECE;
-        Ok::<_, Infallible>(text.slice(from..text.len().min(from + PIECE)))
+        let start = index * CHUNK_BYTES;
+        Ok::<_, Infallible>(text.slice(start..text.len().min(start + CHUNK_BYTES)))
     };
-    Ok(Body::from_stream(stream::iter((0..pieces).map(piece))))
+    Ok(Body::from_stream(stream::iter((0..chunks).map(chunk))))
 }
 
 fn lines(history: &[Record]) -> String {

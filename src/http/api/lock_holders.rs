@@ -14,9 +14,9 @@ use utoipa::ToSchema;
 use crate::http::{
     multi_process::forward,
     request::{
-        param_table::{BODY, HOLDER, ONLY, PRODUCT, parameters},
+        param_table::{BODY, HOLDER, PRODUCT, PRODUCT_FILTER, parameters},
         param_types::{Input, OrderId},
-        params::{Fields, Given},
+        params::{Fields, RawParams},
     },
     response::{json::Json, problem::Problem},
     state::App,
@@ -86,7 +86,7 @@ impl From<&HeldLock> for LockReply {
     fn from(held: &HeldLock) -> Self {
         let HeldLock { product, strategies, name, holder, kind, holding, waiting } = held;
         let (ends, left_ms) = match holder.ends {
-            Expiry::After(left) => (EndsKind::Ttl, Some(left.as_millis() as u64)),
+            Expiry::After(remaining) => (EndsKind::Ttl, Some(remaining.as_millis() as u64)),
             Expiry::WithHolder => (EndsKind::Connection, None),
             Expiry::Never => (EndsKind::Never, None),
         };
@@ -119,7 +119,7 @@ impl From<&LockSnapshot> for LocksReply {
     }
 }
 
-parameters!(LocksParameters: ONLY);
+parameters!(LocksParameters: PRODUCT_FILTER);
 
 /// Lists the current lock holders, as reported by the backends.
 #[utoipa::path(
@@ -139,15 +139,15 @@ pub async fn locks(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let mut fields = Fields::query(uri.query(), LocksParameters::ALL)?;
-    let only = fields.take(&ONLY)?;
-    let locks = match &only {
+    let filter = fields.take(&PRODUCT_FILTER)?;
+    let locks = match &filter {
         Some(product) => Arc::new(app.shop.locks_of(product).await),
         None => app.shop.latest_locks().await,
     };
-    if !ui::is_wanted(&headers) {
+    if !ui::wants_html(&headers) {
         return Ok(Json(LocksReply::from(&*locks)).into_response());
     }
-    let page = match &only {
+    let page = match &filter {
         Some(product) => ui::lock_holders::one(product, &locks, app.admin_token.is_some(), None),
         None => ui::lock_holders::all(&locks, app.admin_token.is_some()),
     };
@@ -199,24 +199,24 @@ pub struct EndReply {
 )]
 pub async fn end_lease(State(app): State<Arc<App>>, request: Request<Body>) -> Response {
     if app.fleet.supervisor().is_some() {
-        return forward::ask_each(&app.fleet, request).await;
+        return forward::broadcast(&app.fleet, request).await;
     }
-    let (is_for_people, mut given) = (ui::is_wanted(request.headers()), Given::new());
-    let ended = end_by_force(&app, request, &mut given).await;
-    if !is_for_people {
-        return ended.map(Json).into_response();
+    let (wants_html, mut given) = (ui::wants_html(request.headers()), RawParams::new());
+    let result = end_by_force(&app, request, &mut given).await;
+    if !wants_html {
+        return result.map(Json).into_response();
     }
-    match ended {
+    match result {
         Ok(EndReply { product_id, .. }) => {
             Redirect::to(&format!("locks?product={product_id}")).into_response()
         }
         Err(problem) => {
-            let named = given.iter().find(|(name, _)| name == PRODUCT.name);
-            let product = named.and_then(|(_, name)| name.parse().ok()).unwrap_or_default();
-            let (locks, why) = (app.shop.locks_of(&product).await, problem.refusal());
+            let param = given.iter().find(|(name, _)| name == PRODUCT.name);
+            let product = param.and_then(|(_, name)| name.parse().ok()).unwrap_or_default();
+            let (locks, message) = (app.shop.locks_of(&product).await, problem.rejection_message());
             let page =
-                ui::lock_holders::one(&product, &locks, app.admin_token.is_some(), Some(&why));
-            ui::instead(problem.into_response(), page)
+                ui::lock_holders::one(&product, &locks, app.admin_token.is_some(), Some(&message));
+            ui::replace_body(problem.into_response(), page)
         }
     }
 }
@@ -224,11 +224,11 @@ pub async fn end_lease(State(app): State<Arc<App>>, request: Request<Body>) -> R
 async fn end_by_force(
     app: &App,
     request: Request<Body>,
-    given: &mut Given,
+    given: &mut RawParams,
 ) -> Result<EndReply, Problem> {
     let (parts, body) = request.into_parts();
     let token = app.admin_token.as_deref();
-    let mut fields = Fields::of_admin(token, &parts, body, EndParameters::ALL, given).await?;
+    let mut fields = Fields::read_as_admin(token, &parts, body, EndParameters::ALL, given).await?;
     let product = fields.take(&PRODUCT)?.unwrap_or_default();
     let Some(OrderId(order_id)) = fields.take(&HOLDER)? else {
         let detail = "parameter \"order_id\" is missing. Send the ID of the order that holds the \

@@ -14,12 +14,12 @@ use utoipa::{IntoResponses, ToSchema};
 
 use crate::http::{
     api::product_lookup::{
-        InPath, LookParameters, ONE_STORE, OfProduct, QueryParameters, examine, find_store, look,
-        look_by_query, require_store,
+        LookupParameters, ProductPath, ProductPathParam, QueryParameters, SINGLE_STORE_HINT,
+        find_store, product_from_path, product_from_query, require_store, with_audit_input,
     },
     middleware::security::require_admin,
     request::{
-        param_table::{BODY, KEEP, PRODUCT, STOCK, STORE_OF, parameters},
+        param_table::{BODY, KEEP, PRODUCT, STOCK, STORE_STRATEGY, parameters},
         params::Fields,
     },
     response::{
@@ -37,10 +37,10 @@ use locklab_shop::{
 };
 
 /// The product's state, for the error when its lock could not be released.
-const LOCK_LEFT: &str = "The product was reset anyway, and other strategies can sell it. However, \
+const LOCK_NOT_RELEASED_HINT: &str = "The product was reset anyway, and other strategies can sell it. However, \
                          this strategy's lock may stay held until it expires";
 
-parameters!(ResetParameters: PRODUCT, STOCK, STORE_OF, KEEP);
+parameters!(ResetParameters: PRODUCT, STOCK, STORE_STRATEGY, KEEP);
 
 /// Confirms that a product was reset.
 #[derive(Debug, Serialize, ToSchema)]
@@ -55,8 +55,8 @@ pub struct ResetReply {
 
 impl IntoResponses for ResetReply {
     fn responses() -> Responses {
-        let done = [(200, "The product was reset")];
-        describe_responses::<Self>(&done, &[400, 401, 408, 413, 415, 500, 503])
+        let statuses = [(200, "The product was reset")];
+        describe_responses::<Self>(&statuses, &[400, 401, 408, 413, 415, 500, 503])
     }
 }
 
@@ -79,25 +79,25 @@ pub async fn reset(
     let mut fields = Fields::read(&parts, body, ResetParameters::ALL).await?;
     let product = fields.take(&PRODUCT)?.unwrap_or_default();
     let stock = fields.take(&STOCK)?.map_or(1, |stock| stock.0);
-    let strategy = fields.take(&STORE_OF)?;
+    let strategy = fields.take(&STORE_STRATEGY)?;
     let keep = fields.take(&KEEP)?.map(|keep| keep.0);
     require_store(&app, strategy)?;
     // A client that disconnects while queued resets nothing, so abandoned resets cannot pile up.
-    let turn = app.shop.reset_turn(&product).await;
+    let permit = app.shop.reset_turn(&product).await;
     // Spawn the reset, so that a client disconnect cannot interrupt it and leave the product
     // closed.
-    let (shop, of) = (Arc::clone(&app.shop), product.clone());
-    let reset = async move { shop.reset_for(&turn, &of, stock, strategy, keep).await };
+    let (shop, reset_product) = (Arc::clone(&app.shop), product.clone());
+    let reset = async move { shop.reset_for(&permit, &reset_product, stock, strategy, keep).await };
     let reset = app.purchases.spawn(reset).await;
     let reset = reset.map_err(|error| Problem::internal(format!("reset failed: {error}")))?;
     reset.map_err(|error| match error {
         ResetError::Store(error) => {
             let stores = Store::VARIANTS.iter().filter(|store| app.shop.stock(**store).is_ok());
-            let is_one = strategy.is_some() || stores.count() == 1;
+            let is_single_store = strategy.is_some() || stores.count() == 1;
             let problem = Problem::from(error);
-            if is_one { problem } else { problem.advise(ONE_STORE) }
+            if is_single_store { problem } else { problem.advise(SINGLE_STORE_HINT) }
         }
-        ResetError::Lock(error) => Problem::from(error).advise(LOCK_LEFT),
+        ResetError::Lock(error) => Problem::from(error).advise(LOCK_NOT_RELEASED_HINT),
     })?;
     Ok(Json(ResetReply { status: "ok", product_id: product.to_string(), stock }))
 }
@@ -135,8 +135,8 @@ pub struct StockReply {
 
 impl IntoResponses for StockReply {
     fn responses() -> Responses {
-        let found = [(200, "The stock and the sales of the product")];
-        describe_responses::<Self>(&found, &[400, 404, 500, 503])
+        let statuses = [(200, "The stock and the sales of the product")];
+        describe_responses::<Self>(&statuses, &[400, 404, 500, 503])
     }
 }
 
@@ -145,15 +145,15 @@ impl IntoResponses for StockReply {
     get,
     path = "/stock/{product}",
     tag = "evidence",
-    params(OfProduct, LookParameters),
+    params(ProductPathParam, LookupParameters),
     responses(StockReply)
 )]
 pub async fn stock(
     State(app): State<Arc<App>>,
-    path: InPath,
+    path: ProductPath,
     uri: Uri,
 ) -> Result<Json<StockReply>, Problem> {
-    read_stock(&app, look(path, &uri, LookParameters::ALL)?).await
+    read_stock(&app, product_from_path(path, &uri, LookupParameters::ALL)?).await
 }
 
 /// Returns the stock and sales of the product given in the query string.
@@ -168,17 +168,17 @@ pub async fn stock_by_query(
     State(app): State<Arc<App>>,
     uri: Uri,
 ) -> Result<Json<StockReply>, Problem> {
-    read_stock(&app, look_by_query(&uri, QueryParameters::ALL)?).await
+    read_stock(&app, product_from_query(&uri, QueryParameters::ALL)?).await
 }
 
 async fn read_stock(
     app: &App,
     (product, mut fields): (Product, Fields<'_>),
 ) -> Result<Json<StockReply>, Problem> {
-    let store_of = fields.take(&STORE_OF)?;
-    let store = find_store(app, &product, store_of).await?;
+    let store_strategy = fields.take(&STORE_STRATEGY)?;
+    let store = find_store(app, &product, store_strategy).await?;
     let tally = app.shop.tally(&product, store).await?;
-    let tally = tally.ok_or_else(|| Problem::absent(&product, store_of))?;
+    let tally = tally.ok_or_else(|| Problem::absent(&product, store_strategy))?;
     let (oversold, lost_updates) = (tally.oversold(), tally.lost_updates());
     let product_id = product.to_string();
     Ok(Json(StockReply { product_id, store, tally, oversold, lost_updates }))
@@ -197,8 +197,8 @@ pub struct AuditReply {
 
 impl IntoResponses for AuditReply {
     fn responses() -> Responses {
-        let found = [(200, "The audit result")];
-        describe_responses::<Self>(&found, &[400, 404, 500, 503])
+        let statuses = [(200, "The audit result")];
+        describe_responses::<Self>(&statuses, &[400, 404, 500, 503])
     }
 }
 
@@ -207,15 +207,15 @@ impl IntoResponses for AuditReply {
     get,
     path = "/audit/{product}",
     tag = "evidence",
-    params(OfProduct, LookParameters),
+    params(ProductPathParam, LookupParameters),
     responses(AuditReply)
 )]
 pub async fn audit(
     State(app): State<Arc<App>>,
-    path: InPath,
+    path: ProductPath,
     uri: Uri,
 ) -> Result<Json<AuditReply>, Problem> {
-    read_audit(&app, look(path, &uri, LookParameters::ALL)?).await
+    read_audit(&app, product_from_path(path, &uri, LookupParameters::ALL)?).await
 }
 
 /// Audits the sales of the product given in the query string.
@@ -230,17 +230,17 @@ pub async fn audit_by_query(
     State(app): State<Arc<App>>,
     uri: Uri,
 ) -> Result<Json<AuditReply>, Problem> {
-    read_audit(&app, look_by_query(&uri, QueryParameters::ALL)?).await
+    read_audit(&app, product_from_query(&uri, QueryParameters::ALL)?).await
 }
 
 async fn read_audit(
     app: &App,
     (product, mut fields): (Product, Fields<'_>),
 ) -> Result<Json<AuditReply>, Problem> {
-    let judge = |store, evidence: AuditInput| {
+    let run_audit = |store, evidence: AuditInput| {
         (store, Audit { tally: evidence.tally, verdict: Verdict::over(&evidence) })
     };
-    let examined = examine(app, &product, fields.take(&STORE_OF)?, judge);
-    let (store, audit) = examined.await?;
+    let result = with_audit_input(app, &product, fields.take(&STORE_STRATEGY)?, run_audit);
+    let (store, audit) = result.await?;
     Ok(Json(AuditReply { product_id: product.to_string(), store, audit }))
 }

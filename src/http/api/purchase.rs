@@ -27,12 +27,12 @@ use utoipa::{
 };
 
 use self::{
-    cart_items::{join, take_items},
-    lock_params::{extensions, patience, ttl},
+    cart_items::{check_cart, take_items},
+    lock_params::{extensions, retry_options, ttl},
     response::{PurchaseReply, server_timing, status},
 };
 use crate::http::{
-    limits::in_flight::Awaited,
+    limits::in_flight::ClientGuard,
     listener::Client,
     middleware::{metrics::Shed, security::require_admin},
     request::{
@@ -68,7 +68,7 @@ use locklab_shop::{
 const IDEMPOTENCY_KEY: &str = "Idempotency-Key";
 const RUN_ID: &str = "X-Run-Id";
 /// The `Server-Timing` header. A static `HeaderName` avoids an allocation per response.
-const TIMING: HeaderName = HeaderName::from_static("server-timing");
+const SERVER_TIMING: HeaderName = HeaderName::from_static("server-timing");
 
 parameters! {
     PurchaseParameters:
@@ -80,12 +80,12 @@ pub struct PurchaseHeaders;
 
 impl IntoParams for PurchaseHeaders {
     fn into_params(_: impl Fn() -> Option<ParameterIn>) -> Vec<path::Parameter> {
-        let header = |name: &str, about: String, schema: ObjectBuilder| {
+        let header = |name: &str, description: String, schema: ObjectBuilder| {
             ParameterBuilder::new()
                 .name(name)
                 .parameter_in(ParameterIn::Header)
                 .required(Required::False)
-                .description(Some(about))
+                .description(Some(description))
                 .schema(Some(schema.schema_type(Type::String)))
                 .build()
         };
@@ -129,14 +129,14 @@ pub async fn purchase(
     State(app): State<Arc<App>>,
     request: Request<Body>,
 ) -> Result<Response, Problem> {
-    let started = begin(&app, request).await?;
-    started.purchase.await.unwrap_or_else(|error| {
+    let in_flight = spawn_purchase(&app, request).await?;
+    in_flight.purchase.await.unwrap_or_else(|error| {
         if error.is_cancelled() {
             return Err(Problem::draining("the server shut down during the purchase"));
         }
-        let lock = started.strategy.row().name;
-        tracing::error!(%error, lock, product = %started.product, "purchase task panicked");
-        app.shop.metrics().strategies[started.strategy].purchases[Outcome::Error].increment(1);
+        let lock = in_flight.strategy.row().name;
+        tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
+        app.shop.metrics().strategies[in_flight.strategy].purchases[Outcome::Error].increment(1);
         Err(Problem::internal("the purchase failed; see the server log"))
     })
 }
@@ -163,51 +163,64 @@ struct InFlightPurchase {
     strategy: StrategyId,
     product: Product,
     purchase: JoinHandle<Result<Response, Problem>>,
-    _client: (DropGuard, Awaited),
+    _client_guards: (DropGuard, ClientGuard),
 }
 
 /// Spawns the purchase, so that dropping the handler cannot interrupt its critical section. The
 /// request is not retained, because thousands of purchases may wait for a lock.
-async fn begin(app: &Arc<App>, request: Request<Body>) -> Result<InFlightPurchase, Problem> {
+async fn spawn_purchase(
+    app: &Arc<App>,
+    request: Request<Body>,
+) -> Result<InFlightPurchase, Problem> {
     let (parts, body) = request.into_parts();
     let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
     let headers = &parts.headers;
-    let mut wanted = PurchaseRequest::read(app, headers, &mut fields)?;
-    let name: Option<IdempotencyKey> = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
+    let mut purchase_request = PurchaseRequest::read(app, headers, &mut fields)?;
+    let idempotency_key: Option<IdempotencyKey> = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
     if app.draining.is_cancelled() {
         app.http.shed[Shed::Draining].increment(1);
         return Err(Problem::draining("the server is shutting down; try another instance"));
     }
     let address = parts.extensions.get::<Client>().map(|client| client.address);
-    let Some(place) = app.limiter.take(address) else {
+    let Some(permit) = app.limiter.take(address) else {
         app.http.shed[Shed::Overload].increment(1);
         return Err(Problem::overload("too many purchases in flight; retry later"));
     };
     let (method, parent) = (parts.method.as_str(), span::parent(&HeaderExtractor(headers)));
-    let span = span::purchase(&wanted.order, method, parent);
-    let (strategy, awaited) = (wanted.order.strategy, place.awaited());
-    let product = wanted.order.items[0].product.clone();
-    let gone = wanted.order.patience.gone.clone().drop_guard();
-    let (seller, in_flight) = (Arc::clone(app), GaugeGuard::one(app.http.in_flight.clone()));
-    let unanswered = span::Unanswered;
+    let span = span::purchase(&purchase_request.order, method, parent);
+    let (strategy, client_guard) = (purchase_request.order.strategy, permit.awaited());
+    let product = purchase_request.order.items[0].product.clone();
+    let cancel_guard = purchase_request.order.patience.gone.clone().drop_guard();
+    let (task_app, in_flight) = (Arc::clone(app), GaugeGuard::one(app.http.in_flight.clone()));
+    let span_guard = span::Unanswered;
     let purchase = async move {
-        let receipt = match name {
-            Some(name) => seller.shop.purchase_idempotent(&mut wanted.order, name).await,
-            None => seller.shop.purchase(&wanted.order).await,
+        let receipt = match idempotency_key {
+            Some(idempotency_key) => {
+                task_app
+                    .shop
+                    .purchase_idempotent(&mut purchase_request.order, idempotency_key)
+                    .await
+            }
+            None => task_app.shop.purchase(&purchase_request.order).await,
         };
-        seller.log.note(&wanted.order, &receipt);
+        task_app.log.note(&purchase_request.order, &receipt);
         span::end(&receipt);
-        drop((in_flight, place));
-        let reply = wanted.reply(&seller, receipt);
+        drop((in_flight, permit));
+        let reply = purchase_request.reply(&task_app, receipt);
         match &reply {
-            Ok(response) => unanswered.answer(response.status().as_u16(), ""),
-            Err(problem) => unanswered.answer(problem.status().as_u16(), &problem.detail),
+            Ok(response) => span_guard.answer(response.status().as_u16(), ""),
+            Err(problem) => span_guard.answer(problem.status().as_u16(), &problem.detail),
         }
         reply
     };
     let purchase = app.purchases.spawn(purchase.instrument(span));
-    awaited.note_task(purchase.abort_handle());
-    Ok(InFlightPurchase { strategy, product, purchase, _client: (gone, awaited) })
+    client_guard.set_abort_handle(purchase.abort_handle());
+    Ok(InFlightPurchase {
+        strategy,
+        product,
+        purchase,
+        _client_guards: (cancel_guard, client_guard),
+    })
 }
 
 /// A parsed purchase request.
@@ -230,7 +243,7 @@ impl PurchaseRequest {
             return Err(Problem::invalid(QUANTITY.name, detail, Quantity::valid()));
         }
         let (items, is_cart) = take_items(fields, strategy)?;
-        join(&items, strategy, &app.backends)?;
+        check_cart(&items, strategy, &app.backends)?;
         let order = Order {
             id: OwnerToken::random(),
             items,
@@ -241,7 +254,7 @@ impl PurchaseRequest {
             delay: fields.take(&DELAY)?.map_or(Duration::from_millis(1), |delay| delay.0),
             ttl: ttl(fields, app, strategy)?,
             extensions: extensions(fields, strategy)?,
-            patience: patience(fields)?,
+            patience: retry_options(fields)?,
             faults: faults(fields, app, headers, strategy)?,
         };
         let strict = fields.take(&STRICT)?.unwrap_or_default();
@@ -258,18 +271,18 @@ impl PurchaseRequest {
         if is_shed || status.is_server_error() {
             let problem = Problem::failed_purchase(self.order.strategy, &receipt);
             let is_configured = app.backends.has(self.order.strategy.row());
-            return Err(if is_configured { problem } else { problem.lasting() });
+            return Err(if is_configured { problem } else { problem.permanent() });
         }
-        let (is_repeated, timing) = (receipt.repeated, server_timing(&receipt));
+        let (is_replayed, timing) = (receipt.repeated, server_timing(&receipt));
         let mut reply = PurchaseReply::new(&self.order, self.is_cart, receipt);
         reply.understood = self.understood;
         let mut response = (status, Json(reply)).into_response();
-        if is_repeated {
+        if is_replayed {
             let replayed = HeaderValue::from_static("true");
             response.headers_mut().insert("idempotency-replayed", replayed);
         }
         if let Some(timing) = timing {
-            response.headers_mut().insert(TIMING, timing);
+            response.headers_mut().insert(SERVER_TIMING, timing);
         }
         Ok(response)
     }
@@ -278,11 +291,11 @@ impl PurchaseRequest {
 /// The durations that were given without a unit, each with the unit that was assumed.
 fn understood(fields: &Fields) -> Option<BTreeMap<&'static str, String>> {
     let names = [DELAY.name, TTL.name, WAIT.name, BASE.name, CAP.name];
-    let read = names.into_iter().filter_map(|name| {
+    let assumed_units = names.into_iter().filter_map(|name| {
         let unit = if name == DELAY.name { "us" } else { "ms" };
         Some((name, format!("{}{unit}", fields.bare(name)?)))
     });
-    Some(read.collect()).filter(|read: &BTreeMap<_, _>| !read.is_empty())
+    Some(assumed_units.collect()).filter(|assumed_units: &BTreeMap<_, _>| !assumed_units.is_empty())
 }
 
 /// The requested faults. Rejects them if the client is not an admin, or if the strategy lacks the
@@ -318,9 +331,9 @@ fn header<T: FromStr>(
     name: &'static str,
     valid: &str,
 ) -> Result<Option<T>, Problem> {
-    let mut given = headers.get_all(name).iter();
-    let Some(value) = given.next() else { return Ok(None) };
-    if given.next().is_some() {
+    let mut values = headers.get_all(name).iter();
+    let Some(value) = values.next() else { return Ok(None) };
+    if values.next().is_some() {
         let detail = format!("the {name} header is given more than once. Send it only once");
         return Err(Problem::invalid(name, detail, "one value"));
     }

@@ -19,7 +19,7 @@ use utoipa::{IntoResponses, ToSchema};
 use crate::http::{
     description,
     middleware::security,
-    multi_process::{FOR_PAGE, Member, ProcessState, together},
+    multi_process::{Member, PAGE_METRICS_PATH, ProcessState, merge_metrics},
     response::{
         json::Json,
         problem::{Problem, Responses, describe_responses},
@@ -79,7 +79,7 @@ pub struct StrategyReply {
     ))
 )]
 pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Response {
-    if ui::is_wanted(&headers) {
+    if ui::wants_html(&headers) {
         return ui::strategies::page(&app.backends, app.admin_token.is_some()).into_response();
     }
     let strategies = StrategyId::all().map(|id| {
@@ -130,14 +130,14 @@ pub async fn livez() -> Json<HealthReply> {
 /// Readiness probe, based on the backends' last health check.
 #[utoipa::path(get, path = "/readyz", tag = "about", responses(HealthReply))]
 pub async fn readyz(State(app): State<Arc<App>>) -> Result<Json<HealthReply>, Problem> {
-    if app.leaving.is_cancelled() {
+    if app.shutting_down.is_cancelled() {
         return Err(Problem::draining("the server is shutting down"));
     }
     let mut backends = app.backends.found();
     // Without Redis, most strategies cannot sell, and the default strategy is one of them. Without
     // another backend, only a few cannot.
-    let redis = backends.iter().find(|found| found.backend == Backend::Redis);
-    if let Some(reason) = redis.and_then(|found| found.reason.clone()) {
+    let redis = backends.iter().find(|status| status.backend == Backend::Redis);
+    if let Some(reason) = redis.and_then(|status| status.reason.clone()) {
         return Err(Problem::unavailable(reason));
     }
     backends.extend(app.backends.parts());
@@ -159,24 +159,25 @@ pub async fn metrics(
     uri: Uri,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let asked = Arc::clone(&app);
+    let shared_app = Arc::clone(&app);
     // A browser request must not consume the peak values that Prometheus scrapes next.
-    let is_look = uri == FOR_PAGE || ui::is_wanted(&headers);
+    let is_for_page = uri == PAGE_METRICS_PATH || ui::wants_html(&headers);
     let is_supervisor = app.fleet.supervisor().is_some();
-    let others = app.fleet.metrics(if is_look { FOR_PAGE } else { "/metrics" }).await;
-    if is_supervisor && others.is_empty() {
+    let member_metrics =
+        app.fleet.metrics(if is_for_page { PAGE_METRICS_PATH } else { "/metrics" }).await;
+    if is_supervisor && member_metrics.is_empty() {
         return Err(Problem::silent(
             "no server process responded. GET /servers shows the state of each process",
         ));
     }
     let render = move || {
         if is_supervisor {
-            return together(&asked.fleet.members(), &others);
+            return merge_metrics(&shared_app.fleet.members(), &member_metrics);
         }
-        if !is_look {
-            asked.shop.metrics().presence.show_peaks();
+        if !is_for_page {
+            shared_app.shop.metrics().presence.show_peaks();
         }
-        asked.exporter.render()
+        shared_app.exporter.render()
     };
     let text = app.scrapes.text(render).await;
     let text =
@@ -235,19 +236,19 @@ impl ServersReply {
         let Some(supervisor) = app.fleet.supervisor() else {
             let process_id = std::process::id().try_into().ok();
             let (address, does) = (host.to_string(), ProcessState::Serves);
-            let itself = ServerReply { server: 1, address, process_id, does, restarts: 0 };
-            return Ok(Self { servers: vec![itself], supervisor: None });
+            let local = ServerReply { server: 1, address, process_id, does, restarts: 0 };
+            return Ok(Self { servers: vec![local], supervisor: None });
         };
-        let seen = |address: SocketAddr| format!("{}:{}", host.host(), address.port());
+        let public_address = |address: SocketAddr| format!("{}:{}", host.host(), address.port());
         let reply = |member: Member| ServerReply {
             server: member.number,
-            address: seen(member.address),
+            address: public_address(member.address),
             process_id: member.pid.map(Pid::as_raw),
             does: member.does(),
             restarts: member.restarts,
         };
         let servers = app.fleet.members().into_iter().map(reply).collect();
-        Ok(Self { servers, supervisor: Some(seen(supervisor)) })
+        Ok(Self { servers, supervisor: Some(public_address(supervisor)) })
     }
 }
 

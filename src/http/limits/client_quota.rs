@@ -5,38 +5,38 @@ use std::{collections::BTreeMap, net::IpAddr, sync::Arc};
 
 use parking_lot::Mutex;
 
-use crate::http::limits::in_flight::{OTHERS, network};
+use crate::http::limits::in_flight::{RESERVE_DIVISOR, network};
 
 /// A budget of `max` units, shared by all clients.
 #[derive(Debug)]
 pub struct ClientQuota {
     max: usize,
     /// How much each client has taken, by its address.
-    taken: Mutex<BTreeMap<Option<IpAddr>, usize>>,
+    in_use: Mutex<BTreeMap<Option<IpAddr>, usize>>,
 }
 
 impl ClientQuota {
     /// Creates a budget of `max` units.
     pub fn new(max: usize) -> Arc<Self> {
-        Arc::new(Self { max, taken: Mutex::default() })
+        Arc::new(Self { max, in_use: Mutex::default() })
     }
 
     /// The most that one address may take.
     pub fn max_per_client(&self) -> usize {
-        self.max - self.max / OTHERS
+        self.max - self.max / RESERVE_DIVISOR
     }
 
     /// Reserves `count` units for this client. `None` if the budget or the client's quota would be
     /// exceeded.
     pub fn take(self: &Arc<Self>, address: Option<IpAddr>, count: usize) -> Option<QuotaPermit> {
         let client = address.map(network);
-        let mut taken = self.taken.lock();
-        let all = taken.values().sum::<usize>() + count;
-        let own = taken.get(&client).copied().unwrap_or_default() + count;
-        if all > self.max || own > self.max_per_client() {
+        let mut in_use = self.in_use.lock();
+        let total = in_use.values().sum::<usize>() + count;
+        let client_total = in_use.get(&client).copied().unwrap_or_default() + count;
+        if total > self.max || client_total > self.max_per_client() {
             return None;
         }
-        taken.insert(client, own);
+        in_use.insert(client, client_total);
         Some(QuotaPermit { client, count, quota: Arc::clone(self) })
     }
 }
@@ -52,11 +52,11 @@ pub struct QuotaPermit {
 
 impl Drop for QuotaPermit {
     fn drop(&mut self) {
-        let mut taken = self.quota.taken.lock();
-        if let Some(own) = taken.get_mut(&self.client) {
-            *own -= self.count;
-            if *own == 0 {
-                taken.remove(&self.client);
+        let mut in_use = self.quota.in_use.lock();
+        if let Some(client_total) = in_use.get_mut(&self.client) {
+            *client_total -= self.count;
+            if *client_total == 0 {
+                in_use.remove(&self.client);
             }
         }
     }
@@ -78,6 +78,6 @@ mod tests {
         drop(first);
         assert!(quota.take(other, 12).is_some());
         drop(second);
-        assert!(quota.taken.lock().is_empty(), "who has none is forgotten");
+        assert!(quota.in_use.lock().is_empty(), "who has none is forgotten");
     }
 }

@@ -19,31 +19,31 @@ use tokio::{
 use crate::http::middleware::metrics::Shed;
 
 /// One client must leave `1 / OTHERS` of the capacity to other clients.
-pub(in crate::http) const OTHERS: usize = 8;
+pub(in crate::http) const RESERVE_DIVISOR: usize = 8;
 /// The grace period after a client disconnects, before its purchase may be evicted.
-const LEFT_ALONE: Duration = Duration::from_secs(1);
+const EVICT_AFTER: Duration = Duration::from_secs(1);
 
 pub struct InFlightLimiter {
     max: usize,
     /// Load shedding counters, including evictions.
     shed: EnumMap<Shed, Counter>,
-    taken: Mutex<Taken>,
+    permits: Mutex<Permits>,
 }
 
 #[derive(Default)]
-struct Taken {
+struct Permits {
     next: u64,
     /// A tree, because a hash map would keep the memory of a spike.
-    by_id: BTreeMap<u64, Holder>,
+    by_id: BTreeMap<u64, Entry>,
     /// There are usually few clients, so a tree is faster than a hash map.
     by_client: BTreeMap<Option<IpAddr>, usize>,
     /// Permits whose client has disconnected: the time of the disconnect, and the permit's id.
-    left: BTreeSet<(Instant, u64)>,
+    disconnected: BTreeSet<(Instant, u64)>,
 }
 
-struct Holder {
+struct Entry {
     client: Option<IpAddr>,
-    left: Option<Instant>,
+    disconnected: Option<Instant>,
     /// The task of the purchase, once it has begun.
     purchase: Option<AbortHandle>,
 }
@@ -51,7 +51,7 @@ struct Holder {
 impl InFlightLimiter {
     /// Creates a limiter with `max` permits. Aborted purchases are counted in `shed`.
     pub fn new(max: usize, shed: EnumMap<Shed, Counter>) -> Arc<Self> {
-        Arc::new(Self { max, shed, taken: Mutex::default() })
+        Arc::new(Self { max, shed, permits: Mutex::default() })
     }
 
     /// Acquires a permit for this client. At the limit, aborts the purchase whose client
@@ -59,52 +59,52 @@ impl InFlightLimiter {
     /// is nothing to evict.
     pub fn take(self: &Arc<Self>, address: Option<IpAddr>) -> Option<InFlightPermit> {
         let client = address.map(network);
-        let mut taken = self.taken.lock();
-        let own = taken.by_client.get(&client).copied().unwrap_or_default();
-        let has_share = own >= self.max - self.max / OTHERS;
-        if has_share || taken.by_id.len() >= self.max {
-            let may_go = |(since, id): &&(Instant, u64)| {
-                since.elapsed() >= LEFT_ALONE
-                    && (!has_share || taken.by_id.get(id).is_some_and(|it| it.client == client))
+        let mut permits = self.permits.lock();
+        let client_permits = permits.by_client.get(&client).copied().unwrap_or_default();
+        let is_at_quota = client_permits >= self.max - self.max / RESERVE_DIVISOR;
+        if is_at_quota || permits.by_id.len() >= self.max {
+            let is_evictable = |(since, id): &&(Instant, u64)| {
+                since.elapsed() >= EVICT_AFTER
+                    && (!is_at_quota || permits.by_id.get(id).is_some_and(|it| it.client == client))
             };
-            let (_, id) = *taken.left.iter().find(may_go)?;
-            if let Some(purchase) = taken.free(id).and_then(|holder| holder.purchase) {
+            let (_, id) = *permits.disconnected.iter().find(is_evictable)?;
+            if let Some(purchase) = permits.free(id).and_then(|entry| entry.purchase) {
                 purchase.abort();
                 self.shed[Shed::Forsaken].increment(1);
             }
         }
-        let id = taken.next;
-        taken.next += 1;
-        *taken.by_client.entry(client).or_default() += 1;
-        taken.by_id.insert(id, Holder { client, left: None, purchase: None });
+        let id = permits.next;
+        permits.next += 1;
+        *permits.by_client.entry(client).or_default() += 1;
+        permits.by_id.insert(id, Entry { client, disconnected: None, purchase: None });
         Some(InFlightPermit { id, limiter: Arc::clone(self) })
     }
 
     /// Aborts all purchases, and returns their number.
     pub fn abandon(&self) -> usize {
-        let holders = mem::take(&mut self.taken.lock().by_id);
-        let count = holders.len();
+        let entries = mem::take(&mut self.permits.lock().by_id);
+        let count = entries.len();
         self.shed[Shed::Draining].increment(count as u64);
-        for purchase in holders.into_values().filter_map(|holder| holder.purchase) {
+        for purchase in entries.into_values().filter_map(|entry| entry.purchase) {
             purchase.abort();
         }
         count
     }
 }
 
-impl Taken {
-    fn free(&mut self, id: u64) -> Option<Holder> {
-        let holder = self.by_id.remove(&id)?;
-        if let Some(since) = holder.left {
-            self.left.remove(&(since, id));
+impl Permits {
+    fn free(&mut self, id: u64) -> Option<Entry> {
+        let entry = self.by_id.remove(&id)?;
+        if let Some(since) = entry.disconnected {
+            self.disconnected.remove(&(since, id));
         }
-        if let Some(own) = self.by_client.get_mut(&holder.client) {
-            *own -= 1;
-            if *own == 0 {
-                self.by_client.remove(&holder.client);
+        if let Some(client_permits) = self.by_client.get_mut(&entry.client) {
+            *client_permits -= 1;
+            if *client_permits == 0 {
+                self.by_client.remove(&entry.client);
             }
         }
-        Some(holder)
+        Some(entry)
     }
 }
 
@@ -126,41 +126,41 @@ pub struct InFlightPermit {
 impl InFlightPermit {
     /// Creates the handler's guard. Dropping it before the permit signals a client disconnect.
     #[must_use]
-    pub fn awaited(&self) -> Awaited {
-        Awaited { id: self.id, limiter: Arc::clone(&self.limiter) }
+    pub fn awaited(&self) -> ClientGuard {
+        ClientGuard { id: self.id, limiter: Arc::clone(&self.limiter) }
     }
 }
 
 impl Drop for InFlightPermit {
     fn drop(&mut self) {
-        self.limiter.taken.lock().free(self.id);
+        self.limiter.permits.lock().free(self.id);
     }
 }
 
 /// A guard that exists while a handler awaits the purchase.
-pub struct Awaited {
+pub struct ClientGuard {
     id: u64,
     limiter: Arc<InFlightLimiter>,
 }
 
-impl Awaited {
+impl ClientGuard {
     /// Registers the purchase's task, so that it can be aborted.
-    pub fn note_task(&self, purchase: AbortHandle) {
-        match self.limiter.taken.lock().by_id.get_mut(&self.id) {
-            Some(holder) => holder.purchase = Some(purchase),
+    pub fn set_abort_handle(&self, purchase: AbortHandle) {
+        match self.limiter.permits.lock().by_id.get_mut(&self.id) {
+            Some(entry) => entry.purchase = Some(purchase),
             // The purchase has already ended or been evicted.
             None => purchase.abort(),
         }
     }
 }
 
-impl Drop for Awaited {
+impl Drop for ClientGuard {
     fn drop(&mut self) {
-        let mut taken = self.limiter.taken.lock();
-        if let Some(holder) = taken.by_id.get_mut(&self.id) {
+        let mut permits = self.limiter.permits.lock();
+        if let Some(entry) = permits.by_id.get_mut(&self.id) {
             let now = Instant::now();
-            holder.left = Some(now);
-            taken.left.insert((now, self.id));
+            entry.disconnected = Some(now);
+            permits.disconnected.insert((now, self.id));
         }
     }
 }
@@ -192,23 +192,23 @@ mod tests {
         assert_eq!((first.len(), second.len()), (14, 2));
         drop(first);
         assert!(limiter.take(at(2)).is_some());
-        assert_eq!(limiter.taken.lock().by_client.len(), 1, "who has none is forgotten");
+        assert_eq!(limiter.permits.lock().by_client.len(), 1, "who has none is forgotten");
     }
 
     #[tokio::test(start_paused = true)]
     async fn awaited_purchase_is_not_evicted() {
         let limiter = limiter(2);
-        let taken = [1, 2].map(|client| limiter.take(at(client)).unwrap());
-        let [stays, goes] = taken.each_ref().map(InFlightPermit::awaited);
-        let purchases = [&stays, &goes].map(|awaited| {
+        let permits = [1, 2].map(|client| limiter.take(at(client)).unwrap());
+        let [connected, disconnecting] = permits.each_ref().map(InFlightPermit::awaited);
+        let purchases = [&connected, &disconnecting].map(|awaited| {
             let purchase = tokio::spawn(pending::<()>());
-            awaited.note_task(purchase.abort_handle());
+            awaited.set_abort_handle(purchase.abort_handle());
             purchase
         });
         assert!(limiter.take(at(3)).is_none());
-        drop(goes);
+        drop(disconnecting);
         assert!(limiter.take(at(3)).is_none(), "it may end by itself");
-        time::advance(LEFT_ALONE).await;
+        time::advance(EVICT_AFTER).await;
         let _next = limiter.take(at(3)).unwrap();
         task::yield_now().await;
         assert_eq!(purchases.each_ref().map(JoinHandle::is_finished), [false, true]);
@@ -219,15 +219,19 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn client_at_its_quota_evicts_only_its_own() {
         let limiter = limiter(8);
-        let own: Vec<InFlightPermit> = std::iter::from_fn(|| limiter.take(at(1))).collect();
+        let client_permits: Vec<InFlightPermit> =
+            std::iter::from_fn(|| limiter.take(at(1))).collect();
         let other = limiter.take(at(2)).unwrap();
         drop(other.awaited());
-        time::advance(LEFT_ALONE).await;
+        time::advance(EVICT_AFTER).await;
         assert!(limiter.take(at(1)).is_none(), "only the client of another purchase has gone");
-        drop(own[0].awaited());
-        time::advance(LEFT_ALONE).await;
+        drop(client_permits[0].awaited());
+        time::advance(EVICT_AFTER).await;
         assert!(limiter.take(at(1)).is_some());
-        assert!(limiter.taken.lock().by_id.contains_key(&other.id), "it was left first, and stays");
+        assert!(
+            limiter.permits.lock().by_id.contains_key(&other.id),
+            "it was left first, and stays"
+        );
     }
 
     #[test]

@@ -12,9 +12,9 @@ use tokio::{
 
 /// The last text, and when its rendering began.
 #[derive(Debug, Default)]
-pub struct SharedText(Arc<Mutex<Option<(Instant, Bytes)>>>);
+pub struct SingleFlight(Arc<Mutex<Option<(Instant, Bytes)>>>);
 
-impl SharedText {
+impl SingleFlight {
     /// Returns the text that `render` makes. If another call has begun a text since this one came,
     /// that text is returned instead. So a text is never older than the request for it.
     ///
@@ -24,19 +24,19 @@ impl SharedText {
         &self,
         render: impl FnOnce() -> String + Send + 'static,
     ) -> Result<Bytes, JoinError> {
-        let asked = Instant::now();
+        let requested_at = Instant::now();
         let mut last = Arc::clone(&self.0).lock_owned().await;
-        if let Some((begun, text)) = &*last
-            && *begun >= asked
+        if let Some((started_at, text)) = &*last
+            && *started_at >= requested_at
         {
             return Ok(text.clone());
         }
-        let begun = Instant::now();
+        let started_at = Instant::now();
         // Rendering takes milliseconds, so it runs on the blocking pool. The task holds the mutex,
         // so a client disconnect does not let the next request start a second rendering.
         task::spawn_blocking(move || {
             let text = Bytes::from(render());
-            *last = Some((begun, text.clone()));
+            *last = Some((started_at, text.clone()));
             text
         })
         .await
@@ -56,17 +56,17 @@ mod tests {
 
     #[tokio::test]
     async fn concurrent_requests_share_a_rendering() {
-        let (shared, rendered) = (SharedText::default(), Arc::<AtomicUsize>::default());
-        let ask = || {
+        let (shared, rendered) = (SingleFlight::default(), Arc::<AtomicUsize>::default());
+        let request = || {
             let rendered = Arc::clone(&rendered);
             shared.text(move || rendered.fetch_add(1, Ordering::Relaxed).to_string())
         };
-        let texts = join_all((0..50).map(|_| ask())).await;
+        let texts = join_all((0..50).map(|_| request())).await;
         // The first text may have been begun before the other requests came. These share the
         // second.
         assert!(rendered.load(Ordering::Relaxed) <= 2, "{rendered:?} texts for 50");
         assert_eq!(texts.len(), 50);
         let before = rendered.load(Ordering::Relaxed);
-        assert_eq!(ask().await.unwrap(), before.to_string(), "who asks later gets a new one");
+        assert_eq!(request().await.unwrap(), before.to_string(), "who asks later gets a new one");
     }
 }

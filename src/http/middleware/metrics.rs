@@ -15,7 +15,7 @@ use parking_lot::RwLock;
 use strum::IntoStaticStr;
 use tokio::time::Duration;
 
-use crate::http::middleware::security::EFFECTIVE;
+use crate::http::middleware::security::MUTATING_ROUTES;
 use locklab_shop::measure::{definitions as def, exporter::Exporter};
 
 /// Why a purchase was shed: rejected or aborted.
@@ -36,7 +36,7 @@ pub struct HttpMetrics {
     responses: RwLock<HashMap<ResponseKey, Histogram>>,
     pub in_flight: Gauge,
     /// Whether a state-changing request has completed since the last check.
-    had_effects: AtomicBool,
+    had_mutations: AtomicBool,
     /// Purchases that were rejected or aborted.
     pub shed: EnumMap<Shed, Counter>,
 }
@@ -45,7 +45,7 @@ impl HttpMetrics {
     pub fn new(exporter: Arc<Exporter>) -> Self {
         Self {
             responses: RwLock::default(),
-            had_effects: AtomicBool::default(),
+            had_mutations: AtomicBool::default(),
             in_flight: def::REQUESTS_IN_FLIGHT.gauge(exporter.registry(), &[]),
             shed: def::REQUESTS_SHED.counters(exporter.registry(), &[], "reason"),
             exporter,
@@ -54,7 +54,7 @@ impl HttpMetrics {
 
     /// The histogram for a response, created at 0 on first use.
     pub fn histogram(&self, method: &'static str, route: &'static str, status: u16) -> Histogram {
-        let make = || {
+        let register = || {
             let labels = vec![
                 Label::new("http_request_method", method),
                 Label::new("http_route", route),
@@ -62,22 +62,28 @@ impl HttpMetrics {
             ];
             def::HTTP_REQUEST_DURATION.histogram_labelled(self.exporter.registry(), labels)
         };
-        self.responses.write().entry((method, route, status)).or_insert_with(make).clone()
+        self.responses.write().entry((method, route, status)).or_insert_with(register).clone()
     }
 
     /// Whether a request that may change something has ended since the last call.
-    pub fn had_effects(&self) -> bool {
-        self.had_effects.swap(false, Ordering::Relaxed)
+    pub fn had_mutations(&self) -> bool {
+        self.had_mutations.swap(false, Ordering::Relaxed)
     }
 
     /// Records a request's latency, until the response or the client's disconnect.
-    pub fn response(&self, method: &'static str, route: &'static str, status: u16, took: Duration) {
-        if EFFECTIVE.contains(&route) {
-            self.had_effects.store(true, Ordering::Relaxed);
+    pub fn response(
+        &self,
+        method: &'static str,
+        route: &'static str,
+        status: u16,
+        elapsed: Duration,
+    ) {
+        if MUTATING_ROUTES.contains(&route) {
+            self.had_mutations.store(true, Ordering::Relaxed);
         }
-        if let Some(known) = self.responses.read().get(&(method, route, status)) {
-            return known.record(took);
+        if let Some(histogram) = self.responses.read().get(&(method, route, status)) {
+            return histogram.record(elapsed);
         }
-        self.histogram(method, route, status).record(took);
+        self.histogram(method, route, status).record(elapsed);
     }
 }

@@ -14,17 +14,17 @@ use subtle::ConstantTimeEq;
 use crate::http::response::problem::Problem;
 
 /// Routes that change state even on GET.
-pub(in crate::http) const EFFECTIVE: [&str; 2] = ["/purchase", "/reset"];
+pub(in crate::http) const MUTATING_ROUTES: [&str; 2] = ["/purchase", "/reset"];
 
 /// Read-only routes without secrets, which accept any `Host`: Prometheus, load balancers and probes
 /// use whatever name reaches the server.
-const FOR_ANY_NAME: [&str; 3] = ["/livez", "/metrics", "/readyz"];
+const ANY_HOST_ROUTES: [&str; 3] = ["/livez", "/metrics", "/readyz"];
 
 /// The header in which browsers mark a request as same-site or cross-site. Scripts cannot set it.
-const SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
+const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
 /// Headers that mark a prefetch. Browsers prefetch while the user is still typing a URL.
-const PURPOSES: [HeaderName; 4] = [
+const PURPOSE_HEADERS: [HeaderName; 4] = [
     HeaderName::from_static("sec-purpose"),
     // Pre-standard headers, which Safari still sends.
     HeaderName::from_static("purpose"),
@@ -33,7 +33,7 @@ const PURPOSES: [HeaderName; 4] = [
 ];
 
 /// Browser security headers. A response's own value is kept: HTML pages need styles, for example.
-const POLICIES: [(HeaderName, HeaderValue); 4] = [
+const SECURITY_HEADERS: [(HeaderName, HeaderValue); 4] = [
     (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
     (header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff")),
     (
@@ -70,21 +70,22 @@ impl Guard {
     pub fn admit(&self, request: &Request) -> Result<(), Problem> {
         let host = host(request)?;
         if let Some(host) = &host
-            && !self.is_ours(host.host())
-            && !FOR_ANY_NAME.contains(&request.uri().path())
+            && !self.is_allowed_host(host.host())
+            && !ANY_HOST_ROUTES.contains(&request.uri().path())
         {
             return Err(Problem::refused(format!(
                 "host {} is not allowed. Add this host name to the server's --allowed-hosts flag",
                 host.host()
             )));
         }
-        let is_effective = !request.method().is_safe() || EFFECTIVE.contains(&request.uri().path());
-        if is_effective && is_for_another_site(request.headers(), host.as_ref()) {
+        let is_mutating =
+            !request.method().is_safe() || MUTATING_ROUTES.contains(&request.uri().path());
+        if is_mutating && is_cross_site(request.headers(), host.as_ref()) {
             let detail = "cross-site requests are not allowed on this route. Instead of following \
                 a link, paste the URL into your browser's address bar";
             return Err(Problem::refused(detail));
         }
-        if is_effective && is_ahead(request.headers()) {
+        if is_mutating && is_prefetch(request.headers()) {
             let detail = "a browser may not prefetch this URL, because the request has side \
                           effects. Open the URL directly";
             return Err(Problem::refused(detail));
@@ -94,7 +95,7 @@ impl Guard {
 
     /// Whether a host is this server. A page's owner can point its name at this server and read the
     /// responses (DNS rebinding). That is impossible with IP addresses, so all are allowed.
-    fn is_ours(&self, host: &str) -> bool {
+    fn is_allowed_host(&self, host: &str) -> bool {
         let Some(names) = &self.names else { return true };
         let host = host.trim_end_matches('.');
         let address = host.trim_start_matches('[').trim_end_matches(']');
@@ -111,7 +112,7 @@ impl Guard {
 /// Adds the browser security headers.
 pub fn protect(response: &mut Response) {
     let headers = response.headers_mut();
-    for (name, value) in POLICIES {
+    for (name, value) in SECURITY_HEADERS {
         headers.entry(name).or_insert(value);
     }
     if headers.get(header::CONTENT_TYPE).is_some_and(|it| it == "text/event-stream") {
@@ -123,11 +124,11 @@ pub fn protect(response: &mut Response) {
 /// The host that a request is for. A request that has no host or several must be rejected (RFC
 /// 9112, section 3.2), because a proxy may have used another host.
 pub(in crate::http) fn host(request: &Request) -> Result<Option<Authority>, Problem> {
-    let mut named = request.headers().get_all(header::HOST).iter();
-    let (first, second) = (named.next(), named.next());
-    let is_needed = request.version() == Version::HTTP_11 && request.uri().authority().is_none();
+    let mut hosts = request.headers().get_all(header::HOST).iter();
+    let (first, second) = (hosts.next(), hosts.next());
+    let is_required = request.version() == Version::HTTP_11 && request.uri().authority().is_none();
     match first {
-        None if is_needed => Err(Problem::malformed_request(
+        None if is_required => Err(Problem::malformed_request(
             "the Host header is missing. Send one, such as Host: localhost",
         )),
         None => Ok(request.uri().authority().cloned()),
@@ -147,10 +148,10 @@ pub(in crate::http) fn host(request: &Request) -> Result<Option<Authority>, Prob
 /// `http.CrossOriginProtection` (Filippo Valsorda, "Cross-Site Request Forgery"), but they apply to
 /// every method, and use `Referer` if there is no `Origin`. Programs that are not browsers send
 /// none of these headers.
-fn is_for_another_site(headers: &HeaderMap, host: Option<&Authority>) -> bool {
-    if let Some(site) = headers.get(SITE) {
+fn is_cross_site(headers: &HeaderMap, host: Option<&Authority>) -> bool {
+    if let Some(site) = headers.get(SEC_FETCH_SITE) {
         // Another port of the same host counts as the same site, but may have other people's pages.
-        return !["same-origin", "none"].iter().any(|ours| site == ours);
+        return !["same-origin", "none"].iter().any(|allowed| site == allowed);
     }
     // Browsers leave out that header if the server is neither on this machine nor behind TLS.
     let page = headers.get(header::ORIGIN).or_else(|| headers.get(header::REFERER));
@@ -163,8 +164,8 @@ fn is_for_another_site(headers: &HeaderMap, host: Option<&Authority>) -> bool {
 }
 
 /// Whether the request is a prefetch. If it is rejected, the browser repeats it on navigation.
-fn is_ahead(headers: &HeaderMap) -> bool {
-    let purposes = PURPOSES.into_iter().flat_map(|name| headers.get_all(name));
+fn is_prefetch(headers: &HeaderMap) -> bool {
+    let purposes = PURPOSE_HEADERS.into_iter().flat_map(|name| headers.get_all(name));
     let purposes = purposes.map(|purpose| purpose.as_bytes().to_ascii_lowercase());
     purposes
         .into_iter()
@@ -199,7 +200,7 @@ mod tests {
 
     const LOOPBACK: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 
-    fn takes(guard: &Guard, path: &str, headers: &[(&str, &str)]) -> bool {
+    fn admits(guard: &Guard, path: &str, headers: &[(&str, &str)]) -> bool {
         let mut request = Request::get(path);
         for (name, value) in headers {
             request = request.header(*name, *value);
@@ -211,37 +212,37 @@ mod tests {
     fn dns_rebinding_hosts_are_rejected() {
         let names =
             ["rebound.example", "rebound.example:8080", "localhost.example", "notlocalhost"];
-        let ours = ["127.0.0.1:8080", "[::1]:8080", "localhost", "LOCALHOST:1", "a.localhost."];
+        let allowed = ["127.0.0.1:8080", "[::1]:8080", "localhost", "LOCALHOST:1", "a.localhost."];
         let (local, open) = (Guard::new(LOOPBACK, &[]), Guard::new([0, 0, 0, 0].into(), &[]));
         for name in names {
-            assert!(!takes(&local, "/stock/p", &[("host", name)]), "{name}");
-            assert!(takes(&local, "/metrics", &[("host", name)]), "{name}");
-            assert!(takes(&open, "/stock/p", &[("host", name)]), "{name}");
+            assert!(!admits(&local, "/stock/p", &[("host", name)]), "{name}");
+            assert!(admits(&local, "/metrics", &[("host", name)]), "{name}");
+            assert!(admits(&open, "/stock/p", &[("host", name)]), "{name}");
         }
-        for name in ours {
-            assert!(takes(&local, "/stock/p", &[("host", name)]), "{name}");
+        for name in allowed {
+            assert!(admits(&local, "/stock/p", &[("host", name)]), "{name}");
         }
         for listen in [LOOPBACK, [0, 0, 0, 0].into()] {
             let proxied = Guard::new(listen, &["Shop.example".to_owned()]);
-            assert!(takes(&proxied, "/", &[("host", "shop.example:443")]));
-            assert!(!takes(&proxied, "/", &[("host", "other.example")]), "{listen}");
+            assert!(admits(&proxied, "/", &[("host", "shop.example:443")]));
+            assert!(!admits(&proxied, "/", &[("host", "other.example")]), "{listen}");
         }
     }
 
     #[test]
-    fn one_host_is_named() {
+    fn exactly_one_host_header_is_required() {
         let guard = Guard::new(LOOPBACK, &[]);
-        assert!(!takes(&guard, "/", &[]));
-        assert!(!takes(&guard, "/", &[("host", "localhost"), ("host", "localhost")]));
-        assert!(!takes(&guard, "/", &[("host", "no host")]));
-        assert!(takes(&guard, "http://localhost/", &[]), "the target names it");
+        assert!(!admits(&guard, "/", &[]));
+        assert!(!admits(&guard, "/", &[("host", "localhost"), ("host", "localhost")]));
+        assert!(!admits(&guard, "/", &[("host", "no host")]));
+        assert!(admits(&guard, "http://localhost/", &[]), "the target names it");
     }
 
     #[test]
-    fn pages_of_other_sites_change_nothing() {
+    fn cross_site_mutations_are_rejected() {
         let guard = Guard::new([0, 0, 0, 0].into(), &[]);
         let host = ("host", "shop:8080");
-        for (header, value, is_taken) in [
+        for (header, value, is_admitted) in [
             ("sec-fetch-site", "cross-site", false),
             ("sec-fetch-site", "same-site", false),
             ("sec-fetch-site", "same-origin", true),
@@ -260,12 +261,12 @@ mod tests {
             ("user-agent", "curl/8", true),
         ] {
             for path in ["/purchase?lock=safe", "/reset"] {
-                assert_eq!(takes(&guard, path, &[host, (header, value)]), is_taken, "{value}");
+                assert_eq!(admits(&guard, path, &[host, (header, value)]), is_admitted, "{value}");
             }
             let posted = Request::post("/races").header(host.0, host.1).header(header, value);
             let posted = guard.admit(&posted.body(Body::empty()).unwrap());
-            assert_eq!(posted.is_ok(), is_taken, "whatever is posted may change something");
-            assert!(takes(&guard, "/strategies", &[host, (header, value)]), "it may be looked at");
+            assert_eq!(posted.is_ok(), is_admitted, "whatever is posted may change something");
+            assert!(admits(&guard, "/strategies", &[host, (header, value)]), "it may be looked at");
         }
     }
 }

@@ -28,10 +28,10 @@ use locklab_lab::http_client;
 use locklab_locks::error::Cause;
 
 /// Route prefixes that cover all servers.
-const OF_ALL: [&str; 7] =
+const SUPERVISOR_ROUTES: [&str; 7] =
     ["/races", "/live", "/events", "/problems", "/servers", "/targets", "/metrics"];
 /// The live-update stream of the locks page. Each server knows only its own orders.
-const OF_ONE: &str = "page=locks";
+const PER_PROCESS_QUERY: &str = "page=locks";
 /// The timeout for the supervisor's response headers, longer than the request body timeout. The
 /// kernel still accepts connections for a paused supervisor.
 const FORWARD_TIMEOUT: Duration = Duration::from_secs(15);
@@ -39,19 +39,23 @@ const FORWARD_TIMEOUT: Duration = Duration::from_secs(15);
 const BROADCAST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Whether a request is about all servers together, or about an order that any of them may have.
-pub fn is_of_all(method: &Method, uri: &Uri) -> bool {
+pub fn is_supervisor_route(method: &Method, uri: &Uri) -> bool {
     let is_below = |route: &&str| {
         let rest = uri.path().strip_prefix(*route);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
-    let is_of_one = uri.query().is_some_and(|query| query.contains(OF_ONE));
+    let is_per_process = uri.query().is_some_and(|query| query.contains(PER_PROCESS_QUERY));
     let ends_lease = method == Method::POST && uri.path() == "/locks";
-    ends_lease || uri.path() == "/" || OF_ALL.iter().any(is_below) && !is_of_one
+    ends_lease || uri.path() == "/" || SUPERVISOR_ROUTES.iter().any(is_below) && !is_per_process
 }
 
 /// Forwards a request to the supervisor. Forwarded live-update streams end when `stop` is
 /// cancelled.
-pub async fn pass(supervisor: SocketAddr, stop: &CancellationToken, request: Request) -> Response {
+pub async fn to_supervisor(
+    supervisor: SocketAddr,
+    stop: &CancellationToken,
+    request: Request,
+) -> Response {
     let reply = time::timeout(FORWARD_TIMEOUT, send(supervisor, request)).await;
     let reply = reply.unwrap_or_else(|_| Err("timed out".into()));
     let reply = reply.unwrap_or_else(|error| {
@@ -73,13 +77,13 @@ pub async fn pass(supervisor: SocketAddr, stop: &CancellationToken, request: Req
 }
 
 /// Broadcasts a request to all servers, and returns the response of the one that can handle it.
-pub async fn ask_each(fleet: &Fleet, request: Request) -> Response {
+pub async fn broadcast(fleet: &Fleet, request: Request) -> Response {
     let (parts, body) = request.into_parts();
     let body = match read_bytes(body).await {
         Ok(body) => Bytes::from(body),
         Err(problem) => return problem.into_response(),
     };
-    let ask = |member: Member| {
+    let send_to = |member: Member| {
         let request = Request::from_parts(parts.clone(), Body::from(body.clone()));
         async move {
             let reply = send(http_client::connect_address(member.address), request);
@@ -88,11 +92,11 @@ pub async fn ask_each(fleet: &Fleet, request: Request) -> Response {
             reply?.await.ok()?.ok()
         }
     };
-    let mut asked: FuturesUnordered<_> = fleet.members().into_iter().map(ask).collect();
+    let mut pending: FuturesUnordered<_> = fleet.members().into_iter().map(send_to).collect();
     let detail = "a server process is not responding, and it may hold this lease. GET /servers \
                   shows the state of each process";
     let (mut failed, mut unknown) = (None, None);
-    while let Some(reply) = asked.next().await {
+    while let Some(reply) = pending.next().await {
         match reply {
             None => failed = Some(Problem::silent(detail).into_response()),
             Some(reply) if reply.status() == StatusCode::NOT_FOUND => unknown = Some(reply),
@@ -123,9 +127,11 @@ mod tests {
 
     /// The security headers are set even though no route produced this response.
     #[tokio::test]
-    async fn a_reply_without_the_supervisor_has_its_policies() {
-        let nobody = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
-        let reply = pass(nobody, &CancellationToken::new(), Request::new(Body::empty())).await;
+    async fn forwarding_error_has_security_headers() {
+        let closed_port = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
+        let reply =
+            to_supervisor(closed_port, &CancellationToken::new(), Request::new(Body::empty()))
+                .await;
         assert_eq!(reply.status(), StatusCode::SERVICE_UNAVAILABLE);
         assert_eq!(reply.headers()[X_CONTENT_TYPE_OPTIONS], "nosniff");
     }
@@ -134,21 +140,21 @@ mod tests {
     async fn paused_supervisor_times_out() {
         let silent = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
         let (address, stop) = (silent.local_addr().unwrap(), CancellationToken::new());
-        let passed = pass(address, &stop, Request::new(Body::empty()));
+        let forwarded = to_supervisor(address, &stop, Request::new(Body::empty()));
         let reply =
-            time::timeout(FORWARD_TIMEOUT * 2, passed).await.expect("nobody waits for ever");
+            time::timeout(FORWARD_TIMEOUT * 2, forwarded).await.expect("nobody waits for ever");
         assert_eq!(reply.status(), StatusCode::SERVICE_UNAVAILABLE);
     }
 
     #[test]
     fn shop_requests_are_not_forwarded() {
-        let passed = |uri: &str| is_of_all(&Method::GET, &uri.parse().unwrap());
+        let forwarded = |uri: &str| is_supervisor_route(&Method::GET, &uri.parse().unwrap());
         for uri in ["/", "/?lock=safe", "/races/1/events", "/metrics", "/events?page=live"] {
-            assert!(passed(uri), "{uri}");
+            assert!(forwarded(uri), "{uri}");
         }
         for uri in ["/purchase?lock=safe", "/livez", "/racesx", "/events?page=locks", "/locks"] {
-            assert!(!passed(uri), "{uri}");
+            assert!(!forwarded(uri), "{uri}");
         }
-        assert!(is_of_all(&Method::POST, &"/locks?product=p".parse().unwrap()));
+        assert!(is_supervisor_route(&Method::POST, &"/locks?product=p".parse().unwrap()));
     }
 }

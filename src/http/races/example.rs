@@ -17,10 +17,10 @@ use locklab_report::{Report, html};
 use locklab_scenarios::{ProgressHandle, carry_out};
 
 /// How long a request for the first page waits for the race. It usually takes a tenth of that.
-const WAIT: Duration = Duration::from_secs(2);
+const READY_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The result of the example race.
-pub struct Recorded {
+pub struct ExampleResult {
     /// The verdicts and timelines, as HTML.
     pub cards: String,
     /// The name and version of the Redis that it ran on.
@@ -28,7 +28,7 @@ pub struct Recorded {
 }
 
 /// `None` until the race has ended. An error says why it has no result.
-pub type State = Option<Arc<Result<Recorded, String>>>;
+pub type State = Option<Arc<Result<ExampleResult, String>>>;
 
 #[derive(Default)]
 pub struct Example {
@@ -41,7 +41,7 @@ impl Example {
     /// Starts the race unless it has started, and waits briefly for its result.
     pub async fn get(&self) -> State {
         self.requested.cancel();
-        time::timeout(WAIT, self.state.subscribe().wait_for(Option::is_some)).await.ok();
+        time::timeout(READY_TIMEOUT, self.state.subscribe().wait_for(Option::is_some)).await.ok();
         self.state.borrow().clone()
     }
 
@@ -50,7 +50,7 @@ impl Example {
         if stop.run_until_cancelled(self.requested.cancelled()).await.is_none() {
             return;
         }
-        let recorded = race(stop).await.map(|report| Recorded {
+        let recorded = race(stop).await.map(|report| ExampleResult {
             cards: html::race_preview(&report).into_string(),
             redis: report.servers.first().map(|server| server.version.clone()),
         });
@@ -62,7 +62,7 @@ impl Example {
 async fn race(stop: &CancellationToken) -> Result<Report, String> {
     let (lesson, config) = (Lesson::NoLock, config()?);
     let about = lesson.about();
-    let mut command: Vec<String> = about.command.iter().map(|word| (*word).to_owned()).collect();
+    let mut command: Vec<String> = about.command.iter().map(|arg| (*arg).to_owned()).collect();
     command.push(format!("--lock={}", about.locks.join(",")));
     let flags = about.usual.iter().map(|(name, value)| format!("--{}={value}", lesson.flag(name)));
     command.extend(flags);

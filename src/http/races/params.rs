@@ -6,8 +6,8 @@ use crate::http::{
     races::presets::Lesson,
     request::{
         param_table::{
-            AnyParameter, BUYERS, LESSON, Parameter, RACE_RETRY, RACE_TTL, RACED_FOR, RACING, SEED,
-            WORK, parameters,
+            AnyParameter, BUYERS, LESSON, Parameter, RACE_RETRY, RACE_STOCK, RACE_STRATEGIES,
+            RACE_TTL, SEED, WORK, parameters,
         },
         param_types::Input,
         params::Fields,
@@ -15,10 +15,10 @@ use crate::http::{
     response::problem::Problem,
 };
 
-parameters!(RaceParameters: LESSON, RACING, BUYERS, RACED_FOR, WORK, RACE_TTL, RACE_RETRY, SEED);
+parameters!(RaceParameters: LESSON, RACE_STRATEGIES, BUYERS, RACE_STOCK, WORK, RACE_TTL, RACE_RETRY, SEED);
 
 /// The fallback defaults for buyers and stock.
-const SCARCE: (u64, u64) = (10, 1);
+const DEFAULT_BUYERS_AND_STOCK: (u64, u64) = (10, 1);
 
 /// The lesson and the parameters of a race, with which it can also be repeated.
 #[derive(Debug, Clone)]
@@ -37,19 +37,20 @@ impl RaceRequest {
     pub fn read(fields: &mut Fields) -> Result<Self, Problem> {
         let lesson = fields.take(&LESSON)?.unwrap_or(Lesson::NoLock);
         let name: &str = lesson.into();
-        let is_strange = |it: &&&AnyParameter| fields.has(it) && !lesson.takes(it.name);
-        if let Some(strange) = RaceParameters::ALL.iter().find(is_strange) {
-            let takes = RaceParameters::ALL.iter().map(|it| it.name).filter(|it| lesson.takes(it));
-            let valid = takes.collect::<Vec<_>>().join(", ");
+        let is_unsupported = |it: &&&AnyParameter| fields.has(it) && !lesson.takes(it.name);
+        if let Some(unsupported) = RaceParameters::ALL.iter().find(is_unsupported) {
+            let supported =
+                RaceParameters::ALL.iter().map(|it| it.name).filter(|it| lesson.takes(it));
+            let valid = supported.collect::<Vec<_>>().join(", ");
             let detail = format!(
                 "lesson={name} does not accept the parameter {:?}. Use only these parameters: \
                  {valid}",
-                strange.name
+                unsupported.name
             );
-            return Err(Problem::invalid(strange.name, detail, valid));
+            return Err(Problem::invalid(unsupported.name, detail, valid));
         }
         let mut locks = Vec::new();
-        for lock in fields.take_all(&RACING)? {
+        for lock in fields.take_all(&RACE_STRATEGIES)? {
             if !lesson.suits(lock) {
                 let detail = format!(
                     "this lesson buys two products at once, which lock={} does not support. Use \
@@ -81,11 +82,11 @@ impl RaceRequest {
     /// What the race shows, and its story. The first lesson tells of its own buyers.
     pub fn told(&self) -> (&'static str, &'static str) {
         let about = self.lesson.about();
-        let is_usual = |(name, value): &(&str, &str)| self.all(name).eq([*value]);
-        let is_own =
-            !self.all("lock").eq(about.locks.iter().copied()) || !about.usual.iter().all(is_usual);
+        let is_default = |(name, value): &(&str, &str)| self.all(name).eq([*value]);
+        let is_custom = !self.all("lock").eq(about.locks.iter().copied())
+            || !about.usual.iter().all(is_default);
         match self.lesson {
-            Lesson::NoLock if is_own => ("Your own settings", ""),
+            Lesson::NoLock if is_custom => ("Your own settings", ""),
             _ => (about.title, about.story),
         }
     }
@@ -96,30 +97,30 @@ impl RaceRequest {
 
     /// The command line that runs this race, without the name of the program.
     pub fn command(&self) -> Vec<String> {
-        let mut words: Vec<String> =
-            self.lesson.about().command.iter().map(|word| (*word).to_owned()).collect();
-        words.push(format!("--lock={}", self.all("lock").collect::<Vec<_>>().join(",")));
+        let mut args: Vec<String> =
+            self.lesson.about().command.iter().map(|arg| (*arg).to_owned()).collect();
+        args.push(format!("--lock={}", self.all("lock").collect::<Vec<_>>().join(",")));
         let others = self.values.iter().filter(|(name, _)| !["lesson", "lock"].contains(name));
-        words.extend(others.map(|(name, value)| format!("--{}={value}", self.lesson.flag(name))));
-        words
+        args.extend(others.map(|(name, value)| format!("--{}={value}", self.lesson.flag(name))));
+        args
     }
 }
 
 /// The buyers and the stock, if the lesson has them. A race cannot oversell unless there are more
-/// buyers than units, so a default that would leave a unit for everyone gives way to [`SCARCE`].
+/// buyers than units, so a default that would leave a unit for everyone gives way to [`DEFAULT_BUYERS_AND_STOCK`].
 fn buyers_and_stock(
     fields: &mut Fields,
     lesson: Lesson,
 ) -> Result<Option<[(&'static str, String); 2]>, Problem> {
     let default = |name| lesson.usual(name)?.parse::<u64>().ok();
-    let Some((buyers, stock)) = default(BUYERS.name).zip(default(RACED_FOR.name)) else {
+    let Some((buyers, stock)) = default(BUYERS.name).zip(default(RACE_STOCK.name)) else {
         return Ok(None);
     };
-    let given = (fields.take(&BUYERS)?.map(|it| it.0), fields.take(&RACED_FOR)?.map(|it| it.0));
+    let given = (fields.take(&BUYERS)?.map(|it| it.0), fields.take(&RACE_STOCK)?.map(|it| it.0));
     let is_scarce = given.0.unwrap_or(buyers) > given.1.unwrap_or(stock);
-    let (buyers, stock) = if is_scarce { (buyers, stock) } else { SCARCE };
+    let (buyers, stock) = if is_scarce { (buyers, stock) } else { DEFAULT_BUYERS_AND_STOCK };
     let (buyers, stock) = (given.0.unwrap_or(buyers), given.1.unwrap_or(stock));
-    Ok(Some([(BUYERS.name, buyers.to_string()), (RACED_FOR.name, stock.to_string())]))
+    Ok(Some([(BUYERS.name, buyers.to_string()), (RACE_STOCK.name, stock.to_string())]))
 }
 
 /// The name and the value of a parameter, if the lesson has it. The value is the given one, or else
@@ -158,13 +159,13 @@ mod tests {
     fn every_lesson_is_a_command() {
         for lesson in Lesson::VARIANTS {
             let name: &str = lesson.into();
-            let wanted = read(&format!("lesson={name}")).unwrap();
-            let command = wanted.command();
+            let request = read(&format!("lesson={name}")).unwrap();
+            let command = request.command();
             Scenario::parse(&command).unwrap_or_else(|error| panic!("{command:?}: {error}"));
         }
-        let most = "lock=none&lock=atomic&buyers=200&stock=1000&work=10s&ttl=10s&retry=fifo&seed=7";
-        let command = read(most).unwrap().command();
-        assert_eq!(read(most).unwrap().told().1, "", "it is not about five people");
+        let max = "lock=none&lock=atomic&buyers=200&stock=1000&work=10s&ttl=10s&retry=fifo&seed=7";
+        let command = read(max).unwrap().command();
+        assert_eq!(read(max).unwrap().told().1, "", "it is not about five people");
         assert_ne!(read("").unwrap().told().1, "");
         assert_eq!(
             command.join(" "),

@@ -19,7 +19,7 @@ pub enum Lesson {
     Deadlock,
 }
 
-pub struct About {
+pub struct LessonInfo {
     pub title: &'static str,
     /// One line for the lesson's card.
     pub summary: &'static str,
@@ -36,9 +36,9 @@ const MANY_BUYERS: &[(&str, &str)] =
     &[("buyers", "5"), ("stock", "3"), ("work", "20ms"), ("ttl", "5s"), ("retry", "notify")];
 
 impl Lesson {
-    pub fn about(self) -> &'static About {
+    pub fn about(self) -> &'static LessonInfo {
         match self {
-            Self::NoLock => &About {
+            Self::NoLock => &LessonInfo {
                 title: "Race condition",
                 summary: "Without a lock, concurrent buyers all read the same stock.",
                 story: "Five buyers try to buy the last three pairs of sneakers at once.",
@@ -46,7 +46,7 @@ impl Lesson {
                 locks: &["none", "safe"],
                 usual: MANY_BUYERS,
             },
-            Self::LongWork => &About {
+            Self::LongWork => &LessonInfo {
                 title: "The lock expires mid-work",
                 summary: "The work outlasts the TTL, and a second buyer gets the lock.",
                 story: "A lock expires after its TTL (time to live), so a crashed process cannot \
@@ -56,7 +56,7 @@ impl Lesson {
                 locks: &["safe", "fenced"],
                 usual: &[("ttl", "500ms"), ("work", "800ms")],
             },
-            Self::Pause => &About {
+            Self::Pause => &LessonInfo {
                 title: "A process pauses",
                 summary: "A paused process resumes after its lock has expired, and writes anyway.",
                 story: "The first buyer takes the lock and reads the stock. Then its process \
@@ -66,7 +66,7 @@ impl Lesson {
                 locks: &["watchdog", "fenced"],
                 usual: &[("ttl", "500ms")],
             },
-            Self::Crash => &About {
+            Self::Crash => &LessonInfo {
                 title: "A process crashes",
                 summary: "The lock holder is killed. How long does the next buyer wait?",
                 story: "The lock holder is killed just before its write, so it never releases the \
@@ -75,7 +75,7 @@ impl Lesson {
                 locks: &["safe", "atomic"],
                 usual: &[("ttl", "2s")],
             },
-            Self::TwoServers => &About {
+            Self::TwoServers => &LessonInfo {
                 title: "A mutex across two processes",
                 summary: "An in-process lock stops working when you scale out.",
                 story: "The buyers are spread over two processes, as they would be behind a load \
@@ -84,7 +84,7 @@ impl Lesson {
                 locks: &["mutex", "safe"],
                 usual: MANY_BUYERS,
             },
-            Self::Deadlock => &About {
+            Self::Deadlock => &LessonInfo {
                 title: "Deadlock",
                 summary: "Two buyers each hold the lock that the other needs.",
                 story: "Two buyers both want items A and B. One buyer locks A first, and the other \

@@ -19,22 +19,22 @@ use utoipa::ToSchema;
 use crate::http::{
     listener::Client,
     races::{
-        Race, Written,
+        Race, ReportFiles,
         params::{RaceParameters, RaceRequest},
         presets::Lesson,
     },
     request::{
         param_table::BODY,
-        params::{Fields, Given, pairs},
-        path_param::Named,
+        params::{Fields, RawParams, pairs},
+        path_param::PathParam,
     },
     response::{json::Json, problem::Problem},
     state::App,
-    ui::{self, Page, live_data::alive, race},
+    ui::{self, Page, live_data::keep_alive_config, race},
 };
 use locklab_scenarios::Doing;
 
-const DRAWN_EVERY: Duration = Duration::from_millis(250);
+const RENDER_INTERVAL: Duration = Duration::from_millis(250);
 
 /// A race that was started.
 #[derive(Debug, Serialize, ToSchema)]
@@ -111,7 +111,7 @@ pub async fn home(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Pag
     ))
 )]
 pub async fn races(State(app): State<Arc<App>>, headers: HeaderMap) -> Response {
-    if ui::is_wanted(&headers) {
+    if ui::wants_html(&headers) {
         return race::form::page(&app, &[], None).into_response();
     }
     let races = app.races.all();
@@ -142,14 +142,14 @@ pub async fn races(State(app): State<Arc<App>>, headers: HeaderMap) -> Response 
     security((), ("admin" = []))
 )]
 pub async fn race(State(app): State<Arc<App>>, request: Request<Body>) -> Response {
-    let wants_html = ui::is_wanted(request.headers());
+    let wants_html = ui::wants_html(request.headers());
     let mut given = Vec::new();
     match start(&app, request, &mut given).await {
         // Relative, because a proxy may serve Locklab below a path.
         Ok(race) => Redirect::to(&format!("races/{}", race.id)).into_response(),
         Err(problem) if wants_html => {
-            let page = race::form::page(&app, &given, Some(&problem.refusal()));
-            ui::instead(problem.into_response(), page)
+            let page = race::form::page(&app, &given, Some(&problem.rejection_message()));
+            ui::replace_body(problem.into_response(), page)
         }
         Err(problem) => problem.into_response(),
     }
@@ -160,32 +160,32 @@ pub async fn race(State(app): State<Arc<App>>, request: Request<Body>) -> Respon
 async fn start(
     app: &Arc<App>,
     request: Request<Body>,
-    given: &mut Given,
+    given: &mut RawParams,
 ) -> Result<Arc<Race>, Problem> {
     let (parts, body) = request.into_parts();
     let token = app.admin_token.as_deref();
-    let mut fields = Fields::of_admin(token, &parts, body, RaceParameters::ALL, given).await?;
+    let mut fields = Fields::read_as_admin(token, &parts, body, RaceParameters::ALL, given).await?;
     let race = app.races.start(RaceRequest::read(&mut fields)?)?;
     // Its page has these elements from the start. Later, only those that change are sent.
-    race.show(race::progress("", None, None).into_string());
-    tokio::spawn(draw(Arc::clone(app), Arc::clone(&race)));
+    race.set_progress(race::progress("", None, None).into_string());
+    tokio::spawn(render_progress(Arc::clone(app), Arc::clone(&race)));
     Ok(race)
 }
 
 /// Renders the progress of a race periodically until it ends.
-async fn draw(app: Arc<App>, race: Arc<Race>) {
-    let mut shown = race.shown.subscribe();
+async fn render_progress(app: Arc<App>, race: Arc<Race>) {
+    let mut updates = race.shown.subscribe();
     loop {
         let Doing { what, on_sale } = race.watched.lock().clone();
-        let (mut tally, mut here) = (None, None);
+        let (mut tally, mut presence) = (None, None);
         if let Some((strategy, product)) = &on_sale {
             tally = app.shop.tally(product, strategy.row().store).await.ok().flatten();
-            let are_here = race.wanted.lesson == Lesson::NoLock;
-            here = are_here.then(|| app.shop.metrics().presence.at(*strategy, product));
+            let is_in_process = race.wanted.lesson == Lesson::NoLock;
+            presence = is_in_process.then(|| app.shop.metrics().presence.at(*strategy, product));
         }
-        race.show(race::progress(&what, tally.as_ref(), here).into_string());
-        let ends = shown.wait_for(|shown| shown.ended.is_some());
-        if time::timeout(DRAWN_EVERY, ends).await.is_ok() {
+        race.set_progress(race::progress(&what, tally.as_ref(), presence).into_string());
+        let finished = updates.wait_for(|updates| updates.ended.is_some());
+        if time::timeout(RENDER_INTERVAL, finished).await.is_ok() {
             return;
         }
     }
@@ -205,31 +205,31 @@ async fn draw(app: Arc<App>, race: Arc<Race>) {
 )]
 pub async fn race_events(
     State(app): State<Arc<App>>,
-    Named(id): Named,
+    PathParam(id): PathParam,
     extensions: Extensions,
 ) -> Result<Sse<impl Stream<Item = Result<Event, Infallible>>>, Problem> {
     let race = app.races.find(&id)?;
-    let mut shown = race.shown.subscribe();
+    let mut updates = race.shown.subscribe();
     // Send the current state immediately.
-    shown.mark_changed();
-    let wants_token = app.admin_token.is_some();
+    updates.mark_changed();
+    let requires_token = app.admin_token.is_some();
     let address = extensions.get::<Client>().map(|client| client.address);
-    let watcher = (race, shown, app.live.seat(address)?);
+    let watcher = (race, updates, app.live.admit(address)?);
     let events = stream::unfold(Some(watcher), move |watcher| async move {
-        let (race, mut shown, seat) = watcher?;
-        shown.changed().await.ok()?;
+        let (race, mut updates, permit) = watcher?;
+        updates.changed().await.ok()?;
         let ended = race.ended();
         let state = if ended.is_some() {
-            race::state(&race, wants_token).into_string()
+            race::state(&race, requires_token).into_string()
         } else {
             race.drawn()
         };
         let end = ended.as_ref().map(|it| Event::default().event("end").data(&it.told));
         let events = [Some(Event::default().data(state)), end].into_iter().flatten();
-        Some((stream::iter(events), ended.is_none().then_some((race, shown, seat))))
+        Some((stream::iter(events), ended.is_none().then_some((race, updates, permit))))
     });
-    let over = app.draining.clone().cancelled_owned();
-    Ok(Sse::new(events.flatten().map(Ok).take_until(over)).keep_alive(alive()))
+    let shutdown = app.draining.clone().cancelled_owned();
+    Ok(Sse::new(events.flatten().map(Ok).take_until(shutdown)).keep_alive(keep_alive_config()))
 }
 
 /// Shows a race's result, or its progress if it is still running.
@@ -246,11 +246,11 @@ pub async fn race_events(
 )]
 pub async fn race_by_id(
     State(app): State<Arc<App>>,
-    Named(id): Named,
+    PathParam(id): PathParam,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let race = app.races.find(&id)?;
-    if ui::is_wanted(&headers) {
+    if ui::wants_html(&headers) {
         return Ok(race::one(&race, app.admin_token.is_some()).into_response());
     }
     Ok(Json(RaceReply::of(&race)).into_response())
@@ -267,8 +267,11 @@ pub async fn race_by_id(
         (status = 404, description = "The race was not found, or has no report"),
     )
 )]
-pub async fn race_page(State(app): State<Arc<App>>, Named(id): Named) -> Result<Response, Problem> {
-    let page = report(&app, &id, |written| written.page.clone())?;
+pub async fn race_page(
+    State(app): State<Arc<App>>,
+    PathParam(id): PathParam,
+) -> Result<Response, Problem> {
+    let page = report(&app, &id, |files| files.page.clone())?;
     // The report has its style inside the page, which browsers refuse to use on this server. So
     // they save the report as a file.
     Ok(([(header::CONTENT_DISPOSITION, "attachment")], [(header::CONTENT_TYPE, "text/html")], page)
@@ -286,20 +289,23 @@ pub async fn race_page(State(app): State<Arc<App>>, Named(id): Named) -> Result<
         (status = 404, description = "The race was not found, or has no report"),
     )
 )]
-pub async fn race_json(State(app): State<Arc<App>>, Named(id): Named) -> Result<Response, Problem> {
-    let json = report(&app, &id, |written| written.json.clone())?;
+pub async fn race_json(
+    State(app): State<Arc<App>>,
+    PathParam(id): PathParam,
+) -> Result<Response, Problem> {
+    let json = report(&app, &id, |files| files.json.clone())?;
     Ok(([(header::CONTENT_TYPE, "application/json")], json).into_response())
 }
 
-fn report(app: &App, id: &str, part: fn(&Written) -> Bytes) -> Result<Bytes, Problem> {
+fn report(app: &App, id: &str, part: fn(&ReportFiles) -> Bytes) -> Result<Bytes, Problem> {
     let ended = app.races.find(id)?.ended();
     let ended = ended.ok_or_else(|| {
         Problem::unknown_race(
             "the race is still running, so it has no report yet. Retry when it ends",
         )
     })?;
-    let written = ended.report.as_ref();
-    written
+    let files = ended.report.as_ref();
+    files
         .map(part)
         .map_err(|error| Problem::unknown_race(format!("the race has no report: {error}")))
 }

@@ -13,8 +13,8 @@ use utoipa::openapi::{
 use crate::http::{
     races::presets::{LOCKS_MAX, Lesson},
     request::param_types::{
-        Brief, Buyers, Delay, Extensions, Format, Input, Kept, LockOrder, OnSale, OrderId,
-        Quantity, Retries, Seed, Ttl, Units, Wait,
+        Buyers, Delay, Extensions, Format, IdleExpiry, Input, LockOrder, OrderId, Quantity,
+        RaceDuration, RaceStock, Retries, Seed, Ttl, Units, Wait,
     },
     ui::live_data::View,
 };
@@ -35,7 +35,7 @@ pub struct AnyParameter {
     default: Option<&'static str>,
     /// The most values that the parameter may have. If there may be several, a query string repeats
     /// the parameter, and a JSON body has an array.
-    pub most: usize,
+    pub max_values: usize,
     /// The types of the JSON values that are accepted.
     types: &'static [Type],
     schema: fn() -> ObjectBuilder,
@@ -61,15 +61,15 @@ impl<T: Input> Parameter<T> {
             alias: None,
             about,
             default,
-            most: 1,
+            max_values: 1,
             types: T::TYPES,
             schema: T::schema,
         };
         Self { any, value: PhantomData }
     }
 
-    const fn up_to(mut self, most: usize) -> Self {
-        self.any.most = most;
+    const fn repeatable(mut self, max: usize) -> Self {
+        self.any.max_values = max;
         self
     }
 
@@ -82,13 +82,13 @@ impl<T: Input> Parameter<T> {
 
 pub const PRODUCT: Parameter<Product> =
     Parameter::new("product", Some("default"), "The name of the product.").alias("product_id");
-pub const ONLY: Parameter<Product> = Parameter::new(
+pub const PRODUCT_FILTER: Parameter<Product> = Parameter::new(
     "product",
     None,
     "Shows only this product's locks. By default, the response covers the products that were most \
      recently requested or reset on this instance.",
 );
-pub const NAMED: Parameter<Product> = Parameter::new(
+pub const PRODUCT_QUERY: Parameter<Product> = Parameter::new(
     "product",
     None,
     "The name of the product. Use this parameter for a product named `.` or `..`, because a URL \
@@ -107,7 +107,7 @@ pub const LOCK: Parameter<StrategyId> = Parameter::new(
     "The locking strategy to use. `/strategies` describes all of them.",
 )
 .alias("lock_strategy");
-pub const STORE_OF: Parameter<StrategyId> = Parameter::new(
+pub const STORE_STRATEGY: Parameter<StrategyId> = Parameter::new(
     "lock",
     None,
     "The name of a strategy. The request then uses only the data store that holds that strategy's \
@@ -164,14 +164,14 @@ pub const FAULT: Parameter<Fault> = Parameter::new(
     "A fault to inject at a step of the purchase, such as `pause:2s@before-write`. Repeat the \
      parameter to inject several faults.",
 )
-.up_to(FAULTS_MAX);
+.repeatable(FAULTS_MAX);
 pub const ITEMS: Parameter<Item> = Parameter::new(
     "items",
     None,
     "The items of a cart, which are sold all or nothing. Use this parameter instead of `product` \
      and `quantity`. In a query string, repeat it with one JSON object per item.",
 )
-.up_to(ITEMS_MAX);
+.repeatable(ITEMS_MAX);
 pub const ORDER: Parameter<LockOrder> = Parameter::new(
     "order",
     Some("sorted"),
@@ -193,7 +193,7 @@ pub const FORMAT: Parameter<Format> = Parameter::new(
 pub const VIEW: Parameter<View> =
     Parameter::new("page", Some("live"), "The page to stream updates for.");
 pub const STOCK: Parameter<Units> = Parameter::new("stock", Some("1"), "The new stock.");
-pub const KEEP: Parameter<Kept> = Parameter::new(
+pub const KEEP: Parameter<IdleExpiry> = Parameter::new(
     "keep",
     None,
     "How long Redis keeps the product while it is idle. `forever` turns expiry off. The default is \
@@ -202,18 +202,19 @@ pub const KEEP: Parameter<Kept> = Parameter::new(
 );
 pub const LESSON: Parameter<Lesson> =
     Parameter::new("lesson", Some("no-lock"), "The preset race to run.");
-pub const RACING: Parameter<StrategyId> =
-    Parameter::new("lock", None, "The strategies to race, one after another.").up_to(LOCKS_MAX);
+pub const RACE_STRATEGIES: Parameter<StrategyId> =
+    Parameter::new("lock", None, "The strategies to race, one after another.")
+        .repeatable(LOCKS_MAX);
 pub const BUYERS: Parameter<Buyers> =
     Parameter::new("buyers", None, "The number of concurrent clients.");
-pub const RACED_FOR: Parameter<OnSale> = Parameter::new("stock", None, "The initial stock.");
-pub const WORK: Parameter<Brief> = Parameter::new(
+pub const RACE_STOCK: Parameter<RaceStock> = Parameter::new("stock", None, "The initial stock.");
+pub const WORK: Parameter<RaceDuration> = Parameter::new(
     "work",
     None,
     "Duration of the simulated work between reading and writing the stock. A number without a unit \
      is in ms.",
 );
-pub const RACE_TTL: Parameter<Brief> =
+pub const RACE_TTL: Parameter<RaceDuration> =
     Parameter::new("ttl", None, "The lock's TTL. A number without a unit is in ms.");
 pub const RACE_RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
@@ -240,9 +241,9 @@ impl AnyParameter {
             _ => Value::from(text),
         });
         let value = (self.schema)().description(Some(self.about)).default(default).build();
-        if self.most > 1 {
-            let several = ArrayBuilder::new().items(value).max_items(Some(self.most));
-            return Schema::Array(several.description(Some(self.about)).build());
+        if self.max_values > 1 {
+            let array = ArrayBuilder::new().items(value).max_items(Some(self.max_values));
+            return Schema::Array(array.description(Some(self.about)).build());
         }
         Schema::Object(value)
     }

@@ -9,7 +9,7 @@ use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, SchemaType, T
 
 use crate::http::{
     races::presets::{self, Lesson},
-    request::strict_json::Distinct,
+    request::strict_json::StrictJson,
     response::problem::Valid,
     ui::live_data::View,
 };
@@ -26,7 +26,7 @@ use locklab_shop::{
 
 const DELAY_MAX: Duration = Duration::from_secs(60);
 /// The valid range of a product's idle expiry.
-const KEPT: RangeInclusive<Duration> = KEEP_MIN..=Duration::from_secs(365 * 86_400);
+const IDLE_EXPIRY_RANGE: RangeInclusive<Duration> = KEEP_MIN..=Duration::from_secs(365 * 86_400);
 /// The maximum number of lease extensions, so that one client cannot hold the lock forever.
 pub const EXTENSIONS_MAX: u64 = 10;
 
@@ -46,25 +46,25 @@ pub trait Input: Sized {
     fn typed() -> ObjectBuilder {
         ObjectBuilder::new().schema_type(match Self::DECLARED {
             [only] => SchemaType::new(only.clone()),
-            several => SchemaType::from_iter(several.iter().cloned()),
+            types => SchemaType::from_iter(types.iter().cloned()),
         })
     }
 }
 
 const TEXT_OR_NUMBER: &[Type] = &[Type::String, Type::Integer];
 
-pub struct Whole<T, const MIN: u64, const MAX: u64>(pub T);
+pub struct BoundedInt<T, const MIN: u64, const MAX: u64>(pub T);
 
-pub type Quantity = Whole<u32, 1, { QUANTITY_MAX as u64 }>;
-pub type Units = Whole<u64, 0, STOCK_MAX>;
-pub type Retries = Whole<u32, 0, 1_000>;
-pub type Buyers = Whole<u64, 2, { presets::BUYERS_MAX }>;
-pub type OnSale = Whole<u64, 1, { presets::STOCK_MAX }>;
+pub type Quantity = BoundedInt<u32, 1, { QUANTITY_MAX as u64 }>;
+pub type Units = BoundedInt<u64, 0, STOCK_MAX>;
+pub type Retries = BoundedInt<u32, 0, 1_000>;
+pub type Buyers = BoundedInt<u64, 2, { presets::BUYERS_MAX }>;
+pub type RaceStock = BoundedInt<u64, 1, { presets::STOCK_MAX }>;
 /// The seed of random numbers. It is short, because people type it again to repeat a race.
-pub type Seed = Whole<u64, 0, { u32::MAX as u64 }>;
-pub type Extensions = Whole<u32, 0, EXTENSIONS_MAX>;
+pub type Seed = BoundedInt<u64, 0, { u32::MAX as u64 }>;
+pub type Extensions = BoundedInt<u32, 0, EXTENSIONS_MAX>;
 
-impl<T: TryFrom<u64>, const MIN: u64, const MAX: u64> Input for Whole<T, MIN, MAX> {
+impl<T: TryFrom<u64>, const MIN: u64, const MAX: u64> Input for BoundedInt<T, MIN, MAX> {
     // Forms and typed clients may send every number as a string.
     const TYPES: &'static [Type] = &[Type::Integer, Type::String];
     const DECLARED: &'static [Type] = &[Type::Integer];
@@ -107,15 +107,15 @@ impl Input for Delay {
 }
 
 /// A duration of up to `MAX` seconds. With `IS_WHOLE`, whole milliseconds and at least 1.
-pub struct Time<const MAX: u64, const IS_WHOLE: bool>(pub Duration);
+pub struct BoundedDuration<const MAX: u64, const IS_WHOLE: bool>(pub Duration);
 
 /// How long a lease lasts. Redis measures leases in whole milliseconds.
-pub type Ttl = Time<600, true>;
+pub type Ttl = BoundedDuration<600, true>;
 /// How long work or a lease lasts in a race. The whole race may take a minute.
-pub type Brief = Time<10, true>;
-pub type Wait = Time<60, false>;
+pub type RaceDuration = BoundedDuration<10, true>;
+pub type Wait = BoundedDuration<60, false>;
 
-impl<const MAX: u64, const IS_WHOLE: bool> Input for Time<MAX, IS_WHOLE> {
+impl<const MAX: u64, const IS_WHOLE: bool> Input for BoundedDuration<MAX, IS_WHOLE> {
     const TYPES: &'static [Type] = TEXT_OR_NUMBER;
 
     fn parse(text: &str) -> Option<Self> {
@@ -143,18 +143,20 @@ impl<const MAX: u64, const IS_WHOLE: bool> Input for Time<MAX, IS_WHOLE> {
 }
 
 /// The idle expiry of a product. Zero is `forever`, as in the product's ledger in Redis.
-pub struct Kept(pub Duration);
+pub struct IdleExpiry(pub Duration);
 
 const FOREVER: &str = "forever";
 
-impl Input for Kept {
+impl Input for IdleExpiry {
     const TYPES: &'static [Type] = TEXT_OR_NUMBER;
 
     fn parse(text: &str) -> Option<Self> {
         if text == FOREVER {
             return Some(Self(Duration::ZERO));
         }
-        duration::parse(text, BareUnit::Millis).filter(|it| KEPT.contains(it)).map(Self)
+        duration::parse(text, BareUnit::Millis)
+            .filter(|it| IDLE_EXPIRY_RANGE.contains(it))
+            .map(Self)
     }
 
     fn valid() -> Valid {
@@ -162,9 +164,10 @@ impl Input for Kept {
     }
 
     fn schema() -> ObjectBuilder {
-        let [least, most] = [KEPT.start(), KEPT.end()].map(|it| it.as_millis() as u64);
+        let [min, max] =
+            [IDLE_EXPIRY_RANGE.start(), IDLE_EXPIRY_RANGE.end()].map(|it| it.as_millis() as u64);
         let schema = Self::typed().pattern(Some(format!("^{FOREVER}$|{DURATION_PATTERN}")));
-        schema.minimum(Some(least)).maximum(Some(most))
+        schema.minimum(Some(min)).maximum(Some(max))
     }
 }
 
@@ -237,7 +240,7 @@ impl Input for Item {
     const TYPES: &'static [Type] = &[Type::Object];
 
     fn parse(text: &str) -> Option<Self> {
-        let Distinct(Value::Object(members)) = serde_json::from_str(text).ok()? else {
+        let StrictJson(Value::Object(members)) = serde_json::from_str(text).ok()? else {
             return None;
         };
         let (mut product, mut quantity) = (None, None);
@@ -325,12 +328,12 @@ where
 
 /// The text of a JSON value. `None`: the value is of none of these types.
 pub fn text_of(value: &Value, types: &[Type]) -> Option<String> {
-    let takes = |wanted: Type| types.contains(&wanted);
+    let accepts = |expected: Type| types.contains(&expected);
     match value {
-        Value::String(text) if takes(Type::String) => Some(text.clone()),
-        Value::Object(_) if takes(Type::Object) => Some(value.to_string()),
-        Value::Bool(flag) if takes(Type::Boolean) => Some(flag.to_string()),
-        Value::Number(number) if takes(Type::Integer) => {
+        Value::String(text) if accepts(Type::String) => Some(text.clone()),
+        Value::Object(_) if accepts(Type::Object) => Some(value.to_string()),
+        Value::Bool(flag) if accepts(Type::Boolean) => Some(flag.to_string()),
+        Value::Number(number) if accepts(Type::Integer) => {
             // JSON has one kind of number, so 1.0 is as valid as 1, up to the size at which a float
             // is no longer exact. Negative and fractional numbers are rejected here, because no
             // parameter takes them, but their text could pass for the name of a product.

@@ -18,7 +18,7 @@ use crate::http::{
     request::{
         param_table::{AnyParameter, Parameter, Parameters},
         param_types::{Input, text_of},
-        strict_json::Distinct,
+        strict_json::StrictJson,
     },
     response::problem::{Problem, Valid},
 };
@@ -33,20 +33,20 @@ const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 const TOKEN: &str = "admin_token";
 
 /// The names and values of a form, or of a query.
-pub type Given = Vec<(String, String)>;
+pub type RawParams = Vec<(String, String)>;
 
 /// The parameters of one request.
 #[derive(Debug, Default)]
 pub struct Fields<'a> {
-    query: Named<'a>,
+    query: FieldList<'a>,
     /// Body values are validated even if the query overrides them.
-    body: Named<'a>,
+    body: FieldList<'a>,
     /// The members of the body that are `null`. They count as absent.
     nulls: Vec<String>,
 }
 
 /// The names of parameters, and what was given for them.
-type Named<'a> = Vec<(&'static str, Field<'a>)>;
+type FieldList<'a> = Vec<(&'static str, Field<'a>)>;
 
 #[derive(Debug)]
 enum Field<'a> {
@@ -78,7 +78,7 @@ impl<'a> Fields<'a> {
                 "HEAD is not allowed, because this route has side effects. Use GET or POST";
             return Err(Problem::method_not_allowed(detail));
         }
-        let (mut members, mut nulls) = (Named::new(), Vec::new());
+        let (mut members, mut nulls) = (FieldList::new(), Vec::new());
         for (name, value) in read_body(parts, body).await? {
             let is_null = value.is_null();
             insert(&mut members, known, &name, Field::Json(value))?;
@@ -93,12 +93,12 @@ impl<'a> Fields<'a> {
     /// # Errors
     /// The request is not from an admin, or its body or a parameter is not valid. Nothing was
     /// changed.
-    pub async fn of_admin(
+    pub async fn read_as_admin(
         admin_token: Option<&str>,
         parts: &'a Parts,
         body: Body,
         known: Parameters,
-        given: &mut Given,
+        given: &mut RawParams,
     ) -> Result<Self, Problem> {
         if !has_type(&parts.headers, "application/x-www-form-urlencoded") {
             require_admin(admin_token, &parts.headers)?;
@@ -112,11 +112,11 @@ impl<'a> Fields<'a> {
                 headers.insert(header::AUTHORIZATION, bearer);
             }
         }
-        let (sent, query) = (given.clone(), parts.uri.query());
+        let (form_pairs, query) = (given.clone(), parts.uri.query());
         given.extend(pairs(query.unwrap_or_default().as_bytes()));
         require_admin(admin_token, &headers)?;
-        let mut form = Named::new();
-        for (name, value) in sent {
+        let mut form = FieldList::new();
+        for (name, value) in form_pairs {
             insert(&mut form, known, &name, Field::Text(value.into()))?;
         }
         Ok(Self { body: form, ..Self::query(query, known)? })
@@ -165,14 +165,14 @@ impl<'a> Fields<'a> {
     /// # Errors
     /// The parameter was given and is not valid.
     pub fn take<T: Input>(&mut self, parameter: &Parameter<T>) -> Result<Option<T>, Problem> {
-        let mut taken = None;
+        let mut value = None;
         // The query comes last, and wins.
         for fields in [&mut self.body, &mut self.query] {
             if let Some(at) = fields.iter().position(|(name, _)| *name == parameter.name) {
-                taken = Some(fields.remove(at).1.read(parameter.name)?);
+                value = Some(fields.remove(at).1.read(parameter.name)?);
             }
         }
-        Ok(taken)
+        Ok(value)
     }
 
     /// The values of a parameter that may be given several times.
@@ -180,13 +180,14 @@ impl<'a> Fields<'a> {
     /// # Errors
     /// One of the values is not valid.
     pub fn take_all<T: Input>(&mut self, parameter: &Parameter<T>) -> Result<Vec<T>, Problem> {
-        let (name, most) = (parameter.name, parameter.most);
-        let (query, body) = (each(&mut self.query, name), each(&mut self.body, name));
+        let (name, max) = (parameter.name, parameter.max_values);
+        let (query, body) =
+            (extract_values(&mut self.query, name), extract_values(&mut self.body, name));
         let (given, overridden) = if query.is_empty() { (body, query) } else { (query, body) };
-        if given.len() > most {
+        if given.len() > max {
             let count = given.len();
-            let detail = format!("parameter {name:?} has {count} values. Send at most {most}");
-            return Err(Problem::invalid(name, detail, format!("at most {most} values")));
+            let detail = format!("parameter {name:?} has {count} values. Send at most {max}");
+            return Err(Problem::invalid(name, detail, format!("at most {max} values")));
         }
         overridden.iter().try_for_each(|field| field.read::<T>(name).map(drop))?;
         given.iter().map(|field| field.read(name)).collect()
@@ -195,7 +196,7 @@ impl<'a> Fields<'a> {
 
 /// Adds a parameter, unless it is `null`. Rejects unknown and repeated parameters.
 fn insert<'a>(
-    fields: &mut Named<'a>,
+    fields: &mut FieldList<'a>,
     known: Parameters,
     name: &str,
     field: Field<'a>,
@@ -212,11 +213,11 @@ fn insert<'a>(
         return Ok(());
     }
     let name = parameter.name;
-    if parameter.most > 1 && matches!(&field, Field::Json(value) if !value.is_array()) {
+    if parameter.max_values > 1 && matches!(&field, Field::Json(value) if !value.is_array()) {
         return Err(invalid(name, &field, "a JSON array".into()));
     }
     // A query has such a parameter several times, and a body has one array.
-    let may_repeat = parameter.most > 1 && matches!(field, Field::Text(_));
+    let may_repeat = parameter.max_values > 1 && matches!(field, Field::Text(_));
     if !may_repeat && fields.iter().any(|(it, _)| *it == name) {
         let detail = format!("parameter {name:?} is given more than once. Send it only once");
         return Err(Problem::invalid(
@@ -230,12 +231,12 @@ fn insert<'a>(
 }
 
 /// Takes each value of a parameter that may have several.
-fn each<'a>(fields: &mut Named<'a>, name: &str) -> Vec<Field<'a>> {
+fn extract_values<'a>(fields: &mut FieldList<'a>, name: &str) -> Vec<Field<'a>> {
     let mut values = Vec::new();
     for (_, field) in fields.extract_if(.., |(it, _)| *it == name) {
         match field {
-            Field::Json(Value::Array(several)) => {
-                values.extend(several.into_iter().map(Field::Json));
+            Field::Json(Value::Array(array)) => {
+                values.extend(array.into_iter().map(Field::Json));
             }
             single => values.push(single),
         }
@@ -262,14 +263,14 @@ fn invalid(name: &str, field: &Field, valid: Valid) -> Problem {
 }
 
 /// Reads the names and values of a form, or of a query.
-pub fn pairs(text: &[u8]) -> Given {
+pub fn pairs(text: &[u8]) -> RawParams {
     form_urlencoded::parse(text).into_owned().collect()
 }
 
 /// Truncates client input, so that responses and logs do not echo kilobytes of it.
 pub fn shorten(text: &str) -> String {
-    const LONGEST: usize = 80;
-    match text.char_indices().nth(LONGEST) {
+    const CHARS_MAX: usize = 80;
+    match text.char_indices().nth(CHARS_MAX) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
     }
@@ -310,8 +311,8 @@ async fn read_body(parts: &Parts, body: Body) -> Result<Vec<(String, Value)>, Pr
 fn compression(headers: &HeaderMap) -> Option<&'static str> {
     const CODINGS: [&str; 6] = ["br", "compress", "deflate", "gzip", "x-gzip", "zstd"];
     let values = headers.get_all(header::CONTENT_ENCODING).iter().filter_map(|it| it.to_str().ok());
-    let mut named = values.flat_map(|value| value.split(',')).map(str::trim);
-    named.find_map(|name| CODINGS.into_iter().find(|coding| coding.eq_ignore_ascii_case(name)))
+    let mut codings = values.flat_map(|value| value.split(',')).map(str::trim);
+    codings.find_map(|name| CODINGS.into_iter().find(|coding| coding.eq_ignore_ascii_case(name)))
 }
 
 fn parse_members(bytes: &[u8]) -> Result<Vec<(String, Value)>, Problem> {
@@ -322,7 +323,8 @@ fn parse_members(bytes: &[u8]) -> Result<Vec<(String, Value)>, Problem> {
         return Err(Problem::malformed_body("the body is in UTF-16 or UTF-32; send it in UTF-8"));
     }
     let mut json = serde_json::Deserializer::from_slice(bytes);
-    let members = json.deserialize_map(Members).and_then(|members| json.end().map(|()| members));
+    let members =
+        json.deserialize_map(MembersVisitor).and_then(|members| json.end().map(|()| members));
     members.map_err(|error| {
         Problem::malformed_body(format!(
             "the request body must be a single JSON object. The JSON parser reported: {error}"
@@ -332,9 +334,9 @@ fn parse_members(bytes: &[u8]) -> Result<Vec<(String, Value)>, Problem> {
 
 /// Reads the members of a JSON object in order, keeping duplicates, so that [`Fields`] can reject
 /// them by parameter name.
-struct Members;
+struct MembersVisitor;
 
-impl<'de> Visitor<'de> for Members {
+impl<'de> Visitor<'de> for MembersVisitor {
     type Value = Vec<(String, Value)>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -343,7 +345,7 @@ impl<'de> Visitor<'de> for Members {
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
         let entries = iter::from_fn(|| map.next_entry().transpose());
-        entries.map(|entry| entry.map(|(name, Distinct(value))| (name, value))).collect()
+        entries.map(|entry| entry.map(|(name, StrictJson(value))| (name, value))).collect()
     }
 }
 
@@ -362,9 +364,9 @@ pub async fn read_bytes(body: Body) -> Result<Vec<u8>, Problem> {
     if body.is_end_stream() {
         return Ok(Vec::new());
     }
-    let (announced, mut read) = (body.size_hint().lower(), 0);
+    let (content_length, mut read) = (body.size_hint().lower(), 0);
     let collected = time::timeout(BODY_TIMEOUT, collect(body, &mut read)).await;
-    if announced.max(read) > BODY_MAX as u64 {
+    if content_length.max(read) > BODY_MAX as u64 {
         return Err(Problem::body_too_large(format!(
             "the request body is too large. Send at most {BODY_MAX} bytes"
         )));

@@ -9,9 +9,9 @@ use crate::http::response::problem::Problem;
 
 /// The only path parameter. Invalid UTF-8 matches no name and gets a [`Problem`], like any other
 /// error. axum's own rejection would be plain text.
-pub struct Named(pub String);
+pub struct PathParam(pub String);
 
-impl<S: Send + Sync> FromRequestParts<S> for Named {
+impl<S: Send + Sync> FromRequestParts<S> for PathParam {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {

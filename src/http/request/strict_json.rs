@@ -7,15 +7,15 @@ use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor}
 use serde_json::{Map, Value};
 
 /// A JSON value in which no object has a member twice.
-pub struct Distinct(pub Value);
+pub struct StrictJson(pub Value);
 
-impl<'de> Deserialize<'de> for Distinct {
+impl<'de> Deserialize<'de> for StrictJson {
     fn deserialize<D: Deserializer<'de>>(json: D) -> Result<Self, D::Error> {
-        json.deserialize_any(Reader).map(Self)
+        json.deserialize_any(StrictVisitor).map(Self)
     }
 }
 
-struct Reader;
+struct StrictVisitor;
 
 macro_rules! take {
     ($($visit:ident: $type:ty),*) => {
@@ -25,7 +25,7 @@ macro_rules! take {
     };
 }
 
-impl<'de> Visitor<'de> for Reader {
+impl<'de> Visitor<'de> for StrictVisitor {
     type Value = Value;
 
     take!(visit_bool: bool, visit_i64: i64, visit_u64: u64, visit_f64: f64, visit_str: &str);
@@ -40,7 +40,7 @@ impl<'de> Visitor<'de> for Reader {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut array: A) -> Result<Value, A::Error> {
         let mut values = Vec::new();
-        while let Some(Distinct(value)) = array.next_element()? {
+        while let Some(StrictJson(value)) = array.next_element()? {
             values.push(value);
         }
         Ok(Value::Array(values))
@@ -48,7 +48,7 @@ impl<'de> Visitor<'de> for Reader {
 
     fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<Value, A::Error> {
         let mut members = Map::new();
-        while let Some((name, Distinct(value))) = object.next_entry()? {
+        while let Some((name, StrictJson(value))) = object.next_entry()? {
             if members.insert(name, value).is_some() {
                 return Err(A::Error::custom("duplicate key in an object"));
             }

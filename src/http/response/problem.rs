@@ -52,7 +52,7 @@ impl fmt::Display for Valid {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Words(words) => f.write_str(words),
-            Self::OneOf(several) => write!(f, "one of {}", several.join(", ")),
+            Self::OneOf(choices) => write!(f, "one of {}", choices.join(", ")),
         }
     }
 }
@@ -93,7 +93,7 @@ pub struct Problem {
     pub fix: Option<String>,
     /// Whether the error is permanent for this server process.
     #[serde(skip)]
-    is_lasting: bool,
+    is_permanent: bool,
 }
 
 macro_rules! kinds {
@@ -146,7 +146,7 @@ impl Problem {
     }
 
     /// The error message for a rejected form.
-    pub fn refusal(&self) -> String {
+    pub fn rejection_message(&self) -> String {
         match self.status() {
             StatusCode::UNAUTHORIZED => "That is not the admin token of this server.".to_owned(),
             _ => self.detail_for_page(),
@@ -182,8 +182,8 @@ impl Problem {
     }
 
     /// Marks the error as permanent, so the response has no `Retry-After`.
-    pub fn lasting(self) -> Self {
-        Self { is_lasting: true, ..self }
+    pub fn permanent(self) -> Self {
+        Self { is_permanent: true, ..self }
     }
 
     /// The problem for a product that is not found under this strategy, or at all. A reset without
@@ -205,7 +205,9 @@ impl Problem {
             (_, Some(failure @ Failure::QueueFull(_))) => Self::queue_full(failure.to_string()),
             (_, Some(failure @ Failure::KeyInUse)) => Self::key_in_use(failure.to_string()),
             (_, Some(failure @ Failure::KeyReused(_))) => Self::key_reused(failure.to_string()),
-            (Outcome::Unavailable, Some(failure)) => Self::unavailable(brief(failure.to_string())),
+            (Outcome::Unavailable, Some(failure)) => {
+                Self::unavailable(strip_unavailable_prefix(failure.to_string()))
+            }
             (_, Some(Failure::Backend { error, .. })) if error.is_crash() => {
                 Self::crashed(error.to_string())
             }
@@ -239,7 +241,7 @@ impl IntoResponse for Problem {
             StatusCode::SERVICE_UNAVAILABLE
             | StatusCode::CONFLICT
             | StatusCode::TOO_MANY_REQUESTS
-                if !self.is_lasting =>
+                if !self.is_permanent =>
             {
                 headers.insert(header::RETRY_AFTER, RETRY_AFTER);
             }
@@ -260,7 +262,7 @@ impl IntoResponse for Problem {
 pub type Responses = BTreeMap<String, RefOr<openapi::Response>>;
 
 /// Describes the replies of a route: those with a `T`, and those with a [`Problem`].
-pub fn describe_responses<T: ToSchema>(decided: &[(u16, &str)], problems: &[u16]) -> Responses {
+pub fn describe_responses<T: ToSchema>(successes: &[(u16, &str)], problems: &[u16]) -> Responses {
     let mut responses = BTreeMap::<String, openapi::Response>::new();
     let mut describe = |status: u16, about: &str, schema: &str, media_type: &str| {
         let content = ContentBuilder::new().schema(Some(Ref::from_schema_name(schema))).build();
@@ -271,7 +273,7 @@ pub fn describe_responses<T: ToSchema>(decided: &[(u16, &str)], problems: &[u16]
         response.description.push_str(about);
         response.content.insert(media_type.to_owned(), content.into());
     };
-    for &(status, about) in decided {
+    for &(status, about) in successes {
         describe(status, about, &T::name(), "application/json");
     }
     for &status in problems {
@@ -292,8 +294,8 @@ pub fn describe_problems(operation: &mut openapi::path::Operation) {
         problems.extend([408, 413]);
     }
     let responses = &mut operation.responses.responses;
-    for (status, refusal) in describe_responses::<Problem>(&[], &problems) {
-        responses.entry(status).or_insert(refusal);
+    for (status, problem_response) in describe_responses::<Problem>(&[], &problems) {
+        responses.entry(status).or_insert(problem_response);
     }
     for (status, response) in responses {
         let RefOr::T(openapi::Response { content, .. }) = response else { continue };
@@ -333,7 +335,7 @@ fn about(status: u16) -> &'static str {
 }
 
 /// Drops the step and the backend from the error of an unconfigured backend, whose cause names it.
-fn brief(detail: String) -> String {
+fn strip_unavailable_prefix(detail: String) -> String {
     match detail.split_once(" is unavailable: ") {
         Some((_, cause)) if cause.contains(" is not configured") => cause.to_owned(),
         _ => detail,

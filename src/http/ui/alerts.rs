@@ -12,8 +12,8 @@ use crate::http::{
         badge::Badge,
         live_data::{
             View,
-            alert_rules::{Alarm, Severity, alarms},
-            time_series::Past,
+            alert_rules::{Alert, Severity, firing_alerts},
+            time_series::TimeSeriesStore,
         },
     },
 };
@@ -22,7 +22,7 @@ use locklab_report::{counted, html::prose};
 use locklab_shop::{backends::Backends, strategy::table::STRATEGIES};
 
 /// Pages warn of a backend that uses more than this fraction of its capacity.
-const FULL: f64 = 0.8;
+const FULLNESS_THRESHOLD: f64 = 0.8;
 
 /// The alerts that this page evaluates, and their conditions.
 const CHECKS: [(&str, &str); 8] = [
@@ -44,12 +44,12 @@ const CHECKS: [(&str, &str); 8] = [
     responses((status = 200, description = "A page", body = String, content_type = "text/html"))
 )]
 pub async fn problems(State(app): State<Arc<App>>) -> Page {
-    let seen = Arc::clone(&app);
-    let draw = move || {
-        let problems = active(&seen.backends, &seen.live.past.lock());
+    let shared_app = Arc::clone(&app);
+    let render = move || {
+        let problems = active(&shared_app.backends, &shared_app.live.series_store.lock());
         list(&problems)
     };
-    let list = app.live.open(View::Problems, draw).await;
+    let list = app.live.open(View::Problems, render).await;
     let main = html! {
         p.lead {
             "This page lists the active alerts and how to fix them. The alerts cover the last \
@@ -61,30 +61,30 @@ pub async fn problems(State(app): State<Arc<App>>) -> Page {
 }
 
 /// The active alerts, the most serious first.
-pub fn active(backends: &Backends, past: &Past) -> Vec<Alarm> {
+pub fn active(backends: &Backends, series_store: &TimeSeriesStore) -> Vec<Alert> {
     let mut problems = servers(backends);
     problems.extend(nodes(backends));
-    problems.extend(alarms(past));
+    problems.extend(firing_alerts(series_store));
     problems.sort_by_key(|problem| problem.severity);
     problems
 }
 
-fn unexpected(problems: &[Alarm]) -> impl Iterator<Item = &Alarm> {
+fn unexpected(problems: &[Alert]) -> impl Iterator<Item = &Alert> {
     problems.iter().filter(|it| it.severity != Severity::Expected)
 }
 
 /// The status if no alert is unexpected.
-fn all_clear(problems: &[Alarm]) -> &'static str {
+fn all_clear(problems: &[Alert]) -> &'static str {
     if problems.is_empty() { "No problems" } else { "No unexpected problems" }
 }
 
-pub fn badge(problems: &[Alarm]) -> Badge {
+pub fn badge(problems: &[Alert]) -> Badge {
     let is_critical = problems.iter().any(|it| it.severity == Severity::Critical);
     Badge { count: unexpected(problems).count(), is_critical }
 }
 
 /// One line for the Live page: the most serious alert, and a link to the rest.
-pub fn summary(problems: &[Alarm]) -> Markup {
+pub fn summary(problems: &[Alert]) -> Markup {
     let first = problems.first();
     let (class, count) = match (first, unexpected(problems).count()) {
         (Some(first), count @ 1..) => {
@@ -109,7 +109,7 @@ pub fn summary(problems: &[Alarm]) -> Markup {
     }
 }
 
-pub fn list(problems: &[Alarm]) -> Markup {
+pub fn list(problems: &[Alert]) -> Markup {
     html! {
         div #problems {
             @if unexpected(problems).next().is_none() {
@@ -154,7 +154,7 @@ fn runbook(alert: &str) -> String {
     format!("/docs/alerts.md#{}", alert.to_lowercase())
 }
 
-fn item(Alarm { alert, what, fix, severity }: &Alarm) -> Markup {
+fn item(Alert { alert, what, fix, severity }: &Alert) -> Markup {
     let (class, word) = label(*severity);
     html! {
         li.panel {
@@ -165,20 +165,20 @@ fn item(Alarm { alert, what, fix, severity }: &Alarm) -> Markup {
 }
 
 /// Backends that are unavailable, with the strategies that need them, or almost full.
-fn servers(backends: &Backends) -> Vec<Alarm> {
+fn servers(backends: &Backends) -> Vec<Alert> {
     let mut missing: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for strategy in STRATEGIES.iter().filter(|it| backends.has(it)) {
         if let Some(reason) = backends.unavailable_reason(strategy) {
             missing.entry(reason).or_default().push(strategy.name);
         }
     }
-    let missing = missing.into_iter().map(|(reason, strategies)| Alarm {
+    let missing = missing.into_iter().map(|(reason, strategies)| Alert {
         alert: "BackendDown",
         what: format!("{reason}. Unavailable strategies: `{}`", strategies.join("`, `")),
         fix: "Locklab reconnects automatically once the backend is available.",
         severity: Severity::Critical,
     });
-    let full = full(backends).into_iter().map(|what| Alarm {
+    let full = full(backends).into_iter().map(|what| Alert {
         alert: "BackendAlmostFull",
         what,
         fix: "Purchases fail once the backend is full. Add space, or delete old data.",
@@ -188,19 +188,19 @@ fn servers(backends: &Backends) -> Vec<Alarm> {
 }
 
 /// Unavailable Redlock nodes, while a majority is up. Otherwise, [`servers`] reports the strategy.
-fn nodes(backends: &Backends) -> Vec<Alarm> {
+fn nodes(backends: &Backends) -> Vec<Alert> {
     let Some(nodes) = backends.redlock.as_ref().ok().filter(|nodes| nodes.is_up()) else {
         return Vec::new();
     };
     let missing = nodes.clients().iter().filter_map(|node| {
         let what = match node.health().status() {
             ServerStatus::Fit => return None,
-            ServerStatus::Away(why) => format!("{} is down ({why})", node.name()),
-            ServerStatus::Unfit(why) | ServerStatus::Refusing(why) => {
-                format!("{}: {why}", node.name())
+            ServerStatus::Away(reason) => format!("{} is down ({reason})", node.name()),
+            ServerStatus::Unfit(reason) | ServerStatus::Refusing(reason) => {
+                format!("{}: {reason}", node.name())
             }
         };
-        Some(Alarm {
+        Some(Alert {
             alert: "BackendDown",
             what,
             fix: "Restore the node. Redlock keeps working while a majority of its nodes is up.",
@@ -212,9 +212,9 @@ fn nodes(backends: &Backends) -> Vec<Alarm> {
 
 /// A sentence for each backend that is almost full.
 pub fn full(backends: &Backends) -> Vec<String> {
-    let full = backends.found().into_iter().filter_map(|found| {
-        let part = found.fullness.filter(|part| *part > FULL)? * 100.0;
-        Some(format!("{} is {part:.0} % full", found.name))
+    let full = backends.found().into_iter().filter_map(|status| {
+        let part = status.fullness.filter(|part| *part > FULLNESS_THRESHOLD)? * 100.0;
+        Some(format!("{} is {part:.0} % full", status.name))
     });
     full.collect()
 }

@@ -11,7 +11,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 
-use crate::http::{request::path_param::Named, response::problem::Problem};
+use crate::http::{request::path_param::PathParam, response::problem::Problem};
 use locklab_report::{html::STYLE, svg::colour_of};
 use locklab_shop::strategy::StrategyId;
 
@@ -90,23 +90,23 @@ fn media_type(file: &str) -> &'static str {
         (status = 404, description = "No such file in this version"),
     )
 )]
-pub async fn asset(Named(name): Named, headers: HeaderMap) -> Result<Response, Problem> {
+pub async fn asset(PathParam(name): PathParam, headers: HeaderMap) -> Result<Response, Problem> {
     let asset = ASSETS.iter().find(|asset| asset.name == name);
     let asset = asset.ok_or_else(|| {
         Problem::unknown_route("file not found. Reload the page to get the current file names")
     })?;
     let tag = format!("\"{name}\"");
-    let known = headers.get_all(header::IF_NONE_MATCH).iter();
+    let etags = headers.get_all(header::IF_NONE_MATCH).iter();
     // Proxies that compress a file mark its tag as weak (`W/`). It is still the same file.
-    let mut known = known.filter_map(|tags| tags.to_str().ok()).flat_map(|tags| tags.split(','));
-    let is_known = known.any(|it| it.trim().trim_start_matches("W/") == tag);
-    let kept = [
+    let mut etags = etags.filter_map(|tags| tags.to_str().ok()).flat_map(|tags| tags.split(','));
+    let is_cached = etags.any(|it| it.trim().trim_start_matches("W/") == tag);
+    let cache_headers = [
         (header::CACHE_CONTROL, "public, max-age=31536000, immutable".to_owned()),
         (header::ETAG, tag),
     ];
-    if is_known {
-        return Ok((StatusCode::NOT_MODIFIED, kept).into_response());
+    if is_cached {
+        return Ok((StatusCode::NOT_MODIFIED, cache_headers).into_response());
     }
     let media_type = [(header::CONTENT_TYPE, media_type(asset.file))];
-    Ok((kept, media_type, asset.content).into_response())
+    Ok((cache_headers, media_type, asset.content).into_response())
 }

@@ -16,13 +16,13 @@ use pulldown_cmark::HeadingLevel;
 pub use self::benchmarks::{Measured, measured};
 use self::markdown::{Document, Section};
 use crate::http::{
-    request::{params::pairs, path_param::Named},
+    request::{params::pairs, path_param::PathParam},
     response::problem::Problem,
     ui::{Page, assets},
 };
 
 /// A page of the manual.
-struct Manual {
+struct ManualPage {
     name: &'static str,
     /// Its description in the index.
     about: &'static str,
@@ -30,7 +30,7 @@ struct Manual {
     rendered: OnceLock<Document>,
 }
 
-impl Manual {
+impl ManualPage {
     fn title(&self) -> &'static str {
         self.text.lines().next().unwrap_or_default().trim_start_matches("# ")
     }
@@ -45,8 +45,8 @@ macro_rules! topics {
     (@text $name:literal) => { include_str!(concat!("../../../docs/", $name)) };
     (@text $name:literal $text:expr) => { $text };
     ($($topic:literal { $($name:literal: $about:literal $(= $text:expr)?,)* })*) => {
-        static TOPICS: &[(&str, &[Manual])] = &[$(($topic, {
-            static PAGES: [Manual; [$($name),*].len()] = [$(Manual {
+        static TOPICS: &[(&str, &[ManualPage])] = &[$(($topic, {
+            static PAGES: [ManualPage; [$($name),*].len()] = [$(ManualPage {
                 name: $name,
                 about: $about,
                 text: topics!(@text $name $($text)?),
@@ -92,12 +92,12 @@ topics! {
     }
 }
 
-fn pages() -> impl Iterator<Item = &'static Manual> {
+fn pages() -> impl Iterator<Item = &'static ManualPage> {
     TOPICS.iter().flat_map(|(_, pages)| *pages)
 }
 
 /// Redirects for pages that were moved or merged.
-const MOVED: &[(&str, &str)] = &[
+const REDIRECTS: &[(&str, &str)] = &[
     ("README.md", "./"),
     ("anomalies.md", "experiments.md"),
     ("deadlock.md", "how-locks-fail.md#deadlock"),
@@ -147,9 +147,9 @@ pub async fn contents(RawQuery(query): RawQuery) -> Page {
         (status = 404, description = "No such page"),
     )
 )]
-pub async fn documentation(Named(name): Named) -> Result<Response, Problem> {
-    if let Some((_, place)) = MOVED.iter().find(|(old, _)| *old == name) {
-        return Ok(Redirect::permanent(place).into_response());
+pub async fn documentation(PathParam(name): PathParam) -> Result<Response, Problem> {
+    if let Some((_, target)) = REDIRECTS.iter().find(|(old, _)| *old == name) {
+        return Ok(Redirect::permanent(target).into_response());
     }
     let page = pages().find(|page| page.name == name).ok_or_else(|| {
         let names = pages().map(|page| page.name).collect::<Vec<_>>().join(", ");
@@ -194,7 +194,7 @@ fn index() -> Markup {
 }
 
 /// Puts an article between the sidebar and its contents. Narrow screens show both as menus.
-fn layout(title: &str, current: Option<&Manual>, query: &str, article: &Markup) -> Page {
+fn layout(title: &str, current: Option<&ManualPage>, query: &str, article: &Markup) -> Page {
     let sections = current.and_then(|page| page.document().sections.get(1..)).unwrap_or_default();
     let (sidebar, contents) = (sidebar(current), table_of_contents(sections));
     let main = html! {
@@ -219,7 +219,7 @@ fn layout(title: &str, current: Option<&Manual>, query: &str, article: &Markup) 
     Page { has_heading: false, ..Page::new("/docs/", title, main) }
 }
 
-fn sidebar(current: Option<&Manual>) -> Markup {
+fn sidebar(current: Option<&ManualPage>) -> Markup {
     html! {
         nav aria-label="Documentation" {
             @for (topic, pages) in TOPICS {

@@ -16,7 +16,7 @@ use tokio::{
 
 use crate::http::{
     listener::Client,
-    multi_process::{FOR_PAGE, Member},
+    multi_process::{Member, PAGE_METRICS_PATH},
     request::{
         param_table::{VIEW, parameters},
         params::Fields,
@@ -25,7 +25,7 @@ use crate::http::{
     state::App,
     ui::{
         self,
-        live_data::{View, alive, scrape::Reading},
+        live_data::{View, keep_alive_config, scrape::Scrape},
     },
 };
 use locklab_shop::strategy::StrategyId;
@@ -59,14 +59,14 @@ pub async fn events(
     let mut fields = Fields::query(uri.query(), EventsParameters::ALL)?;
     let view = fields.take(&VIEW)?.unwrap_or(View::Live);
     let address = extensions.get::<Client>().map(|client| client.address);
-    let events = app.live.enter(view, address)?.map(Ok::<_, Infallible>);
+    let events = app.live.subscribe_view(view, address)?.map(Ok::<_, Infallible>);
     let stop = app.draining.clone().cancelled_owned();
-    Ok(Sse::new(events.take_until(stop)).keep_alive(alive()))
+    Ok(Sse::new(events.take_until(stop)).keep_alive(keep_alive_config()))
 }
 
 /// Samples the metrics periodically, and renders the pages that have subscribers. Never returns.
 pub async fn run(app: Arc<App>) {
-    join(draw_past(&app), draw_locks(&app)).await;
+    join(update_live_pages(&app), update_locks_page(&app)).await;
 }
 
 fn interval() -> Interval {
@@ -93,13 +93,13 @@ fn raced_strategies(app: &App, except: &[String]) -> Vec<StrategyId> {
     races.flat_map(|race| race.wanted.all("lock")).filter_map(|name| name.parse().ok()).collect()
 }
 
-async fn draw_past(app: &Arc<App>) {
+async fn update_live_pages(app: &Arc<App>) {
     let mut ended = Vec::new();
     let (mut interval, mut last) = (interval(), None::<Instant>);
     loop {
         interval.tick().await;
         let is_idle =
-            !app.http.had_effects() && !is_viewed(app) && app.fleet.supervisor().is_none();
+            !app.http.had_mutations() && !is_viewed(app) && app.fleet.supervisor().is_none();
         if is_idle && last.is_some_and(|last| last.elapsed() < IDLE_INTERVAL) {
             continue;
         }
@@ -107,44 +107,48 @@ async fn draw_past(app: &Arc<App>) {
         // A race that ended before the previous sample has no part in this one.
         let ended_before = mem::replace(&mut ended, ended_races(app));
         let app = Arc::clone(app);
-        let texts = app.fleet.metrics(FOR_PAGE).await;
+        let texts = app.fleet.metrics(PAGE_METRICS_PATH).await;
         // Rendering takes milliseconds, for which no purchase should wait.
-        let drawn = task::spawn_blocking(move || {
-            let (at, reading) = (Instant::now(), Reading::of(&app.exporter.render_overview()));
+        let rendered = task::spawn_blocking(move || {
+            let (at, reading) = (Instant::now(), Scrape::of(&app.exporter.render_overview()));
             let other = |(member, text): &(Member, String)| {
-                Some(((member.number, member.pid?.as_raw()), Reading::of(text)))
+                Some(((member.number, member.pid?.as_raw()), Scrape::of(text)))
             };
             let others = texts.iter().filter_map(other).collect();
             let raced = raced_strategies(&app, &ended_before);
-            let (problems, past) = {
-                let mut past = app.live.past.lock();
-                past.add(at, reading, others);
-                past.mark_raced(raced);
+            let (problems, series_store) = {
+                let mut series_store = app.live.series_store.lock();
+                series_store.add(at, reading, others);
+                series_store.mark_raced(raced);
                 // Render from a copy, so that the mutex is not held meanwhile.
-                (ui::alerts::active(&app.backends, &past), is_viewed(&app).then(|| past.clone()))
+                (
+                    ui::alerts::active(&app.backends, &series_store),
+                    is_viewed(&app).then(|| series_store.clone()),
+                )
             };
             app.live.set_badge(ui::alerts::badge(&problems));
-            let Some(past) = past else { return };
+            let Some(series_store) = series_store else { return };
             if app.live.is_viewed(View::Live) {
-                app.live.show(View::Live, &ui::live::parts(&past, &app.fleet, &problems));
+                app.live
+                    .publish(View::Live, &ui::live::parts(&series_store, &app.fleet, &problems));
             }
             if app.live.is_viewed(View::Problems) {
-                app.live.show(View::Problems, &ui::alerts::list(&problems));
+                app.live.publish(View::Problems, &ui::alerts::list(&problems));
             }
         });
-        if let Err(error) = drawn.await {
+        if let Err(error) = rendered.await {
             tracing::error!(%error, "failed to render the live pages");
         }
     }
 }
 
-async fn draw_locks(app: &App) {
+async fn update_locks_page(app: &App) {
     let mut interval = interval();
     loop {
         interval.tick().await;
         if app.live.is_viewed(View::Locks) {
             let locks = app.shop.latest_locks().await;
-            app.live.show(View::Locks, &ui::lock_holders::table(&locks));
+            app.live.publish(View::Locks, &ui::lock_holders::table(&locks));
         }
     }
 }

@@ -15,9 +15,9 @@ use crate::http::{
         self, Page, alerts,
         live_data::{
             View,
-            alert_rules::{Alarm, Severity, alarms},
+            alert_rules::{Alert, Severity, firing_alerts},
             scrape::{Buckets, Counts},
-            time_series::{Happened, Past, SPAN},
+            time_series::{LiveEvent, SPAN, TimeSeriesStore},
         },
         process_table,
     },
@@ -44,15 +44,19 @@ const MARK: char = '▼';
     responses((status = 200, description = "A page", body = String, content_type = "text/html"))
 )]
 pub async fn live(State(app): State<Arc<App>>) -> Page {
-    let seen = Arc::clone(&app);
-    let draw = move || {
-        let past = seen.live.past.lock().clone();
-        whole(&past, &seen.fleet, &alerts::active(&seen.backends, &past))
+    let shared_app = Arc::clone(&app);
+    let render = move || {
+        let series_store = shared_app.live.series_store.lock().clone();
+        render_page(
+            &series_store,
+            &shared_app.fleet,
+            &alerts::active(&shared_app.backends, &series_store),
+        )
     };
-    let whole = app.live.open(View::Live, draw).await;
+    let page_body = app.live.open(View::Live, render).await;
     let main = html! {
         p.lead {
-            "This page shows up to five minutes of metrics from " (process_table::whose(&app.fleet))
+            "This page shows up to five minutes of metrics from " (process_table::scope_label(&app.fleet))
             ". It updates every second."
         }
         div.live data-stream="/events?page=live" {
@@ -67,7 +71,7 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
                     "k6 run -e BASE_URL=" (ui::address()) " load-tests/high-load-test.js"
                 }))
             }
-            (whole)
+            (page_body)
         }
         p.note {
             "Some demo races run their buyers in child processes, for example to pause or kill \
@@ -80,7 +84,7 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
 }
 
 /// The element id, title and description of each chart.
-const PICTURES: [(&str, &str, &str); 5] = [
+const CHARTS: [(&str, &str, &str); 5] = [
     ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
     ("live-oversold", "Units oversold", "Running total, including expected oversells"),
     ("live-contention", "Contention", "Share of attempts that found the lock taken"),
@@ -93,15 +97,15 @@ const PICTURES: [(&str, &str, &str); 5] = [
 ];
 
 /// The changing parts of the page, between their static headings.
-fn whole(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
+fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
     html! {
         (alerts::summary(problems))
-        (now(past))
+        (now(series_store))
         div.charts {
-            @for ((id, title, about), picture) in PICTURES.iter().zip(&pictures(past)) {
+            @for ((id, title, about), chart) in CHARTS.iter().zip(&charts_of(series_store)) {
                 figure.panel {
                     figcaption { (title) " " small { (about) } }
-                    div #(id) { (svg::course(picture, CHART_WIDTH)) }
+                    div #(id) { (svg::course(chart, CHART_WIDTH)) }
                 }
             }
             figure.panel.events {
@@ -111,58 +115,58 @@ fn whole(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
                         (MARK) " marks these events in the charts. A reset restocks a product"
                     }
                 }
-                div tabindex="0" role="group" aria-label="Events" { (happened(past)) }
+                div tabindex="0" role="group" aria-label="Events" { (happened(series_store)) }
             }
         }
         h2 { "By strategy" }
-        (strategies(past))
-        (process_table::table(past, fleet))
+        (strategies(series_store))
+        (process_table::table(series_store, fleet))
     }
 }
 
 /// The changing parts of the page, which subscribers receive every second.
-pub fn parts(past: &Past, fleet: &Fleet, problems: &[Alarm]) -> Markup {
+pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
     html! {
         (alerts::summary(problems))
-        (now(past))
-        @for ((id, ..), picture) in PICTURES.iter().zip(&pictures(past)) {
-            div #(id) { (svg::course(picture, CHART_WIDTH)) }
+        (now(series_store))
+        @for ((id, ..), chart) in CHARTS.iter().zip(&charts_of(series_store)) {
+            div #(id) { (svg::course(chart, CHART_WIDTH)) }
         }
-        (happened(past))
-        (strategies(past))
-        (process_table::table(past, fleet))
+        (happened(series_store))
+        (strategies(series_store))
+        (process_table::table(series_store, fleet))
     }
 }
 
 /// The tiles. A fault is red if it raises an alert, and is otherwise marked as expected.
-fn now(past: &Past) -> Markup {
+fn now(series_store: &TimeSeriesStore) -> Markup {
     let mut all = Counts::default();
-    past.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
-    let (mut sold, mut took) = (0.0, 0.0);
-    for second in past.seconds.iter().rev().take(STEP.as_secs() as usize) {
+    series_store.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
+    let (mut sold, mut elapsed) = (0.0, 0.0);
+    for second in series_store.seconds.iter().rev().take(STEP.as_secs() as usize) {
         sold += second.strategies.iter().map(|(.., counts)| counts.all()).sum::<f64>();
-        took += second.took.as_secs_f64();
+        elapsed += second.took.as_secs_f64();
     }
-    let rate = sold / f64::max(took, 1.0);
-    let reading = past.last.as_ref().map(|(_, reading)| reading);
+    let rate = sold / f64::max(elapsed, 1.0);
+    let reading = series_store.last.as_ref().map(|(_, reading)| reading);
     let up = reading.map_or(0, |it| it.up.values().filter(|is_up| **is_up).count());
     let servers = reading.map_or(0, |it| it.up.len());
     let open = reading.into_iter().flat_map(|it| &it.circuits).filter(|(_, it)| *it != "closed");
     let open: Vec<String> =
         open.map(|(it, state)| format!("{it} {}", state.replace('_', " "))).collect();
     let closed = if open.is_empty() { "Closed".to_owned() } else { open.join(", ") };
-    let rate = if rate < 1e3 { short(rate) } else { ui::grouped(rate) };
-    let active = alarms(past);
+    let rate = if rate < 1e3 { short(rate) } else { ui::format_thousands(rate) };
+    let active = firing_alerts(series_store);
     let fault = |name: &'static str, count: f64, alert: &str| {
         let fires = active.iter().any(|it| it.alert == alert && it.severity != Severity::Expected);
-        (name, ui::grouped(count), !fires, count > 0.0 && !fires)
+        (name, ui::format_thousands(count), !fires, count > 0.0 && !fires)
     };
     let tiles = [
         ("Throughput", format!("{rate}/s"), true, false),
         fault("Units oversold", all.oversold, "Oversold"),
         fault("Lost updates", all.lost_updates, "LostUpdates"),
         fault("TTL violations", all.violations, "TtlViolations"),
-        ("Retries", ui::grouped(all.retries), true, false),
+        ("Retries", ui::format_thousands(all.retries), true, false),
         ("Backends up", format!("{up} of {servers}"), up == servers, false),
         ("Circuit breakers", closed, open.is_empty(), false),
     ];
@@ -188,10 +192,12 @@ struct Step {
 
 /// Puts the seconds into steps. Steps are counted from the first reading of the metrics, so new
 /// seconds never move a second into another step.
-fn steps(past: &Past) -> Vec<Step> {
-    let (Some((now, _)), Some(began)) = (&past.last, past.began) else { return Vec::new() };
+fn steps(series_store: &TimeSeriesStore) -> Vec<Step> {
+    let (Some((now, _)), Some(began)) = (&series_store.last, series_store.began) else {
+        return Vec::new();
+    };
     let mut steps: Vec<(u128, Step)> = Vec::new();
-    for second in &past.seconds {
+    for second in &series_store.seconds {
         let number = (second.at - began).as_millis() / STEP.as_millis();
         if steps.last().is_none_or(|(last, _)| *last != number) {
             steps.push((number, Step { at: 0.0, took: 0.0, strategies: EnumMap::default() }));
@@ -207,48 +213,49 @@ fn steps(past: &Past) -> Vec<Step> {
 }
 
 /// The value of a point at which nothing was measured. The line has a gap there.
-const NOTHING: f64 = f64::NAN;
+const NO_DATA: f64 = f64::NAN;
 
 /// The shortest time range that shows all activity, so that a brief load test fills the charts.
-fn window(past: &Past) -> Duration {
-    let sample = past.seconds.iter().find(|second| !second.strategies.is_empty());
-    let oldest = sample.map(|it| it.at).into_iter().chain(past.happened.front().map(|it| it.at));
-    let age = past.last.as_ref().zip(oldest.min()).map_or(SPAN, |((now, _), at)| *now - at);
+fn window(series_store: &TimeSeriesStore) -> Duration {
+    let sample = series_store.seconds.iter().find(|second| !second.strategies.is_empty());
+    let oldest =
+        sample.map(|it| it.at).into_iter().chain(series_store.happened.front().map(|it| it.at));
+    let age = series_store.last.as_ref().zip(oldest.min()).map_or(SPAN, |((now, _), at)| *now - at);
     let mut windows = [50, 150].map(Duration::from_secs).into_iter();
     windows.find(|window| age + STEP < *window).unwrap_or(SPAN)
 }
 
-fn pictures(past: &Past) -> [TimeSeries; 5] {
-    let steps = steps(past);
+fn charts_of(series_store: &TimeSeriesStore) -> [TimeSeries; 5] {
+    let steps = steps(series_store);
     let outcome = |outcome: &Outcome| {
         let count = |step: &Step| {
             step.strategies.values().flatten().map(|it| it.purchases[*outcome]).sum::<f64>()
         };
         let points: Vec<(f64, f64)> =
             steps.iter().map(|step| (step.at, count(step) / step.took.max(1e-3))).collect();
-        let is_seen = points.iter().any(|(_, rate)| *rate > 0.0);
+        let has_data = points.iter().any(|(_, rate)| *rate > 0.0);
         let name = <&str>::from(*outcome).to_owned();
-        is_seen.then_some((*outcome as usize, Curve { name, points }))
+        has_data.then_some((*outcome as usize, Curve { name, points }))
     };
     let strategy = |value: fn(&Counts) -> f64| {
         let line = |id: StrategyId| {
-            let of = |step: &Step| step.strategies[id].as_ref().map_or(NOTHING, value);
+            let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, value);
             let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
-            let is_seen = points.iter().any(|(_, value)| value.is_finite());
-            is_seen.then(|| (id as usize, Curve { name: id.row().name.to_owned(), points }))
+            let has_data = points.iter().any(|(_, value)| value.is_finite());
+            has_data.then(|| (id as usize, Curve { name: id.row().name.to_owned(), points }))
         };
         StrategyId::all().filter_map(line).collect()
     };
-    let of = |place: usize, y, lines, limit| {
-        let (title, seconds) = (PICTURES[place].1.to_owned(), window(past).as_secs_f64());
-        TimeSeries { title, y, seconds, lines, limit, marks: marks(past) }
+    let of = |index: usize, y, lines, limit| {
+        let (title, seconds) = (CHARTS[index].1.to_owned(), window(series_store).as_secs_f64());
+        TimeSeries { title, y, seconds, lines, limit, marks: marks(series_store) }
     };
-    let age = strategy(|it| it.age.quantile(0.99).map_or(NOTHING, |it| it * 1e2));
+    let age = strategy(|it| it.age.quantile(0.99).map_or(NO_DATA, |it| it * 1e2));
     [
         of(0, "", Outcome::VARIANTS.iter().filter_map(outcome).collect(), None),
         of(1, "", oversold(&steps), None),
         of(2, "%", strategy(|it| 100.0 * it.contended / it.attempts), None),
-        of(3, "ms", strategy(|it| it.wait.quantile(0.99).map_or(NOTHING, |it| it * 1e3)), None),
+        of(3, "ms", strategy(|it| it.wait.quantile(0.99).map_or(NO_DATA, |it| it * 1e3)), None),
         of(4, "%", age, Some(100.0)),
     ]
 }
@@ -267,25 +274,26 @@ fn oversold(steps: &[Step]) -> Vec<(usize, Curve)> {
     StrategyId::all().filter_map(line).collect()
 }
 
-fn marks(past: &Past) -> Vec<(f64, char)> {
-    let Some((now, _)) = past.last else { return Vec::new() };
-    let mark = |it: &Happened| (-(now - it.at).as_secs_f64(), MARK);
-    past.happened.iter().map(mark).collect()
+fn marks(series_store: &TimeSeriesStore) -> Vec<(f64, char)> {
+    let Some((now, _)) = series_store.last else { return Vec::new() };
+    let mark = |it: &LiveEvent| (-(now - it.at).as_secs_f64(), MARK);
+    series_store.happened.iter().map(mark).collect()
 }
 
-fn happened(past: &Past) -> Markup {
-    let ago = |at: Instant| past.last.as_ref().map_or(0, |(now, _)| (*now - at).as_secs());
+fn happened(series_store: &TimeSeriesStore) -> Markup {
+    let ago = |at: Instant| series_store.last.as_ref().map_or(0, |(now, _)| (*now - at).as_secs());
     // A backend that has been down for the whole window has no event in it.
-    let is_up = past.last.iter().all(|(_, reading)| reading.up.values().all(|is_up| *is_up));
+    let is_up =
+        series_store.last.iter().all(|(_, reading)| reading.up.values().all(|is_up| *is_up));
     html! {
         div #live-happened {
-            @if past.happened.is_empty() && is_up {
+            @if series_store.happened.is_empty() && is_up {
                 p.seen { "There were no resets, injected faults or outages." }
-            } @else if past.happened.is_empty() {
+            } @else if series_store.happened.is_empty() {
                 p.seen { "There were no resets or injected faults. A backend is still down." }
             } @else {
                 ol.happened {
-                    @for Happened { at, what } in past.happened.iter().rev() {
+                    @for LiveEvent { at, what } in series_store.happened.iter().rev() {
                         li { span { (what) } " " span.seen { (ago(*at)) " s ago" } }
                     }
                 }
@@ -310,7 +318,7 @@ fn p99(buckets: &Buckets, unit: fn(f64) -> String) -> Option<String> {
     })
 }
 
-const HEADS: [&str; 12] = [
+const COLUMNS: [&str; 12] = [
     "Requests",
     "Sold",
     "Oversold",
@@ -325,8 +333,8 @@ const HEADS: [&str; 12] = [
     "TTL used, p99",
 ];
 
-fn strategies(past: &Past) -> Markup {
-    let totals = past.totals(SPAN);
+fn strategies(series_store: &TimeSeriesStore) -> Markup {
+    let totals = series_store.totals(SPAN);
     html! {
         div #live-strategies {
             @if totals.is_empty() {
@@ -334,7 +342,7 @@ fn strategies(past: &Past) -> Markup {
             } @else {
                 div.data {
                     table.stacked {
-                        (ui::heads("Strategy", &HEADS, Some("number")))
+                        (ui::table_head("Strategy", &COLUMNS, Some("number")))
                         tbody { @for (id, counts) in &totals { (row(*id, counts)) } }
                     }
                 }
@@ -349,8 +357,8 @@ fn strategies(past: &Past) -> Markup {
 }
 
 fn row(id: StrategyId, counts: &Counts) -> Markup {
-    let count = |count: f64| (ui::grouped(count), true);
-    let fault = |count: f64| (ui::grouped(count), count == 0.0);
+    let count = |count: f64| (ui::format_thousands(count), true);
+    let fault = |count: f64| (ui::format_thousands(count), count == 0.0);
     let measure = |text: Option<String>| (text.unwrap_or_else(|| "–".to_owned()), true);
     let cells = [
         count(counts.all()),
@@ -369,7 +377,7 @@ fn row(id: StrategyId, counts: &Counts) -> Markup {
     html! {
         tr {
             th scope="row" { (ui::strategy_name(id.row().name)) }
-            (ui::numbers(&HEADS, cells))
+            (ui::numbers(&COLUMNS, cells))
         }
     }
 }
@@ -379,34 +387,38 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::http::ui::live_data::scrape::Reading;
+    use crate::http::ui::live_data::scrape::Scrape;
 
     #[test]
     fn small_values_are_not_shown_as_zero() {
         // Hold times of 20 ms, under a ttl of 5 s.
         assert_eq!(percent(0.004), "0.4%");
         assert_eq!(percent(0.0), "0%");
-        let (mut past, start) = (Past::default(), Instant::now());
+        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
         for second in 0..=3_u32 {
-            let mut reading = Reading::default();
+            let mut reading = Scrape::default();
             reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = f64::from(second / 3);
-            past.add(start + Duration::from_secs(second.into()), reading, BTreeMap::new());
+            series_store.add(start + Duration::from_secs(second.into()), reading, BTreeMap::new());
         }
-        let now = now(&past).into_string();
+        let now = now(&series_store).into_string();
         assert!(now.contains("0.333/s"), "one purchase in three seconds: {now}");
     }
 
     #[test]
     fn only_unexpected_oversells_are_red() {
         for (id, is_expected) in [(StrategyId::None, true), (StrategyId::Safe, false)] {
-            let (mut past, start) = (Past::default(), Instant::now());
+            let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
             for second in 0..=1_u32 {
-                let mut reading = Reading::default();
+                let mut reading = Scrape::default();
                 reading.strategies[id].purchases[Outcome::Sold] = f64::from(second);
                 reading.strategies[id].oversold = f64::from(second);
-                past.add(start + Duration::from_secs(second.into()), reading, BTreeMap::new());
+                series_store.add(
+                    start + Duration::from_secs(second.into()),
+                    reading,
+                    BTreeMap::new(),
+                );
             }
-            let tiles = now(&past).into_string();
+            let tiles = now(&series_store).into_string();
             assert_eq!(tiles.contains(">expected<"), is_expected, "{tiles}");
             assert_eq!(tiles.contains("wrong"), !is_expected, "{tiles}");
         }
@@ -414,27 +426,29 @@ mod tests {
 
     #[test]
     fn charts_zoom_to_the_activity() {
-        let (mut past, start) = (Past::default(), Instant::now());
+        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
         let windows = [(0, 0.0), (1, 1.0), (100, 1.0), (200, 1.0)].map(|(second, sold)| {
-            let mut reading = Reading::default();
+            let mut reading = Scrape::default();
             reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = sold;
-            past.add(start + Duration::from_secs(second), reading, BTreeMap::new());
-            window(&past).as_secs()
+            series_store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
+            window(&series_store).as_secs()
         });
         assert_eq!(windows, [300, 50, 150, 300]);
     }
 
     #[test]
     fn long_outage_is_still_reported() {
-        let (mut past, start) = (Past::default(), Instant::now());
-        let mut told = |second, is_up| {
+        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+        let mut render_events = |second, is_up| {
             let up = BTreeMap::from([("redis".to_owned(), is_up)]);
-            let reading = Reading { up, ..Reading::default() };
-            past.add(start + Duration::from_secs(second), reading, BTreeMap::new());
-            happened(&past).into_string()
+            let reading = Scrape { up, ..Scrape::default() };
+            series_store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
+            happened(&series_store).into_string()
         };
-        assert!(told(0, true).contains("There were no resets, injected faults or outages."));
-        assert!(told(1, false).contains("redis went down"));
-        assert!(told(400, false).contains("A backend is still down."));
+        assert!(
+            render_events(0, true).contains("There were no resets, injected faults or outages.")
+        );
+        assert!(render_events(1, false).contains("redis went down"));
+        assert!(render_events(400, false).contains("A backend is still down."));
     }
 }

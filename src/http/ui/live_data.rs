@@ -15,11 +15,11 @@ use parking_lot::Mutex;
 use strum::{EnumString, IntoStaticStr, VariantArray};
 use tokio::{sync::watch, time::Duration};
 
-use self::time_series::Past;
+use self::time_series::TimeSeriesStore;
 use crate::http::{
     limits::{
         client_quota::{ClientQuota, QuotaPermit},
-        single_flight::SharedText,
+        single_flight::SingleFlight,
     },
     response::problem::Problem,
     ui::badge::Badge,
@@ -28,7 +28,7 @@ use crate::http::{
 /// The most viewers at once, of all pages together.
 const VIEWERS_MAX: usize = 256;
 /// How long a stream may be silent. The script of the pages knows this time, too.
-const SILENT_MAX: Duration = Duration::from_secs(5);
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(5);
 
 /// A page that changes while people look at it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, EnumString, IntoStaticStr, VariantArray)]
@@ -41,32 +41,32 @@ pub enum View {
 
 /// A heartbeat event for idle streams. Without it, a browser cannot detect a paused server or a
 /// network failure.
-pub fn alive() -> KeepAlive {
-    let alive = Event::default().event("alive").data("The server is up.");
-    KeepAlive::new().interval(SILENT_MAX).event(alive)
+pub fn keep_alive_config() -> KeepAlive {
+    let event = Event::default().event("alive").data("The server is up.");
+    KeepAlive::new().interval(KEEP_ALIVE_INTERVAL).event(event)
 }
 
 #[derive(Debug)]
 pub struct Live {
-    pub past: Mutex<Past>,
+    pub series_store: Mutex<TimeSeriesStore>,
     /// As of the latest sample.
     badge: Mutex<Badge>,
     /// The latest drawing of each page for those who open it.
-    opened: EnumMap<View, SharedText>,
+    initial_renders: EnumMap<View, SingleFlight>,
     /// The latest drawing of each page. A slow viewer gets the latest one, and misses those before
     /// it.
-    drawings: EnumMap<View, watch::Sender<Event>>,
-    seats: Arc<ClientQuota>,
+    updates: EnumMap<View, watch::Sender<Event>>,
+    viewer_quota: Arc<ClientQuota>,
 }
 
 impl Default for Live {
     fn default() -> Self {
         Self {
-            past: Mutex::default(),
+            series_store: Mutex::default(),
             badge: Mutex::default(),
-            opened: EnumMap::default(),
-            drawings: EnumMap::default(),
-            seats: ClientQuota::new(VIEWERS_MAX),
+            initial_renders: EnumMap::default(),
+            updates: EnumMap::default(),
+            viewer_quota: ClientQuota::new(VIEWERS_MAX),
         }
     }
 }
@@ -76,16 +76,16 @@ impl Live {
     ///
     /// # Errors
     /// There are too many viewers already.
-    pub fn enter(
+    pub fn subscribe_view(
         &self,
         view: View,
         address: Option<IpAddr>,
     ) -> Result<impl Stream<Item = Event> + use<>, Problem> {
-        let viewer = (self.seat(address)?, self.drawings[view].subscribe());
-        Ok(stream::unfold(viewer, async |(seat, mut drawings)| {
-            drawings.changed().await.ok()?;
-            let drawing = drawings.borrow().clone();
-            Some((drawing, (seat, drawings)))
+        let viewer = (self.admit(address)?, self.updates[view].subscribe());
+        Ok(stream::unfold(viewer, async |(permit, mut updates)| {
+            updates.changed().await.ok()?;
+            let event = updates.borrow().clone();
+            Some((event, (permit, updates)))
         }))
     }
 
@@ -93,11 +93,11 @@ impl Live {
     ///
     /// # Errors
     /// There are too many viewers already.
-    pub fn seat(&self, address: Option<IpAddr>) -> Result<QuotaPermit, Problem> {
-        let seat = self.seats.take(address, 1);
-        seat.ok_or_else(|| {
-            let each = self.seats.max_per_client();
-            let limits = format!("at most {VIEWERS_MAX}, and {each} from one address");
+    pub fn admit(&self, address: Option<IpAddr>) -> Result<QuotaPermit, Problem> {
+        let permit = self.viewer_quota.take(address, 1);
+        permit.ok_or_else(|| {
+            let per_client = self.viewer_quota.max_per_client();
+            let limits = format!("at most {VIEWERS_MAX}, and {per_client} from one address");
             Problem::overload(format!("too many event streams ({limits}); close one and retry"))
         })
     }
@@ -111,20 +111,24 @@ impl Live {
     }
 
     pub fn is_viewed(&self, view: View) -> bool {
-        self.drawings[view].receiver_count() > 0
+        self.updates[view].receiver_count() > 0
     }
 
     /// Renders a page's initial content on the blocking pool. Concurrent requests share the result.
-    pub async fn open(&self, view: View, draw: impl FnOnce() -> Markup + Send + 'static) -> Markup {
-        match self.opened[view].text(move || draw().into_string()).await {
-            Ok(drawn) => PreEscaped(String::from_utf8_lossy(&drawn).into_owned()),
+    pub async fn open(
+        &self,
+        view: View,
+        render: impl FnOnce() -> Markup + Send + 'static,
+    ) -> Markup {
+        match self.initial_renders[view].text(move || render().into_string()).await {
+            Ok(rendered) => PreEscaped(String::from_utf8_lossy(&rendered).into_owned()),
             Err(error) => html! { p { "The page could not be rendered: " (error) } },
         }
     }
 
     /// Sends an update to the subscribers of a page, with the current badges.
-    pub fn show(&self, view: View, update: &Markup) {
+    pub fn publish(&self, view: View, update: &Markup) {
         let update = html! { (update) (self.badge().update()) }.into_string();
-        let _ = self.drawings[view].send_replace(Event::default().data(update));
+        let _ = self.updates[view].send_replace(Event::default().data(update));
     }
 }

@@ -13,11 +13,11 @@ use locklab_shop::{
 use tokio::time::Duration;
 
 /// The requests that make a purchase hold a lock for ten seconds.
-const SLOW: [&str; 2] =
+const SLOW_PURCHASE_REQUESTS: [&str; 2] =
     ["reset?product=slow&stock=1", "purchase?product=slow&lock=safe&delay=10s&ttl=20s"];
 
 /// The page with the locks of recently requested products.
-pub fn all(locks: &LockSnapshot, wants_token: bool) -> Page {
+pub fn all(locks: &LockSnapshot, requires_token: bool) -> Page {
     let main = html! {
         p.lead {
             "This page shows who holds the lock on each recently requested product. Locklab reads \
@@ -29,12 +29,12 @@ pub fn all(locks: &LockSnapshot, wants_token: bool) -> Page {
         // purchase of a sold-out product ends at once.
         h2 { "Try it" }
         p { "Start a slow purchase, and watch its lock appear above." }
-        (ui::sends(&SLOW, "Hold a lock for 10 seconds"))
+        (ui::request_button(&SLOW_PURCHASE_REQUESTS, "Hold a lock for 10 seconds"))
         (ui::copyable(&html! {
-            @for (index, request) in SLOW.iter().enumerate() {
+            @for (index, request) in SLOW_PURCHASE_REQUESTS.iter().enumerate() {
                 @if index > 0 { "\n" }
                 "curl -X POST"
-                @if wants_token { " -H 'Authorization: Bearer ADMIN_TOKEN'" }
+                @if requires_token { " -H 'Authorization: Bearer ADMIN_TOKEN'" }
                 " '" (ui::address()) "/" (request) "'"
             }
         }))
@@ -43,21 +43,21 @@ pub fn all(locks: &LockSnapshot, wants_token: bool) -> Page {
 }
 
 /// The page with the locks of one product, and a form to revoke each lease. It does not update
-/// itself. `refused` is the reason why a revocation was rejected.
+/// itself. `rejection` is the reason why a revocation was rejected.
 pub fn one(
     product: &Product,
     locks: &LockSnapshot,
-    wants_token: bool,
-    refused: Option<&str>,
+    requires_token: bool,
+    rejection: Option<&str>,
 ) -> Page {
-    let ours = locks.held.iter().filter_map(|lock| {
+    let revocable = locks.held.iter().filter_map(|lock| {
         let order_id = lock.holding.as_ref()?.order_id.as_ref()?;
         Some((order_id.as_str(), lock.holding.as_ref()?.strategy.row().name))
     });
     let main = html! {
-        @if let Some(refused) = refused { p.verdict.not-passed role="alert" { (refused) } }
+        @if let Some(rejection) = rejection { p.verdict.not-passed role="alert" { (rejection) } }
         (table(locks))
-        @for (order_id, lock) in ours {
+        @for (order_id, lock) in revocable {
             form.force.panel method="post" action="/locks" {
                 h2 { "Revoke the lease" }
                 p {
@@ -68,7 +68,7 @@ pub fn one(
                 }
                 input type="hidden" name="product" value=(product);
                 input type="hidden" name="order_id" value=(order_id);
-                @if wants_token { (race::token()) }
+                @if requires_token { (race::token()) }
                 button { "Revoke" }
             }
         }
@@ -77,7 +77,7 @@ pub fn one(
     Page::new("/locks", format!("Locks on {product}"), main)
 }
 
-const HEADS: [&str; 5] = ["Holder", "Held for", "Expires", "Waiters", "Strategies"];
+const COLUMNS: [&str; 5] = ["Holder", "Held for", "Expires", "Waiters", "Strategies"];
 
 /// The table of the locks that are held. Viewers of `/locks` receive it every second.
 pub fn table(locks: &LockSnapshot) -> Markup {
@@ -95,7 +95,7 @@ pub fn table(locks: &LockSnapshot) -> Markup {
             } @else {
                 div.data {
                     table.stacked {
-                        (ui::heads("Product", &HEADS, None))
+                        (ui::table_head("Product", &COLUMNS, None))
                         tbody { @for lock in held { (row(lock)) } }
                     }
                 }
@@ -122,8 +122,8 @@ fn row(held: &HeldLock) -> Markup {
                 br;
                 span.seen { code { (name) } }
             }
-            td data-head=(HEADS[0]) {
-                strong { (who(*kind)) }
+            td data-head=(COLUMNS[0]) {
+                strong { (holder_label(*kind)) }
                 br;
                 span.seen {
                     @if let Some(holding) = holding {
@@ -135,26 +135,26 @@ fn row(held: &HeldLock) -> Markup {
                     "token " (holder.owner)
                 }
             }
-            td data-head=(HEADS[1]) { (since.map_or_else(|| "unknown".to_owned(), seconds)) }
-            td data-head=(HEADS[2]) {
+            td data-head=(COLUMNS[1]) { (since.map_or_else(|| "unknown".to_owned(), seconds)) }
+            td data-head=(COLUMNS[2]) {
                 @match holder.ends {
                     Expiry::After(left) => { "in " (seconds(left)) },
                     Expiry::WithHolder => "when its connection closes",
                     Expiry::Never => strong.wrong { "never (no TTL)" },
                 }
             }
-            td data-head=(HEADS[3]) {
+            td data-head=(COLUMNS[3]) {
                 (waiting) " in this process"
                 @if let Some(queue) = holder.queue {
                     ", " (queue) " queued at the backend"
                 }
             }
-            td data-head=(HEADS[4]) { (names(strategies)) }
+            td data-head=(COLUMNS[4]) { (names(strategies)) }
         }
     }
 }
 
-fn who(kind: HolderKind) -> &'static str {
+fn holder_label(kind: HolderKind) -> &'static str {
     match kind {
         HolderKind::Order => "An order in this process",
         HolderKind::Consumer => "The queue consumer in this process",

@@ -8,41 +8,41 @@ use crate::http::{
         self,
         live_data::{
             scrape::Counts,
-            time_series::{ITSELF, Past},
+            time_series::{LOCAL_SERVER, TimeSeriesStore},
         },
     },
 };
 use locklab_shop::outcome::Outcome;
 
 /// Whose numbers a page shows.
-pub fn whose(fleet: &Fleet) -> String {
+pub fn scope_label(fleet: &Fleet) -> String {
     match fleet.members().len() {
         0 => "this instance".to_owned(),
         count => format!("the {count} processes behind this address"),
     }
 }
 
-const HEADS: [&str; 7] =
+const COLUMNS: [&str; 7] =
     ["Address", "PID", "Requests", "Sold", "Oversold", "Lost updates", "Restarts"];
 
 /// The last five minutes of each server. There is no table if this process is the only one.
-pub fn table(past: &Past, fleet: &Fleet) -> Markup {
-    let (members, itself) = (fleet.members(), past.of(ITSELF));
+pub fn table(series_store: &TimeSeriesStore, fleet: &Fleet) -> Markup {
+    let (members, local) = (fleet.members(), series_store.of(LOCAL_SERVER));
     html! {
         div #live-servers {
             @if !members.is_empty() {
                 h2 { "By process" }
                 div.data {
                     table.stacked {
-                        (ui::heads("Process", &HEADS, Some("number")))
+                        (ui::table_head("Process", &COLUMNS, Some("number")))
                         tbody {
-                            @for member in &members { (row(member, &past.of(member.number))) }
-                            @if itself.all() > 0.0 {
+                            @for member in &members { (row(member, &series_store.of(member.number))) }
+                            @if local.all() > 0.0 {
                                 tr {
                                     th scope="row" { "Races" }
-                                    (ui::numbers(&HEADS, [("–", true), ("supervisor", true)]))
-                                    (numbers(&itself))
-                                    td.number data-head=(HEADS[6]) { "–" }
+                                    (ui::numbers(&COLUMNS, [("–", true), ("supervisor", true)]))
+                                    (numbers(&local))
+                                    td.number data-head=(COLUMNS[6]) { "–" }
                                 }
                             }
                         }
@@ -55,7 +55,7 @@ pub fn table(past: &Past, fleet: &Fleet) -> Markup {
 
 fn row(member: &Member, counts: &Counts) -> Markup {
     let (does, pid) = (member.does(), member.pid.map(|pid| pid.to_string()));
-    let words = match does {
+    let label = match does {
         ProcessState::Serves => "",
         ProcessState::Starts => " starting",
         ProcessState::StandsStill => " paused",
@@ -64,12 +64,12 @@ fn row(member: &Member, counts: &Counts) -> Markup {
     html! {
         tr {
             th scope="row" { (member.number) }
-            td.number data-head=(HEADS[0]) { (member.address) }
-            td.number.wrong[does != ProcessState::Serves] data-head=(HEADS[1]) {
-                (pid.unwrap_or_default()) (words)
+            td.number data-head=(COLUMNS[0]) { (member.address) }
+            td.number.wrong[does != ProcessState::Serves] data-head=(COLUMNS[1]) {
+                (pid.unwrap_or_default()) (label)
             }
             (numbers(counts))
-            td.number data-head=(HEADS[6]) { (member.restarts) }
+            td.number data-head=(COLUMNS[6]) { (member.restarts) }
         }
     }
 }
@@ -81,5 +81,8 @@ fn numbers(counts: &Counts) -> Markup {
         (counts.oversold, counts.oversold == 0.0),
         (counts.lost_updates, counts.lost_updates == 0.0),
     ];
-    ui::numbers(&HEADS[2..], numbers.map(|(count, is_right)| (ui::grouped(count), is_right)))
+    ui::numbers(
+        &COLUMNS[2..],
+        numbers.map(|(count, is_right)| (ui::format_thousands(count), is_right)),
+    )
 }

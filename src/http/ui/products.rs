@@ -15,10 +15,11 @@ use tokio::time::{self, Duration, Instant};
 use self::families::{families, origin};
 use crate::http::{
     api::product_lookup::{
-        InPath, LookParameters, OfProduct, QueryParameters, examine, look, look_by_query,
+        LookupParameters, ProductPath, ProductPathParam, QueryParameters, product_from_path,
+        product_from_query, with_audit_input,
     },
     request::{
-        param_table::{NAMED, STORE_OF},
+        param_table::{PRODUCT_QUERY, STORE_STRATEGY},
         params::{Fields, pairs},
     },
     response::problem::Problem,
@@ -41,9 +42,9 @@ use locklab_shop::{
 const LISTED_MAX: usize = 20;
 const PER_FAMILY: usize = 3;
 /// The time limit for auditing all listed products.
-const PATIENCE: Duration = Duration::from_secs(2);
+const AUDIT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The width of a timeline, in pixels.
-const ACROSS: i32 = 960;
+const TIMELINE_WIDTH: i32 = 960;
 const HOLDERS_MAX: usize = 30;
 
 /// Lists recently requested products with their audit results, or shows the specified product.
@@ -58,13 +59,13 @@ const HOLDERS_MAX: usize = 30;
 )]
 pub async fn products(State(app): State<Arc<App>>, uri: Uri) -> Result<Page, Problem> {
     let query = pairs(uri.query().unwrap_or_default().as_bytes());
-    let has = |wanted: &str| query.iter().any(|(name, _)| name == wanted);
-    if has(NAMED.name) {
-        return one(&app, look_by_query(&uri, QueryParameters::ALL)?).await;
+    let has = |parameter: &str| query.iter().any(|(name, _)| name == parameter);
+    if has(PRODUCT_QUERY.name) {
+        return one(&app, product_from_query(&uri, QueryParameters::ALL)?).await;
     }
-    if STORE_OF.names().any(has) {
+    if STORE_STRATEGY.names().any(has) {
         // The list does not depend on the strategy, but it has to be valid.
-        Fields::query(uri.query(), QueryParameters::ALL)?.take(&STORE_OF)?;
+        Fields::query(uri.query(), QueryParameters::ALL)?.take(&STORE_STRATEGY)?;
     }
     Ok(list(&app).await)
 }
@@ -76,20 +77,22 @@ fn query_of(product: &Product, strategy: Option<StrategyId>) -> String {
 }
 
 async fn list(app: &App) -> Page {
-    let (until, mut budget) = (Instant::now() + PATIENCE, LISTED_MAX);
-    let (mut rows, mut left_out) = (Vec::new(), 0);
+    let (deadline, mut budget) = (Instant::now() + AUDIT_TIMEOUT, LISTED_MAX);
+    let (mut rows, mut omitted) = (Vec::new(), 0);
     for (prefix, members) in families(app.shop.latest()) {
         if budget == 0 {
-            left_out += members.len();
+            omitted += members.len();
             continue;
         }
         let (listed, folded) = members.split_at(members.len().min(PER_FAMILY).min(budget));
         budget -= listed.len();
         for recent in listed {
             // One at a time, to leave CPU time for purchases.
-            let judge = examine(app, &recent.product, recent.strategy, |_, it| Judged::of(&it));
-            let found = time::timeout_at(until, judge).await.ok().and_then(Result::ok);
-            rows.push(row(recent, found.as_ref()));
+            let audit = with_audit_input(app, &recent.product, recent.strategy, |_, it| {
+                AuditSummary::of(&it)
+            });
+            let audited = time::timeout_at(deadline, audit).await.ok().and_then(Result::ok);
+            rows.push(row(recent, audited.as_ref()));
         }
         if !folded.is_empty() {
             rows.push(folded_row(&prefix, folded));
@@ -109,59 +112,65 @@ async fn list(app: &App) -> Page {
         } @else {
             div.data {
                 table.stacked {
-                    (ui::heads("Product", &HEADS, None))
+                    (ui::table_head("Product", &COLUMNS, None))
                     tbody { @for row in &rows { (row) } }
                 }
             }
         }
-        @if left_out > 0 {
+        @if omitted > 0 {
             p.note {
-                (counted(left_out as u64, "older product is", "older products are")) " not listed."
+                (counted(omitted as u64, "older product is", "older products are")) " not listed."
             }
         }
     };
     Page::new("/products", "Products", main)
 }
 
-const HEADS: [&str; 4] = ["Result", "Sold / Stock", "Last strategy", "Last request"];
+const COLUMNS: [&str; 4] = ["Result", "Sold / Stock", "Last strategy", "Last request"];
 
-struct Judged {
+struct AuditSummary {
     tally: Tally,
     verdict: Verdict,
-    did: Option<LockOutcome>,
+    lock_outcome: Option<LockOutcome>,
     /// Whether the store may have lost sales, so that it cannot rule out an oversell.
     may_lack_sales: bool,
     /// The strategy of the latest recorded purchase, which another process may have made.
     last_lock: Option<String>,
 }
 
-impl Judged {
+impl AuditSummary {
     fn of(evidence: &AuditInput) -> Self {
         let AuditInput { tally, history, is_replaced, .. } = evidence;
         let verdict = Verdict::over(evidence);
         let refused = EventKind::Fail { outcome: Outcome::Fenced };
         let mut events = history.iter().flat_map(|record| &record.events);
-        let did = LockOutcome::of(tally, verdict.ok, events.any(|event| event.kind == refused));
+        let lock_outcome =
+            LockOutcome::of(tally, verdict.ok, events.any(|event| event.kind == refused));
         let last_lock = history.last().map(|record| String::from(&*record.lock));
-        Self { tally: *tally, verdict, did, may_lack_sales: *is_replaced, last_lock }
+        Self { tally: *tally, verdict, lock_outcome, may_lack_sales: *is_replaced, last_lock }
     }
 
     /// The result: green if correct, red if not, and uncoloured if unknown.
-    fn did(&self) -> Markup {
-        let Some(did) = self.did else { return html! { span.pill { "nothing sold" } } };
-        let is_unsure = self.may_lack_sales && did.is_right();
+    fn lock_outcome(&self) -> Markup {
+        let Some(lock_outcome) = self.lock_outcome else {
+            return html! { span.pill { "nothing sold" } };
+        };
+        let is_unsure = self.may_lack_sales && lock_outcome.is_right();
         html! {
-            span.pill.(if is_unsure { "seen" } else { reports::colour(did) }) {
-                (did.words())
-                @if did == LockOutcome::SoldTwice { " by " (self.tally.oversold()) }
+            span.pill.(if is_unsure { "seen" } else { reports::colour(lock_outcome) }) {
+                (lock_outcome.words())
+                @if lock_outcome == LockOutcome::SoldTwice { " by " (self.tally.oversold()) }
                 @if is_unsure { " in the records that remain" }
             }
         }
     }
 }
 
-fn row(RecentProduct { product, at, strategy }: &RecentProduct, found: Option<&Judged>) -> Markup {
-    let recorded = found.and_then(|judged| judged.last_lock.as_deref());
+fn row(
+    RecentProduct { product, at, strategy }: &RecentProduct,
+    audited: Option<&AuditSummary>,
+) -> Markup {
+    let recorded = audited.and_then(|audit_summary| audit_summary.last_lock.as_deref());
     let lock = strategy.map(|id| id.row().name).or(recorded);
     html! {
         tr {
@@ -172,23 +181,23 @@ fn row(RecentProduct { product, at, strategy }: &RecentProduct, found: Option<&J
                     } @else { (product) }
                 }
             }
-            @match found {
-                Some(judged) => {
-                    td data-head=(HEADS[0]) { (judged.did()) }
-                    td data-head=(HEADS[1]) {
-                        (ui::grouped(judged.tally.sold as f64)) " / "
-                        (ui::grouped(judged.tally.initial as f64))
+            @match audited {
+                Some(audit_summary) => {
+                    td data-head=(COLUMNS[0]) { (audit_summary.lock_outcome()) }
+                    td data-head=(COLUMNS[1]) {
+                        (ui::format_thousands(audit_summary.tally.sold as f64)) " / "
+                        (ui::format_thousands(audit_summary.tally.initial as f64))
                     }
                 }
                 None => {
-                    td data-head=(HEADS[0]) { span.seen { "Open it to run the audit" } }
-                    td data-head=(HEADS[1]) { "–" }
+                    td data-head=(COLUMNS[0]) { span.seen { "Open it to run the audit" } }
+                    td data-head=(COLUMNS[1]) { "–" }
                 }
             }
-            td data-head=(HEADS[2]) {
+            td data-head=(COLUMNS[2]) {
                 @if let Some(name) = lock { (ui::strategy_name(name)) } @else { "–" }
             }
-            td data-head=(HEADS[3]) { (ago(at.elapsed())) }
+            td data-head=(COLUMNS[3]) { (ago(at.elapsed())) }
         }
     }
 }
@@ -197,7 +206,7 @@ fn row(RecentProduct { product, at, strategy }: &RecentProduct, found: Option<&J
 fn folded_row(prefix: &str, products: &[RecentProduct]) -> Markup {
     html! {
         tr.folded {
-            td colspan=(HEADS.len() + 1) {
+            td colspan=(COLUMNS.len() + 1) {
                 details {
                     summary { (products.len()) " more named " (prefix) "-* (open one to audit it)" }
                     @for RecentProduct { product, strategy, .. } in products {
@@ -224,42 +233,53 @@ fn ago(time: Duration) -> String {
     get,
     path = "/products/{product}",
     tag = "pages",
-    params(OfProduct, LookParameters),
+    params(ProductPathParam, LookupParameters),
     responses((status = 200, description = "A page", body = String, content_type = "text/html"),
               (status = 404, description = "Product not found"),
               (status = 500, description = "A data store error or an internal error"))
 )]
-pub async fn product(State(app): State<Arc<App>>, path: InPath, uri: Uri) -> Result<Page, Problem> {
-    one(&app, look(path, &uri, LookParameters::ALL)?).await
+pub async fn product(
+    State(app): State<Arc<App>>,
+    path: ProductPath,
+    uri: Uri,
+) -> Result<Page, Problem> {
+    one(&app, product_from_path(path, &uri, LookupParameters::ALL)?).await
 }
 
 async fn one(app: &App, (product, mut fields): (Product, Fields<'_>)) -> Result<Page, Problem> {
-    let store_of = fields.take(&STORE_OF)?;
-    let query = query_of(&product, store_of);
-    let (name, here) = (product.clone(), app.shop.clock());
-    let draw = move |store, evidence: AuditInput| draw(&name, store, &evidence, &query, here);
-    let main = examine(app, &product, store_of, draw).await?;
+    let store_strategy = fields.take(&STORE_STRATEGY)?;
+    let query = query_of(&product, store_strategy);
+    let (name, local_clock) = (product.clone(), app.shop.clock());
+    let draw =
+        move |store, evidence: AuditInput| draw(&name, store, &evidence, &query, local_clock);
+    let main = with_audit_input(app, &product, store_strategy, draw).await?;
     Ok(Page::new("/products", product.to_string(), main))
 }
 
-/// Draws the page of a product. `here` is the name of this machine's clock.
-fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, here: &str) -> Markup {
-    let judged = Judged::of(evidence);
-    let Judged { tally, verdict, .. } = &judged;
-    let (holders, which) = holders(tally, &evidence.history);
+/// Draws the page of a product. `local_clock` is the name of this machine's clock.
+fn draw(
+    product: &Product,
+    store: Store,
+    evidence: &AuditInput,
+    query: &str,
+    local_clock: &str,
+) -> Markup {
+    let audit_summary = AuditSummary::of(evidence);
+    let AuditSummary { tally, verdict, .. } = &audit_summary;
+    let (holders, caption) = holders(tally, &evidence.history);
     // The evidence below the picture names orders in the same way, so readers can find them.
     let name = |id: &str| Some(format!("{}…", id.get(..8).unwrap_or(id)));
     let mut picture = from_history::timeline(tally, &holders, name);
     // A holder that is still at work may release its lock long before its ttl is over. What time it
     // is by another machine's clock is not known.
     if let Some(picture) = &mut picture {
-        let is_ours = holders.iter().all(|record| record.clock == here);
+        let is_local_clock = holders.iter().all(|record| record.clock == local_clock);
         let events = holders.iter().flat_map(|record| &record.events);
         let last_ns = events.map(|event| event.at_ns).max().unwrap_or_default();
-        picture.cut(if is_ours { clock::now_ns() } else { last_ns });
+        picture.cut(if is_local_clock { clock::now_ns() } else { last_ns });
     }
     let strategies: BTreeSet<&str> = evidence.history.iter().map(|it| &*it.lock).collect();
-    let every = match judged.may_lack_sales {
+    let every = match audit_summary.may_lack_sales {
         true => "Every unit in the remaining records",
         false => "Every unit",
     };
@@ -271,7 +291,7 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
     ];
     html! {
         p.lead.product-summary {
-            (judged.did())
+            (audit_summary.lock_outcome())
             @if verdict.ok { " Audit passed." } @else { " Audit failed." }
             " Data store: " code { (store.name()) } "."
             @for (index, name) in strategies.iter().enumerate() {
@@ -281,13 +301,13 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
         dl.tiles {
             @for (name, count, is_fault) in tiles {
                 div class=[(is_fault && count > 0.0).then_some("wrong")] {
-                    dt { (name) } dd { (ui::grouped(count)) }
+                    dt { (name) } dd { (ui::format_thousands(count)) }
                 }
             }
         }
         @if let Some(picture) = picture {
-            (reports::timeline(&picture, ACROSS))
-            p.note { (which) }
+            (reports::timeline(&picture, TIMELINE_WIDTH))
+            p.note { (caption) }
         } @else if evidence.recorded > 0 && evidence.history.is_empty() {
             p.note { "There is no timeline. Only the most recently sold products keep a history." }
         } @else {
@@ -330,11 +350,11 @@ fn draw(product: &Product, store: Store, evidence: &AuditInput, query: &str, her
 fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
     let events =
         || history.iter().flat_map(|record| record.events.iter().map(move |it| (record, it)));
-    let sold_twice = events().filter_map(|(record, event)| match event.kind {
+    let oversells = events().filter_map(|(record, event)| match event.kind {
         EventKind::Written { sold, .. } if sold > tally.initial => Some((sold, record)),
         _ => None,
     });
-    let first = sold_twice.min_by_key(|(sold, _)| *sold).map(|(_, record)| record);
+    let first = oversells.min_by_key(|(sold, _)| *sold).map(|(_, record)| record);
     let granted = events().filter(|(_, event)| matches!(event.kind, EventKind::Granted { .. }));
     let mut holders: Vec<(u64, &Record)> = granted.map(|(it, event)| (event.at_ns, it)).collect();
     let all = holders.len();
@@ -343,9 +363,9 @@ fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
     holders.retain(|(_, record)| Some(&record.clock) == clock);
     let of_clock = holders.len();
     holders.sort_by_key(|(at_ns, _)| *at_ns);
-    let place =
+    let index =
         first.and_then(|first| holders.iter().position(|(_, it)| it.order_id == first.order_id));
-    let end = place.map_or(holders.len(), |place| holders.len().min(place + HOLDERS_MAX / 2));
+    let end = index.map_or(holders.len(), |index| holders.len().min(index + HOLDERS_MAX / 2));
     let start = end.saturating_sub(HOLDERS_MAX);
     let orders: HashSet<&str> =
         holders[start..end].iter().map(|(_, it)| it.order_id.as_str()).collect();
@@ -354,7 +374,7 @@ fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
         orders.contains(record.order_id.as_str()) && Some(&record.clock) == clock
     };
     let count = end - start;
-    let words = match place {
+    let caption = match index {
         _ if count == all => "The timeline shows all lock holders.".to_owned(),
         _ if count == of_clock => format!("The timeline shows {count} of {all} lock holders."),
         Some(_) => format!(
@@ -363,14 +383,14 @@ fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
         ),
         None => format!("The timeline shows the last {count} of {all} lock holders."),
     };
-    let words = match all - of_clock {
-        0 => words,
+    let caption = match all - of_clock {
+        0 => caption,
         others => {
             let others = counted(others as u64, "holder was", "holders were");
-            format!("{words} {others} timed by other clocks, so their times cannot be compared.")
+            format!("{caption} {others} timed by other clocks, so their times cannot be compared.")
         }
     };
-    (history.iter().filter(is_shown).cloned().collect(), words)
+    (history.iter().filter(is_shown).cloned().collect(), caption)
 }
 
 #[cfg(test)]
@@ -380,15 +400,15 @@ mod tests {
 
     #[test]
     fn ages_are_shown_in_larger_units() {
-        let told = [0, 119, 120, 7_199, 7_200, 86_400, 172_800];
-        let told = told.map(|seconds| ago(Duration::from_secs(seconds)));
+        let labels = [0, 119, 120, 7_199, 7_200, 86_400, 172_800];
+        let labels = labels.map(|seconds| ago(Duration::from_secs(seconds)));
         let expected = ["0 s", "119 s", "2 min", "119 min", "2 h", "24 h", "2 days"];
-        assert_eq!(told, expected.map(|it| format!("{it} ago")));
+        assert_eq!(labels, expected.map(|it| format!("{it} ago")));
     }
 
     /// Sales that a store has forgotten may have been repeated, and it cannot know.
     #[test]
-    fn a_store_that_may_lack_sales_vouches_for_nothing() {
+    fn incomplete_records_qualify_the_audit_result() {
         let sold_out = AuditInput::new(Tally { initial: 1, stock: 0, sold: 1 }, Vec::new(), 0);
         let page = |is_replaced| {
             let evidence = AuditInput { is_replaced, ..sold_out.clone() };
@@ -408,17 +428,17 @@ mod tests {
             ..record(order, "a", &[granted(at_ns, order, None)])
         };
         let history = [held("1", "old", 900), held("2", "old", 950), held("3", "new", 5)];
-        let (shown, words) = holders(&Tally { initial: 1, stock: 1, sold: 0 }, &history);
+        let (shown, caption) = holders(&Tally { initial: 1, stock: 1, sold: 0 }, &history);
         let orders: Vec<&str> = shown.iter().map(|it| it.order_id.as_str()).collect();
         assert_eq!(orders, ["3"]);
         let expected =
             "The timeline shows 1 of 3 lock holders. 2 holders were timed by other clocks";
-        assert!(words.starts_with(expected), "{words}");
+        assert!(caption.starts_with(expected), "{caption}");
     }
 
     /// The buyer's server recorded how the order ended, and another machine who held the lock.
     #[test]
-    fn no_time_of_another_clock_is_in_the_picture() {
+    fn timeline_uses_a_single_clock() {
         let fenced = event(9_000, EventKind::Fail { outcome: Outcome::Fenced });
         let front = Record { clock: "front".into(), ..record("1", "a", &[fenced]) };
         let seller = record("1", "b", &[granted(5, "t", None)]);

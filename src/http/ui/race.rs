@@ -11,7 +11,7 @@ use strum::VariantArray;
 
 use self::lessons::Start;
 use crate::http::{
-    races::{KEPT_MAX, Race, presets::Lesson},
+    races::{RACES_MAX, Race, presets::Lesson},
     ui::{self, Page},
 };
 use locklab_report::html::prose;
@@ -47,7 +47,7 @@ fn recent(races: &[Arc<Race>]) -> Markup {
     }
 }
 
-pub fn one(race: &Race, wants_token: bool) -> Page {
+pub fn one(race: &Race, requires_token: bool) -> Page {
     let ((title, story), is_pending) = (race.wanted.told(), race.ended().is_none());
     let events = is_pending.then(|| format!("/races/{}/events", race.id));
     let main = html! {
@@ -56,7 +56,7 @@ pub fn one(race: &Race, wants_token: bool) -> Page {
             p.settings { (settings(race)) }
             @if !story.is_empty() { p.story { (story) } }
         }
-        div data-stream=[events] { (state(race, wants_token)) }
+        div data-stream=[events] { (state(race, requires_token)) }
     };
     Page { is_pending, has_heading: false, ..Page::new("/", title, main) }
 }
@@ -74,14 +74,14 @@ fn settings(race: &Race) -> Markup {
 }
 
 /// The part of the page that changes: the progress of the race, and later its result.
-pub fn state(race: &Race, wants_token: bool) -> Markup {
+pub fn state(race: &Race, requires_token: bool) -> Markup {
     html! {
         div #race {
             @match race.ended() {
                 None => (PreEscaped(race.drawn())),
                 Some(ended) => {
                     (PreEscaped(&ended.shown))
-                    (actions(race, wants_token))
+                    (actions(race, requires_token))
                     (PreEscaped(&ended.details))
                     (reproduction(race, ended.report.is_ok()))
                 }
@@ -90,7 +90,7 @@ pub fn state(race: &Race, wants_token: bool) -> Markup {
     }
 }
 
-fn actions(race: &Race, wants_token: bool) -> Markup {
+fn actions(race: &Race, requires_token: bool) -> Markup {
     let mut query = form_urlencoded::Serializer::new(String::new());
     query.extend_pairs(&race.wanted.values);
     let next = Lesson::VARIANTS.iter().skip_while(|it| **it != race.wanted.lesson).nth(1);
@@ -99,12 +99,12 @@ fn actions(race: &Race, wants_token: bool) -> Markup {
             @match next {
                 Some(&next) => {
                     @let label = format!("Next: {} →", next.about().title);
-                    (Start::unless(wants_token).button(next, "main", &label))
+                    (Start::unless(requires_token).button(next, "main", &label))
                 }
                 None => a.button.main href="/which" { "Next: Choose a lock →" },
             }
             // The settings page asks for the admin token.
-            @if !wants_token {
+            @if !requires_token {
                 form method="post" action="/races" {
                     @for (name, value) in &race.wanted.values {
                         input type="hidden" name=(name) value=(value);
@@ -135,7 +135,7 @@ fn reproduction(race: &Race, has_report: bool) -> Markup {
                 "If you reuse the seed, the buyers arrive in the same order and with the same \
                  delays."
                 @if has_report {
-                    " The last " (KEPT_MAX) " races are kept until the server stops. To keep this \
+                    " The last " (RACES_MAX) " races are kept until the server stops. To keep this \
                         race, download its report as " (report("html", "HTML")) " or "
                     (report("json", "JSON")) "."
                 }

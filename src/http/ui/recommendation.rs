@@ -152,9 +152,9 @@ fn card(app: &App, decision: &Decision) -> Markup {
 fn cost(measured: &Measured) -> Markup {
     html! {
         dl.cost {
-            div { dt { "Throughput, hot key" } dd { (measured.of_one) small { " /s" } } }
-            div { dt { "Throughput, uncontended" } dd { (measured.of_many) small { " /s" } } }
-            div { dt { "Latency, p50" } dd { (measured.alone_ms) small { " ms" } } }
+            div { dt { "Throughput, hot key" } dd { (measured.hot_key_throughput) small { " /s" } } }
+            div { dt { "Throughput, uncontended" } dd { (measured.uncontended_throughput) small { " /s" } } }
+            div { dt { "Latency, p50" } dd { (measured.p50_ms) small { " ms" } } }
         }
         small.seen {
             "Latency is measured with a single client. These figures exclude your application's \

@@ -11,7 +11,7 @@ use locklab_shop::{
 };
 
 /// An entry of the shortlist.
-struct Pick {
+struct ShortlistEntry {
     id: StrategyId,
     title: &'static str,
     use_if: &'static str,
@@ -21,36 +21,36 @@ struct Pick {
 }
 
 /// In the order of `docs/choosing.md`: the first that fits is the one to use.
-const SHORTLIST: [Pick; 5] = [
-    Pick {
+const SHORTLIST: [ShortlistEntry; 5] = [
+    ShortlistEntry {
         id: StrategyId::PostgresAtomic,
         title: "Atomic update",
         use_if: "One statement can check and update the stock. You then need no lock.",
         risk: "A failover can lose a confirmed sale. Every strategy has this risk.",
         also: &[StrategyId::MysqlAtomic, StrategyId::Atomic],
     },
-    Pick {
+    ShortlistEntry {
         id: StrategyId::PostgresRow,
         title: "Row lock",
         use_if: "The work is short, and stays within one database.",
         risk: "Requests that wait for one busy row can exhaust the connection pool.",
         also: &[StrategyId::MysqlRow],
     },
-    Pick {
+    ShortlistEntry {
         id: StrategyId::Safe,
         title: "Redis lock",
         use_if: "The work ends within the TTL, and an occasional duplicate run is harmless.",
         risk: "After slow work or a pause, two processes can hold the lock.",
         also: &[],
     },
-    Pick {
+    ShortlistEntry {
         id: StrategyId::Watchdog,
         title: "Lock with renewal",
         use_if: "The work can outlast the TTL, and an occasional duplicate run is harmless.",
         risk: "After a long pause, two processes can still hold the lock.",
         also: &[],
     },
-    Pick {
+    ShortlistEntry {
         id: StrategyId::Fenced,
         title: "Fencing tokens",
         use_if: "Running the work twice is harmful, and your data store can reject stale writes.",
@@ -69,8 +69,8 @@ fn group(row: &Strategy) -> &'static str {
     }
 }
 
-/// Renders the page. `wants_token` is whether starting a race requires the admin token.
-pub fn page(backends: &Backends, wants_token: bool) -> Page {
+/// Renders the page. `requires_token` is whether starting a race requires the admin token.
+pub fn page(backends: &Backends, requires_token: bool) -> Page {
     let main = html! {
         p.lead {
             "A strategy is a way to prevent overselling. Each request names its strategy, as in "
@@ -98,7 +98,7 @@ pub fn page(backends: &Backends, wants_token: bool) -> Page {
                     @for cost in COSTS { span.number { (cost) } }
                 }
                 @for row in STRATEGIES.iter().filter(|row| group(row) == name) {
-                    (entry(row, backends.unavailable_reason(row).as_deref(), wants_token))
+                    (entry(row, backends.unavailable_reason(row).as_deref(), requires_token))
                 }
             }
         }
@@ -110,8 +110,13 @@ const COSTS: [&str; 3] = ["Hot key", "Uncontended", "p50 latency"];
 
 /// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
 fn costs(row: &Strategy) -> Option<[String; 3]> {
-    let docs::Measured { of_one, of_many, alone_ms, .. } = docs::measured(row.name)?;
-    Some([format!("{of_one}/s"), format!("{of_many}/s"), format!("{alone_ms} ms")])
+    let docs::Measured { hot_key_throughput, uncontended_throughput, p50_ms, .. } =
+        docs::measured(row.name)?;
+    Some([
+        format!("{hot_key_throughput}/s"),
+        format!("{uncontended_throughput}/s"),
+        format!("{p50_ms} ms"),
+    ])
 }
 
 fn cost_list(row: &Strategy) -> Markup {
@@ -126,7 +131,7 @@ fn cost_list(row: &Strategy) -> Markup {
     }
 }
 
-fn card(Pick { id, title, use_if, risk, also }: &Pick) -> Markup {
+fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Markup {
     let link = |id: &StrategyId| {
         html! { a href={ "#" (id.row().name) } { (ui::strategy_name(id.row().name)) } }
     };
@@ -145,7 +150,7 @@ fn card(Pick { id, title, use_if, risk, also }: &Pick) -> Markup {
     }
 }
 
-fn entry(row: &Strategy, unavailable: Option<&str>, wants_token: bool) -> Markup {
+fn entry(row: &Strategy, unavailable: Option<&str>, requires_token: bool) -> Markup {
     let (class, guarantee) = guarantee(row.expected);
     let costs = costs(row).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));
     html! {
@@ -169,7 +174,7 @@ fn entry(row: &Strategy, unavailable: Option<&str>, wants_token: bool) -> Markup
                     }
                 }
                 (cost_list(row))
-                @if unavailable.is_none() && wants_token {
+                @if unavailable.is_none() && requires_token {
                     // The race form has a field for the token.
                     a.button href={ "/?lock=" (row.name) } { "Race " (row.name) }
                 } @else if unavailable.is_none() {

@@ -22,31 +22,35 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
         fields.take(&ORDER)?;
         return Ok((vec![Item { product, quantity }], false));
     }
-    if let Some(beside) = [&PRODUCT.any, &QUANTITY.any].into_iter().find(|it| fields.has(it)) {
+    if let Some(conflicting) = [&PRODUCT.any, &QUANTITY.any].into_iter().find(|it| fields.has(it)) {
         let detail = format!(
             "parameter {:?} cannot be combined with \"items\". Set product_id and quantity in \
              each item instead",
-            beside.name
+            conflicting.name
         );
-        return Err(Problem::invalid(beside.name, detail, "either items, or product and quantity"));
+        return Err(Problem::invalid(
+            conflicting.name,
+            detail,
+            "either items, or product and quantity",
+        ));
     }
     let mut items: Vec<Item> = Vec::new();
     for item in fields.take_all(&ITEMS)? {
         match items.iter_mut().find(|it| it.product == item.product) {
             // An order that locked a product twice would wait for its own lock.
-            Some(same) => same.quantity += item.quantity,
+            Some(existing) => existing.quantity += item.quantity,
             None => items.push(item),
         }
     }
-    let refuse = |detail: &str, valid: &str| Err(Problem::invalid(ITEMS.name, detail, valid));
+    let reject = |detail: &str, valid: &str| Err(Problem::invalid(ITEMS.name, detail, valid));
     if items.is_empty() {
-        return refuse("parameter \"items\" is empty. Send at least one item", "at least one item");
+        return reject("parameter \"items\" is empty. Send at least one item", "at least one item");
     }
     let too_many = |item: &&Item| item.quantity > QUANTITY_MAX;
     if let Some(Item { product, quantity }) = items.iter().find(too_many) {
         let valid = format!("at most {QUANTITY_MAX} units of each product");
         let detail = format!("the cart has {quantity} units of product {product}. Order {valid}");
-        return refuse(&detail, &valid);
+        return reject(&detail, &valid);
     }
     let row = strategy.row();
     if items.len() > 1 && !row.sells_carts {
@@ -55,7 +59,7 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
              strategy, such as lock=safe",
             row.name
         );
-        return refuse(&detail, "one product per purchase");
+        return reject(&detail, "one product per purchase");
     }
     if fields.take(&ORDER)?.unwrap_or(LockOrder::Sorted) == LockOrder::Sorted {
         items.sort_unstable_by(|one, other| one.product.cmp(&other.product));
@@ -67,7 +71,11 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
 ///
 /// # Errors
 /// The store is a Redis Cluster that has the items in different slots.
-pub fn join(items: &[Item], strategy: StrategyId, backends: &Backends) -> Result<(), Problem> {
+pub fn check_cart(
+    items: &[Item],
+    strategy: StrategyId,
+    backends: &Backends,
+) -> Result<(), Problem> {
     if backends.can_join(strategy.row(), items) {
         return Ok(());
     }

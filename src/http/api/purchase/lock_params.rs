@@ -17,18 +17,18 @@ use locklab_shop::strategy::{StrategyId, server::Backend};
 /// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy's backend.
 pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Duration, Problem> {
     let ttl = fields.take(&TTL)?.map_or(Duration::from_secs(5), |ttl| ttl.0);
-    let is_voted_on = strategy.row().backend == Backend::Redlock;
+    let is_redlock = strategy.row().backend == Backend::Redlock;
     match app.backends.ttl_max(strategy.row()) {
-        Some(most) if ttl > most => {
-            let (most, name) = (most.as_millis(), strategy.row().name);
-            let valid = format!("at most {most} ms with lock={name}");
+        Some(max) if ttl > max => {
+            let (max, name) = (max.as_millis(), strategy.row().name);
+            let valid = format!("at most {max} ms with lock={name}");
             let detail = format!(
                 "with lock={name}, the ttl cannot exceed the server's --redlock-restart-delay. \
-                 Send a ttl of at most {most} ms"
+                 Send a ttl of at most {max} ms"
             );
             Err(Problem::invalid(TTL.name, detail, valid))
         }
-        _ if is_voted_on && validity(ttl).is_zero() => {
+        _ if is_redlock && validity(ttl).is_zero() => {
             let name = strategy.row().name;
             let valid = format!("at least 3 ms with lock={name}");
             let detail = format!(
@@ -43,7 +43,7 @@ pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Durat
 
 /// How often leases may be extended. Rejects extensions if the strategy cannot extend leases.
 pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Problem> {
-    let extensions = fields.take(&EXTENSIONS)?.map_or(0, |most| most.0);
+    let extensions = fields.take(&EXTENSIONS)?.map_or(0, |max| max.0);
     if extensions == 0 || strategy.row().extends_leases {
         return Ok(extensions);
     }
@@ -59,13 +59,13 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
 }
 
 /// The retry policy, backoff and timeout for acquiring the lock.
-pub fn patience(fields: &mut Fields) -> Result<RetryOptions, Problem> {
+pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
     let default = RetryOptions::default();
     Ok(RetryOptions {
         policy: fields.take(&RETRY)?.unwrap_or(default.policy),
         base: fields.take(&BASE)?.map_or(default.base, |base| base.0),
         cap: fields.take(&CAP)?.map_or(default.cap, |cap| cap.0),
-        max_retries: fields.take(&MAX_RETRIES)?.map_or(default.max_retries, |most| most.0),
+        max_retries: fields.take(&MAX_RETRIES)?.map_or(default.max_retries, |max| max.0),
         wait: fields.take(&WAIT)?.map_or(default.wait, |wait| wait.0),
         ..default
     })
@@ -86,7 +86,7 @@ mod tests {
         )
         .unwrap();
         let RetryOptions { policy, base, cap, max_retries, wait, .. } =
-            patience(&mut fields).unwrap();
+            retry_options(&mut fields).unwrap();
         let times = [base, cap, wait].map(|time| time.as_millis());
         assert_eq!((policy, max_retries, times), (RetryPolicy::Jitter, 3, [1, 2, 4]));
     }

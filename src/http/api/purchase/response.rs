@@ -99,14 +99,14 @@ pub struct ItemReply {
 
 impl IntoResponses for PurchaseReply {
     fn responses() -> Responses {
-        let decided = [
+        let outcomes = [
             (200, "The attempt completed; see `outcome`"),
             (409, "The outcome is `sold_out` or `conflict`, and `strict` is true"),
             (412, "The outcome is `fenced` or `lost`, and `strict` is true"),
             (423, "The outcome is `busy`, and `strict` is true"),
         ];
         let problems = [400, 401, 404, 408, 409, 413, 415, 422, 429, 500, 503];
-        describe_responses::<Self>(&decided, &problems)
+        describe_responses::<Self>(&outcomes, &problems)
     }
 }
 
@@ -168,15 +168,15 @@ pub fn server_timing(receipt: &Receipt) -> Option<HeaderValue> {
     let Receipt { wait, work, paused, duration, .. } = *receipt;
     let backend = duration.saturating_sub(wait + work + paused);
     let mut timing = Vec::with_capacity(96);
-    for (part, time) in [
+    for (label, elapsed) in [
         ("wait;dur=", wait),
         (", work;dur=", work),
         (", fault;dur=", paused),
         (", backend;dur=", backend),
     ] {
-        timing.extend_from_slice(part.as_bytes());
+        timing.extend_from_slice(label.as_bytes());
         // serde_json formats numbers several times faster than `format!`, but writes 5 as 5.0.
-        serde_json::to_writer(&mut timing, &millis(time)).ok()?;
+        serde_json::to_writer(&mut timing, &millis(elapsed)).ok()?;
         if timing.ends_with(b".0") {
             timing.truncate(timing.len() - 2);
         }
@@ -191,7 +191,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_short_numbers_of_milliseconds() {
+    fn server_timing_is_in_milliseconds() {
         let (wait, work) = (Duration::from_micros(1_020), Duration::from_millis(50));
         let receipt =
             Receipt { wait, work, duration: Duration::from_micros(51_021), ..Receipt::default() };

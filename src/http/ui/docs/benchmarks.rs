@@ -5,11 +5,11 @@ const PAGE: &str = include_str!("../../../../docs/benchmarks.md");
 /// The benchmark results of a strategy, with two significant digits.
 pub struct Measured {
     /// Throughput on one hot key, in purchases per second.
-    pub of_one: &'static str,
+    pub hot_key_throughput: &'static str,
     /// Uncontended throughput, in purchases per second.
-    pub of_many: &'static str,
+    pub uncontended_throughput: &'static str,
     /// The median latency of a single client, in ms.
-    pub alone_ms: &'static str,
+    pub p50_ms: &'static str,
     /// When and where that was measured.
     pub place: &'static str,
 }
@@ -32,9 +32,9 @@ fn lookup(page: &'static str, strategy: &str) -> Option<Measured> {
         row.split('|').nth(column)?.split_whitespace().next()
     };
     Some(Measured {
-        of_one: figure("hot key", "purchases/s")?,
-        of_many: figure("uncontended", "purchases/s")?,
-        alone_ms: figure("uncontended", "p50, ms")?,
+        hot_key_throughput: figure("hot key", "purchases/s")?,
+        uncontended_throughput: figure("uncontended", "purchases/s")?,
+        p50_ms: figure("uncontended", "p50, ms")?,
         place: block("run")?.split_once(", built with")?.0,
     })
 }
@@ -53,8 +53,12 @@ mod tests {
             | `safe` | 2 | 13,000 (12,000–15,000) | 0.39 |\n<!-- end -->\n\
             <!-- measured: hot key -->\n\n| strategy | purchases/s | p50, ms |\n\
             | `none`† | 9,900 (9,000–10,000) | 0.70 |\n<!-- end -->\n| `safe` | 1 | 2 |\n";
-        let Measured { of_one, of_many, alone_ms, place } = lookup(page, "none").unwrap();
-        assert_eq!([of_one, of_many, alone_ms], ["9,900", "21,000", "0.20"]);
+        let Measured { hot_key_throughput, uncontended_throughput, p50_ms, place } =
+            lookup(page, "none").unwrap();
+        assert_eq!(
+            [hot_key_throughput, uncontended_throughput, p50_ms],
+            ["9,900", "21,000", "0.20"]
+        );
         assert_eq!(place, "2026-01-02: on 2 cores");
         assert!(lookup(page, "safe").is_none(), "its last row is outside the table");
     }
@@ -62,7 +66,8 @@ mod tests {
     #[test]
     fn every_strategy_has_figures() {
         for row in STRATEGIES {
-            let found = measured(row.name).map(|it| [it.of_one, it.of_many, it.alone_ms]);
+            let found = measured(row.name)
+                .map(|it| [it.hot_key_throughput, it.uncontended_throughput, it.p50_ms]);
             let is_number = |figure: &&str| figure.replace(',', "").parse::<f64>().is_ok();
             let is_found = found.is_some_and(|figures| figures.iter().all(is_number));
             assert!(is_found, "`{}` has {found:?}; run `make bench`", row.name);

@@ -29,11 +29,11 @@ pub fn render(markdown: &str) -> Document {
         let mut until = |end: TagEnd| -> Vec<Event<'_>> {
             parser.by_ref().take_while(|it| *it != Event::End(end)).collect()
         };
-        let mut text = plain(std::slice::from_ref(&event));
+        let mut text = plain_text(std::slice::from_ref(&event));
         match event {
             Event::Start(Tag::Heading { level, .. }) => {
                 let inner = until(TagEnd::Heading(level));
-                let heading = plain(&inner);
+                let heading = plain_text(&inner);
                 let anchor = anchor(&heading, &sections);
                 events.push(raw(format!("<{level} id=\"{anchor}\"><a href=\"#{anchor}\">")));
                 events.extend(inner);
@@ -42,12 +42,12 @@ pub fn render(markdown: &str) -> Document {
             }
             Event::Start(Tag::CodeBlock(kind)) => {
                 let language = if let CodeBlockKind::Fenced(name) = &kind { &**name } else { "" };
-                text = plain(&until(TagEnd::CodeBlock));
+                text = plain_text(&until(TagEnd::CodeBlock));
                 events.push(raw(ui::code_block(language, text.trim_end()).into_string()));
             }
             Event::Start(Tag::Image { dest_url, .. }) => {
                 let path = assets::path(dest_url.trim_start_matches("images/"));
-                let alt = plain(&until(TagEnd::Image));
+                let alt = plain_text(&until(TagEnd::Image));
                 let figure = html! {
                     a.figure href=(path) aria-label=(alt) { img src=(path) alt=(alt); }
                 };
@@ -60,7 +60,7 @@ pub fn render(markdown: &str) -> Document {
             }
             Event::End(TagEnd::Table) => events.extend([event, raw("</div>".to_owned())]),
             Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
-                let target = served(&dest_url);
+                let target = served_link(&dest_url);
                 is_linked = target.is_some();
                 let link = target.map(|it| Tag::Link { link_type, dest_url: it.into(), title, id });
                 events.extend(link.map(Event::Start));
@@ -78,17 +78,17 @@ pub fn render(markdown: &str) -> Document {
 }
 
 /// The text of these events, without markup.
-fn plain(events: &[Event<'_>]) -> String {
-    let pieces = events.iter().map(|event| match event {
+fn plain_text(events: &[Event<'_>]) -> String {
+    let fragments = events.iter().map(|event| match event {
         Event::Text(text) | Event::Code(text) => &**text,
         Event::SoftBreak | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell) => " ",
         _ => "",
     });
-    pieces.collect()
+    fragments.collect()
 }
 
 /// The target of a link on this server. `None` for a file of the repository that is not served.
-fn served(link: &str) -> Option<String> {
+fn served_link(link: &str) -> Option<String> {
     if let Some(anchor) = link.strip_prefix("../load-tests/README.md") {
         return Some(format!("load-tests.md{anchor}"));
     }

@@ -11,8 +11,8 @@ use locklab_report::counted;
 const TERMS_MAX: usize = 8;
 const RESULTS_MAX: usize = 20;
 /// The length of an excerpt, and how much of it precedes the match, in words.
-const EXCERPT: usize = 26;
-const LEAD_IN: usize = 6;
+const EXCERPT_WORDS: usize = 26;
+const LEAD_IN_WORDS: usize = 6;
 
 struct Hit<'a> {
     page: &'a str,
@@ -77,26 +77,26 @@ fn matches(text: &str, term: &str) -> usize {
 /// How well a section matches. `None` if a term is missing. A match in a heading counts most.
 fn score(terms: &[&str], title: &str, section: &Section) -> Option<usize> {
     let [title, heading, text] = [title, &section.heading, &section.text].map(str::to_lowercase);
-    let of_term = |term: &&str| {
+    let term_score = |term: &&str| {
         let in_headings =
             10 * usize::from(heading.contains(term)) + 2 * usize::from(title.contains(term));
         Some(in_headings + matches(&text, term).min(5)).filter(|score| *score > 0)
     };
     let is_heading = heading.split_whitespace().map(stem).eq(terms.iter().copied());
-    Some(terms.iter().map(of_term).sum::<Option<usize>>()? + 20 * usize::from(is_heading))
+    Some(terms.iter().map(term_score).sum::<Option<usize>>()? + 20 * usize::from(is_heading))
 }
 
 /// The words around the first match, with all matches marked.
 fn excerpt(text: &str, terms: &[&str]) -> Markup {
     let words: Vec<&str> = text.split_whitespace().collect();
     let is_match = |word: &&str| terms.iter().any(|term| matches(&word.to_lowercase(), term) > 0);
-    let start = words.iter().position(is_match).unwrap_or(0).saturating_sub(LEAD_IN);
+    let start = words.iter().position(is_match).unwrap_or(0).saturating_sub(LEAD_IN_WORDS);
     html! {
         @if start > 0 { "… " }
-        @for word in words.iter().skip(start).take(EXCERPT) {
+        @for word in words.iter().skip(start).take(EXCERPT_WORDS) {
             @if is_match(word) { mark { (word) } } @else { (word) }
             " "
         }
-        @if start + EXCERPT < words.len() { "…" }
+        @if start + EXCERPT_WORDS < words.len() { "…" }
     }
 }

@@ -5,28 +5,28 @@ use tokio::time::Duration;
 
 use super::{
     scrape::{Buckets, Counts},
-    time_series::Past,
+    time_series::TimeSeriesStore,
 };
 use locklab_report::counted;
 use locklab_shop::strategy::{Strategy, StrategyId};
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
-const LONG: Duration = Duration::from_secs(300);
-const SHORT: Duration = Duration::from_secs(60);
+const LONG_WINDOW: Duration = Duration::from_secs(300);
+const SHORT_WINDOW: Duration = Duration::from_secs(60);
 
-/// Contention is high if more than this fraction of over `ATTEMPTS` attempts found the lock held.
-const CONTENTION: f64 = 0.9;
-const ATTEMPTS: f64 = 60.0;
+/// Contention is high if more than this fraction of over `ATTEMPTS_MIN` attempts found the lock held.
+const CONTENTION_THRESHOLD: f64 = 0.9;
+const ATTEMPTS_MIN: f64 = 60.0;
 /// The threshold for the p99 wait, in seconds.
-const WAIT: f64 = 1.0;
+const WAIT_THRESHOLD: f64 = 1.0;
 /// The threshold for the p99 hold time, as a fraction of the TTL.
-const AGE: f64 = 0.75;
+const TTL_RATIO_THRESHOLD: f64 = 0.75;
 /// The minimum number of samples for a quantile.
-const SAMPLES: f64 = 10.0;
+const SAMPLES_MIN: f64 = 10.0;
 
 /// An alert whose condition is met.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Alarm {
+pub struct Alert {
     pub alert: &'static str,
     /// Backticks mark code, here and in `fix`.
     pub what: String,
@@ -46,12 +46,12 @@ pub enum Severity {
 }
 
 /// Races provoke failures on purpose, so their samples raise no real alarm.
-pub fn alarms(past: &Past) -> Vec<Alarm> {
-    let traffic = |window| past.totals_if(window, |is_race| !is_race).into_iter();
-    let long = traffic(LONG).flat_map(|(id, counts)| wrong(id.row(), &counts));
-    let short = traffic(SHORT).flat_map(|(id, counts)| slow(id, &counts));
-    let races = past.totals_if(LONG, |is_race| is_race).into_iter();
-    let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alarm {
+pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
+    let traffic = |window| series_store.totals_if(window, |is_race| !is_race).into_iter();
+    let long = traffic(LONG_WINDOW).flat_map(|(id, counts)| safety_alerts(id.row(), &counts));
+    let short = traffic(SHORT_WINDOW).flat_map(|(id, counts)| latency_alerts(id, &counts));
+    let races = series_store.totals_if(LONG_WINDOW, |is_race| is_race).into_iter();
+    let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alert {
         alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
         what: format!("`lock={}` oversold {} in a race", id.row().name, units(&counts)),
         fix: "Demo races fail on purpose, so this oversell is not a problem.",
@@ -65,12 +65,12 @@ fn units(counts: &Counts) -> String {
 }
 
 /// Finds oversells, lost updates and TTL violations.
-fn wrong(strategy: &Strategy, counts: &Counts) -> Vec<Alarm> {
-    let mut alarms = Vec::new();
-    let mut add = |alert, count: f64, found: String, fix, severity| {
+fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
+    let mut alerts = Vec::new();
+    let mut add = |alert, count: f64, finding: String, fix, severity| {
         if count > 0.0 {
-            let what = format!("`lock={}` {found}", strategy.name);
-            alarms.push(Alarm { alert, what, fix, severity });
+            let what = format!("`lock={}` {finding}", strategy.name);
+            alerts.push(Alert { alert, what, fix, severity });
         }
     };
     let oversold = format!("oversold {}", units(counts));
@@ -84,39 +84,39 @@ fn wrong(strategy: &Strategy, counts: &Counts) -> Vec<Alarm> {
         add("UnsafeStrategyOversold", counts.oversold, oversold, fix, Severity::Expected);
     }
     let leases = counted(counts.violations as u64, "lease", "leases");
-    let found = format!("let {leases} expire before the work finished");
+    let finding = format!("let {leases} expire before the work finished");
     let fix = "Raise the TTL, or use a lock with renewal or fencing tokens.";
-    add("TtlViolations", counts.violations, found, fix, Severity::Warning);
-    alarms
+    add("TtlViolations", counts.violations, finding, fix, Severity::Warning);
+    alerts
 }
 
 /// Finds high contention, long waits and long hold times.
-fn slow(id: StrategyId, counts: &Counts) -> Vec<Alarm> {
+fn latency_alerts(id: StrategyId, counts: &Counts) -> Vec<Alert> {
     let above = |buckets: &Buckets, limit: f64| {
-        let p99 = buckets.quantile(0.99).filter(|_| buckets.count() >= SAMPLES);
+        let p99 = buckets.quantile(0.99).filter(|_| buckets.count() >= SAMPLES_MIN);
         p99.filter(|p99| *p99 > limit)
     };
-    let mut alarms = Vec::new();
-    let mut add = |alert, found: String, fix| {
-        let what = format!("`lock={}` has {found}", id.row().name);
-        alarms.push(Alarm { alert, what, fix, severity: Severity::Warning });
+    let mut alerts = Vec::new();
+    let mut add = |alert, finding: String, fix| {
+        let what = format!("`lock={}` has {finding}", id.row().name);
+        alerts.push(Alert { alert, what, fix, severity: Severity::Warning });
     };
     let contention = counts.contended / counts.attempts;
-    if counts.attempts > ATTEMPTS && contention > CONTENTION {
-        let found = format!("{:.0}% contention", contention * 100.0);
+    if counts.attempts > ATTEMPTS_MIN && contention > CONTENTION_THRESHOLD {
+        let finding = format!("{:.0}% contention", contention * 100.0);
         let advice = "Most attempts find the lock already taken. Use `retry=notify` to wait for \
             the lock without polling. Or use `lock=atomic`, which needs no lock.";
-        add("HighContention", found, advice);
+        add("HighContention", finding, advice);
     }
-    if let Some(wait) = above(&counts.wait, WAIT) {
+    if let Some(wait) = above(&counts.wait, WAIT_THRESHOLD) {
         let fix = "Shorten the critical section, or reduce concurrency.";
         add("LockWaitHigh", format!("a p99 lock wait of about {wait:.1} s"), fix);
     }
-    if let Some(age) = above(&counts.age, AGE) {
-        let found = format!("a p99 hold time of about {:.0}% of the TTL", age * 100.0);
-        add("HoldNearTtl", found, "Raise the TTL before locks start to expire.");
+    if let Some(age) = above(&counts.age, TTL_RATIO_THRESHOLD) {
+        let finding = format!("a p99 hold time of about {:.0}% of the TTL", age * 100.0);
+        add("HoldNearTtl", finding, "Raise the TTL before locks start to expire.");
     }
-    alarms
+    alerts
 }
 
 #[cfg(test)]
@@ -126,7 +126,7 @@ mod tests {
     /// Each condition is that of the alert in Prometheus, and the documentation explains each
     /// alert.
     #[test]
-    fn conditions_are_those_of_the_alerts() {
+    fn thresholds_match_the_prometheus_rules() {
         let rules = [
             include_str!("../../../../prometheus/rules/correctness.yml"),
             include_str!("../../../../prometheus/rules/locks.yml"),
@@ -138,12 +138,15 @@ mod tests {
             ("UnsafeStrategyOversold", "locklab_units_oversold:increase5m > 0".to_owned()),
             ("LostUpdates", "locklab_lost_updates:increase5m > 0".to_owned()),
             ("TtlViolations", "locklab_lock_ttl_violations:increase5m > 0".to_owned()),
-            ("HighContention", format!("ratio_rate1m > {CONTENTION}")),
-            ("HighContention", format!("attempts:rate1m > {}", ATTEMPTS / SHORT.as_secs_f64())),
-            ("LockWaitHigh", format!("p99_rate1m > {WAIT}")),
-            ("LockWaitHigh", format!("[1m])) >= {SAMPLES}")),
-            ("HoldNearTtl", format!("p99_rate1m > {AGE}")),
-            ("HoldNearTtl", format!("[1m])) >= {SAMPLES}")),
+            ("HighContention", format!("ratio_rate1m > {CONTENTION_THRESHOLD}")),
+            (
+                "HighContention",
+                format!("attempts:rate1m > {}", ATTEMPTS_MIN / SHORT_WINDOW.as_secs_f64()),
+            ),
+            ("LockWaitHigh", format!("p99_rate1m > {WAIT_THRESHOLD}")),
+            ("LockWaitHigh", format!("[1m])) >= {SAMPLES_MIN}")),
+            ("HoldNearTtl", format!("p99_rate1m > {TTL_RATIO_THRESHOLD}")),
+            ("HoldNearTtl", format!("[1m])) >= {SAMPLES_MIN}")),
         ] {
             let (_, rule) = rules.split_once(&format!("- alert: {alert}\n")).expect(alert);
             let rule = rule.split("annotations:").next().unwrap_or_default();
@@ -154,27 +157,30 @@ mod tests {
 
     #[test]
     fn numbers_agree_with_their_nouns() {
-        let told = |number| {
+        let alerts_for = |number| {
             let counts = Counts { oversold: number, violations: number, ..Counts::default() };
-            wrong(StrategyId::Safe.row(), &counts).into_iter().map(|it| it.what).collect::<Vec<_>>()
+            safety_alerts(StrategyId::Safe.row(), &counts)
+                .into_iter()
+                .map(|it| it.what)
+                .collect::<Vec<_>>()
         };
         let expected = |unit: &str, lease: &str| {
             let expired = format!("`lock=safe` let {lease} expire before the work finished");
             [format!("`lock=safe` oversold {unit}"), expired]
         };
-        assert_eq!(told(1.0), expected("1 unit", "1 lease"));
-        assert_eq!(told(2.0), expected("2 units", "2 leases"));
+        assert_eq!(alerts_for(1.0), expected("1 unit", "1 lease"));
+        assert_eq!(alerts_for(2.0), expected("2 units", "2 leases"));
     }
 
     #[test]
-    fn only_a_broken_promise_is_critical() {
+    fn only_a_violated_guarantee_is_critical() {
         let counts = Counts { oversold: 2.0, lost_updates: 1.0, ..Counts::default() };
-        let told = |id: StrategyId| {
-            let alarms = wrong(id.row(), &counts).into_iter();
-            alarms.map(|alarm| (alarm.alert, alarm.severity)).collect::<Vec<_>>()
+        let alerts_for = |id: StrategyId| {
+            let alerts = safety_alerts(id.row(), &counts).into_iter();
+            alerts.map(|alarm| (alarm.alert, alarm.severity)).collect::<Vec<_>>()
         };
         let broken = ["Oversold", "LostUpdates"].map(|alert| (alert, Severity::Critical));
-        assert_eq!(told(StrategyId::Safe), broken);
-        assert_eq!(told(StrategyId::None), [("UnsafeStrategyOversold", Severity::Expected)]);
+        assert_eq!(alerts_for(StrategyId::Safe), broken);
+        assert_eq!(alerts_for(StrategyId::None), [("UnsafeStrategyOversold", Severity::Expected)]);
     }
 }

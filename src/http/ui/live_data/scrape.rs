@@ -12,7 +12,7 @@ use locklab_shop::{measure::definitions as def, outcome::Outcome, strategy::Stra
 /// Puts the value of a series where it belongs.
 type Read<T> = fn(&mut T, &Labels<'_>, f64);
 
-const OF_SERVER: &[(&Definition, Read<Reading>)] = &[
+const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&def::RESETS, |it, _, value| it.resets = value),
     (&def::LEASES_ENDED_BY_FORCE, |it, _, value| it.ended_by_force = value),
     (&fault::FAULTS_INJECTED, |it, labels, value| {
@@ -26,7 +26,7 @@ const OF_SERVER: &[(&Definition, Read<Reading>)] = &[
     }),
 ];
 
-const OF_STRATEGY: &[(&Definition, Read<Counts>)] = &[
+const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     (&def::PURCHASES, |it, labels, value| {
         let outcome = labels.get("outcome");
         if let Some(outcome) = Outcome::VARIANTS.iter().find(|it| <&str>::from(*it) == outcome) {
@@ -73,9 +73,9 @@ impl Buckets {
     }
 
     /// Adds the samples of another histogram this many times. -1 subtracts them.
-    fn merge(&mut self, other: &Self, times: f64) {
-        other.bounds.iter().for_each(|&(bound, count)| self.add(bound, times * count));
-        self.sum += times * other.sum;
+    fn merge(&mut self, other: &Self, factor: f64) {
+        other.bounds.iter().for_each(|&(bound, count)| self.add(bound, factor * count));
+        self.sum += factor * other.sum;
     }
 
     pub fn count(&self) -> f64 {
@@ -140,16 +140,16 @@ impl Counts {
     }
 
     /// Adds other counts to these this many times. -1 takes them away.
-    fn add(&mut self, other: &Self, times: f64) {
+    fn add(&mut self, other: &Self, factor: f64) {
         for (outcome, count) in &other.purchases {
-            self.purchases[outcome] += times * count;
+            self.purchases[outcome] += factor * count;
         }
-        for (sum, more) in self.numbers().into_iter().zip(other.clone().numbers()) {
-            *sum += times * *more;
+        for (sum, delta) in self.numbers().into_iter().zip(other.clone().numbers()) {
+            *sum += factor * *delta;
         }
-        self.wait.merge(&other.wait, times);
-        self.hold.merge(&other.hold, times);
-        self.age.merge(&other.age, times);
+        self.wait.merge(&other.wait, factor);
+        self.hold.merge(&other.hold, factor);
+        self.age.merge(&other.age, factor);
     }
 
     fn numbers(&mut self) -> [&mut f64; 6] {
@@ -167,7 +167,7 @@ impl Counts {
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct Reading {
+pub struct Scrape {
     pub strategies: EnumMap<StrategyId, Counts>,
     pub resets: f64,
     /// Leases that were revoked.
@@ -179,17 +179,17 @@ pub struct Reading {
     pub circuits: BTreeMap<String, String>,
 }
 
-impl Reading {
+impl Scrape {
     pub fn of(text: &str) -> Self {
         let mut reading = Self::default();
         // There are thousands of series, and they are read every second. Most belong to metrics
         // that no page shows, and are passed over together.
         for metric in text.split("# TYPE ").skip(1) {
             let name = metric.split(' ').next().unwrap_or_default();
-            if let Some((_, read)) = OF_SERVER.iter().find(|(it, _)| it.name == name) {
+            if let Some((_, read)) = SERVER_METRICS.iter().find(|(it, _)| it.name == name) {
                 series(name, metric).for_each(|(labels, value)| read(&mut reading, &labels, value));
             }
-            let Some((_, read)) = OF_STRATEGY.iter().find(|(it, _)| it.name == name) else {
+            let Some((_, read)) = STRATEGY_METRICS.iter().find(|(it, _)| it.name == name) else {
                 continue;
             };
             for (labels, value) in series(name, metric) {
@@ -215,11 +215,11 @@ fn series<'a>(name: &'a str, text: &'a str) -> impl Iterator<Item = (Labels<'a>,
         let (series, value) = line.strip_prefix(name)?.rsplit_once(' ')?;
         let (suffix, labels) = series.split_once('{').unwrap_or((series, ""));
         // Most counters are 0, and need not be read. Only buckets and `up` say something with a 0.
-        let tells = match suffix {
+        let is_relevant = match suffix {
             "" => value != "0" || name == clients::BACKEND_UP.name,
             suffix => suffix == "_bucket" || suffix == "_sum",
         };
-        Some((Labels(labels.trim_end_matches('}')), tells.then_some(value)?.parse().ok()?))
+        Some((Labels(labels.trim_end_matches('}')), is_relevant.then_some(value)?.parse().ok()?))
     })
 }
 
@@ -242,17 +242,17 @@ mod tests {
     use locklab_shop::{measure::exporter::Exporter, shop::metrics::ShopMetrics};
 
     #[test]
-    fn what_was_recorded_is_read() {
+    fn scrape_parses_recorded_metrics() {
         let exporter = Exporter::default();
         let metrics = ShopMetrics::new(exporter.registry(), |_| exporter.registry());
         let safe = &metrics.strategies[StrategyId::Safe];
         safe.purchases[Outcome::Sold].increment(3);
-        let before = Reading::of(&exporter.render_overview());
+        let before = Scrape::of(&exporter.render_overview());
         safe.purchases[Outcome::Sold].increment(2);
         safe.purchases[Outcome::Busy].increment(1);
         safe.lock.hold.record(0.004);
         metrics.reset();
-        let after = Reading::of(&exporter.render_overview());
+        let after = Scrape::of(&exporter.render_overview());
         let since = after.since(&before);
         let [(StrategyId::Safe, counts)] = &since[..] else { panic!("{since:?}") };
         assert_eq!((counts.purchases[Outcome::Sold], counts.all()), (2.0, 3.0));

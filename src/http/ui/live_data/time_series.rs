@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use tokio::time::{Duration, Instant};
 
-use super::scrape::{Counts, Reading};
+use super::scrape::{Counts, Scrape};
 use locklab_shop::strategy::StrategyId;
 
 pub const SPAN: Duration = Duration::from_secs(300);
@@ -25,58 +25,59 @@ pub struct Second {
 }
 
 /// The number of this process. Other servers count from 1.
-pub const ITSELF: u16 = 0;
+pub const LOCAL_SERVER: u16 = 0;
 
 /// The number of another server, and the id of its process, which counts from 0 when it starts.
-pub type Other = (u16, i32);
+pub type ProcessKey = (u16, i32);
 
 /// An event that may explain the charts.
 #[derive(Debug, Clone)]
-pub struct Happened {
+pub struct LiveEvent {
     pub at: Instant,
     pub what: String,
 }
 
 /// The last five minutes. Seconds and events that are too old are removed.
 #[derive(Debug, Clone, Default)]
-pub struct Past {
+pub struct TimeSeriesStore {
     /// When the metrics were read for the first time.
     pub began: Option<Instant>,
     /// The last reading of the metrics of this process, and when it was made.
-    pub last: Option<(Instant, Reading)>,
-    others: BTreeMap<Other, Reading>,
+    pub last: Option<(Instant, Scrape)>,
+    others: BTreeMap<ProcessKey, Scrape>,
     /// The seconds, the oldest first.
     pub seconds: VecDeque<Second>,
     /// The events, the oldest first.
-    pub happened: VecDeque<Happened>,
+    pub happened: VecDeque<LiveEvent>,
 }
 
-impl Past {
+impl TimeSeriesStore {
     /// Adds readings of the metrics, which were made at this time: of this process, and of other
     /// servers for which it answers.
-    pub fn add(&mut self, at: Instant, reading: Reading, others: BTreeMap<Other, Reading>) {
+    pub fn add(&mut self, at: Instant, reading: Scrape, others: BTreeMap<ProcessKey, Scrape>) {
         self.began.get_or_insert(at);
         if let Some((before_at, before)) = &self.last {
-            let (took, mut happened) = (at - *before_at, happened(before, &reading));
-            let mut strategies = tagged(ITSELF, reading.since(before));
+            let (elapsed, mut happened) = (at - *before_at, happened(before, &reading));
+            let mut strategies = tagged(LOCAL_SERVER, reading.since(before));
             for (other, reading) in &others {
                 let before = self.others.get(other).cloned().unwrap_or_default();
                 strategies.extend(tagged(other.0, reading.since(&before)));
-                happened.extend(asked_for(&before, reading));
+                happened.extend(admin_events(&before, reading));
             }
             let happened = happened.into_iter();
-            self.happened.extend(happened.map(|what| Happened { at, what }));
-            self.seconds.push_back(Second { at, took, strategies, raced: Vec::new() });
+            self.happened.extend(happened.map(|what| LiveEvent { at, what }));
+            self.seconds.push_back(Second { at, took: elapsed, strategies, raced: Vec::new() });
         }
         // A server that did not answer this time has the same process next time, or starts afresh.
-        let is_over = |old: &Other| others.keys().any(|new| new.0 == old.0 && new.1 != old.1);
-        self.others.retain(|old, _| !is_over(old));
+        let is_expired =
+            |old: &ProcessKey| others.keys().any(|new| new.0 == old.0 && new.1 != old.1);
+        self.others.retain(|old, _| !is_expired(old));
         self.others.extend(others);
         while self.seconds.front().is_some_and(|second| at - second.at > SPAN) {
             self.seconds.pop_front();
         }
-        let is_over = |it: &Happened| at - it.at > SPAN;
-        while self.happened.len() > EVENTS_MAX || self.happened.front().is_some_and(is_over) {
+        let is_expired = |it: &LiveEvent| at - it.at > SPAN;
+        while self.happened.len() > EVENTS_MAX || self.happened.front().is_some_and(is_expired) {
             self.happened.pop_front();
         }
         self.last = Some((at, reading));
@@ -89,19 +90,19 @@ impl Past {
         }
     }
 
-    /// The counts of each strategy, over the last `lately`.
-    pub fn totals(&self, lately: Duration) -> Vec<(StrategyId, Counts)> {
-        self.totals_if(lately, |_| true)
+    /// The counts of each strategy, over the last `window`.
+    pub fn totals(&self, window: Duration) -> Vec<(StrategyId, Counts)> {
+        self.totals_if(window, |_| true)
     }
 
     /// Like [`Self::totals`], for the samples that `keep` accepts. Its argument is whether the
     /// strategy was in a race at the time.
-    pub fn totals_if(&self, lately: Duration, keep: fn(bool) -> bool) -> Vec<(StrategyId, Counts)> {
+    pub fn totals_if(&self, window: Duration, keep: fn(bool) -> bool) -> Vec<(StrategyId, Counts)> {
         let Some((now, _)) = self.last else { return Vec::new() };
         let mut totals = enum_map::EnumMap::<StrategyId, Option<Counts>>::default();
-        for second in self.seconds.iter().filter(|second| now - second.at < lately) {
+        for second in self.seconds.iter().filter(|second| now - second.at < window) {
             for (server, id, counts) in &second.strategies {
-                if keep(*server == ITSELF && second.raced.contains(id)) {
+                if keep(*server == LOCAL_SERVER && second.raced.contains(id)) {
                     totals[*id].get_or_insert_default().merge(counts);
                 }
             }
@@ -123,8 +124,8 @@ fn tagged(server: u16, counts: Vec<(StrategyId, Counts)>) -> Vec<(u16, StrategyI
 }
 
 /// The events between two readings of the metrics.
-fn happened(before: &Reading, now: &Reading) -> Vec<String> {
-    let mut happened = asked_for(before, now);
+fn happened(before: &Scrape, now: &Scrape) -> Vec<String> {
+    let mut happened = admin_events(before, now);
     for (backend, is_up) in &now.up {
         match (before.up.get(backend), is_up) {
             (Some(true), false) => happened.push(format!("{backend} went down")),
@@ -141,7 +142,7 @@ fn happened(before: &Reading, now: &Reading) -> Vec<String> {
 }
 
 /// The resets, revocations and injected faults between two readings.
-fn asked_for(before: &Reading, now: &Reading) -> Vec<String> {
+fn admin_events(before: &Scrape, now: &Scrape) -> Vec<String> {
     let mut happened = Vec::new();
     let (resets, ended) = (now.resets - before.resets, now.ended_by_force - before.ended_by_force);
     for (count, one, many) in
@@ -152,9 +153,9 @@ fn asked_for(before: &Reading, now: &Reading) -> Vec<String> {
         }
     }
     for (fault, count) in &now.faults {
-        let more = count - before.faults.get(fault).copied().unwrap_or_default();
-        if more > 0.0 {
-            happened.push(format!("Fault injected: {fault} ({more}×)"));
+        let delta = count - before.faults.get(fault).copied().unwrap_or_default();
+        if delta > 0.0 {
+            happened.push(format!("Fault injected: {fault} ({delta}×)"));
         }
     }
     happened
@@ -164,8 +165,8 @@ fn asked_for(before: &Reading, now: &Reading) -> Vec<String> {
 mod tests {
     use super::*;
 
-    fn reading(resets: f64, is_up: bool, circuit: &str) -> Reading {
-        let mut reading = Reading { resets, ..Reading::default() };
+    fn reading(resets: f64, is_up: bool, circuit: &str) -> Scrape {
+        let mut reading = Scrape { resets, ..Scrape::default() };
         reading.up.insert("redis".to_owned(), is_up);
         reading.circuits.insert("redis".to_owned(), circuit.to_owned());
         reading.strategies[StrategyId::Safe].retries = resets;
@@ -176,7 +177,7 @@ mod tests {
     /// again counts from 0.
     #[test]
     fn every_server_counts() {
-        let (mut past, start) = (Past::default(), Instant::now());
+        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
         let sold = |retries| reading(retries, true, "closed");
         let seconds = [
             vec![((1, 10), sold(3.0)), ((2, 20), sold(5.0))],
@@ -186,28 +187,32 @@ mod tests {
         ];
         for (second, others) in (0..).zip(seconds) {
             let others = others.into_iter().collect();
-            past.add(start + Duration::from_secs(second), sold(0.0), others);
+            series_store.add(start + Duration::from_secs(second), sold(0.0), others);
         }
-        let retries = [past.of(1).retries, past.of(2).retries, past.of(ITSELF).retries];
+        let retries = [
+            series_store.of(1).retries,
+            series_store.of(2).retries,
+            series_store.of(LOCAL_SERVER).retries,
+        ];
         assert_eq!(retries, [7.0, 2.0, 0.0]);
-        assert_eq!(past.totals(Duration::MAX)[0].1.retries, 9.0, "the sum");
+        assert_eq!(series_store.totals(Duration::MAX)[0].1.retries, 9.0, "the sum");
     }
 
     #[test]
     fn only_the_last_minutes_are_kept() {
-        let (mut past, start) = (Past::default(), Instant::now());
+        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
         for second in 0..1_000 {
             let reading = reading(second as f64, true, "closed");
-            past.add(start + Duration::from_secs(second), reading, BTreeMap::new());
+            series_store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
         }
-        assert_eq!((past.seconds.len(), past.happened.len()), (301, EVENTS_MAX));
-        let retries = |lately| past.totals(lately)[0].1.retries;
+        assert_eq!((series_store.seconds.len(), series_store.happened.len()), (301, EVENTS_MAX));
+        let retries = |window| series_store.totals(window)[0].1.retries;
         assert_eq!((retries(Duration::from_secs(10)), retries(Duration::MAX)), (10.0, 301.0));
     }
 
     #[test]
     fn events_are_reported_once() {
-        let (mut past, start) = (Past::default(), Instant::now());
+        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
         let readings = [
             reading(7.0, true, "closed"),
             reading(9.0, true, "closed"),
@@ -216,15 +221,16 @@ mod tests {
             reading(9.0, true, "closed"),
         ];
         for (second, reading) in (0..).zip(readings) {
-            past.add(start + Duration::from_secs(second), reading, BTreeMap::new());
+            series_store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
         }
-        let told: Vec<_> = past.happened.iter().map(|it| it.what.as_str()).collect();
+        let descriptions: Vec<_> =
+            series_store.happened.iter().map(|it| it.what.as_str()).collect();
         let expected = [
             "2 products reset",
             "redis went down",
             "Circuit breaker opened for redis",
             "redis is back up",
         ];
-        assert_eq!(told, expected);
+        assert_eq!(descriptions, expected);
     }
 }

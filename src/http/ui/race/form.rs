@@ -82,25 +82,25 @@ impl Form<'_> {
     }
 
     /// A field of the form, if the lesson has this parameter.
-    fn field(&self, name: &str, label: &str, input: &Markup, what: &str) -> Markup {
+    fn field(&self, name: &str, label: &str, input: &Markup, hint: &str) -> Markup {
         html! {
-            @if self.lesson.takes(name) { label { span { (label) } (input) small { (what) } } }
+            @if self.lesson.takes(name) { label { span { (label) } (input) small { (hint) } } }
         }
     }
 
-    fn number(&self, name: &str, label: &str, what: &str, least: u64, most: u64) -> Markup {
+    fn number(&self, name: &str, label: &str, hint: &str, min: u64, max: u64) -> Markup {
         let input = html! {
-            input type="number" name=(name) value=(self.text(name)) min=(least) max=(most) required;
+            input type="number" name=(name) value=(self.text(name)) min=(min) max=(max) required;
         };
-        self.field(name, label, &input, what)
+        self.field(name, label, &input, hint)
     }
 
-    fn time(&self, name: &str, label: &str, what: &str) -> Markup {
+    fn time(&self, name: &str, label: &str, hint: &str) -> Markup {
         let input = html! {
             input type="text" name=(name) value=(self.text(name)) pattern="[0-9]+(ms|s)?"
                 title="a whole number with a unit, such as 20ms or 2s" required;
         };
-        self.field(name, label, &input, what)
+        self.field(name, label, &input, hint)
     }
 
     fn retry_policy(&self) -> Markup {
@@ -120,13 +120,13 @@ impl Form<'_> {
         let locks = given.iter().filter(|(name, _)| name == "lock");
         let given: Vec<&str> = locks.map(|(_, lock)| lock.as_str()).collect();
         let chosen = if given.is_empty() { lesson.about().locks } else { &given };
-        let suit = || STRATEGIES.iter().filter(|row| lesson.suits(row.id));
-        let is_here = |row: &&Strategy| app.backends.unavailable_reason(row).is_none();
-        let unavailable: Vec<&Strategy> = suit().filter(|row| !is_here(row)).collect();
+        let suitable = || STRATEGIES.iter().filter(|row| lesson.suits(row.id));
+        let is_available = |row: &&Strategy| app.backends.unavailable_reason(row).is_none();
+        let unavailable: Vec<&Strategy> = suitable().filter(|row| !is_available(row)).collect();
         html! {
             fieldset.choices data-most=(LOCKS_MAX) {
                 legend { "Strategies to compare (up to four)" }
-                @for row in suit().filter(is_here) {
+                @for row in suitable().filter(is_available) {
                     @let is_chosen = chosen.contains(&row.name);
                     label.choice title=(row.summary) {
                         input type="checkbox" name="lock" value=(row.name) checked[is_chosen];
@@ -148,7 +148,7 @@ impl Form<'_> {
 }
 
 fn describe(policy: RetryPolicy) -> String {
-    let words = match policy {
+    let label = match policy {
         RetryPolicy::None => "No retries",
         RetryPolicy::Fixed => "Fixed delay",
         RetryPolicy::Exponential => "Exponential backoff",
@@ -157,5 +157,5 @@ fn describe(policy: RetryPolicy) -> String {
         RetryPolicy::Notify => "Wake on release",
         RetryPolicy::Fifo => "First in, first out",
     };
-    format!("{words} ({})", policy.name())
+    format!("{label} ({})", policy.name())
 }

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::http::{
     races::{
-        example::{Recorded, State},
+        example::{ExampleResult, State},
         presets::Lesson,
     },
     state::App,
@@ -52,7 +52,7 @@ fn example(state: &State) -> Markup {
     html! {
         section #example data-pending[state.is_none()] aria-label="Example race" {
             @match state.as_deref() {
-                Some(Ok(Recorded { cards, redis })) => {
+                Some(Ok(ExampleResult { cards, redis })) => {
                     p.caption {
                         strong { (Lesson::NoLock.about().story) }
                         " This server ran the race below"
