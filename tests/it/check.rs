@@ -42,7 +42,10 @@ async fn the_first_line_says_what_was_not_seen() {
     let answer = report["answer"].as_str().unwrap();
     assert_eq!(scope(&report)["schedules"], 12, "{report:#}");
     let left_out = &scope(&report)["schedules_left_out"];
-    assert!(answer.contains(&format!("{left_out} more were left out (raise --budget)")), "{answer}");
+    assert!(
+        answer.contains(&format!("{left_out} more were left out (raise --budget)")),
+        "{answer}"
+    );
     assert!(answer.contains("a waiter was still waiting after 2 s"), "{answer}");
 }
 

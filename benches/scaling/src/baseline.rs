@@ -32,12 +32,12 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         return Err(format!("OLDER must be the path of a locklab binary: {path} is no file").into());
     }
     let machine = servers::cores()?;
-    servers::stay_on_last(machine)?;
+    servers::pin_to_last_core(machine)?;
     eprintln!("Starting the backends, and warming up the baseline and Locklab…");
     let mut stores = vec![Id::PostgresRow.row()];
     stores.extend(older.is_some().then(|| Id::MysqlLock.row()));
-    let home = Locklab::host(&(machine - 1).to_string(), &stores)?;
-    let backends = home.variables()?;
+    let backend_host = Locklab::host(&(machine - 1).to_string(), &stores)?;
+    let backends = backend_host.variables()?;
     let locklab = Locklab::start("0", &[], &backends)?;
     let no_history = Locklab::start("0", &["--history", "0"], &backends)?;
     let twin = Locklab::twin("0", &backends)?;
@@ -56,22 +56,22 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
     let all = redis.iter_mut().chain(&mut postgres).chain(&mut versions);
     interleave(all.flat_map(|it| &mut it.1).map(|it| (it, each)).collect(), rounds).await?;
 
-    let heads = ["baseline, µs", "Locklab, µs", "baseline ÷ Locklab", "with `--history 0`"];
-    let cpu = results(&redis, &heads, |it| &it.cpu, |baseline, own| baseline / own);
-    let heads = [
+    let columns = ["baseline, µs", "Locklab, µs", "baseline ÷ Locklab", "with `--history 0`"];
+    let cpu = results(&redis, &columns, |it| &it.cpu, |baseline, own| baseline / own);
+    let columns = [
         "baseline, purchases/s",
         "Locklab, purchases/s",
         "Locklab ÷ baseline",
         "with `--history 0`",
     ];
     let throughput =
-        results(&postgres, &heads, |it| &it.throughput, |baseline, own| own / baseline);
+        results(&postgres, &columns, |it| &it.throughput, |baseline, own| own / baseline);
     let about = format!("Ratios are the median (min–max) of {rounds} alternating rounds.\n");
     let blocks = [("baseline", about), ("redis baseline", cpu), ("postgres baseline", throughput)];
     tables::publish(&blocks, page)?;
     if !versions.is_empty() {
-        let heads = ["OLDER, purchases/s", "this build, purchases/s", "speedup"];
-        println!("{}", results(&versions, &heads, |it| &it.throughput, |older, own| own / older));
+        let columns = ["OLDER, purchases/s", "this build, purchases/s", "speedup"];
+        println!("{}", results(&versions, &columns, |it| &it.throughput, |older, own| own / older));
     }
     Ok(())
 }
@@ -96,7 +96,7 @@ async fn prepare(
 /// reference. A ratio compares samples of the same round, which cancels slow drift.
 fn results(
     comparisons: &[Comparison],
-    heads: &[&str],
+    columns: &[&str],
     samples: fn(&Workload) -> &[f64],
     ratio: fn(f64, f64) -> f64,
 ) -> String {
@@ -108,5 +108,5 @@ fn results(
         });
         iter::once(format!("`{}`", id.row().name)).chain(medians).chain(ratios).collect()
     });
-    table(&[&["strategy"], heads].concat(), rows)
+    table(&[&["strategy"], columns].concat(), rows)
 }

@@ -12,7 +12,7 @@ use tokio::time::{self, Duration, Instant};
 const SOLD: &str = r#""outcome":"sold""#;
 
 /// A group of connected clients.
-pub struct Crowd(Vec<Buyer>);
+pub struct ClientGroup(Vec<Buyer>);
 
 struct Buyer {
     connection: Connection,
@@ -26,22 +26,22 @@ struct Buyer {
 
 /// The totals of one load run.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Did {
+pub struct RunStats {
     /// How many requests were answered.
-    pub answers: f64,
+    pub responses: f64,
     /// How many responses reported a sale.
     pub sold: f64,
     /// The duration of the run.
     pub seconds: f64,
 }
 
-impl Crowd {
+impl ClientGroup {
     /// Connects one client per path and sends one warm-up request, to exclude setup costs.
-    pub async fn gather(at: SocketAddr, paths: &[String]) -> Result<Self, Cause> {
+    pub async fn connect_all(at: SocketAddr, paths: &[String]) -> Result<Self, Cause> {
         Self::connect(at, paths.iter().map(slice::from_ref)).await
     }
 
-    /// Like [`Self::gather`], but each client cycles through several paths.
+    /// Like [`Self::connect_all`], but each client cycles through several paths.
     pub async fn cycling(at: SocketAddr, paths: &[Vec<String>]) -> Result<Self, Cause> {
         Self::connect(at, paths.iter().map(Vec::as_slice)).await
     }
@@ -50,31 +50,31 @@ impl Crowd {
         at: SocketAddr,
         paths: impl Iterator<Item = &[String]>,
     ) -> Result<Self, Cause> {
-        let mut crowd = Self(try_join_all(paths.map(|paths| Buyer::new(at, paths))).await?);
-        crowd.act(Duration::ZERO).await?;
-        Ok(crowd)
+        let mut client_group = Self(try_join_all(paths.map(|paths| Buyer::new(at, paths))).await?);
+        client_group.run_for(Duration::ZERO).await?;
+        Ok(client_group)
     }
 
     /// Sends `path` once on every existing connection.
-    pub async fn ask(&mut self, path: &str) -> Result<Did, Cause> {
+    pub async fn request_once(&mut self, path: &str) -> Result<RunStats, Cause> {
         for buyer in &mut self.0 {
             buyer.paths = vec![path.parse()?];
         }
-        self.act(Duration::ZERO).await
+        self.run_for(Duration::ZERO).await
     }
 
-    /// Runs all clients in a closed loop for `during`, then waits for the requests in flight.
-    pub async fn act(&mut self, during: Duration) -> Result<Did, Cause> {
+    /// Runs all clients in a closed loop for `duration`, then waits for the requests in flight.
+    pub async fn run_for(&mut self, duration: Duration) -> Result<RunStats, Cause> {
         let began = Instant::now();
-        let each = self.0.iter_mut().map(|buyer| buyer.act(began + during));
-        let each = try_join_all(each).await?;
+        let runs = self.0.iter_mut().map(|buyer| buyer.run_for(began + duration));
+        let runs = try_join_all(runs).await?;
         let seconds = began.elapsed().as_secs_f64();
-        let add = |all: Did, did: Did| Did {
-            answers: all.answers + did.answers,
-            sold: all.sold + did.sold,
+        let add = |all: RunStats, stats: RunStats| RunStats {
+            responses: all.responses + stats.responses,
+            sold: all.sold + stats.sold,
             seconds,
         };
-        Ok(each.into_iter().fold(Did::default(), add))
+        Ok(runs.into_iter().fold(RunStats::default(), add))
     }
 
     /// The latencies of the last closed-loop run, in seconds.
@@ -82,16 +82,16 @@ impl Crowd {
         self.0.iter().flat_map(|buyer| buyer.latencies.iter().copied())
     }
 
-    /// Sends a burst from all clients every `pace`, until dropped. Records each latency in seconds;
+    /// Sends a burst from all clients every `interval`, until dropped. Records each latency in seconds;
     /// an error counts as infinite.
-    pub async fn come(
+    pub async fn run_paced(
         &mut self,
         first: Instant,
-        pace: Duration,
-        took: &RefCell<Vec<f64>>,
+        interval: Duration,
+        latencies: &RefCell<Vec<f64>>,
     ) -> Result<(), Cause> {
-        let each = self.0.iter_mut().map(|buyer| buyer.come(first, pace, took));
-        try_join_all(each).await.map(|_| ())
+        let runs = self.0.iter_mut().map(|buyer| buyer.run_paced(first, interval, latencies));
+        try_join_all(runs).await.map(|_| ())
     }
 }
 
@@ -110,37 +110,37 @@ impl Buyer {
         self.connection.send(request).await
     }
 
-    async fn come(
+    async fn run_paced(
         &mut self,
         first: Instant,
-        pace: Duration,
-        took: &RefCell<Vec<f64>>,
+        interval: Duration,
+        latencies: &RefCell<Vec<f64>>,
     ) -> Result<(), Cause> {
-        let mut turns = time::interval_at(first, pace);
+        let mut ticks = time::interval_at(first, interval);
         loop {
             // Measure from the scheduled time, to avoid coordinated omission.
-            let turn = turns.tick().await;
-            let answer = self.send().await?;
-            let is_decided = answer.status().is_success();
-            let waited = if is_decided { turn.elapsed().as_secs_f64() } else { f64::INFINITY };
-            took.borrow_mut().push(waited);
+            let tick = ticks.tick().await;
+            let response = self.send().await?;
+            let is_decided = response.status().is_success();
+            let waited = if is_decided { tick.elapsed().as_secs_f64() } else { f64::INFINITY };
+            latencies.borrow_mut().push(waited);
         }
     }
 
-    async fn act(&mut self, until: Instant) -> Result<Did, Cause> {
-        let mut did = Did::default();
+    async fn run_for(&mut self, until: Instant) -> Result<RunStats, Cause> {
+        let mut stats = RunStats::default();
         self.latencies.clear();
         loop {
             let sent = Instant::now();
-            let answer = self.send().await?;
-            let answered = Instant::now();
-            self.latencies.push((answered - sent).as_secs_f64());
-            did.answers += 1.0;
-            if str::from_utf8(answer.body()).is_ok_and(|body| body.contains(SOLD)) {
-                did.sold += 1.0;
+            let response = self.send().await?;
+            let received = Instant::now();
+            self.latencies.push((received - sent).as_secs_f64());
+            stats.responses += 1.0;
+            if str::from_utf8(response.body()).is_ok_and(|body| body.contains(SOLD)) {
+                stats.sold += 1.0;
             }
-            if answered >= until {
-                return Ok(did);
+            if received >= until {
+                return Ok(stats);
             }
         }
     }

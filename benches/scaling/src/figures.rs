@@ -30,22 +30,22 @@ fn range(samples: &[f64]) -> [f64; 2] {
 
 /// Formats the median with its range, such as `590 (570–620)`.
 pub fn spread(samples: &[f64]) -> String {
-    let [least, most] = range(samples).map(figure);
-    format!("{} ({least}–{most})", figure(median(samples)))
+    let [min, max] = range(samples).map(figure);
+    format!("{} ({min}–{max})", figure(median(samples)))
 }
 
 /// The places that `own` may take among `all`, which include it. The greatest is first, and
 /// samples whose printed ranges overlap are tied.
 pub fn rank(own: &[f64], all: &[&[f64]]) -> String {
-    let [least, most] = range(own);
-    let best = 1 + all.iter().filter(|other| range(other)[0] > most).count();
-    let worst = all.len() - all.iter().filter(|other| range(other)[1] < least).count();
+    let [min, max] = range(own);
+    let best = 1 + all.iter().filter(|other| range(other)[0] > max).count();
+    let worst = all.len() - all.iter().filter(|other| range(other)[1] < min).count();
     if best == worst { best.to_string() } else { format!("{best}–{worst}") }
 }
 
 /// A Markdown table.
-pub fn table(heads: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
-    let mut table = format!("| {} |\n|{}\n", heads.join(" | "), "---|".repeat(heads.len()));
+pub fn table(columns: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
+    let mut table = format!("| {} |\n|{}\n", columns.join(" | "), "---|".repeat(columns.len()));
     for row in rows {
         table += &format!("| {} |\n", row.join(" | "));
     }

@@ -18,19 +18,19 @@ pub async fn cost() -> Result<f64, Cause> {
     let locklab = Locklab::start("0", &[], &[])?;
     let (mut cpu, mut purchases) = (Vec::new(), Vec::new());
     for seconds in SECONDS {
-        let before = (used()?, ended(&locklab).await?);
+        let before = (children_cpu()?, ended(&locklab).await?);
         let mut k6 = Command::new("k6");
         k6.args(["run", "--quiet", "-e", &format!("BASE_URL=http://{}", locklab.address)]);
         k6.args(["-e", "RATE=500", "-e", &format!("DURATION={seconds}s"), SCRIPT]);
         // It exits with an error if the machine is slow. What counts is how many purchases it made.
         k6.stdout(Stdio::null()).stderr(Stdio::null()).status()?;
-        cpu.push(used()? - before.0);
+        cpu.push(children_cpu()? - before.0);
         purchases.push(ended(&locklab).await? - before.1);
     }
     Ok((cpu[1] - cpu[0]) / (purchases[1] - purchases[0]))
 }
 
-fn used() -> Result<f64, Cause> {
+fn children_cpu() -> Result<f64, Cause> {
     Ok(cpu::ended().ok_or("processor time is not known")?.as_secs_f64())
 }
 

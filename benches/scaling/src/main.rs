@@ -32,7 +32,7 @@ use locklab_shop::strategy::{
 };
 use tokio::time::{Duration, Instant};
 
-use self::{measured::Measured, servers::Ground};
+use self::{measured::Measured, servers::Testbed};
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<ExitCode, Cause> {
@@ -50,21 +50,22 @@ async fn main() -> Result<ExitCode, Cause> {
 
 async fn validate_model() -> Result<(), Cause> {
     let (machine, minutes) = (servers::cores()?, settings::number("MINUTES", 6.0)?);
-    let wanted = settings::strategies(Strategy::is_safe_on_many)?;
+    let strategies = settings::strategies(Strategy::is_safe_on_many)?;
     let (began, all) = (Instant::now(), Duration::try_from_secs_f64(minutes * 60.0)?);
-    servers::stay_on_last(machine)?;
+    servers::pin_to_last_core(machine)?;
     let k6 = k6::cost().await.unwrap_or_else(|error| {
         eprintln!("k6: {error}");
         f64::NAN
     });
-    let mut left: Vec<Measured> = wanted.into_iter().map(Measured::new).collect();
+    let mut remaining: Vec<Measured> = strategies.into_iter().map(Measured::new).collect();
     let mut done = Vec::new();
-    while let Some(kind) = left.first().map(needs) {
-        let (mut group, rest): (Vec<_>, _) = left.into_iter().partition(|it| needs(it) == kind);
+    while let Some(kind) = remaining.first().map(needs) {
+        let (mut group, rest): (Vec<_>, _) =
+            remaining.into_iter().partition(|it| needs(it) == kind);
         let time_left = all.saturating_sub(began.elapsed());
         let share = time_left.mul_f64(group.len() as f64 / (group.len() + rest.len()) as f64);
         measure(&mut group, kind.into(), machine, Instant::now() + share).await;
-        left = rest;
+        remaining = rest;
         done.extend(group);
     }
     done.sort_by_key(|it| it.row.id as usize);
@@ -79,23 +80,23 @@ fn needs(Measured { row, .. }: &Measured) -> Backend {
 
 /// Measures strategies that share the same backends, in rounds, until the time is up.
 async fn measure(group: &mut [Measured], kind: &str, machine: u32, until: Instant) {
-    let ground = match Ground::start(kind, machine).await {
-        Ok(ground) => ground,
+    let testbed = match Testbed::start(kind, machine).await {
+        Ok(testbed) => testbed,
         Err(error) => return eprintln!("{kind}: {error}"),
     };
     for strategy in &mut *group {
-        if let Err(error) = strategy.put_on_sale(&ground).await {
+        if let Err(error) = strategy.create_products(&testbed).await {
             eprintln!("{}: {error}", strategy.row.name);
         }
     }
-    let mut took = Duration::ZERO;
-    while took.is_zero() || Instant::now() + took < until {
+    let mut elapsed = Duration::ZERO;
+    while elapsed.is_zero() || Instant::now() + elapsed < until {
         let began = Instant::now();
         for strategy in &mut *group {
-            if let Err(error) = strategy.round(&ground).await {
+            if let Err(error) = strategy.round(&testbed).await {
                 eprintln!("{}: {error}", strategy.row.name);
             }
         }
-        took = began.elapsed();
+        elapsed = began.elapsed();
     }
 }

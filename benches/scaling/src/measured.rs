@@ -16,10 +16,10 @@ use locklab_shop::{
 use tokio::time::Duration;
 
 use crate::{
-    buyers::{Crowd, Did},
+    buyers::{ClientGroup, RunStats},
     model::{Limit, Purchase},
     relay,
-    servers::{AWAY, FIRST, Ground, LAST, PLACES},
+    servers::{FIRST, LAST, PLACEMENTS, REMOTE, Testbed},
 };
 
 /// How long each case is measured in each round.
@@ -35,20 +35,20 @@ pub struct Case {
     pub place: usize,
     pub buyers: usize,
     /// Whether all clients contend for one product.
-    pub is_one: bool,
+    pub is_hot_key: bool,
 }
 
 const fn many(place: usize) -> Case {
-    Case { place, buyers: 32, is_one: false }
+    Case { place, buyers: 32, is_hot_key: false }
 }
 
 const fn one(place: usize) -> Case {
-    Case { place, buyers: 8, is_one: true }
+    Case { place, buyers: 8, is_hot_key: true }
 }
 
 /// The first case calibrates the model. The others validate it.
 pub const CASES: [Case; 7] =
-    [many(FIRST), many(1), many(2), many(LAST), one(FIRST), one(LAST), one(AWAY)];
+    [many(FIRST), many(1), many(2), many(LAST), one(FIRST), one(LAST), one(REMOTE)];
 
 /// One strategy, with one sample per round.
 pub struct Measured {
@@ -70,11 +70,11 @@ impl Measured {
 
     /// Stocks the products of every case. No two deployments share a product, so none is served by
     /// another's queue.
-    pub async fn put_on_sale(&mut self, ground: &Ground) -> Result<(), Cause> {
-        self.idle = ground.idle;
-        let at = ground.locklabs[FIRST].address;
+    pub async fn create_products(&mut self, testbed: &Testbed) -> Result<(), Cause> {
+        self.idle = testbed.idle;
+        let at = testbed.locklabs[FIRST].address;
         for case in &CASES {
-            let products = if case.is_one { 1 } else { case.buyers };
+            let products = if case.is_hot_key { 1 } else { case.buyers };
             let products: Vec<_> = (0..products).map(|it| product(self.row, case, it)).collect();
             try_join_all(products.iter().map(|product| reset(at, self.row, product))).await?;
         }
@@ -82,25 +82,27 @@ impl Measured {
     }
 
     /// Measures everything once.
-    pub async fn round(&mut self, ground: &Ground) -> Result<(), Cause> {
+    pub async fn round(&mut self, testbed: &Testbed) -> Result<(), Cause> {
         for (index, case) in CASES.iter().enumerate() {
             let paths = (0..case.buyers).map(|buyer| purchase(self.row, case, buyer));
             let paths: Vec<String> = paths.collect();
-            let mut crowd = Crowd::gather(ground.locklabs[case.place].address, &paths).await?;
-            let before = ground.used();
-            let did = crowd.act(if index == 0 { LONG } else { SHORT }).await?;
+            let mut client_group =
+                ClientGroup::connect_all(testbed.locklabs[case.place].address, &paths).await?;
+            let before = testbed.cpu_times();
+            let stats = client_group.run_for(if index == 0 { LONG } else { SHORT }).await?;
             if index == 0 {
-                let used = iter::zip(before, ground.used());
-                for (cpu, (before, after)) in self.cpu.iter_mut().zip(used) {
-                    cpu.push((after - before) / did.sold);
+                let cpu_times = iter::zip(before, testbed.cpu_times());
+                for (cpu, (before, after)) in self.cpu.iter_mut().zip(cpu_times) {
+                    cpu.push((after - before) / stats.sold);
                 }
             }
-            self.rates[index].push(did.sold / did.seconds);
+            self.rates[index].push(stats.sold / stats.seconds);
         }
-        for (alone, place) in self.alone.iter_mut().zip([FIRST, AWAY]) {
+        for (alone, place) in self.alone.iter_mut().zip([FIRST, REMOTE]) {
             let path = purchase(self.row, &one(place), 0);
-            let mut buyer = Crowd::gather(ground.locklabs[place].address, &[path]).await?;
-            let Did { sold, seconds, .. } = buyer.act(SHORT).await?;
+            let mut buyer =
+                ClientGroup::connect_all(testbed.locklabs[place].address, &[path]).await?;
+            let RunStats { sold, seconds, .. } = buyer.run_for(SHORT).await?;
             alone.push(seconds / sold);
         }
         Ok(())
@@ -114,39 +116,43 @@ impl Measured {
             cpu: self.cpu.each_ref().map(|samples| median(samples)),
             alone,
             idle: self.idle,
-            trips: (away - alone) / relay::AWAY.as_secs_f64(),
+            trips: (away - alone) / relay::REMOTE.as_secs_f64(),
             pool: if is_redis { f64::INFINITY } else { POOL },
             is_one_step: is_redis && self.row.steps.contains(&Step::Take),
             has_disk: !is_redis || !matches!(self.row.backend, Backend::Redis | Backend::Redlock),
-            seen: f64::INFINITY,
+            observed_rate: f64::INFINITY,
         };
         let Case { place, buyers, .. } = CASES[0];
-        purchase.after(median(&self.rates[0]), &PLACES[place].site(machine, buyers))
+        purchase.after(median(&self.rates[0]), &PLACEMENTS[place].site(machine, buyers))
     }
 
     /// The model's prediction for a case.
     pub fn predicted(&self, case: &Case, machine: u32) -> Limit {
-        let site = PLACES[case.place].site(machine, case.buyers);
+        let site = PLACEMENTS[case.place].site(machine, case.buyers);
         let purchase = self.purchase(machine);
-        if case.is_one { purchase.of_one(&site) } else { purchase.of_many(&site) }
+        if case.is_hot_key {
+            purchase.hot_key_limit(&site)
+        } else {
+            purchase.uncontended_limit(&site)
+        }
     }
 }
 
 /// A client's product: the case's hot product, or one of its own.
 fn product(row: &Strategy, case: &Case, buyer: usize) -> String {
-    let which = if case.is_one { "one".to_owned() } else { buyer.to_string() };
+    let which = if case.is_hot_key { "one".to_owned() } else { buyer.to_string() };
     format!("{}-{}-{which}", row.name, case.place)
 }
 
 /// Resets a product to more stock than a run can sell.
 pub async fn reset(at: SocketAddr, row: &Strategy, product: &str) -> Result<(), Cause> {
     let path = format!("/reset?lock={}&stock=1000000000&product={product}", row.name);
-    let (status, why) = http_client::ask(at, Method::GET, &path).await?;
-    if status.is_success() { Ok(()) } else { Err(String::from_utf8_lossy(&why).into()) }
+    let (status, reason) = http_client::ask(at, Method::GET, &path).await?;
+    if status.is_success() { Ok(()) } else { Err(String::from_utf8_lossy(&reason).into()) }
 }
 
 /// The retry policy on a hot key.
-pub fn patience(row: &Strategy) -> &'static str {
+pub fn retry_params(row: &Strategy) -> &'static str {
     match row.family {
         Family::Lock => "retry=notify",
         Family::LockFree => "retry=jitter&base=2ms&cap=20ms",
@@ -155,8 +161,8 @@ pub fn patience(row: &Strategy) -> &'static str {
 
 /// A purchase request without simulated work that waits for the lock.
 fn purchase(row: &Strategy, case: &Case, buyer: usize) -> String {
-    let patience = patience(row);
+    let retry_params = retry_params(row);
     let product = product(row, case, buyer);
     let order = format!("lock={}&product={product}&delay=0&wait=30s", row.name);
-    format!("/purchase?{order}&max_retries=1000&{patience}")
+    format!("/purchase?{order}&max_retries=1000&{retry_params}")
 }

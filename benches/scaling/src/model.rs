@@ -25,7 +25,7 @@ pub struct Purchase {
     /// Whether the store or the lock service writes to a disk before it answers.
     pub has_disk: bool,
     /// The measured throughput of one server, if it is far from CPU-bound. Otherwise infinite.
-    pub seen: f64,
+    pub observed_rate: f64,
 }
 
 /// A deployment and its load.
@@ -56,56 +56,56 @@ impl Limit {
 
 impl Purchase {
     /// The throughput without contention.
-    pub fn of_many(&self, site: &Site) -> Limit {
-        let takes = self.alone + self.trips * site.away;
+    pub fn uncontended_limit(&self, site: &Site) -> Limit {
+        let seconds = self.alone + self.trips * site.away;
         // All servers share one disk. Without a disk, a server and its Redis were idle in turn, and
         // other servers can use those gaps.
-        let seen = if self.has_disk {
-            Limit::new(self.seen, "disk")
+        let observed_rate = if self.has_disk {
+            Limit::new(self.observed_rate, "disk")
         } else {
-            Limit::new(self.seen * site.servers, "Locklab")
+            Limit::new(self.observed_rate * site.servers, "Locklab")
         };
         let others = [
-            Limit::new(self.pool * site.servers / takes, "pool"),
-            Limit::new(site.buyers / takes, "too few buyers"),
-            seen,
+            Limit::new(self.pool * site.servers / seconds, "pool"),
+            Limit::new(site.buyers / seconds, "too few buyers"),
+            observed_rate,
         ];
         // Programs may share cores, so each group of them is limited by all the cores that it has.
-        least((1..8).map(|group| self.on_cores(site, group)).chain(others))
+        tightest((1..8).map(|group| self.on_cores(site, group)).chain(others))
     }
 
     /// The throughput on one hot product. Unless the sale is atomic, purchases run one at a time,
     /// and the next request has already arrived when one ends.
-    pub fn of_one(&self, site: &Site) -> Limit {
+    pub fn hot_key_limit(&self, site: &Site) -> Limit {
         let turn = self.alone - self.idle + self.trips * site.away;
         let turns = if self.is_one_step { f64::INFINITY } else { 1.0 / turn };
-        least([self.of_many(site), Limit::new(turns, "turns")])
+        tightest([self.uncontended_limit(site), Limit::new(turns, "turns")])
     }
 
     /// Calibrates the model with the measured throughput of one server.
     pub fn after(self, rate: f64, site: &Site) -> Self {
-        let is_explained = rate >= BUSY * self.of_many(site).rate;
-        Self { seen: if is_explained { f64::INFINITY } else { rate }, ..self }
+        let is_explained = rate >= BUSY * self.uncontended_limit(site).rate;
+        Self { observed_rate: if is_explained { f64::INFINITY } else { rate }, ..self }
     }
 
     /// The CPU limit of a group of programs. Each bit of `group` is a program.
     fn on_cores(&self, site: &Site, group: u32) -> Limit {
-        let (mut cores, mut takes, mut names) = (0_u64, 0.0, Vec::new());
+        let (mut cores, mut seconds, mut names) = (0_u64, 0.0, Vec::new());
         for (program, name) in PROGRAMS.into_iter().enumerate() {
             if group & (1 << program) != 0 {
                 cores |= site.cores[program];
-                takes += self.cpu[program];
+                seconds += self.cpu[program];
                 names.push(name);
             }
         }
-        Limit::new(f64::from(cores.count_ones()) / takes, &names.join(" + "))
+        Limit::new(f64::from(cores.count_ones()) / seconds, &names.join(" + "))
     }
 }
 
 /// The lowest limit. What could not be measured is NaN, and limits nothing.
-fn least(limits: impl IntoIterator<Item = Limit>) -> Limit {
+fn tightest(limits: impl IntoIterator<Item = Limit>) -> Limit {
     let none = Limit::new(f64::INFINITY, "");
-    limits.into_iter().fold(none, |least, next| if next.rate < least.rate { next } else { least })
+    limits.into_iter().fold(none, |min, next| if next.rate < min.rate { next } else { min })
 }
 
 #[cfg(test)]
@@ -120,7 +120,7 @@ mod tests {
         pool: f64::INFINITY,
         is_one_step: false,
         has_disk: false,
-        seen: f64::INFINITY,
+        observed_rate: f64::INFINITY,
     };
     const APART: Site = Site { servers: 1.0, cores: [0b1, 0b10, 0b100], buyers: 32.0, away: 0.0 };
 
@@ -130,55 +130,59 @@ mod tests {
     }
 
     #[test]
-    fn the_scarcest_processor_decides() {
-        check(&PURCHASE.of_many(&APART), 10_000.0, "Locklab");
+    fn busiest_cpu_limits_throughput() {
+        check(&PURCHASE.uncontended_limit(&APART), 10_000.0, "Locklab");
         let three = Site { servers: 3.0, cores: [0b111, 0b1000, 0b10000], ..APART };
-        check(&PURCHASE.of_many(&three), 30_000.0, "Locklab");
+        check(&PURCHASE.uncontended_limit(&three), 30_000.0, "Locklab");
         let ten = Site { servers: 10.0, cores: [0x3ff, 0x400, 0x800], buyers: 1e3, ..APART };
-        check(&PURCHASE.of_many(&ten), 40_000.0, "store");
+        check(&PURCHASE.uncontended_limit(&ten), 40_000.0, "store");
         let cluster = Site { cores: [0x3ff, 0x1c00, 0x2000], ..ten };
-        check(&PURCHASE.of_many(&cluster), 66_666.7, "buyers");
+        check(&PURCHASE.uncontended_limit(&cluster), 66_666.7, "buyers");
     }
 
     #[test]
     fn programs_on_the_same_core_share_it() {
         // One server has a core, and everything else the other: Locklab's core is full first.
         let site = Site { cores: [0b01, 0b10, 0b10], ..APART };
-        check(&PURCHASE.of_many(&site), 10_000.0, "Locklab");
+        check(&PURCHASE.uncontended_limit(&site), 10_000.0, "Locklab");
         // Servers that may also use the other core can fill both, and no more.
         let site = Site { servers: 4.0, cores: [0b11, 0b10, 0b10], ..APART };
-        check(&PURCHASE.of_many(&site), 2.0 / 140e-6, "Locklab + store + buyers");
+        check(&PURCHASE.uncontended_limit(&site), 2.0 / 140e-6, "Locklab + store + buyers");
     }
 
     #[test]
-    fn a_product_is_sold_by_turns_however_many_servers_there_are() {
-        check(&PURCHASE.of_one(&APART), 2_500.0, "turns");
+    fn hot_key_throughput_is_independent_of_server_count() {
+        check(&PURCHASE.hot_key_limit(&APART), 2_500.0, "turns");
         let far = Site { servers: 10.0, cores: [0x3ff, 0x400, 0x800], away: 1e-3, ..APART };
-        check(&PURCHASE.of_one(&far), 1.0 / 5.4e-3, "turns");
+        check(&PURCHASE.hot_key_limit(&far), 1.0 / 5.4e-3, "turns");
         let atomic = Purchase { is_one_step: true, ..PURCHASE };
-        check(&atomic.of_one(&APART), 10_000.0, "Locklab");
+        check(&atomic.hot_key_limit(&APART), 10_000.0, "Locklab");
     }
 
     #[test]
     fn connections_and_buyers_are_resources_too() {
         let pooled = Purchase { pool: 2.0, ..PURCHASE };
-        check(&pooled.of_many(&APART), 4_000.0, "pool");
-        check(&pooled.of_many(&Site { servers: 2.0, ..APART }), 8_000.0, "pool");
-        check(&PURCHASE.of_many(&Site { buyers: 1.0, ..APART }), 2_000.0, "too few buyers");
+        check(&pooled.uncontended_limit(&APART), 4_000.0, "pool");
+        check(&pooled.uncontended_limit(&Site { servers: 2.0, ..APART }), 8_000.0, "pool");
+        check(
+            &PURCHASE.uncontended_limit(&Site { buyers: 1.0, ..APART }),
+            2_000.0,
+            "too few buyers",
+        );
     }
 
     #[test]
     fn more_servers_wait_for_the_same_disk() {
         let two = Site { servers: 2.0, cores: [0b11, 0b100, 0b1000], ..APART };
         let durable = Purchase { has_disk: true, ..PURCHASE };
-        check(&durable.after(3_000.0, &APART).of_many(&two), 3_000.0, "disk");
-        check(&durable.after(9_000.0, &APART).of_many(&two), 20_000.0, "Locklab");
-        check(&PURCHASE.after(3_000.0, &APART).of_many(&two), 6_000.0, "Locklab");
+        check(&durable.after(3_000.0, &APART).uncontended_limit(&two), 3_000.0, "disk");
+        check(&durable.after(9_000.0, &APART).uncontended_limit(&two), 20_000.0, "Locklab");
+        check(&PURCHASE.after(3_000.0, &APART).uncontended_limit(&two), 6_000.0, "Locklab");
     }
 
     #[test]
-    fn what_was_not_measured_limits_nothing() {
+    fn unmeasured_resources_are_not_limits() {
         let unknown = Purchase { cpu: [100e-6, f64::NAN, 15e-6], ..PURCHASE };
-        check(&unknown.of_many(&APART), 10_000.0, "Locklab");
+        check(&unknown.uncontended_limit(&APART), 10_000.0, "Locklab");
     }
 }

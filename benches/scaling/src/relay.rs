@@ -12,21 +12,21 @@ use std::{
 use tokio::time::{Duration, Instant};
 
 /// The added round-trip time.
-pub const AWAY: Duration = Duration::from_millis(4);
+pub const REMOTE: Duration = Duration::from_millis(4);
 
 const HOST: &str = "127.0.0.1:";
 
 /// The same URLs, but each leads through a relay. The relays end with this program.
-pub fn farther(urls: &str) -> io::Result<String> {
+pub fn with_latency(urls: &str) -> io::Result<String> {
     let mut parts = urls.split(HOST);
-    let mut farther = parts.next().unwrap_or_default().to_owned();
+    let mut with_latency = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let end = part.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(part.len());
         let (port, rest) = part.split_at(end);
         let port = relay(port.parse().map_err(io::Error::other)?)?;
-        farther += &format!("{HOST}{port}{rest}");
+        with_latency += &format!("{HOST}{port}{rest}");
     }
-    Ok(farther)
+    Ok(with_latency)
 }
 
 /// The ports in these URLs.
@@ -52,24 +52,24 @@ fn join(client: TcpStream, port: u16) -> io::Result<()> {
     let server = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
     client.set_nodelay(true)?;
     server.set_nodelay(true)?;
-    carry(client.try_clone()?, server.try_clone()?);
-    carry(server, client);
+    forward_delayed(client.try_clone()?, server.try_clone()?);
+    forward_delayed(server, client);
     Ok(())
 }
 
 /// Forwards bytes in one direction. The delays of successive chunks do not add up.
-fn carry(mut from: TcpStream, mut to: TcpStream) {
-    let (sender, under_way) = mpsc::channel::<(Instant, Vec<u8>)>();
+fn forward_delayed(mut from: TcpStream, mut to: TcpStream) {
+    let (sender, in_flight) = mpsc::channel::<(Instant, Vec<u8>)>();
     thread::spawn(move || {
         let mut bytes = vec![0; 1 << 16];
         while let Ok(read @ 1..) = from.read(&mut bytes) {
-            if sender.send((Instant::now() + AWAY / 2, bytes[..read].to_vec())).is_err() {
+            if sender.send((Instant::now() + REMOTE / 2, bytes[..read].to_vec())).is_err() {
                 break;
             }
         }
     });
     thread::spawn(move || {
-        for (arrives, bytes) in under_way {
+        for (arrives, bytes) in in_flight {
             thread::sleep(arrives.saturating_duration_since(Instant::now()));
             if to.write_all(&bytes).is_err() {
                 break;
@@ -90,19 +90,19 @@ mod tests {
         let port = server.local_addr().unwrap().port();
         thread::spawn(move || {
             let (mut client, _) = server.accept().unwrap();
-            let mut question = [0; 4];
-            client.read_exact(&mut question).unwrap();
-            client.write_all(&question).unwrap();
+            let mut request = [0; 4];
+            client.read_exact(&mut request).unwrap();
+            client.write_all(&request).unwrap();
         });
-        let url = farther(&format!("redis://me:secret@127.0.0.1:{port}/0")).unwrap();
+        let url = with_latency(&format!("redis://me:secret@127.0.0.1:{port}/0")).unwrap();
         let (start, rest) = url.split_once(HOST).unwrap();
         let (relay, rest) = rest.split_once('/').unwrap();
         assert_eq!((start, rest), ("redis://me:secret@", "0"));
         assert_eq!(ports("me:1@127.0.0.1:2181,127.0.0.1:2182/root"), [2181, 2182]);
         let mut client = TcpStream::connect(format!("{HOST}{relay}")).unwrap();
-        let (asked, mut answer) = (Instant::now(), [0; 4]);
+        let (sent_at, mut response) = (Instant::now(), [0; 4]);
         client.write_all(b"ping").unwrap();
-        client.read_exact(&mut answer).unwrap();
-        assert!(&answer == b"ping" && asked.elapsed() >= AWAY, "{:?}", asked.elapsed());
+        client.read_exact(&mut response).unwrap();
+        assert!(&response == b"ping" && sent_at.elapsed() >= REMOTE, "{:?}", sent_at.elapsed());
     }
 }

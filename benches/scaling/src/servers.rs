@@ -20,13 +20,13 @@ use nix::{
 };
 use tokio::time::Duration;
 
-use crate::{buyers::Crowd, model::Site, relay};
+use crate::{buyers::ClientGroup, model::Site, relay};
 
 /// A deployment: the number of servers behind one port, with or without added network latency.
 #[derive(Debug, Clone, Copy)]
-pub struct Place {
+pub struct Placement {
     pub servers: u16,
-    pub is_away: bool,
+    pub is_remote: bool,
 }
 
 /// The deployment that calibrates the model.
@@ -34,14 +34,14 @@ pub const FIRST: usize = 0;
 /// The deployment with the most servers.
 pub const LAST: usize = 3;
 /// The deployment with added latency to the store.
-pub const AWAY: usize = 4;
+pub const REMOTE: usize = 4;
 
-pub const PLACES: [Place; 5] = [
-    Place { servers: 1, is_away: false },
-    Place { servers: 2, is_away: false },
-    Place { servers: 3, is_away: false },
-    Place { servers: 4, is_away: false },
-    Place { servers: 1, is_away: true },
+pub const PLACEMENTS: [Placement; 5] = [
+    Placement { servers: 1, is_remote: false },
+    Placement { servers: 2, is_remote: false },
+    Placement { servers: 3, is_remote: false },
+    Placement { servers: 4, is_remote: false },
+    Placement { servers: 1, is_remote: true },
 ];
 
 /// The variables that name the servers which Locklab prints when it starts.
@@ -54,7 +54,7 @@ const VARIABLES: [(&str, &str); 6] = [
     ("mysql", "MYSQL_URL"),
 ];
 
-impl Place {
+impl Placement {
     /// How many of the machine's cores these servers may use: one each, as far as there are any.
     fn cores(self, machine: u32) -> u32 {
         u32::from(self.servers).min(machine)
@@ -67,7 +67,7 @@ impl Place {
             servers: self.servers.into(),
             cores: [u64::MAX >> (64 - self.cores(machine)), last, last],
             buyers: buyers as f64,
-            away: if self.is_away { relay::AWAY.as_secs_f64() } else { 0.0 },
+            away: if self.is_remote { relay::REMOTE.as_secs_f64() } else { 0.0 },
         }
     }
 }
@@ -82,11 +82,11 @@ pub fn cores() -> Result<u32, Cause> {
 }
 
 /// Pins this process and its future children to the last core.
-pub fn stay_on_last(machine: u32) -> Result<(), Cause> {
+pub fn pin_to_last_core(machine: u32) -> Result<(), Cause> {
     let mut taskset = Command::new("taskset");
     taskset.args(["--pid", "--cpu-list", &(machine - 1).to_string(), &process::id().to_string()]);
-    let is_kept = taskset.stdout(Stdio::null()).status()?.success();
-    if is_kept { Ok(()) } else { Err("taskset has failed".into()) }
+    let is_pinned = taskset.stdout(Stdio::null()).status()?.success();
+    if is_pinned { Ok(()) } else { Err("taskset has failed".into()) }
 }
 
 /// A running `locklab`, which may consist of several servers, or its hand-written baseline.
@@ -119,8 +119,10 @@ impl Locklab {
     pub fn twin(cores: &str, variables: &[(&str, String)]) -> Result<Self, Cause> {
         let mut command = Command::new("taskset");
         command.args(["--cpu-list", cores]).arg(env::current_exe()?.with_file_name("twin"));
-        for wanted in ["REDIS_URL", "POSTGRES_URL"] {
-            command.args(variables.iter().filter(|(name, _)| *name == wanted).map(|(_, url)| url));
+        for variable_name in ["REDIS_URL", "POSTGRES_URL"] {
+            command.args(
+                variables.iter().filter(|(name, _)| *name == variable_name).map(|(_, url)| url),
+            );
         }
         let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn()?;
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
@@ -149,8 +151,8 @@ impl Locklab {
         let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn()?;
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
         let mut locklab = Self { child, address, uses: Vec::new() };
-        let said = locklab.child.stdout.take().ok_or("nobody hears what locklab says")?;
-        for line in BufReader::new(said).lines() {
+        let stdout = locklab.child.stdout.take().ok_or("nobody hears what locklab says")?;
+        for line in BufReader::new(stdout).lines() {
             let line = line?;
             let words: Vec<&str> = line.split_whitespace().collect();
             match words[..] {
@@ -206,41 +208,45 @@ impl Drop for Locklab {
 }
 
 /// All Locklab deployments, and the backends that they share.
-pub struct Ground {
-    /// In the order of [`PLACES`].
+pub struct Testbed {
+    /// In the order of [`PLACEMENTS`].
     pub locklabs: Vec<Locklab>,
     /// The latency of a request that uses no backend.
     pub idle: f64,
     /// Only hosts the embedded store and lock service, and takes no load. It stops last.
-    home: Locklab,
+    backend_host: Locklab,
 }
 
-impl Ground {
+impl Testbed {
     /// Starts the backends of one kind, a Redis, and every deployment.
     pub async fn start(kind: &str, machine: u32) -> Result<Self, Cause> {
-        let home = Locklab::start(&(machine - 1).to_string(), &["--embed", kind], &[])?;
-        let near = home.variables()?;
+        let backend_host = Locklab::start(&(machine - 1).to_string(), &["--embed", kind], &[])?;
+        let near = backend_host.variables()?;
         let mut away = near.clone();
         for (_, urls) in &mut away {
-            *urls = relay::farther(urls)?;
+            *urls = relay::with_latency(urls)?;
         }
-        let start = |place: &Place| {
+        let start = |place: &Placement| {
             let cores = format!("0-{}", place.cores(machine) - 1);
             let servers = place.servers.to_string();
-            let uses = if place.is_away { &away } else { &near };
+            let uses = if place.is_remote { &away } else { &near };
             Locklab::start(&cores, &["--servers", &servers], uses)
         };
-        let locklabs = PLACES.iter().map(start).collect::<Result<Vec<_>, _>>()?;
-        let mut reader = Crowd::gather(locklabs[FIRST].address, &["/livez".to_owned()]).await?;
-        let did = reader.act(Duration::from_millis(400)).await?;
-        Ok(Self { locklabs, idle: did.seconds / did.answers, home })
+        let locklabs = PLACEMENTS.iter().map(start).collect::<Result<Vec<_>, _>>()?;
+        let mut reader =
+            ClientGroup::connect_all(locklabs[FIRST].address, &["/livez".to_owned()]).await?;
+        let stats = reader.run_for(Duration::from_millis(400)).await?;
+        Ok(Self { locklabs, idle: stats.seconds / stats.responses, backend_host })
     }
 
     /// CPU seconds used so far by the first deployment, by the store and lock service, and by the
     /// clients in this process. NaN if unknown.
-    pub fn used(&self) -> [f64; 3] {
-        let store = proc::children(self.home.pid()).into_iter().map(proc::cpu).sum();
-        [proc::cpu(self.locklabs[FIRST].pid()), store, cpu::here()]
-            .map(|used: Option<Duration>| used.map_or(f64::NAN, |used| used.as_secs_f64()))
+    pub fn cpu_times(&self) -> [f64; 3] {
+        let store = proc::children(self.backend_host.pid()).into_iter().map(proc::cpu).sum();
+        [proc::cpu(self.locklabs[FIRST].pid()), store, cpu::here()].map(
+            |cpu_times: Option<Duration>| {
+                cpu_times.map_or(f64::NAN, |cpu_times| cpu_times.as_secs_f64())
+            },
+        )
     }
 }

@@ -24,10 +24,10 @@ pub fn rounds(default: u32) -> Result<u32, Cause> {
 /// The strategies that STRATEGIES names, or else those that `is_default` accepts.
 pub fn strategies(is_default: fn(&Strategy) -> bool) -> Result<Vec<&'static Strategy>, Cause> {
     let names = text("STRATEGIES");
-    let is_wanted = |row: &&Strategy| match &names {
+    let is_selected = |row: &&Strategy| match &names {
         Some(names) => names.split_whitespace().any(|name| name == row.name),
         None => is_default(row),
     };
-    let wanted: Vec<&Strategy> = STRATEGIES.iter().filter(is_wanted).collect();
-    if wanted.is_empty() { Err("STRATEGIES names no strategy".into()) } else { Ok(wanted) }
+    let selected: Vec<&Strategy> = STRATEGIES.iter().filter(is_selected).collect();
+    if selected.is_empty() { Err("STRATEGIES names no strategy".into()) } else { Ok(selected) }
 }

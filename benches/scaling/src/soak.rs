@@ -25,7 +25,7 @@ use strum::VariantArray;
 use tokio::time::{self, Duration, Instant};
 
 use crate::{
-    buyers::Crowd,
+    buyers::ClientGroup,
     figures::{figure, table},
     measured::reset,
     servers::Locklab,
@@ -36,11 +36,11 @@ const HAS_GROWN: u8 = 1;
 const NOT_MEASURED: u8 = 2;
 
 /// The interval between a client's requests.
-const PACE: Duration = Duration::from_secs(2);
+const REQUEST_INTERVAL: Duration = Duration::from_secs(2);
 /// The shortest run in which each fifth has several samples.
-const SHORTEST: Duration = Duration::from_secs(60);
+const DURATION_MIN: Duration = Duration::from_secs(60);
 /// How long a server takes to become idle after startup.
-const SETTLES: Duration = Duration::from_secs(5);
+const SETTLE_TIME: Duration = Duration::from_secs(5);
 /// How long an idle server is measured. CPU time has a resolution of 10 ms.
 const IDLE: Duration = Duration::from_secs(20);
 
@@ -49,18 +49,18 @@ const WAITING: u16 = 10_000;
 /// How much memory they may add to what their connections take, in MB.
 const WAITING_MB: f64 = 100.0;
 /// The time allowed to free that memory after the clients disconnect.
-const GONE: Duration = Duration::from_secs(60);
+const RECOVERY_TIME: Duration = Duration::from_secs(60);
 /// How much of it the server may still have by then, in MB.
 const LEFT_MB: f64 = 10.0;
 
 /// The medians of the first and of the last fifth of some samples.
-struct Course {
+struct Trend {
     first: f64,
     last: f64,
     has_grown: bool,
 }
 
-impl Course {
+impl Trend {
     /// A value grew if the median of the last fifth exceeds the p90 of the first fifth, and exceeds
     /// its median by over 10%. Variation in the first fifth is noise, since nothing has had time to
     /// grow. The 10% allows for buffers that fill late and then stay full.
@@ -83,7 +83,7 @@ struct Costs {
     scrape: f64,
     /// The memory that open connections take, what purchases that wait on them add, and what is
     /// left of both after they have gone.
-    crowd: [f64; 3],
+    client_group: [f64; 3],
 }
 
 /// Measures everything, and prints it. Gives the exit code.
@@ -96,33 +96,33 @@ pub async fn run(page: Option<&str>) -> ExitCode {
 }
 
 async fn measure(page: Option<&str>) -> Result<u8, Cause> {
-    let wanted = settings::text("FOR");
-    let all = duration::parse_flag(wanted.as_deref().unwrap_or("600s"))?;
-    if all < SHORTEST {
-        return Err(format!("FOR must be at least {}s", SHORTEST.as_secs()).into());
+    let setting = settings::text("FOR");
+    let all = duration::parse_flag(setting.as_deref().unwrap_or("600s"))?;
+    if all < DURATION_MIN {
+        return Err(format!("FOR must be at least {}s", DURATION_MIN.as_secs()).into());
     }
     let strategies = settings::strategies(Strategy::is_safe_on_many)?;
     let machine = thread::available_parallelism()?.get();
     let cores = format!("0-{}", machine - 1);
     // Another process hosts the embedded servers, so that they do not count for this one.
-    let home = Locklab::host(&cores, &strategies)?;
-    let servers = home.variables()?;
+    let backend_host = Locklab::host(&cores, &strategies)?;
+    let servers = backend_host.variables()?;
     let locklab = Locklab::start(&cores, &[], &servers)?;
-    time::sleep(SETTLES).await;
+    time::sleep(SETTLE_TIME).await;
     let (idle_memory, before) = (memory(&locklab)?, cpu(&locklab)?);
     time::sleep(IDLE).await;
     let idle = (cpu(&locklab)? - before) / IDLE.as_secs_f64();
-    let mut crowds = Vec::new();
+    let mut client_groups = Vec::new();
     for row in &strategies {
-        crowds.push(gather(&locklab, row).await?);
+        client_groups.push(connect_all(&locklab, row).await?);
     }
-    let courses = load(&locklab, &mut crowds, all).await?;
-    let mut reader = Crowd::gather(locklab.address, &["/metrics".to_owned()]).await?;
+    let series = load(&locklab, &mut client_groups, all).await?;
+    let mut reader = ClientGroup::connect_all(locklab.address, &["/metrics".to_owned()]).await?;
     let before = cpu(&locklab)?;
-    let did = reader.act(PACE).await?;
-    let scrape = (cpu(&locklab)? - before) / did.answers;
-    drop((reader, crowds, locklab));
-    let crowd = wait(&cores, &servers).await.unwrap_or_else(|error| {
+    let stats = reader.run_for(REQUEST_INTERVAL).await?;
+    let scrape = (cpu(&locklab)? - before) / stats.responses;
+    drop((reader, client_groups, locklab));
+    let client_group = wait(&cores, &servers).await.unwrap_or_else(|error| {
         eprintln!("{WAITING} waiting purchases: {error}");
         [f64::NAN; 3]
     });
@@ -132,14 +132,14 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
         "{clients} clients, with {} strategies and every retry policy, each sent a request every \
          {} s for {} s.",
         strategies.len(),
-        PACE.as_secs(),
+        REQUEST_INTERVAL.as_secs(),
         all.as_secs()
     );
-    let text = tell(&about, &courses, &Costs { idle_memory, idle, scrape, crowd });
+    let text = format_results(&about, &series, &Costs { idle_memory, idle, scrape, client_group });
     println!("{}", tables::place(machine));
     tables::publish(&[("soak", text)], page)?;
-    let [_, waiting, left] = crowd;
-    if courses.values().any(|it| it.has_grown) || waiting > WAITING_MB || left > LEFT_MB {
+    let [_, waiting, left] = client_group;
+    if series.values().any(|it| it.has_grown) || waiting > WAITING_MB || left > LEFT_MB {
         return Ok(HAS_GROWN);
     }
     Ok(if waiting.is_nan() { NOT_MEASURED } else { 0 })
@@ -147,138 +147,140 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
 
 /// Connects the clients of a strategy: for each retry policy, one with its own product and one with
 /// a contended product.
-async fn gather(locklab: &Locklab, row: &Strategy) -> Result<Crowd, Cause> {
+async fn connect_all(locklab: &Locklab, row: &Strategy) -> Result<ClientGroup, Cause> {
     let mut paths = Vec::new();
     for policy in RetryPolicy::VARIANTS {
         let retry = policy.name();
         for product in [retry, "hot"] {
             let product = format!("soak-{}-{product}", row.name);
             reset(locklab.address, row, &product).await?;
-            let patience = format!("retry={retry}&base=5ms&cap=100ms&max_retries=1000");
-            paths.push(format!("/purchase?lock={}&product={product}&{patience}", row.name));
+            let retry_query = format!("retry={retry}&base=5ms&cap=100ms&max_retries=1000");
+            paths.push(format!("/purchase?lock={}&product={product}&{retry_query}", row.name));
         }
     }
-    let mut crowd = Crowd::gather(locklab.address, &paths).await?;
+    let mut client_group = ClientGroup::connect_all(locklab.address, &paths).await?;
     // An uncontended purchase always succeeds.
-    let did = crowd.act(Duration::ZERO).await?;
-    if did.sold * 2.0 < did.answers {
+    let stats = client_group.run_for(Duration::ZERO).await?;
+    if stats.sold * 2.0 < stats.responses {
         return Err(format!("{} does not sell; /strategies says why", row.name).into());
     }
-    Ok(crowd)
+    Ok(client_group)
 }
 
 /// Runs the load, and returns the trend of each sampled value, by name.
 async fn load(
     locklab: &Locklab,
-    crowds: &mut [Crowd],
+    client_groups: &mut [ClientGroup],
     all: Duration,
-) -> Result<BTreeMap<String, Course>, Cause> {
-    let (took, began) = (RefCell::new(Vec::new()), Instant::now());
+) -> Result<BTreeMap<String, Trend>, Cause> {
+    let (latencies, began) = (RefCell::new(Vec::new()), Instant::now());
     // A strategy's clients arrive in a burst, or they would rarely contend.
-    let apart = PACE / u32::try_from(crowds.len())?;
-    let turns = crowds.iter_mut().zip(0_u32..);
-    let crowds = turns.map(|(crowd, turn)| crowd.come(began + apart * turn, PACE, &took));
+    let apart = REQUEST_INTERVAL / u32::try_from(client_groups.len())?;
+    let turns = client_groups.iter_mut().zip(0_u32..);
+    let client_groups = turns.map(|(client_group, turn)| {
+        client_group.run_paced(began + apart * turn, REQUEST_INTERVAL, &latencies)
+    });
     let watch = async {
         let mut samples = BTreeMap::<String, Vec<f64>>::new();
         // Every client sends a request between two samples.
-        let every = PACE.max(all / 100);
-        let mut looks = time::interval_at(began + every, every);
+        let every = REQUEST_INTERVAL.max(all / 100);
+        let mut ticks = time::interval_at(began + every, every);
         while began.elapsed() < all {
-            looks.tick().await;
-            for (name, value) in look(locklab, &took.take())? {
+            ticks.tick().await;
+            for (name, value) in sample_process(locklab, &latencies.take())? {
                 samples.entry(name).or_default().push(value);
             }
         }
         Ok::<_, Cause>(samples)
     };
     let samples = tokio::select! {
-        left = try_join_all(crowds) => {
+        left = try_join_all(client_groups) => {
             return Err(left.err().unwrap_or_else(|| "all clients have stopped".into()));
         }
         samples = watch => samples?,
     };
-    Ok(samples.into_iter().map(|(name, samples)| (name, Course::of(&samples))).collect())
+    Ok(samples.into_iter().map(|(name, samples)| (name, Trend::of(&samples))).collect())
 }
 
 /// Samples the server's resource use, and the latency since the previous sample.
-fn look(locklab: &Locklab, took: &[f64]) -> Result<Vec<(String, f64)>, Cause> {
-    let connections = told(locklab.connections())?.into_iter();
+fn sample_process(locklab: &Locklab, latencies: &[f64]) -> Result<Vec<(String, f64)>, Cause> {
+    let connections = required(locklab.connections())?.into_iter();
     let connections = connections.map(|(to, count)| (format!("{to} connections"), count as f64));
     let others = [
-        ("p99 latency, ms", quantile(took, 0.99) * 1e3),
+        ("p99 latency, ms", quantile(latencies, 0.99) * 1e3),
         ("memory, MB", memory(locklab)?),
-        ("open files", told(proc::files(locklab.pid()))? as f64),
+        ("open files", required(proc::files(locklab.pid()))? as f64),
     ];
     Ok(connections.chain(others.map(|(name, value)| (name.to_owned(), value))).collect())
 }
 
 /// Has clients connect, and then purchases wait on these connections, for a product that the first
 /// of them keeps locked. Gives the memory that the connections take, what the purchases add, and
-/// what is left of both when they have been gone for [`GONE`].
+/// what is left of both when they have been gone for [`RECOVERY_TIME`].
 async fn wait(cores: &str, servers: &[(&str, String)]) -> Result<[f64; 3], Cause> {
     // Each connection needs a file descriptor in this process, too.
-    let (_, most) = getrlimit(Resource::RLIMIT_NOFILE)?;
-    setrlimit(Resource::RLIMIT_NOFILE, most.min(2 * u64::from(WAITING)), most)?;
+    let (_, max) = getrlimit(Resource::RLIMIT_NOFILE)?;
+    setrlimit(Resource::RLIMIT_NOFILE, max.min(2 * u64::from(WAITING)), max)?;
     // One client may make seven eighths of these purchases.
     let locklab = Locklab::start(cores, &["--max-in-flight", "16000"], servers)?;
-    time::sleep(SETTLES).await;
+    time::sleep(SETTLE_TIME).await;
     let (idle, at) = (memory(&locklab)?, locklab.address);
     reset(at, StrategyId::Safe.row(), "soak-waiting").await?;
     // The buffers of a connection take memory once a request has used them.
     let clients = (0..WAITING).map(|number| async move {
         time::sleep(Duration::from_millis(number.into())).await;
-        Crowd::gather(at, &["/livez".to_owned()]).await
+        ClientGroup::connect_all(at, &["/livez".to_owned()]).await
     });
     let clients = try_join_all(clients).await?;
-    time::sleep(SETTLES).await;
-    if told(proc::files(locklab.pid()))? < usize::from(WAITING) {
+    time::sleep(SETTLE_TIME).await;
+    if required(proc::files(locklab.pid()))? < usize::from(WAITING) {
         return Err("connections were closed; `ulimit -Hn` has to be 14000 or more".into());
     }
     let connected = memory(&locklab)?;
-    let patience = "retry=notify&wait=60s&cap=60s&max_retries=1000";
+    let retry_query = "retry=notify&wait=60s&cap=60s&max_retries=1000";
     let order = "lock=safe&product=soak-waiting&delay=60s&ttl=120s";
-    let path = &format!("/purchase?{order}&{patience}");
+    let path = &format!("/purchase?{order}&{retry_query}");
     let purchases = clients.into_iter().zip(0_u64..).map(|(mut client, number)| async move {
         time::sleep(Duration::from_millis(number)).await;
-        client.ask(path).await
+        client.request_once(path).await
     });
-    let mut answers: FuturesUnordered<_> = purchases.collect();
+    let mut responses: FuturesUnordered<_> = purchases.collect();
     tokio::select! {
-        answer = answers.next() => {
+        answer = responses.next() => {
             let error = answer.and_then(Result::err);
             return Err(error.unwrap_or_else(|| "one was answered before all had come".into()));
         }
-        () = time::sleep(Duration::from_millis(WAITING.into()) + SETTLES) => {}
+        () = time::sleep(Duration::from_millis(WAITING.into()) + SETTLE_TIME) => {}
     }
     let waiting = memory(&locklab)?;
     // This closes the connections, too.
-    drop(answers);
-    time::sleep(GONE).await;
+    drop(responses);
+    time::sleep(RECOVERY_TIME).await;
     Ok([connected - idle, waiting - connected, (memory(&locklab)? - idle).max(0.0)])
 }
 
 /// The memory of a server, in MB.
 fn memory(locklab: &Locklab) -> Result<f64, Cause> {
-    Ok(told(proc::memory(locklab.pid()))? as f64 / 1e6)
+    Ok(required(proc::memory(locklab.pid()))? as f64 / 1e6)
 }
 
 /// The processor time that a server has used so far, in seconds.
 fn cpu(locklab: &Locklab) -> Result<f64, Cause> {
-    Ok(told(proc::cpu(locklab.pid()))?.as_secs_f64())
+    Ok(required(proc::cpu(locklab.pid()))?.as_secs_f64())
 }
 
-fn told<T>(value: Option<T>) -> Result<T, Cause> {
+fn required<T>(value: Option<T>) -> Result<T, Cause> {
     value.ok_or_else(|| "this system does not tell what Locklab uses, or Locklab has ended".into())
 }
 
 /// The results as Markdown.
-fn tell(about: &str, courses: &BTreeMap<String, Course>, costs: &Costs) -> String {
-    let trends = courses.iter().map(|(name, Course { first, last, has_grown })| {
+fn format_results(about: &str, series: &BTreeMap<String, Trend>, costs: &Costs) -> String {
+    let trends = series.iter().map(|(name, Trend { first, last, has_grown })| {
         let trend = if *has_grown { "**grew**" } else { "flat" };
         vec![name.clone(), figure(*first), figure(*last), trend.to_owned()]
     });
     let trends = table(&["measurement", "first fifth", "last fifth", "trend"], trends);
-    let Costs { idle_memory, idle, scrape, crowd: [connected, waiting, left] } = *costs;
+    let Costs { idle_memory, idle, scrape, client_group: [connected, waiting, left] } = *costs;
     let [idle_memory, idle, scrape, count, connected, waiting, left] =
         [idle_memory, idle * 100.0, scrape * 1e3, WAITING.into(), connected, waiting, left]
             .map(figure);
@@ -295,7 +297,7 @@ fn tell(about: &str, courses: &BTreeMap<String, Course>, costs: &Costs) -> Strin
 \
          Of that, {left} MB (limit: {LEFT_MB}) remain {} s after they disconnect.
 ",
-        GONE.as_secs()
+        RECOVERY_TIME.as_secs()
     )
 }
 
@@ -310,7 +312,7 @@ mod tests {
     fn has_grown(added: impl Fn(f64) -> f64) -> bool {
         let noisy = |at: u32| if at.is_multiple_of(7) { 60.0 } else { 50.0 + f64::from(at % 3) };
         let samples: Vec<f64> = (0..100).map(|at| noisy(at) + added(at.into())).collect();
-        Course::of(&samples).has_grown
+        Trend::of(&samples).has_grown
     }
 
     #[test]
@@ -326,19 +328,20 @@ mod tests {
 
     #[test]
     fn a_tenth_more_is_allowed_where_nothing_varies() {
-        let step = |last: f64| Course::of(&[[100.0; 50], [last; 50]].concat());
+        let step = |last: f64| Trend::of(&[[100.0; 50], [last; 50]].concat());
         assert!(!step(110.0).has_grown && step(111.0).has_grown);
-        assert!(Course::of(&[0.0, 0.0, 0.0, 0.0, 1.0]).has_grown);
-        assert!(!Course::of(&[0.0; 10]).has_grown, "nothing stays nothing");
+        assert!(Trend::of(&[0.0, 0.0, 0.0, 0.0, 1.0]).has_grown);
+        assert!(!Trend::of(&[0.0; 10]).has_grown, "nothing stays nothing");
     }
 
     #[test]
     fn the_page_has_a_place_for_the_results() {
-        let course = Course { first: 40.0, last: 60.0, has_grown: true };
-        let courses = BTreeMap::from([("memory, MB".to_owned(), course)]);
-        let crowd = [200.0, 80.0, f64::NAN];
-        let costs = Costs { idle_memory: 30.0, idle: 0.004, scrape: 0.002, crowd };
-        let page = page::fill(PAGE, &[("soak", tell("Measured.", &courses, &costs))]).unwrap();
+        let trend = Trend { first: 40.0, last: 60.0, has_grown: true };
+        let series = BTreeMap::from([("memory, MB".to_owned(), trend)]);
+        let client_group = [200.0, 80.0, f64::NAN];
+        let costs = Costs { idle_memory: 30.0, idle: 0.004, scrape: 0.002, client_group };
+        let page =
+            page::fill(PAGE, &[("soak", format_results("Measured.", &series, &costs))]).unwrap();
         for row in [
             "| memory, MB | 40 | 60 | **grew** |",
             "uses 30 MB and 0.40% of a core",

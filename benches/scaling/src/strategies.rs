@@ -20,7 +20,7 @@ struct Case {
     label: &'static str,
     load: Load,
     /// Whether the backends are behind added network latency.
-    is_away: bool,
+    is_remote: bool,
     /// Its share of the time.
     share: f64,
 }
@@ -31,10 +31,10 @@ const HOT: usize = 2;
 const HOT_AWAY: usize = 3;
 
 const CASES: [Case; 4] = [
-    Case { label: "many", load: Load { clients: 32, products: 32 }, is_away: false, share: 0.35 },
-    Case { label: "alone", load: Load { clients: 1, products: 1 }, is_away: false, share: 0.2 },
-    Case { label: "hot", load: Load { clients: 8, products: 1 }, is_away: false, share: 0.3 },
-    Case { label: "away", load: Load { clients: 8, products: 1 }, is_away: true, share: 0.15 },
+    Case { label: "many", load: Load { clients: 32, products: 32 }, is_remote: false, share: 0.35 },
+    Case { label: "alone", load: Load { clients: 1, products: 1 }, is_remote: false, share: 0.2 },
+    Case { label: "hot", load: Load { clients: 8, products: 1 }, is_remote: false, share: 0.3 },
+    Case { label: "away", load: Load { clients: 8, products: 1 }, is_remote: true, share: 0.15 },
 ];
 
 struct Results {
@@ -53,20 +53,20 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         all.push(Results { row, round_trips: round_trips::actual(row)?, workloads: Vec::new() });
     }
     let machine = servers::cores()?;
-    servers::stay_on_last(machine)?;
+    servers::pin_to_last_core(machine)?;
     eprintln!("Starting the backends, and warming up every strategy…");
-    let home = Locklab::host(&(machine - 1).to_string(), &strategies)?;
-    let mut backends = home.variables()?;
+    let backend_host = Locklab::host(&(machine - 1).to_string(), &strategies)?;
+    let mut backends = backend_host.variables()?;
     // A busy core must not make Redlock's nodes look down.
     let arguments = ["--redlock-timeout", "500ms"];
     let near = Locklab::start("0", &arguments, &backends)?;
     for (_, urls) in &mut backends {
-        *urls = relay::farther(urls)?;
+        *urls = relay::with_latency(urls)?;
     }
     let away = Locklab::start("0", &arguments, &backends)?;
     for Results { row, workloads, .. } in &mut all {
-        for Case { label, load, is_away, .. } in CASES {
-            let server = if is_away { &away } else { &near };
+        for Case { label, load, is_remote, .. } in CASES {
+            let server = if is_remote { &away } else { &near };
             workloads.push(Workload::prepare(server.target(), row, label, load).await?);
         }
     }
@@ -83,8 +83,8 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
 }
 
 fn uncontended(all: &[Results]) -> String {
-    let heads = ["p50, ms", "p99, ms", "round trips", "protocol minimum"];
-    ranking(all, UNCONTENDED, &heads, |it| {
+    let columns = ["p50, ms", "p99, ms", "round trips", "protocol minimum"];
+    ranking(all, UNCONTENDED, &columns, |it| {
         let latencies = [0.5, 0.99].map(|part| figure(it.workloads[ALONE].latency(part)));
         let counts = [it.round_trips, round_trips::needed(it.row)].map(|it| it.to_string());
         [latencies, counts].concat()
@@ -92,7 +92,7 @@ fn uncontended(all: &[Results]) -> String {
 }
 
 fn hot_key(all: &[Results]) -> String {
-    let away = format!("purchases/s at +{} ms", relay::AWAY.as_millis());
+    let away = format!("purchases/s at +{} ms", relay::REMOTE.as_millis());
     ranking(all, HOT, &["p50, ms", "p99, ms", &away], |it| {
         let [p50, p99] = [0.5, 0.99].map(|part| figure(it.workloads[HOT].latency(part)));
         vec![p50, p99, figure(median(&it.workloads[HOT_AWAY].throughput))]
@@ -103,7 +103,7 @@ fn hot_key(all: &[Results]) -> String {
 fn ranking(
     all: &[Results],
     case: usize,
-    heads: &[&str],
+    columns: &[&str],
     cells: impl Fn(&Results) -> Vec<String>,
 ) -> String {
     let mut sorted: Vec<(&Results, &[f64])> =
@@ -115,7 +115,7 @@ fn ranking(
         let name = format!("`{}`{mark}", it.row.name);
         [vec![name, rank(own, &samples), spread(own)], cells(it)].concat()
     });
-    table(&[&["strategy", "rank", "purchases/s"], heads].concat(), rows)
+    table(&[&["strategy", "rank", "purchases/s"], columns].concat(), rows)
 }
 
 #[cfg(test)]

@@ -18,11 +18,11 @@ use crate::{
     model::{Limit, Purchase, Site},
     page::{self, Block},
     relay,
-    servers::PLACES,
+    servers::PLACEMENTS,
 };
 
 /// The ratios of measured to predicted throughput that count as a correct prediction.
-const RIGHT: RangeInclusive<f64> = 0.8..=1.25;
+const ACCURATE: RangeInclusive<f64> = 0.8..=1.25;
 /// The quantiles of the model's error that bound a forecast.
 const FORECAST: [f64; 2] = [0.05, 0.95];
 /// The network round-trip time that forecasts assume, in seconds.
@@ -38,7 +38,7 @@ pub fn blocks(all: &[Measured], k6: f64, machine: u32) -> [Block<'static>; 6] {
         ("more servers", checks(all, machine, false)),
         ("one product", checks(all, machine, true)),
         ("verdict", verdict(all, machine)),
-        ("paper", paper(all, k6, machine)),
+        ("paper", forecasts(all, k6, machine)),
     ]
 }
 
@@ -55,8 +55,8 @@ pub fn publish(blocks: &[Block<'_>], page: Option<&str>) -> Result<(), Cause> {
 
 fn run(all: &[Measured], machine: u32) -> String {
     let rounds = all.iter().map(|it| it.rates[0].len());
-    let (least, most) = (rounds.clone().min().unwrap_or(0), rounds.max().unwrap_or(0));
-    format!("{} Figures are medians of {least} to {most} rounds (least to most).\n", place(machine))
+    let (min, max) = (rounds.clone().min().unwrap_or(0), rounds.max().unwrap_or(0));
+    format!("{} Figures are medians of {min} to {max} rounds (least to most).\n", place(machine))
 }
 
 /// When and where a run was measured.
@@ -74,7 +74,7 @@ pub fn place(cores: impl Display) -> String {
 }
 
 fn one_server(all: &[Measured], machine: u32) -> String {
-    let heads = [
+    let columns = [
         "purchases/s",
         "limited by",
         "Locklab, µs",
@@ -82,7 +82,7 @@ fn one_server(all: &[Measured], machine: u32) -> String {
         "round trips",
         "one purchase alone, ms",
     ];
-    table(&heads, all, |it| {
+    table(&columns, all, |it| {
         let Purchase { cpu: [locklab, store, _], alone, trips, .. } = it.purchase(machine);
         vec![
             spread(&it.rates[0]),
@@ -96,14 +96,15 @@ fn one_server(all: &[Measured], machine: u32) -> String {
 }
 
 /// The throughput of all cases but the first, on one hot product or uncontended.
-fn checks(all: &[Measured], machine: u32, is_one: bool) -> String {
-    let cases =
-        || iter::zip(&CASES, 0_usize..).skip(1).filter(move |(case, _)| case.is_one == is_one);
+fn checks(all: &[Measured], machine: u32, is_hot_key: bool) -> String {
+    let cases = || {
+        iter::zip(&CASES, 0_usize..).skip(1).filter(move |(case, _)| case.is_hot_key == is_hot_key)
+    };
     // What was measured, and then what the model says of it.
-    let heads: Vec<String> =
+    let columns: Vec<String> =
         cases().flat_map(|(case, _)| [title(case), "by the model".to_owned()]).collect();
-    let heads: Vec<&str> = heads.iter().map(String::as_str).collect();
-    table(&heads, all, |it| {
+    let columns: Vec<&str> = columns.iter().map(String::as_str).collect();
+    table(&columns, all, |it| {
         let cells = cases().flat_map(|(case, index)| {
             [spread(&it.rates[index]), rough(it.predicted(case, machine).rate)]
         });
@@ -134,8 +135,8 @@ fn factors(all: &[Measured], machine: u32) -> Vec<Factor> {
 }
 
 /// The range of that ratio that covers 90% of the measurements, for hot or uncontended products.
-fn band(factors: &[Factor], is_one: bool) -> [f64; 2] {
-    let own = factors.iter().filter(|it| it.case.is_one == is_one).map(|it| it.factor);
+fn band(factors: &[Factor], is_hot_key: bool) -> [f64; 2] {
+    let own = factors.iter().filter(|it| it.case.is_hot_key == is_hot_key).map(|it| it.factor);
     let own: Vec<f64> = own.collect();
     FORECAST.map(|part| quantile(&own, part))
 }
@@ -143,48 +144,48 @@ fn band(factors: &[Factor], is_one: bool) -> [f64; 2] {
 /// How often the model was right, how far off it mostly was, and where it was most wrong.
 fn verdict(all: &[Measured], machine: u32) -> String {
     let factors = factors(all, machine);
-    let right = factors.iter().filter(|it| RIGHT.contains(&it.factor)).count();
+    let right = factors.iter().filter(|it| ACCURATE.contains(&it.factor)).count();
     let wrong = |it: &Factor| it.factor.ln().abs();
     let worst = factors.iter().max_by(|one, other| wrong(one).total_cmp(&wrong(other)));
     let Some(worst) = worst else { return "Nothing was measured.\n".to_owned() };
-    let [many, one] = [false, true].map(|is_one| {
-        let [least, most] = band(&factors, is_one).map(rough);
-        format!("{least} to {most} times")
+    let [many, one] = [false, true].map(|is_hot_key| {
+        let [min, max] = band(&factors, is_hot_key).map(rough);
+        format!("{min} to {max} times")
     });
     format!(
         "In {right} of {} cases, what was measured is {} to {} times what the model says. In nine \
          cases of ten, it is {many} with many products, and {one} with one product. It is farthest \
          off for `{}` with {} and {}: {:.2} times.\n",
         factors.len(),
-        RIGHT.start(),
-        RIGHT.end(),
+        ACCURATE.start(),
+        ACCURATE.end(),
         worst.strategy,
-        if worst.case.is_one { "one product" } else { "many products" },
+        if worst.case.is_hot_key { "one product" } else { "many products" },
         title(&worst.case),
         worst.factor,
     )
 }
 
 /// Forecasts for deployments that do not fit on one machine.
-fn paper(all: &[Measured], k6: f64, machine: u32) -> String {
-    let asked = f64::from(TEN) * f64::from(machine) / k6;
-    let about_k6 = match asked.is_finite() {
+fn forecasts(all: &[Measured], k6: f64, machine: u32) -> String {
+    let offered_rate = f64::from(TEN) * f64::from(machine) / k6;
+    let about_k6 = match offered_rate.is_finite() {
         true => format!(
             "k6 takes {} µs of a processor for a purchase, so {TEN} machines with as many cores as \
              this one ask for {} purchases/s at most.\n\n",
             rough(k6 * 1e6),
-            rough(asked)
+            rough(offered_rate)
         ),
         false => "What k6 takes was not measured, so here it limits nothing.\n\n".to_owned(),
     };
     let factors = factors(all, machine);
-    let [many, one] = [false, true].map(|is_one| band(&factors, is_one));
-    let heads = ["one store", "Redis Cluster of 3", "Redis Cluster of 10", "one product"];
-    let rows = table(&heads, all, |it| {
+    let [many, one] = [false, true].map(|is_hot_key| band(&factors, is_hot_key));
+    let columns = ["one store", "Redis Cluster of 3", "Redis Cluster of 10", "one product"];
+    let rows = table(&columns, all, |it| {
         let purchase = it.purchase(machine);
         let [locklab, store, _] = purchase.cpu;
         // All machines with k6 together are like one core that is so much quicker.
-        let purchase = Purchase { cpu: [locklab, store, 1.0 / asked], ..purchase };
+        let purchase = Purchase { cpu: [locklab, store, 1.0 / offered_rate], ..purchase };
         let cores = |count: u8| (1_u64 << count) - 1;
         let site = |stores: u8| Site {
             servers: TEN.into(),
@@ -194,50 +195,50 @@ fn paper(all: &[Measured], k6: f64, machine: u32) -> String {
         };
         let is_alone = (it.row.backend, it.row.store) == (Backend::Redis, Store::Redis);
         let clusters = [3, TEN].map(|nodes| match is_alone {
-            true => forecast(&purchase.of_many(&site(nodes)), many, asked),
+            true => forecast(&purchase.uncontended_limit(&site(nodes)), many, offered_rate),
             false => "–".to_owned(),
         });
-        let one_store = forecast(&purchase.of_many(&site(1)), many, asked);
-        let one_product = forecast(&purchase.of_one(&site(1)), one, asked);
+        let one_store = forecast(&purchase.uncontended_limit(&site(1)), many, offered_rate);
+        let one_product = forecast(&purchase.hot_key_limit(&site(1)), one, offered_rate);
         [vec![one_store], clusters.into(), vec![one_product]].concat()
     });
     about_k6 + &rows
 }
 
 fn title(case: &Case) -> String {
-    let place = PLACES[case.place];
+    let place = PLACEMENTS[case.place];
     let servers = if place.servers == 1 { "server" } else { "servers" };
-    let away = match place.is_away {
-        true => format!(", {} ms away", relay::AWAY.as_millis()),
+    let away = match place.is_remote {
+        true => format!(", {} ms away", relay::REMOTE.as_millis()),
         false => String::new(),
     };
     format!("{} {servers}{away}", place.servers)
 }
 
 /// A table with a row for each strategy.
-fn table(heads: &[&str], all: &[Measured], row: impl Fn(&Measured) -> Vec<String>) -> String {
+fn table(columns: &[&str], all: &[Measured], row: impl Fn(&Measured) -> Vec<String>) -> String {
     let rows = all.iter().map(|it| [vec![format!("`{}`", it.row.name)], row(it)].concat());
-    figures::table(&[&["strategy"], heads].concat(), rows)
+    figures::table(&[&["strategy"], columns].concat(), rows)
 }
 
 /// The median, with minimum and maximum.
 fn spread(rates: &[f64]) -> String {
-    let [least, most] = [0.0, 1.0].map(|part| number(quantile(rates, part), 0));
+    let [min, max] = [0.0, 1.0].map(|part| number(quantile(rates, part), 0));
     match rates.len() {
         0 | 1 => number(median(rates), 0),
-        _ => format!("{} ({least} to {most})", number(median(rates), 0)),
+        _ => format!("{} ({min} to {max})", number(median(rates), 0)),
     }
 }
 
 /// A forecast as a range, assuming the model's error in the measured cases. It is capped at the
 /// offered load.
-fn forecast(limit: &Limit, band: [f64; 2], asked: f64) -> String {
+fn forecast(limit: &Limit, band: [f64; 2], offered_rate: f64) -> String {
     let range = band.map(|factor| limit.rate * factor);
     if !range.iter().all(|rate| rate.is_finite()) {
         return "–".to_owned();
     }
-    let [least, most] = range.map(|rate| rough(rate.min(asked)));
-    format!("{least} to {most} ({})", limit.by)
+    let [min, max] = range.map(|rate| rough(rate.min(offered_rate)));
+    format!("{min} to {max} ({})", limit.by)
 }
 
 /// Formats a number with two significant digits.

@@ -12,8 +12,8 @@ use nix::unistd::Pid;
 use tokio::time::{self, Duration, Instant};
 
 use crate::{
-    buyers::{Crowd, Did},
-    measured::{patience, reset},
+    buyers::{ClientGroup, RunStats},
+    measured::{reset, retry_params},
 };
 
 /// How long a backend may take to become available.
@@ -63,7 +63,7 @@ impl Workload {
     ) -> Result<Self, Cause> {
         let name = format!("{}-{label}", row.name);
         let products: Vec<String> = (0..load.products).map(|it| format!("{name}-{it}")).collect();
-        let retry = if load.products < load.clients { patience(row) } else { "retry=none" };
+        let retry = if load.products < load.clients { retry_params(row) } else { "retry=none" };
         let path = |product: &String| {
             let order = format!("lock={}&product={product}&delay=0&wait=30s", row.name);
             format!("/purchase?{order}&max_retries=1000&{retry}")
@@ -99,13 +99,13 @@ impl Workload {
     }
 
     /// Measures one round.
-    pub async fn sample(&mut self, during: Duration) -> Result<(), Cause> {
+    pub async fn sample(&mut self, duration: Duration) -> Result<(), Cause> {
         for _ in 0..ATTEMPTS {
-            match self.run(during).await {
-                Ok((did, cpu, crowd)) => {
-                    self.throughput.push(did.sold / did.seconds);
-                    self.cpu.push(cpu.as_secs_f64() * 1e6 / did.sold);
-                    self.latencies.extend(crowd.latencies());
+            match self.run(duration).await {
+                Ok((stats, cpu, client_group)) => {
+                    self.throughput.push(stats.sold / stats.seconds);
+                    self.cpu.push(cpu.as_secs_f64() * 1e6 / stats.sold);
+                    self.latencies.extend(client_group.latencies());
                     return Ok(());
                 }
                 Err(error) => eprintln!("{}: sample discarded: {error}", self.name),
@@ -120,19 +120,21 @@ impl Workload {
     }
 
     /// Applies the load. Returns its totals, the server's CPU time, and the clients.
-    async fn run(&self, during: Duration) -> Result<(Did, Duration, Crowd), Cause> {
+    async fn run(&self, duration: Duration) -> Result<(RunStats, Duration, ClientGroup), Cause> {
         let cpu = || proc::cpu(self.server).ok_or("the server's CPU time is unknown");
         let run = async {
-            let mut crowd = Crowd::cycling(self.address, &self.paths).await?;
+            let mut client_group = ClientGroup::cycling(self.address, &self.paths).await?;
             let before = cpu()?;
-            let did = crowd.act(during).await?;
+            let stats = client_group.run_for(duration).await?;
             time::sleep(COOL_DOWN).await;
-            if did.sold < SALES_MIN * did.answers {
-                return Err(format!("only {} of {} requests sold", did.sold, did.answers).into());
+            if stats.sold < SALES_MIN * stats.responses {
+                return Err(
+                    format!("only {} of {} requests sold", stats.sold, stats.responses).into()
+                );
             }
-            Ok::<_, Cause>((did, cpu()?.saturating_sub(before), crowd))
+            Ok::<_, Cause>((stats, cpu()?.saturating_sub(before), client_group))
         };
-        time::timeout(during + DRAIN, run).await.map_err(|_| "a request timed out")?
+        time::timeout(duration + DRAIN, run).await.map_err(|_| "a request timed out")?
     }
 }
 
@@ -144,8 +146,8 @@ pub async fn interleave(
 ) -> Result<(), Cause> {
     for round in 1..=rounds {
         eprintln!("[{round}/{rounds}] Measuring {} workloads…", workloads.len());
-        for (workload, during) in &mut workloads {
-            workload.sample(*during).await?;
+        for (workload, duration) in &mut workloads {
+            workload.sample(*duration).await?;
         }
         workloads.reverse();
     }

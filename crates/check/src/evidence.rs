@@ -56,10 +56,11 @@ pub(crate) fn log(workers: &[History], until: Instant) -> Vec<Vec<String>> {
             command_log(worker, until).into_iter().map(|(at, text)| (at, worker.name, text)),
         );
         let calls = [(worker.entered, "enters the critical section"), (worker.wrote, "writes")];
-        let calls = calls.into_iter().filter_map(|(at, what)| Some((at?, what)));
-        let notes = calls.chain(worker.notes.iter().map(|(at, _, what)| (*at, *what)));
+        let calls = calls.into_iter().filter_map(|(at, description)| Some((at?, description)));
+        let notes =
+            calls.chain(worker.notes.iter().map(|(at, _, description)| (*at, *description)));
         let notes = notes.filter(|(at, _)| *at <= until);
-        events.extend(notes.map(|(at, what)| (at, worker.name, format!("({what})"))));
+        events.extend(notes.map(|(at, description)| (at, worker.name, format!("({description})"))));
     }
     events.sort_by_key(|(at, ..)| *at);
     let Some(&(start, ..)) = events.first() else { return Vec::new() };

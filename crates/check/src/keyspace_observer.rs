@@ -200,7 +200,7 @@ impl Keyspace {
 
 /// The roundest TTL that has `left` ms remaining after at most `elapsed`.
 fn requested_ttl(left: u64, elapsed: Duration) -> Duration {
-    let most = left.saturating_add(elapsed.as_millis() as u64 + 2);
+    let max = left.saturating_add(elapsed.as_millis() as u64 + 2);
     let rounded = [1_000, 100, 10].map(|unit| left.div_ceil(unit).saturating_mul(unit));
-    Duration::from_millis(rounded.into_iter().find(|ttl| *ttl <= most).unwrap_or(left))
+    Duration::from_millis(rounded.into_iter().find(|ttl| *ttl <= max).unwrap_or(left))
 }

@@ -106,8 +106,8 @@ impl Profile {
     }
 
     /// How long a worker must work to renew its lease, if it ever does.
-    pub(crate) fn work_time(&self, patience: Duration) -> Duration {
-        self.ttl.unwrap_or(TTL_MIN).min(patience)
+    pub(crate) fn work_time(&self, timeout: Duration) -> Duration {
+        self.ttl.unwrap_or(TTL_MIN).min(timeout)
     }
 
     /// The error of the lock's clock readings.

@@ -19,7 +19,7 @@ use crate::{
     redis_command::Command,
     resp::{self, BUFFER_MAX, Closed, Connection, Frame},
     trial::Inconclusive,
-    worker_history::{Delivery, Fault, History, Phase, Reply, Shared, Step},
+    worker_history::{Delivery, Fault, History, Phase, Reply, SharedHistory, Step},
 };
 
 /// Bounds a command that never ends, such as a looping script: its step holds the keyspace lock.
@@ -74,7 +74,7 @@ const EFFECTS_MAX: usize = 16;
 pub(crate) async fn serve(
     mut listener: TcpListener,
     keyspace: Arc<Mutex<Keyspace>>,
-    history: Shared,
+    history: SharedHistory,
 ) {
     let mut connections = JoinSet::new();
     loop {
@@ -92,8 +92,8 @@ pub(crate) async fn serve(
                 let closed = Relay::run(client, &keyspace, &history).await;
                 history.send_modify(|it| {
                     it.open -= 1;
-                    if let Err(Closed::Unsupported(what)) = closed {
-                        it.violate(format!("the worker {what}"));
+                    if let Err(Closed::Unsupported(description)) = closed {
+                        it.violate(format!("the worker {description}"));
                     }
                 });
             });
@@ -112,7 +112,7 @@ pub(crate) async fn serve(
 /// a command that was in flight, so its caller's error handling would go untested.
 async fn accept(
     mut listener: TcpListener,
-    history: &Shared,
+    history: &SharedHistory,
 ) -> io::Result<(TcpListener, TcpStream)> {
     let mut changes = history.subscribe();
     loop {
@@ -147,7 +147,7 @@ async fn rebind(address: SocketAddr) -> io::Result<TcpSocket> {
 fn admit(history: &mut History) -> bool {
     history.connects += 1;
     history.last_sent = Instant::now();
-    history.last_heard = history.last_sent;
+    history.last_received = history.last_sent;
     if history.fault == Fault::Down {
         return false;
     }
@@ -163,7 +163,7 @@ struct Relay<'a> {
     client: Connection,
     server: Connection,
     keyspace: &'a Mutex<Keyspace>,
-    history: &'a Shared,
+    history: &'a SharedHistory,
     is_subscribed: bool,
     /// The commands since `MULTI`, as one step.
     transaction: Option<Command>,
@@ -173,7 +173,7 @@ impl<'a> Relay<'a> {
     async fn run(
         client: TcpStream,
         keyspace: &'a Mutex<Keyspace>,
-        history: &'a Shared,
+        history: &'a SharedHistory,
     ) -> Result<(), Closed> {
         let address = keyspace.lock().await.address;
         let server = TcpStream::connect(address).await.map_err(|error| {
@@ -233,7 +233,7 @@ impl<'a> Relay<'a> {
             self.pass_partition().await?;
             let reply = self.exchange(&frame.bytes, false).await?;
             self.history.send_modify(|it| {
-                it.last_heard = Instant::now();
+                it.last_received = Instant::now();
                 if matches!(reply.value, Value::ServerError(_)) && !is_client_command {
                     it.last_error = Some(resp::words(&reply.value).join(" "));
                 }
@@ -300,7 +300,7 @@ impl<'a> Relay<'a> {
         let reply =
             Reply { at: Instant::now(), text, is_error: true, is_real: false, effects: Vec::new() };
         self.history.send_modify(|it| {
-            it.last_heard = reply.at;
+            it.last_received = reply.at;
             it.steps[index].reply = Some(reply);
         });
         Ok(bytes)
@@ -337,12 +337,12 @@ impl<'a> Relay<'a> {
                 Vec::new()
             });
             effects.truncate(EFFECTS_MAX);
-            it.last_heard = Instant::now();
+            it.last_received = Instant::now();
             if is_error && !text.starts_with("NOSCRIPT") {
                 it.last_error = Some(text.clone());
             }
             it.steps[index].reply =
-                Some(Reply { at: it.last_heard, text, is_error, is_real: true, effects });
+                Some(Reply { at: it.last_received, text, is_error, is_real: true, effects });
         });
         Ok(reply.bytes)
     }
@@ -406,7 +406,7 @@ fn record(history: &mut History, command: Command) -> Result<usize, Closed> {
         name: command.name,
         text: command.text,
         arguments: command.arguments,
-        prepared: history.last_heard,
+        prepared: history.last_received,
         arrived: Instant::now(),
         delivery: None,
         is_settled: false,

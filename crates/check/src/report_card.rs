@@ -37,7 +37,7 @@ pub fn unchecked_report(args: &CheckArgs, reason: &str) -> Report {
     Report { answer, parts: vec![part, scope], ..Report::new("check") }
 }
 
-pub(crate) struct Card<'a> {
+pub(crate) struct ReportCard<'a> {
     pub args: &'a CheckArgs,
     pub profile: &'a Profile,
     pub search: &'a SearchResults,
@@ -46,7 +46,7 @@ pub(crate) struct Card<'a> {
     pub retries: Vec<(Trial, String)>,
 }
 
-impl Card<'_> {
+impl ReportCard<'_> {
     fn trials(&self, select: impl Fn(Trial, Verdict) -> bool) -> Vec<Trial> {
         let selected = self.outcomes.iter().filter(|(it, got)| select(**it, got.finding.verdict));
         selected.map(|(trial, _)| *trial).collect()
@@ -208,17 +208,17 @@ impl Card<'_> {
             if !self.is_binding(trial, *verdict) {
                 continue;
             }
-            let (claim, seen) = match trial.is_limit() {
+            let (claim, observed) = match trial.is_limit() {
                 true => (format!("holds when {}", trial.summary()), format!("{verdict}: {detail}")),
                 false => (self.summary(trial).to_owned(), detail.clone()),
             };
             let claim = format!("{trial}: {claim}");
             match verdict {
                 Verdict::NotMeasured => part.unknown(claim, detail),
-                _ if is_met(trial, *verdict) => part.check(claim, seen, true),
+                _ if is_met(trial, *verdict) => part.check(claim, observed, true),
                 _ => part.check(
                     claim,
-                    format!("{seen}. Fix: {}", fix.as_deref().unwrap_or(trial.fix())),
+                    format!("{observed}. Fix: {}", fix.as_deref().unwrap_or(trial.fix())),
                     false,
                 ),
             }
@@ -349,7 +349,7 @@ impl Card<'_> {
         let counts = counts
             .iter()
             .filter(|(count, _)| *count > 0)
-            .map(|(count, what)| format!("; {count} {what}"));
+            .map(|(count, description)| format!("; {count} {description}"));
         format!("{} ran{}", self.search.schedules(), counts.collect::<String>())
     }
 }

@@ -16,7 +16,7 @@ use crate::{
     process_group::Reaper,
     profiling_run,
     progress_probe::FreeStates,
-    report_card::Card,
+    report_card::ReportCard,
     schedule_run::{Run, count_permits},
     search::Search,
     search_results::SearchResults,
@@ -112,7 +112,7 @@ async fn check(
             outcome.unwrap_or_else(|| Verdict::NotMeasured.because("interrupted").into()),
         );
     }
-    let card = Card {
+    let card = ReportCard {
         args,
         profile: &profile,
         search: results,

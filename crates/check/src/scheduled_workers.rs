@@ -391,21 +391,23 @@ impl System for ScheduledWorkers<'_, '_> {
 
     async fn inject(&mut self, actor: Actor, action: &Action) -> Measured<()> {
         let now = Instant::now();
-        let patience = self.case.args.patience;
+        let timeout = self.case.args.patience;
         self.is_clean &= matches!(action, Action::Outwait | Action::WorkLong);
         if action.needs_patience() {
-            self.slots[actor].patience = Some((*action, now + patience));
+            self.slots[actor].patience = Some((*action, now + timeout));
         }
         if self.slots[actor].worker.is_none() {
             let fault = if *action == Action::Refuse { Fault::Down } else { Fault::None };
             self.slots[actor].worker = Some(self.case.scheduled_worker(fault).await?);
         }
         let worker = self.worker(actor)?;
-        let inject = |fault, what| worker.history.send_modify(|it| it.inject(fault, 'E', what));
+        let inject = |fault, description| {
+            worker.history.send_modify(|it| it.inject(fault, 'E', description))
+        };
         match *action {
             Action::Outwait => {}
             Action::WorkLong => {
-                self.slots[actor].works_until = Some(now + self.case.profile.work_time(patience))
+                self.slots[actor].works_until = Some(now + self.case.profile.work_time(timeout))
             }
             Action::Expire => self.expire(&worker).await?,
             Action::Crash => {
@@ -432,12 +434,12 @@ impl System for ScheduledWorkers<'_, '_> {
     }
 
     async fn wake(&mut self, actors: &[Actor]) -> Measured<Option<Actor>> {
-        let patience = self.case.args.patience;
+        let timeout = self.case.args.patience;
         // After a fault, a waiter may never be notified, and the progress check takes over.
         let limit = if self.is_clean {
-            patience
+            timeout
         } else {
-            self.case.profile.work_time(patience).mul_f64(1.25)
+            self.case.profile.work_time(timeout).mul_f64(1.25)
         };
         let deadline = Instant::now() + limit;
         while Instant::now() < deadline {

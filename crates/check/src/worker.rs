@@ -18,7 +18,7 @@ use crate::{
     redis_proxy,
     trial::{Inconclusive, Measured, inconclusive, seconds},
     worker_endpoint,
-    worker_history::{Fault, History, Phase, Shared, Step},
+    worker_history::{Fault, History, Phase, SharedHistory, Step},
 };
 use locklab_embedded::redis::RedisSpec;
 use locklab_locks::token::OwnerToken;
@@ -43,7 +43,7 @@ pub(crate) enum Attempt {
 }
 
 pub(crate) struct Worker {
-    pub history: Shared,
+    pub history: SharedHistory,
     pub process: Process,
     pub timeout: Duration,
     servers: parking_lot::Mutex<JoinSet<()>>,
@@ -101,26 +101,26 @@ impl Worker {
         self.get(|it| it.violation.clone()).map_or(Ok(is_met), inconclusive)
     }
 
-    /// Waits for something that the worker must do. `what` completes "the worker did not …".
+    /// Waits for something that the worker must do. `description` completes "the worker did not …".
     pub(crate) async fn until(
         &self,
-        what: &str,
+        description: &str,
         condition: impl Fn(&History) -> bool,
     ) -> Measured<()> {
         if !self.within(self.timeout, |it| condition(it) || it.has_ended()).await? {
-            Err(self.timed_out(what))
+            Err(self.timed_out(description))
         } else if self.get(condition) {
             Ok(())
         } else {
-            inconclusive(format!("the worker did not {what} before it exited"))
+            inconclusive(format!("the worker did not {description} before it exited"))
         }
     }
 
-    /// The error for a worker that is too slow. `what` completes "the worker did not …".
-    pub(crate) fn timed_out(&self, what: &str) -> Inconclusive {
+    /// The error for a worker that is too slow. `description` completes "the worker did not …".
+    pub(crate) fn timed_out(&self, description: &str) -> Inconclusive {
         let limit = self.get(|it| it.reached_limit).map(|it| format!(". {it}")).unwrap_or_default();
         Inconclusive(format!(
-            "the worker did not {what} within {}. If it needs longer, also to start, raise \
+            "the worker did not {description} within {}. If it needs longer, also to start, raise \
              --patience{limit}",
             seconds(self.timeout)
         ))
@@ -180,10 +180,11 @@ impl Worker {
                 inconclusive("a worker acquired the lock, but did not enter its critical section")
             }
             Attempt::Excluded => {
-                let seen = self.get(|it| it.steps.iter().filter(|it| it.was_executed()).count());
+                let observed =
+                    self.get(|it| it.steps.iter().filter(|it| it.was_executed()).count());
                 self.kill().await?;
                 let is_late = |it: &History| {
-                    let mut later = it.steps.iter().filter(|it| it.was_executed()).skip(seen);
+                    let mut later = it.steps.iter().filter(|it| it.was_executed()).skip(observed);
                     later.any(|step| step.effect(&profile.keys) == Some(Effect::Created))
                 };
                 if self.get(is_late) {
@@ -236,9 +237,9 @@ fn attempt(history: &History, profile: &Profile, is_asleep: bool) -> Option<Atte
     }
     let last = steps.last()?;
     // The step that created the key has probably won the lock, with `/read` on its way.
-    let in_vain =
+    let failed_attempts =
         steps.iter().rev().take_while(|it| it.effect(&profile.keys) != Some(Effect::Created));
-    let (count, repeats) = in_vain.fold((0, 0), |(count, repeats), step| {
+    let (count, repeats) = failed_attempts.fold((0, 0), |(count, repeats), step| {
         (count + 1, repeats + usize::from(step.label == last.label))
     });
     let is_retrying = repeats > profile.times_sent(&last.label) + REPEATS;

@@ -10,13 +10,13 @@ use tokio::{net::TcpListener, task::JoinSet, time::Instant};
 
 use crate::{
     resp::shorten,
-    worker_history::{Fault, History, Shared},
+    worker_history::{Fault, History, SharedHistory},
 };
 
 const CONNECTIONS_MAX: usize = 8;
 
 /// Serves one worker until the future is dropped. `prefix` is the random path in its `$LOCKLAB`.
-pub(crate) async fn serve(listener: TcpListener, prefix: String, history: Shared) {
+pub(crate) async fn serve(listener: TcpListener, prefix: String, history: SharedHistory) {
     let mut connections = JoinSet::new();
     loop {
         let stream = match listener.accept().await {
@@ -41,7 +41,7 @@ pub(crate) async fn serve(listener: TcpListener, prefix: String, history: Shared
 async fn respond(
     uri: Uri,
     prefix: String,
-    history: Shared,
+    history: SharedHistory,
 ) -> Result<Response<String>, Infallible> {
     let mut response = Response::new(String::new());
     match uri.path().strip_prefix(&prefix) {
@@ -96,7 +96,7 @@ fn write(history: &mut History) {
 }
 
 /// A pending `/read`. Hyper drops it when the worker disconnects.
-struct Work<'a>(&'a Shared);
+struct Work<'a>(&'a SharedHistory);
 
 impl Drop for Work<'_> {
     fn drop(&mut self) {

@@ -5,7 +5,7 @@ use tokio::{sync::watch, time::Instant};
 
 use crate::keyspace_observer::{Effect, KeyId};
 
-pub(crate) type Shared = watch::Sender<History>;
+pub(crate) type SharedHistory = watch::Sender<History>;
 
 /// Commands that reveal nothing about a key's value, and so nothing about an expiry stored in it.
 const BLIND: [&str; 18] = [
@@ -213,7 +213,7 @@ pub(crate) struct History {
     pub is_refused: bool,
     /// When it last connected or sent anything, and when it last connected or got a reply.
     pub last_sent: Instant,
-    pub last_heard: Instant,
+    pub last_received: Instant,
     pub last_error: Option<String>,
     pub is_subscribed: bool,
     /// The kind of deployment that it asked about, such as "Redis Cluster".
@@ -253,7 +253,7 @@ impl History {
             open: 0,
             is_refused: fault == Fault::Down,
             last_sent: now,
-            last_heard: now,
+            last_received: now,
             last_error: None,
             is_subscribed: false,
             probed_for: None,
@@ -293,11 +293,11 @@ impl History {
     }
 
     /// Records that the fault takes effect now, and replaces it.
-    pub(crate) fn inject(&mut self, next: Fault, letter: char, what: &'static str) {
+    pub(crate) fn inject(&mut self, next: Fault, letter: char, description: &'static str) {
         self.fault = next;
         self.is_refused = next == Fault::Down;
         self.injected.get_or_insert_with(Instant::now);
-        self.note(letter, what);
+        self.note(letter, description);
     }
 
     /// Lets it run freely, beginning with the steps that are held.
@@ -311,8 +311,8 @@ impl History {
         self.wrote = self.wrote.or(self.called_write.map(|_| now));
     }
 
-    pub(crate) fn note(&mut self, letter: char, what: &'static str) {
-        self.notes.push((Instant::now(), letter, what));
+    pub(crate) fn note(&mut self, letter: char, description: &'static str) {
+        self.notes.push((Instant::now(), letter, description));
     }
 
     pub(crate) fn violate(&mut self, reason: impl Into<String>) {

@@ -11,7 +11,8 @@ use super::{
     choose_ttl::HoldsFormat,
     embed::Embed,
     parsers::{
-        FOR_EVER, address, host, keep, kept, micros, name, positive_duration, ratio, units_from_0,
+        FOREVER, address, format_keep, host, keep, micros, name, positive_duration, ratio,
+        units_from_0,
     },
     redis::RedisArgs,
     secret::Secret,
@@ -188,7 +189,7 @@ pub struct Config {
     /// different lifetime, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire.
     /// Idempotency keys normally expire after one hour. A --keep value below one hour also applies
     /// to idempotency keys, in every data store
-    #[arg(long, env = "LOCKLAB_KEEP", default_value = FOR_EVER, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_KEEP", default_value = FOREVER, help_heading = SERVING,
           value_parser = keep)]
     pub keep: Duration,
 
@@ -304,7 +305,7 @@ impl Config {
 
     /// Treats empty values, such as `--postgres-url=`, as unset, because deployments pass unset
     /// variables as empty flags.
-    pub(super) fn forget_empty(&mut self) {
+    pub(super) fn clear_empty_values(&mut self) {
         for url in [
             &mut self.redis_url,
             &mut self.zookeeper_hosts,
@@ -389,7 +390,7 @@ impl Config {
             ("LOCKLAB_COMMAND_TIMEOUT", micros(self.command_timeout)),
             ("LOCKLAB_MAX_IN_FLIGHT", self.max_in_flight.to_string()),
             ("LOCKLAB_HISTORY", self.history.to_string()),
-            ("LOCKLAB_KEEP", kept(self.keep)),
+            ("LOCKLAB_KEEP", format_keep(self.keep)),
             ("LOCKLAB_QUEUE_MAX", self.queue_max.to_string()),
             ("LOCKLAB_DRAIN_DELAY", micros(self.drain_delay)),
             ("LOCKLAB_DRAIN_TIMEOUT", micros(self.drain_timeout)),

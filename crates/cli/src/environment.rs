@@ -21,7 +21,7 @@ use clap::{
 use super::{Cli, Config};
 
 /// The variables from which PostgreSQL clients read credentials that the URL omits.
-const LOGIN: [&str; 4] = ["PGUSER", "PGPASSWORD", "PGPASSFILE", "PGDATABASE"];
+const PG_LOGIN_VARIABLES: [&str; 4] = ["PGUSER", "PGPASSWORD", "PGPASSFILE", "PGDATABASE"];
 
 /// Re-executes this program, keeping its PID, to remove harmful variables or normalize values. A
 /// running program cannot safely change its own environment.
@@ -35,7 +35,7 @@ const LOGIN: [&str; 4] = ["PGUSER", "PGPASSWORD", "PGPASSFILE", "PGDATABASE"];
 /// The program could not be re-executed.
 pub fn reexec_with_clean_env() -> io::Result<()> {
     let is_stray = |(name, value): &(OsString, OsString)| {
-        let is_login = LOGIN.iter().any(|it| name == it);
+        let is_login = PG_LOGIN_VARIABLES.iter().any(|it| name == it);
         value.is_empty() || (name.as_encoded_bytes().starts_with(b"PG") && !is_login)
     };
     let strays = env::vars_os().filter(is_stray).map(|(name, _)| (name, String::new()));
@@ -45,15 +45,15 @@ pub fn reexec_with_clean_env() -> io::Result<()> {
     }
     let mut arguments = env::args_os();
     let name = arguments.next().unwrap_or_default();
-    let mut afresh = Command::new(env::current_exe()?);
-    afresh.arg0(name).args(arguments);
+    let mut command = Command::new(env::current_exe()?);
+    command.arg0(name).args(arguments);
     for (name, value) in &changes {
         match value.as_str() {
-            "" => afresh.env_remove(name),
-            value => afresh.env(name, value),
+            "" => command.env_remove(name),
+            value => command.env(name, value),
         };
     }
-    Err(afresh.exec())
+    Err(command.exec())
 }
 
 /// The variables of flags that normalization changes, with their new values.
@@ -76,15 +76,15 @@ pub fn again(environment: &[(&'static str, String)]) -> io::Result<Command> {
     let file = env::current_exe()?;
     // If the file was replaced while this program runs, Linux still has the program itself.
     let file = if file.exists() { file } else { PathBuf::from("/proc/self/exe") };
-    let mut again = Command::new(file);
+    let mut command = Command::new(file);
     for (name, value) in environment {
         // Variables with an empty value count as not set.
         match value.as_str() {
-            "" => again.env_remove(name),
-            value => again.env(name, value),
+            "" => command.env_remove(name),
+            value => command.env(name, value),
         };
     }
-    Ok(again)
+    Ok(command)
 }
 
 /// Checks the number of threads in `TOKIO_WORKER_THREADS`, because the runtime panics if it is not
@@ -102,33 +102,33 @@ pub fn check_threads() -> Result<(), &'static str> {
 
 /// The arguments of this process, normalized.
 pub(super) fn arguments() -> Vec<OsString> {
-    let mut words: Vec<OsString> = renamed_arguments().collect();
-    values::normalize_arguments(&Cli::command_line(), &mut words);
-    words
+    let mut args: Vec<OsString> = renamed_arguments().collect();
+    values::normalize_arguments(&Cli::command_line(), &mut args);
+    args
 }
 
 /// The arguments of this process, with the former `advise --servers` (a list) renamed to `--have`.
 /// The name now belongs to a server flag, which takes a number.
 fn renamed_arguments() -> impl Iterator<Item = OsString> {
     let given: Vec<OsString> = env::args_os().collect();
-    let is_advise = given.iter().any(|word| word == "advise");
-    let kinds = |word: &OsString| {
-        let word = word.to_str()?;
-        word.starts_with(|first: char| first.is_ascii_lowercase()).then(|| word.to_owned())
+    let is_advise = given.iter().any(|arg| arg == "advise");
+    let kinds = |arg: &OsString| {
+        let arg = arg.to_str()?;
+        arg.starts_with(|first: char| first.is_ascii_lowercase()).then(|| arg.to_owned())
     };
-    let mut words = given.into_iter().peekable();
+    let mut args = given.into_iter().peekable();
     std::iter::from_fn(move || {
-        let word = words.next()?;
-        let joined = word.to_str().and_then(|it| it.strip_prefix("--servers=")).map(OsString::from);
+        let arg = args.next()?;
+        let joined = arg.to_str().and_then(|it| it.strip_prefix("--servers=")).map(OsString::from);
         let renamed = match joined {
             _ if !is_advise => None,
             Some(value) => kinds(&value).map(|kinds| format!("--have={kinds}")),
             None => {
-                let is_meant = word == "--servers" && words.peek().and_then(kinds).is_some();
+                let is_meant = arg == "--servers" && args.peek().and_then(kinds).is_some();
                 is_meant.then(|| "--have".to_owned())
             }
         };
-        Some(renamed.map_or(word, OsString::from))
+        Some(renamed.map_or(arg, OsString::from))
     })
 }
 
@@ -142,13 +142,13 @@ pub fn wants_ascii() -> bool {
 
 /// The subcommand flag that inherited an unrelated variable: `locklab oversell` and the server both
 /// have `--stock`, so clap applies the server's `LOCKLAB_STOCK` to both.
-pub(super) fn misled(command: &clap::Command, matches: &ArgMatches) -> Option<Id> {
+pub(super) fn shadowed_env_flag(command: &clap::Command, matches: &ArgMatches) -> Option<Id> {
     let (name, given) = matches.subcommand()?;
-    let is_misled = |flag: &&clap::Arg| {
+    let is_shadowed = |flag: &&clap::Arg| {
         let source = given.value_source(flag.get_id().as_str());
         flag.get_env().is_none() && source == Some(ValueSource::EnvVariable)
     };
-    let flag = command.find_subcommand(name)?.get_arguments().find(is_misled)?;
+    let flag = command.find_subcommand(name)?.get_arguments().find(is_shadowed)?;
     Some(flag.get_id().clone())
 }
 
@@ -157,8 +157,8 @@ pub(super) fn misled(command: &clap::Command, matches: &ArgMatches) -> Option<Id
 pub(super) fn name_variable(mut error: clap::Error, command: &mut clap::Command) -> clap::Error {
     let is_given = |flag: &clap::Arg| {
         let flag = format!("--{}", flag.get_long().unwrap_or_default());
-        let is_it = |word: &[u8]| word.split(|byte| *byte == b'=').next() == Some(flag.as_bytes());
-        env::args_os().any(|word| is_it(word.as_encoded_bytes()))
+        let is_flag = |arg: &[u8]| arg.split(|byte| *byte == b'=').next() == Some(flag.as_bytes());
+        env::args_os().any(|arg| is_flag(arg.as_encoded_bytes()))
     };
     let flags = || command.get_arguments().filter(|flag| !is_given(flag));
     if error.kind() == ErrorKind::InvalidUtf8 {

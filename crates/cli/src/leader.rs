@@ -14,14 +14,14 @@ use locklab_shop::{number, strategy::StrategyId};
 
 /// The locks with which a leader can be elected. Their leases are renewed. `watchdog` is the
 /// control, because it has no fencing tokens.
-const ELECTING: [StrategyId; 4] =
+const ELECTION_STRATEGIES: [StrategyId; 4] =
     [StrategyId::Fenced, StrategyId::Etcd, StrategyId::Zookeeper, StrategyId::Watchdog];
 
 /// How leaders are elected in `locklab leader`, and what they do.
 #[derive(Debug, Clone, Args)]
 pub struct LeaderArgs {
     /// Locking strategies to use for leader election, separated by commas [default: all]
-    #[arg(long, value_delimiter = ',', value_parser = electing())]
+    #[arg(long, value_delimiter = ',', value_parser = election_strategy())]
     lock: Vec<StrategyId>,
 
     /// Number of processes that compete to become the leader
@@ -38,7 +38,7 @@ pub struct LeaderArgs {
     pub ttl: Duration,
 
     /// How long the leader works on each task (default unit: ms). The maximum value is 20s
-    #[arg(long, default_value = "200ms", value_parser = piece)]
+    #[arg(long, default_value = "200ms", value_parser = task_duration)]
     pub work: Duration,
 
     /// The flags of the report.
@@ -49,13 +49,14 @@ pub struct LeaderArgs {
 impl LeaderArgs {
     /// The locks to elect leaders with, each once.
     pub fn locks(&self) -> impl Iterator<Item = StrategyId> {
-        let all = StrategyId::all().filter(|id| ELECTING.contains(id));
+        let all = StrategyId::all().filter(|id| ELECTION_STRATEGIES.contains(id));
         all.filter(|id| self.lock.is_empty() || self.lock.contains(id))
     }
 }
 
-fn electing() -> impl TypedValueParser<Value = StrategyId> {
-    PossibleValuesParser::new(ELECTING.map(<&str>::from)).try_map(|name| name.parse::<StrategyId>())
+fn election_strategy() -> impl TypedValueParser<Value = StrategyId> {
+    PossibleValuesParser::new(ELECTION_STRATEGIES.map(<&str>::from))
+        .try_map(|name| name.parse::<StrategyId>())
 }
 
 /// Parses the leader's TTL. A shorter one leaves no time for work, and a longer one makes elections
@@ -67,6 +68,6 @@ fn term(text: &str) -> Result<Duration, String> {
 }
 
 /// Parses the duration of one job.
-fn piece(text: &str) -> Result<Duration, String> {
+fn task_duration(text: &str) -> Result<Duration, String> {
     positive_duration(text).and_then(|_| work(text))
 }

@@ -79,12 +79,12 @@ const EXIT_CODES: &str = concat!(
 );
 
 /// The text below the list of commands.
-const AFTER: &str = "To list a command's flags, run `locklab COMMAND --help`.";
+const AFTER_HELP: &str = "To list a command's flags, run `locklab COMMAND --help`.";
 
 /// Locklab tests distributed locks. It sells limited stock and detects overselling.
 #[derive(Debug, Parser)]
 #[command(name = "locklab", version, max_term_width = 100)]
-#[command(after_help = format!("{AFTER}\n\n{EXIT_CODES}"))]
+#[command(after_help = format!("{AFTER_HELP}\n\n{EXIT_CODES}"))]
 pub struct Cli {
     /// The flags of the configuration.
     #[command(flatten)]
@@ -111,8 +111,9 @@ impl Cli {
     pub fn read_with(extra: &[clap::Command]) -> Result<(Self, ArgMatches), clap::Error> {
         let mut command = Self::command_line_with(extra);
         let mut matches = command.try_get_matches_from_mut(environment::arguments());
-        let misled = matches.as_ref().ok().and_then(|it| environment::misled(&command, it));
-        if let Some(flag) = misled {
+        let shadowed_env_flag =
+            matches.as_ref().ok().and_then(|it| environment::shadowed_env_flag(&command, it));
+        if let Some(flag) = shadowed_env_flag {
             // Reads it again, without that variable.
             command =
                 Self::command_line_with(extra).mut_arg(flag, |flag| flag.env(None::<&'static str>));
@@ -122,12 +123,12 @@ impl Cli {
             let error = suggestion::add_to_error(error, &command);
             environment::name_variable(error, &mut command)
         })?;
-        for flag in scenarios::without_effect(&matches) {
+        for flag in scenarios::ignored_flags(&matches) {
             writeln!(io::stderr(), "locklab: {flag}").ok();
         }
         let mut cli =
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
-        cli.config.forget_empty();
+        cli.config.clear_empty_values();
         cli.config.advise = AdviseOptions::from_matches(&matches);
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
         Ok((cli, matches))

@@ -9,7 +9,7 @@ use clap_mangen::Man;
 use super::{
     EXIT_CODES,
     config::{LOGS, SERVERS, SERVING},
-    scenarios::{is_scenario, uses_others},
+    scenarios::{is_scenario, uses_external_backends},
 };
 
 /// The shell for which `locklab completions` prints a script.
@@ -67,18 +67,18 @@ impl ManArgs {
 /// The command line as manual pages show it. Each page explains all flags, also those that the help
 /// of the subcommand hides.
 fn pages(command_line: &Command) -> Command {
-    let tell = |arg: Arg| arg.hide_short_help(false).hide_long_help(false);
-    let pages = public(command_line).disable_help_subcommand(true).mut_args(tell);
-    pages.mut_subcommands(|subcommand| subcommand.mut_args(tell))
+    let show = |arg: Arg| arg.hide_short_help(false).hide_long_help(false);
+    let pages = public(command_line).disable_help_subcommand(true).mut_args(show);
+    pages.mut_subcommands(|subcommand| subcommand.mut_args(show))
 }
 
 /// Says where the flags of the configuration are explained.
-const ELSEWHERE: &str = "\
+const EXTERNAL_BACKENDS_HELP: &str = "\
     By default, this command starts its own backend servers, such as Redis.\n\
     To use your own servers, set their URLs, for example with --redis-url or REDIS_URL.\n\
     `locklab serve --help` lists the flags and environment variables for all backends.";
 /// Says why some scenarios use none of these flags.
-const PRIVATE: &str =
+const EMBEDDED_BACKENDS_HELP: &str =
     "This command always starts its own backend servers, because it injects faults into them.";
 
 /// Gives every subcommand the flags of the configuration. The help of `serve` explains them. The
@@ -90,22 +90,26 @@ pub fn with_inherited_flags(command: Command) -> Command {
     };
     // The help shows flags in this order, after those of the subcommand itself.
     let global: Vec<Arg> = [SERVERS, SERVING, LOGS].into_iter().flat_map(under).cloned().collect();
-    let untold = |arg: Arg| arg.hide_short_help(true).hide_long_help(true);
-    let command = command.mut_args(untold);
+    let hide = |arg: Arg| arg.hide_short_help(true).hide_long_help(true);
+    let command = command.mut_args(hide);
     command.mut_subcommands(|subcommand| {
         let name = subcommand.get_name().to_owned();
         let is_own = |arg: &Arg| subcommand.get_arguments().any(|own| own.get_id() == arg.get_id());
         let inherited: Vec<Arg> = global.iter().filter(|arg| !is_own(arg)).cloned().collect();
-        let told = |arg: Arg| match arg.get_id().as_str() {
+        let adapt = |arg: Arg| match arg.get_id().as_str() {
             _ if name == "serve" => arg,
             "listen" if name == "healthcheck" => {
                 arg.help("IP address and port of the Locklab server to check")
             }
-            _ => untold(arg),
+            _ => hide(arg),
         };
-        let subcommand = subcommand.args(inherited.into_iter().map(told));
+        let subcommand = subcommand.args(inherited.into_iter().map(adapt));
         if is_scenario(&name) {
-            let servers = if uses_others(&name) { ELSEWHERE } else { PRIVATE };
+            let servers = if uses_external_backends(&name) {
+                EXTERNAL_BACKENDS_HELP
+            } else {
+                EMBEDDED_BACKENDS_HELP
+            };
             subcommand.after_help(format!("{servers}\n\n{EXIT_CODES}"))
         } else {
             subcommand

@@ -58,8 +58,8 @@ impl NemesisArgs {
     /// The faults to inject, each once, in the order of [`FaultName`].
     #[must_use]
     pub fn faults(&self) -> Vec<FaultName> {
-        let is_asked = |name: &FaultName| self.faults.is_empty() || self.faults.contains(name);
-        FaultName::all().filter(is_asked).collect()
+        let is_selected = |name: &FaultName| self.faults.is_empty() || self.faults.contains(name);
+        FaultName::all().filter(is_selected).collect()
     }
 }
 

@@ -29,7 +29,8 @@ const WORK_MAX: Duration = Duration::from_secs(20);
 const TTLS: RangeInclusive<Duration> = Duration::from_millis(1)..=Duration::from_secs(600);
 
 /// The range of a product's idle expiry: a second to a year.
-const KEPT: RangeInclusive<Duration> = Duration::from_secs(1)..=Duration::from_secs(31_536_000);
+const KEEP_RANGE: RangeInclusive<Duration> =
+    Duration::from_secs(1)..=Duration::from_secs(31_536_000);
 
 /// Parses a duration longer than 0. A bare number counts milliseconds.
 pub(super) fn positive_duration(text: &str) -> Result<Duration, String> {
@@ -38,20 +39,21 @@ pub(super) fn positive_duration(text: &str) -> Result<Duration, String> {
 }
 
 /// The default idle expiry of a product.
-pub(super) const FOR_EVER: &str = "forever";
+pub(super) const FOREVER: &str = "forever";
 
 /// Parses a product's idle expiry. A bare number counts milliseconds.
 pub(super) fn keep(text: &str) -> Result<Duration, String> {
-    if text == FOR_EVER {
+    if text == FOREVER {
         return Ok(Duration::MAX);
     }
-    let kept = duration::parse(text, BareUnit::Millis).filter(|it| KEPT.contains(it));
-    kept.ok_or_else(|| format!("expected a duration from 1s to 365d, or the word '{FOR_EVER}'"))
+    let format_keep = duration::parse(text, BareUnit::Millis).filter(|it| KEEP_RANGE.contains(it));
+    format_keep
+        .ok_or_else(|| format!("expected a duration from 1s to 365d, or the word '{FOREVER}'"))
 }
 
 /// Formats an idle expiry as a flag value.
-pub(super) fn kept(keep: Duration) -> String {
-    if keep == Duration::MAX { FOR_EVER.to_owned() } else { micros(keep) }
+pub(super) fn format_keep(keep: Duration) -> String {
+    if keep == Duration::MAX { FOREVER.to_owned() } else { micros(keep) }
 }
 
 /// Parses a stock, which may be 0.

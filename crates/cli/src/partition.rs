@@ -8,10 +8,10 @@ use locklab_locks::duration;
 use locklab_shop::number;
 
 /// The maximum TTL and restart delay. Clients wait these out, with a one-minute timeout.
-const LONGEST: Duration = Duration::from_secs(30);
+const DURATION_MAX: Duration = Duration::from_secs(30);
 
 /// The parts that `--how` affects.
-const HEEDING: [PartName; 4] =
+const PARTS_USING_HOW: [PartName; 4] =
     [PartName::Minority, PartName::Majority, PartName::EtcdMember, PartName::ZookeeperServer];
 
 /// Which parts `locklab partition` runs, and how servers fail in them.
@@ -64,25 +64,25 @@ impl PartitionArgs {
     #[must_use]
     pub fn ignores_how(&self) -> bool {
         let is_every_way = How::value_variants().iter().all(|how| self.hows.contains(how));
-        !is_every_way && !self.parts.iter().any(|part| HEEDING.contains(part))
+        !is_every_way && !self.parts.iter().any(|part| PARTS_USING_HOW.contains(part))
     }
 }
 
 fn short_ttl(text: &str) -> Result<Duration, String> {
-    let max = LONGEST.as_secs();
+    let max = DURATION_MAX.as_secs();
     short(ttl(text).ok()).ok_or_else(|| {
         format!("expected a duration from 1ms to {max}s in whole milliseconds, such as 3s")
     })
 }
 
 fn short_delay(text: &str) -> Result<Duration, String> {
-    let max = LONGEST.as_secs();
+    let max = DURATION_MAX.as_secs();
     short(duration::parse_flag(text).ok())
         .ok_or_else(|| format!("expected a duration of at most {max}s, such as 3s"))
 }
 
 fn short(time: Option<Duration>) -> Option<Duration> {
-    time.filter(|time| *time <= LONGEST)
+    time.filter(|time| *time <= DURATION_MAX)
 }
 
 /// A part of the scenario.

@@ -129,7 +129,7 @@ pub struct DeadlockArgs {
     pub ttl: Duration,
 
     /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
-    #[arg(long, default_value = "safe", value_delimiter = ',', value_parser = of_several())]
+    #[arg(long, default_value = "safe", value_delimiter = ',', value_parser = cart_strategy())]
     pub lock: Vec<StrategyId>,
 
     /// The flags for runs, seed and report.
@@ -138,7 +138,7 @@ pub struct DeadlockArgs {
 }
 
 /// Parses the name of a strategy that sells several products at once, as a deadlock needs.
-fn of_several() -> impl TypedValueParser<Value = StrategyId> {
+fn cart_strategy() -> impl TypedValueParser<Value = StrategyId> {
     let rows = StrategyId::all().map(StrategyId::row).filter(|row| row.sells_carts);
     PossibleValuesParser::new(rows.map(|row| row.name)).try_map(|name| name.parse::<StrategyId>())
 }

@@ -30,9 +30,9 @@ impl RunAllArgs {
     /// The scenario has no such flags.
     pub fn with<A: Args>(&self, flags: &[&str]) -> Result<A, String> {
         let run = [format!("--runs={}", self.run.runs), format!("--seed={}", self.run.seed)];
-        let words = flags.iter().copied().chain(run.iter().map(String::as_str));
+        let args = flags.iter().copied().chain(run.iter().map(String::as_str));
         let command = A::augment_args(Command::new("run-all").no_binary_name(true));
-        let matches = command.try_get_matches_from(words);
+        let matches = command.try_get_matches_from(args);
         matches.and_then(|it| A::from_arg_matches(&it)).map_err(|error| error.to_string())
     }
 }

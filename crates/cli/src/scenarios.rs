@@ -17,7 +17,7 @@ use super::{
 };
 
 /// The scenarios that inject faults, and so never use the user's servers.
-const BREAKING: [&str; 4] = ["check", "failover", "nemesis", "partition"];
+const FAULT_INJECTING: [&str; 4] = ["check", "failover", "nemesis", "partition"];
 
 /// The scenarios that start whole Locklab servers, which send traces.
 const TRACED: [&str; 2] = ["nemesis", "partition"];
@@ -28,13 +28,13 @@ pub(super) fn is_scenario(name: &str) -> bool {
 }
 
 /// Whether a scenario can use servers of the user.
-pub(super) fn uses_others(name: &str) -> bool {
-    !BREAKING.contains(&name)
+pub(super) fn uses_external_backends(name: &str) -> bool {
+    !FAULT_INJECTING.contains(&name)
 }
 
 /// Warnings for server and tracing flags that have no effect on the scenario. Environment variables
 /// are ignored, since they may be set for other programs.
-pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
+pub(super) fn ignored_flags(matches: &ArgMatches) -> Vec<String> {
     let Some((name, own)) = matches.subcommand().filter(|(name, _)| is_scenario(name)) else {
         return Vec::new();
     };
@@ -46,7 +46,7 @@ pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
         "postgres_url",
         "mysql_url",
     ];
-    let urls = urls.into_iter().filter(|_| !uses_others(name));
+    let urls = urls.into_iter().filter(|_| !uses_external_backends(name));
     let traces = ["otlp_endpoint"].into_iter().filter(|_| !TRACED.contains(&name));
     let is_typed = |flag: &&str| {
         let is_typed = matches.value_source(flag) == Some(ValueSource::CommandLine);
@@ -56,11 +56,11 @@ pub(super) fn without_effect(matches: &ArgMatches) -> Vec<String> {
     };
     let ignored = urls.chain(["embed"]).chain(traces).filter(is_typed);
     let ignored = ignored.map(|flag| {
-        let why = match flag {
+        let reason = match flag {
             "otlp_endpoint" => "sends no traces",
             _ => "always chooses and starts its own servers",
         };
-        format!("--{} has no effect, because `locklab {name}` {why}", flag.replace('_', "-"))
+        format!("--{} has no effect, because `locklab {name}` {reason}", flag.replace('_', "-"))
     });
     let is_unused = name == "crash"
         && own.value_source("work") == Some(ValueSource::CommandLine)
@@ -125,9 +125,9 @@ impl Scenario {
     ///
     /// # Errors
     /// The command line is not valid. The error names the word that is wrong.
-    pub fn parse(words: &[String]) -> Result<Self, String> {
+    pub fn parse(args: &[String]) -> Result<Self, String> {
         let command = Self::augment_subcommands(Command::new("locklab").no_binary_name(true));
-        let matches = command.try_get_matches_from(words);
+        let matches = command.try_get_matches_from(args);
         matches.and_then(|it| Self::from_arg_matches(&it)).map_err(|error| error.to_string())
     }
 }

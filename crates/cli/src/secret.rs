@@ -5,7 +5,7 @@ use std::{fmt, str::FromStr};
 use url::Url;
 
 /// The schemes of multi-host URLs: Sentinel and Redis Cluster.
-pub(super) const SEVERAL: [&str; 2] = ["redis+sentinel://", "redis+cluster://"];
+pub(super) const MULTI_HOST_SCHEMES: [&str; 2] = ["redis+sentinel://", "redis+cluster://"];
 
 /// A text that may hold a password. It is never printed, not even in an error.
 #[derive(Clone, PartialEq, Eq)]
@@ -36,7 +36,7 @@ impl Secret {
     /// The text as a URL that may be printed: without its password, its query and its fragment.
     #[must_use]
     pub fn redacted_url(&self) -> String {
-        let several = SEVERAL.iter().find_map(|it| Some((it, self.0.strip_prefix(it)?)));
+        let several = MULTI_HOST_SCHEMES.iter().find_map(|it| Some((it, self.0.strip_prefix(it)?)));
         if let Some((scheme, rest)) = several {
             // A multi-host address is not a standard URL.
             let rest = rest.split(['?', '#']).next().unwrap_or_default();

@@ -13,7 +13,7 @@ use nix::unistd::{Uid, User};
 #[derive(Debug)]
 pub(super) enum Account {
     /// The account of this process, which is not root.
-    Ours,
+    Current,
     /// A system user that the server's package created, because this process is root.
     System(User),
 }
@@ -22,7 +22,7 @@ impl Account {
     /// The account of this process; if that is root, the system user `name`, if there is one.
     pub(super) fn instead_of_root(name: &str) -> Option<Self> {
         if !Uid::effective().is_root() {
-            return Some(Self::Ours);
+            return Some(Self::Current);
         }
         User::from_name(name).ok().flatten().map(Self::System)
     }
@@ -43,7 +43,7 @@ impl Account {
     /// The words before a command that make it run under this account.
     pub(super) fn through(&self) -> Vec<String> {
         match self {
-            Self::Ours => Vec::new(),
+            Self::Current => Vec::new(),
             Self::System(user) => vec![
                 "setpriv".to_owned(),
                 format!("--reuid={}", user.uid),

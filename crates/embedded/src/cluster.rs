@@ -20,7 +20,7 @@ const NODES: usize = 2 * PRIMARIES;
 const SLOTS: usize = 16_384;
 /// `cluster-node-timeout`, in ms. Long, because a live primary on a busy machine may be slow, and a
 /// failover would lose its last writes.
-const SILENT_MS: &str = "5000";
+const NODE_TIMEOUT_MS: &str = "5000";
 
 const TOO_OLD: &str = "an embedded Redis Cluster needs Redis 7.0 or later. Upgrade Redis, or set \
     --redis-url (REDIS_URL) to an existing cluster";
@@ -33,48 +33,49 @@ pub async fn start() -> Result<SentinelGroup, EmbeddedError> {
     if major_version(program()?).is_some_and(|it| it < 7) {
         return Err(EmbeddedError::NotInstalled(TOO_OLD));
     }
-    let place = RedisSpec::free()?;
-    let nodes = try_join_all((0..NODES).map(|_| on_free_ports(|| node(&place)))).await?;
+    let spec = RedisSpec::free()?;
+    let nodes = try_join_all((0..NODES).map(|_| on_free_ports(|| node(&spec)))).await?;
     let program = nodes[0].program();
-    let ids = introduce(&nodes).await;
+    let ids = form_cluster(&nodes).await;
     let ids = ids.map_err(|source| EmbeddedError::Start { program, source })?;
     let hosts: Vec<String> = nodes.iter().map(|node| node.address().to_string()).collect();
-    let mut told = Vec::with_capacity(NODES);
+    let mut configured = Vec::with_capacity(NODES);
     for (index, mut node) in nodes.into_iter().enumerate() {
         if let Some(followed) = index.checked_sub(PRIMARIES) {
             let follow = ["CLUSTER", "REPLICATE", &ids[followed]];
             // A node is rejected until it has discovered the primary.
-            node = node.answering(async |node| ask::<()>(node, &follow).await.is_ok()).await?;
+            node =
+                node.wait_until_ready(async |node| ask::<()>(node, &follow).await.is_ok()).await?;
             // A replica without the data could become the primary, and products would be gone.
-            node = node.answering(has_data).await?;
+            node = node.wait_until_ready(has_data).await?;
         }
-        told.push(node);
+        configured.push(node);
     }
     let mut servers = Vec::with_capacity(NODES);
-    for node in told {
-        servers.push(node.answering(is_ready).await?);
+    for node in configured {
+        servers.push(node.wait_until_ready(is_ready).await?);
     }
-    let (password, hosts) = (place.password.as_str(), hosts.join(","));
+    let (password, hosts) = (spec.password.as_str(), hosts.join(","));
     Ok(SentinelGroup { servers, url: format!("redis+cluster://default:{password}@{hosts}") })
 }
 
 /// Starts a node that knows no other.
-async fn node(place: &RedisSpec) -> Result<Embedded, EmbeddedError> {
+async fn node(spec: &RedisSpec) -> Result<Embedded, EmbeddedError> {
     // By default, nodes talk to each other on a port that is higher by 10,000, which may not exist.
     let bus = free_address(program()?)?.port().to_string();
     let cluster = [
         ["--cluster-enabled", "yes"],
         ["--cluster-port", &bus],
-        ["--cluster-node-timeout", SILENT_MS],
+        ["--cluster-node-timeout", NODE_TIMEOUT_MS],
         // While one primary is down, the others keep serving.
         ["--cluster-require-full-coverage", "no"],
     ];
-    redis::start_with(&place.beside()?, cluster.as_flattened()).await
+    redis::start_with(&spec.beside()?, cluster.as_flattened()).await
 }
 
 /// Assigns slots to the primaries, and has all nodes meet the first one. Returns the ids of the
 /// primaries.
-async fn introduce(nodes: &[Embedded]) -> io::Result<Vec<String>> {
+async fn form_cluster(nodes: &[Embedded]) -> io::Result<Vec<String>> {
     let (_, bus): (String, String) = ask(&nodes[0], &["CONFIG", "GET", "cluster-port"]).await?;
     let first = nodes[0].address();
     let (ip, port) = (first.ip().to_string(), first.port().to_string());
@@ -99,13 +100,13 @@ async fn introduce(nodes: &[Embedded]) -> io::Result<Vec<String>> {
 
 /// Whether a node knows what all others are, and who has each slot.
 async fn is_ready(node: &Embedded) -> bool {
-    let Ok(about) = ask::<::redis::InfoDict>(node, &["CLUSTER", "INFO"]).await else {
+    let Ok(info) = ask::<::redis::InfoDict>(node, &["CLUSTER", "INFO"]).await else {
         return false;
     };
     let Ok(nodes) = ask::<String>(node, &["CLUSTER", "NODES"]).await else { return false };
-    let says = |field, value: &str| about.get::<String>(field).is_some_and(|it| it == value);
-    says("cluster_state", "ok")
-        && says("cluster_slots_ok", &SLOTS.to_string())
+    let has_field = |field, value: &str| info.get::<String>(field).is_some_and(|it| it == value);
+    has_field("cluster_state", "ok")
+        && has_field("cluster_slots_ok", &SLOTS.to_string())
         // A node that has just become a replica is still a primary to nodes that lack the update.
         && nodes.matches("slave ").count() == NODES - PRIMARIES
 }

@@ -7,7 +7,7 @@ use futures_util::future::{join_all, try_join_all};
 use tokio::time;
 
 use super::{
-    Embedded, EmbeddedError, Ending, QUESTION, folder, free_address, on_free_ports, programs,
+    Embedded, EmbeddedError, PROBE_TIMEOUT, StopMode, folder, free_address, on_free_ports, programs,
 };
 use locklab_locks::token::OwnerToken;
 
@@ -32,15 +32,15 @@ pub async fn start(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
 
 async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
     // The names of the members contain a random token, so that no other cluster has them.
-    let (token, mut places) = (OwnerToken::random(), Vec::with_capacity(members));
+    let (token, mut addresses) = (OwnerToken::random(), Vec::with_capacity(members));
     for member in 0..members {
         let name = format!("{}-{member}", token.as_str());
-        places.push((name, free_address(PROGRAM)?, free_address(PROGRAM)?));
+        addresses.push((name, free_address(PROGRAM)?, free_address(PROGRAM)?));
     }
     let cluster: Vec<String> =
-        places.iter().map(|(name, _, peer)| format!("{name}=http://{peer}")).collect();
+        addresses.iter().map(|(name, _, peer)| format!("{name}=http://{peer}")).collect();
     let cluster = cluster.join(",");
-    let spawned = places.iter().map(|(name, address, peer)| {
+    let spawned = addresses.iter().map(|(name, address, peer)| {
         let (cluster, token) = (cluster.clone(), token.as_str());
         async move {
             let folder = folder(PROGRAM)?;
@@ -65,18 +65,19 @@ async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
             let command: Vec<_> = command.map(str::to_owned).collect();
             // By default, it logs each request that takes longer than 100 ms. On a busy machine,
             // these can be most of them, for as long as it runs.
-            let told = [("ETCD_LOG_LEVEL", "error".to_owned())];
-            Embedded::spawn(told, PROGRAM, *address, client, Ending::Kill, folder, &command).await
+            let variables = [("ETCD_LOG_LEVEL", "error".to_owned())];
+            Embedded::spawn(variables, PROGRAM, *address, client, StopMode::Kill, folder, &command)
+                .await
         }
     });
     let spawned = try_join_all(spawned).await?;
     // Waits for all members, even if one fails: dropping the others would end them too early to say
     // why.
-    let answering = spawned.into_iter().zip(&places).map(|(member, (name, ..))| {
+    let wait_until_ready = spawned.into_iter().zip(&addresses).map(|(member, (name, ..))| {
         let member = member.with_version(programs::version(PROGRAM));
-        member.answering(async move |member| is_ours(member, name).await)
+        member.wait_until_ready(async move |member| is_own_server(member, name).await)
     });
-    join_all(answering).await.into_iter().collect()
+    join_all(wait_until_ready).await.into_iter().collect()
 }
 
 /// Requires a login from clients of the cluster, because other users of this machine can reach its
@@ -136,7 +137,7 @@ pub async fn alarm(member: &Embedded, is_raised: bool) -> io::Result<()> {
 /// Whether a member is the leader of its cluster.
 pub async fn leads(member: &Embedded) -> bool {
     // The login needs a quorum, so it is under the timeout too.
-    let status = time::timeout(QUESTION, async { admin(member).await?.status().await }).await;
+    let status = time::timeout(PROBE_TIMEOUT, async { admin(member).await?.status().await }).await;
     status.is_ok_and(|status| {
         status.is_ok_and(|status| {
             status.header().is_some_and(|header| header.member_id() == status.leader())
@@ -146,8 +147,8 @@ pub async fn leads(member: &Embedded) -> bool {
 
 /// Whether the member that answers is the one that was started: another program may have taken its
 /// port. A member that answers a read knows a leader.
-async fn is_ours(member: &Embedded, name: &str) -> bool {
-    let options = ConnectOptions::new().with_connect_timeout(QUESTION);
+async fn is_own_server(member: &Embedded, name: &str) -> bool {
+    let options = ConnectOptions::new().with_connect_timeout(PROBE_TIMEOUT);
     let Ok(mut client) = Client::connect([member.url()], Some(options)).await else { return false };
     let has_leader = client.get("locklab/", None).await.is_ok();
     let members = client.member_list().await;

@@ -35,14 +35,14 @@ use tempfile::TempDir;
 use tokio::time::{self, Duration, Instant};
 
 pub use self::reaper::end_all;
-use self::reaper::{Ending, Guard, STOP_TIMEOUT};
+use self::reaper::{Guard, STOP_TIMEOUT, StopMode};
 use locklab_proc as proc;
 
 /// How long a server may take to answer. Most need a second. But on a slow machine, the set-up of
 /// MariaDB or the start of three Java servers may take more than a minute.
 const START_TIMEOUT: Duration = Duration::from_secs(180);
 /// The timeout of one readiness probe.
-const QUESTION: Duration = Duration::from_secs(1);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often a start is tried if another program takes the port that was just found free.
 const PORT_TRIES: u32 = 5;
 /// Part of every server's error message if another program has its port.
@@ -50,9 +50,9 @@ const PORT_TAKEN: &str = "already in use";
 /// The longest path that operating systems accept for a socket, in bytes.
 const SOCKET_PATH_MAX: usize = 100;
 /// The words by which a line of output tells of an error.
-const ERRORS: [&str; 2] = ["error", "exception"];
+const ERROR_KEYWORDS: [&str; 2] = ["error", "exception"];
 /// How many output lines are reported: of errors, and from the tail.
-const LINES: usize = 5;
+const LOG_LINES: usize = 5;
 
 /// Why an embedded server could not be started.
 #[derive(Debug, thiserror::Error)]
@@ -74,8 +74,8 @@ pub enum EmbeddedError {
     /// The program ended, or did not answer in time.
     #[error(
         "{program} {} on port {port}, and logged {}. Fix the cause, or connect to a running server",
-        fate(*has_ended),
-        said(log)
+        describe_failure(*has_ended),
+        log_or_nothing(log)
     )]
     Silent {
         /// The program that was started.
@@ -94,7 +94,7 @@ pub enum EmbeddedError {
 pub struct Embedded {
     guard: Guard,
     server: Pid,
-    ending: Ending,
+    stop_mode: StopMode,
     folder: TempDir,
     address: SocketAddr,
     url: String,
@@ -113,17 +113,17 @@ impl Embedded {
         program: &'static str,
         address: SocketAddr,
         url: String,
-        ending: Ending,
+        stop_mode: StopMode,
         folder: TempDir,
         command: &[String],
     ) -> Result<Self, EmbeddedError> {
-        let guard = Guard::start(folder.path(), ending, environment, command).await;
+        let guard = Guard::start(folder.path(), stop_mode, environment, command).await;
         let guard = guard.map_err(|source| EmbeddedError::Start { program, source })?;
         let server = guard.server;
         Ok(Self {
             guard,
             server,
-            ending,
+            stop_mode,
             folder,
             address,
             url,
@@ -138,20 +138,21 @@ impl Embedded {
         Self { version, ..self }
     }
 
-    /// Polls `answers` until the server responds. Stops the server on timeout.
-    async fn answering(
+    /// Polls `probe` until the server responds. Stops the server on timeout.
+    async fn wait_until_ready(
         self,
-        mut answers: impl AsyncFnMut(&Self) -> bool,
+        mut probe: impl AsyncFnMut(&Self) -> bool,
     ) -> Result<Self, EmbeddedError> {
         let deadline = Instant::now() + START_TIMEOUT;
         while Instant::now() < deadline && self.guard.is_running() {
-            if time::timeout(QUESTION, answers(&self)).await == Ok(true) {
+            if time::timeout(PROBE_TIMEOUT, probe(&self)).await == Ok(true) {
                 return Ok(self);
             }
             time::sleep(Duration::from_millis(10)).await;
         }
         let has_ended = !self.guard.is_running();
-        let (program, port, log) = (self.program, self.address.port(), reasons(&self.log()));
+        let (program, port, log) =
+            (self.program, self.address.port(), relevant_log_lines(&self.log()));
         self.stop().await;
         Err(EmbeddedError::Silent { program, has_ended, port, log })
     }
@@ -196,7 +197,7 @@ impl Embedded {
     /// # Errors
     /// The server no longer runs.
     pub fn signal(&self, signal: Signal) -> Result<(), nix::Error> {
-        if self.ending == Ending::Quit {
+        if self.stop_mode == StopMode::Quit {
             // Postgres has a process for each connection, in process groups of their own. While the
             // server is stopped, it starts no more of them, so that the signal reaches all. Where
             // the operating system does not list child processes, the signal reaches only the
@@ -215,7 +216,7 @@ impl Embedded {
         self.guard.ended().await;
         let log = self.log();
         let lines: Vec<&str> = log.lines().collect();
-        lines[lines.len().saturating_sub(LINES)..].join(" | ")
+        lines[lines.len().saturating_sub(LOG_LINES)..].join(" | ")
     }
 
     /// Whether the server should be running: no stop was requested.
@@ -240,27 +241,27 @@ impl Embedded {
 /// The lines that say why a start has failed: the first errors, whether the port is taken, and the
 /// last lines. Some programs print much more after an error: ZooKeeper with a stack trace, and the
 /// one that fills the folder of MariaDB with a page of advice.
-fn reasons(log: &str) -> String {
+fn relevant_log_lines(log: &str) -> String {
     let lines: Vec<&str> = log.lines().filter(|line| !line.trim().is_empty()).collect();
-    let (last, mut errors) = (lines.len().saturating_sub(LINES), 0);
-    let told = lines.iter().enumerate().filter(|(number, line)| {
+    let (last, mut errors) = (lines.len().saturating_sub(LOG_LINES), 0);
+    let relevant = lines.iter().enumerate().filter(|(number, line)| {
         let line = line.to_lowercase();
-        let is_error = ERRORS.iter().any(|word| line.contains(word));
+        let is_error = ERROR_KEYWORDS.iter().any(|word| line.contains(word));
         errors += usize::from(is_error);
-        *number >= last || (is_error && errors <= LINES) || line.contains(PORT_TAKEN)
+        *number >= last || (is_error && errors <= LOG_LINES) || line.contains(PORT_TAKEN)
     });
-    told.map(|(_, line)| *line).collect::<Vec<_>>().join(" | ")
+    relevant.map(|(_, line)| *line).collect::<Vec<_>>().join(" | ")
 }
 
 /// What became of a server that has not answered.
-fn fate(has_ended: bool) -> String {
+fn describe_failure(has_ended: bool) -> String {
     match has_ended {
         true => "exited before it was ready".to_owned(),
         false => format!("was not ready after {} s", START_TIMEOUT.as_secs()),
     }
 }
 
-fn said(log: &str) -> &str {
+fn log_or_nothing(log: &str) -> &str {
     if log.is_empty() { "nothing" } else { log }
 }
 
@@ -306,18 +307,20 @@ mod tests {
 
     /// The fixes differ: one that takes too long may only need a machine with less to do.
     #[tokio::test(start_paused = true)]
-    async fn an_error_tells_slow_servers_from_those_that_fail() {
-        for (command, fate) in [(["sleep", "0"], "exited"), (["sleep", "60"], "was not ready")] {
+    async fn error_distinguishes_timeout_from_exit() {
+        for (command, describe_failure) in
+            [(["sleep", "0"], "exited"), (["sleep", "60"], "was not ready")]
+        {
             let (address, folder) = (free_address("sleep").unwrap(), folder("sleep").unwrap());
             let (url, command) = (String::new(), command.map(str::to_owned));
             let server =
-                Embedded::spawn([], "sleep", address, url, Ending::Kill, folder, &command).await;
+                Embedded::spawn([], "sleep", address, url, StopMode::Kill, folder, &command).await;
             let server = server.unwrap();
-            if fate == "exited" {
+            if describe_failure == "exited" {
                 server.ended().await;
             }
-            let error = server.answering(async |_| false).await.unwrap_err().to_string();
-            assert!(error.starts_with(&format!("sleep {fate} ")), "{error}");
+            let error = server.wait_until_ready(async |_| false).await.unwrap_err().to_string();
+            assert!(error.starts_with(&format!("sleep {describe_failure} ")), "{error}");
         }
     }
 }

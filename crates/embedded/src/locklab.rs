@@ -2,7 +2,7 @@
 
 use std::{env, io, net::SocketAddr, path::PathBuf, process};
 
-use super::{Embedded, EmbeddedError, Ending, folder, free_address, on_free_ports};
+use super::{Embedded, EmbeddedError, StopMode, folder, free_address, on_free_ports};
 
 const PROGRAM: &str = "locklab";
 
@@ -29,10 +29,10 @@ async fn start_once(
     let url = format!("http://{address}");
     // Variables with an empty value count as not set.
     let environment = environment.iter().filter(|(_, value)| !value.is_empty()).cloned();
-    let ending = Ending::Kill;
+    let stop_mode = StopMode::Kill;
     let server =
-        Embedded::spawn(environment, PROGRAM, address, url, ending, folder, &command).await?;
-    server.answering(async |_| is_ready(address).await).await
+        Embedded::spawn(environment, PROGRAM, address, url, stop_mode, folder, &command).await?;
+    server.wait_until_ready(async |_| is_ready(address).await).await
 }
 
 /// The file of this program. If it was replaced while the program runs, Linux still has the program

@@ -11,7 +11,7 @@ use locklab_locks::token::OwnerToken;
 use sqlx::{AssertSqlSafe, Connection, Executor, MySqlConnection};
 
 use super::{
-    Embedded, EmbeddedError, Ending, SOCKET_PATH_MAX,
+    Embedded, EmbeddedError, SOCKET_PATH_MAX, StopMode,
     account::Account,
     folder, free_address, on_free_ports,
     programs::{self, Program},
@@ -106,21 +106,21 @@ pub async fn start_with(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
             && programs::version(&server.path).is_some_and(|it| it.starts_with("MariaDB"))
     };
     let found = programs::search(&[MARIADB, MYSQL], vec![programs::SBIN.into()]);
-    let account = Account::instead_of_root(SYSTEM_USER).unwrap_or(Account::Ours);
+    let account = Account::instead_of_root(SYSTEM_USER).unwrap_or(Account::Current);
     let server = programs::first_executable(found.filter(|server| !is_alias(server)), &account);
     let Program { name: program, path: server } =
         server.ok_or(EmbeddedError::NotInstalled(MISSING))?;
-    let fill = if program == MARIADB { MARIADB_INIT } else { MYSQL_INIT };
+    let init = if program == MARIADB { MARIADB_INIT } else { MYSQL_INIT };
     if program == MARIADB && !programs::is_installed(MARIADB_HELPER) {
         return Err(EmbeddedError::NotInstalled(NO_HELPER));
     }
-    on_free_ports(|| start_once(program, &server, fill, settings)).await
+    on_free_ports(|| start_once(program, &server, init, settings)).await
 }
 
 async fn start_once(
     program: &'static str,
     server: &str,
-    fill: &str,
+    init: &str,
     settings: &[&str],
 ) -> Result<Embedded, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program, source };
@@ -128,15 +128,15 @@ async fn start_once(
     // In a container there may be no such user. Then the server runs as root.
     let account = Account::instead_of_root(SYSTEM_USER);
     let as_root = if account.is_none() { vec!["--user=root".to_owned()] } else { Vec::new() };
-    let account = account.unwrap_or(Account::Ours);
+    let account = account.unwrap_or(Account::Current);
     let home = account.folder(folder.path()).map_err(failed)?;
     let path = |name: &str| home.join(name).display().to_string();
     // With a longer path, the server does not start. A name without a path is in its data folder.
     let socket = Some(path("socket")).filter(|path| path.len() <= SOCKET_PATH_MAX);
     let socket = socket.unwrap_or_else(|| "socket".to_owned());
-    let fill = [&[fill.to_owned()], as_root.as_slice()].concat().join(" ");
+    let init = [&[init.to_owned()], as_root.as_slice()].concat().join(" ");
     let mut command = account.through();
-    command.extend(["sh", "-c", START, &path("data"), &fill, server].map(str::to_owned));
+    command.extend(["sh", "-c", START, &path("data"), &init, server].map(str::to_owned));
     command.push("--no-defaults".to_owned());
     command.extend([
         format!("--datadir={}", path("data")),
@@ -151,11 +151,12 @@ async fn start_once(
     command.extend(as_root);
     let password = OwnerToken::random().as_str().to_owned();
     let url = format!("mysql://locklab:{password}@{address}/locklab");
-    let told = [("PASSWORD", password)];
+    let variables = [("PASSWORD", password)];
     let version = programs::version(server);
-    let server = Embedded::spawn(told, program, address, url, Ending::Quit, folder, &command);
+    let server =
+        Embedded::spawn(variables, program, address, url, StopMode::Quit, folder, &command);
     let server = server.await?.with_version(version);
-    server.answering(async |server| is_ours(server, &socket).await).await
+    server.wait_until_ready(async |server| is_own_server(server, &socket).await).await
 }
 
 /// Terminates every session of Locklab's user except its own.
@@ -163,7 +164,7 @@ async fn start_once(
 /// # Errors
 /// The server rejected the command, or did not respond.
 pub async fn end_sessions(server: &Embedded) -> io::Result<()> {
-    let ended = async {
+    let result = async {
         let mut conn = MySqlConnection::connect(&server.url()).await?;
         let others = "SELECT CAST(id AS SIGNED) FROM information_schema.processlist \
                       WHERE user = 'locklab' AND id <> connection_id()";
@@ -174,15 +175,15 @@ pub async fn end_sessions(server: &Embedded) -> io::Result<()> {
         }
         Ok(())
     };
-    ended.await.map_err(|error: sqlx::Error| io::Error::other(error))
+    result.await.map_err(|error: sqlx::Error| io::Error::other(error))
 }
 
 /// Whether the server that answers is the one that was started: another program may have taken its
 /// port. Only the right server knows our password and has this socket.
-async fn is_ours(server: &Embedded, socket: &str) -> bool {
-    let ask = async {
+async fn is_own_server(server: &Embedded, socket: &str) -> bool {
+    let query = async {
         let mut conn = MySqlConnection::connect(&server.url()).await?;
         sqlx::query_scalar::<_, String>("SELECT @@socket").fetch_one(&mut conn).await
     };
-    ask.await.is_ok_and(|its| its == socket)
+    query.await.is_ok_and(|actual| actual == socket)
 }

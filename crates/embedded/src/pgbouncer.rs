@@ -10,7 +10,7 @@ use sqlx::{
 use strum::IntoStaticStr;
 
 use super::{
-    Embedded, EmbeddedError, Ending, account::Account, folder, free_address, on_free_ports,
+    Embedded, EmbeddedError, StopMode, account::Account, folder, free_address, on_free_ports,
     programs,
 };
 
@@ -49,19 +49,19 @@ pub enum PoolMode {
 pub async fn start(
     postgres: &Embedded,
     sessions: u32,
-    lends: PoolMode,
+    pool_mode: PoolMode,
 ) -> Result<Embedded, EmbeddedError> {
     let account = Account::instead_of_root(SYSTEM_USER);
     let found = programs::search(&[PROGRAM], vec![programs::SBIN.into()]);
-    let program = programs::first_executable(found, account.as_ref().unwrap_or(&Account::Ours));
+    let program = programs::first_executable(found, account.as_ref().unwrap_or(&Account::Current));
     let program = program.ok_or(EmbeddedError::NotInstalled(MISSING))?.path;
     let account = account.ok_or(EmbeddedError::NotInstalled(NO_USER))?;
-    on_free_ports(|| start_once(postgres, (sessions, lends), &program, &account)).await
+    on_free_ports(|| start_once(postgres, (sessions, pool_mode), &program, &account)).await
 }
 
 async fn start_once(
     postgres: &Embedded,
-    (sessions, lends): (u32, PoolMode),
+    (sessions, pool_mode): (u32, PoolMode),
     program: &str,
     account: &Account,
 ) -> Result<Embedded, EmbeddedError> {
@@ -69,7 +69,7 @@ async fn start_once(
     let (address, folder) = (free_address(PROGRAM)?, folder(PROGRAM)?);
     let file = account.folder(folder.path()).map_err(failed)?.join("pgbouncer.ini");
     let file = file.display().to_string();
-    let mode: &str = lends.into();
+    let mode: &str = pool_mode.into();
     // Clients need the user and password of the embedded PostgreSQL. Other settings are defaults.
     let password = postgres.password();
     let url = postgres.url().replace(&postgres.address().to_string(), &address.to_string());
@@ -94,9 +94,10 @@ async fn start_once(
     let mut command = account.through();
     command.extend(["sh", "-c", START, &file, program].map(str::to_owned));
     let users = format!("\"locklab\" \"{password}\"\n");
-    let told = [("CONFIGURATION", configuration), ("USERS", users)];
-    let pooler = Embedded::spawn(told, PROGRAM, address, url, Ending::Kill, folder, &command);
-    pooler.await?.answering(async |pooler| is_ours(pooler, &file).await).await
+    let variables = [("CONFIGURATION", configuration), ("USERS", users)];
+    let pooler =
+        Embedded::spawn(variables, PROGRAM, address, url, StopMode::Kill, folder, &command);
+    pooler.await?.wait_until_ready(async |pooler| is_own_server(pooler, &file).await).await
 }
 
 /// How many clients are connected, without the one that asks.
@@ -105,8 +106,8 @@ async fn start_once(
 /// PgBouncer did not answer.
 pub async fn clients(pooler: &Embedded) -> io::Result<usize> {
     let rows = console(pooler, "SHOW CLIENTS").await.map_err(io::Error::other)?;
-    let is_asking = |row: &&PgRow| says(row, "database", "pgbouncer");
-    Ok(rows.len() - rows.iter().filter(is_asking).count())
+    let is_console = |row: &&PgRow| has_value(row, "database", "pgbouncer");
+    Ok(rows.len() - rows.iter().filter(is_console).count())
 }
 
 /// Connects to a database, or to `pgbouncer`, the console. The client must not set the precision of
@@ -126,14 +127,14 @@ async fn console(pooler: &Embedded, command: &'static str) -> sqlx::Result<Vec<P
     sqlx::raw_sql(command).fetch_all(&mut conn).await
 }
 
-fn says(row: &PgRow, column: &str, text: &str) -> bool {
+fn has_value(row: &PgRow, column: &str, text: &str) -> bool {
     row.try_get::<&str, _>(column).is_ok_and(|found| found == text)
 }
 
 /// Whether the PgBouncer that answers is the one that was started: another program may have taken
 /// its port. Only the right one has read our file.
-async fn is_ours(pooler: &Embedded, file: &str) -> bool {
-    let is_file = |row: &PgRow| says(row, "key", "conffile") && says(row, "value", file);
+async fn is_own_server(pooler: &Embedded, file: &str) -> bool {
+    let is_file = |row: &PgRow| has_value(row, "key", "conffile") && has_value(row, "value", file);
     console(pooler, "SHOW CONFIG").await.is_ok_and(|rows| rows.iter().any(is_file))
 }
 

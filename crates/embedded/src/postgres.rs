@@ -19,7 +19,7 @@ use sqlx::{Connection, Executor, PgConnection};
 use tokio::process::Command;
 
 use super::{
-    Embedded, EmbeddedError, Ending,
+    Embedded, EmbeddedError, StopMode,
     account::Account,
     clean_env, folder, free_address, on_free_ports,
     programs::{self, Program},
@@ -30,7 +30,7 @@ const PROGRAM: &str = "postgres";
 /// The name of the data folder, in the folder of the server's account.
 const DATA: &str = "data";
 /// The program that creates the data folder.
-const CREATOR: &str = "initdb";
+const INITDB: &str = "initdb";
 /// The folders in which packages keep a folder for each version, and how the names of those begin.
 /// The packages are Debian's, those of PostgreSQL itself for Red Hat, and Homebrew's, which has
 /// another place on each kind of processor. Their programs are not in the `PATH`.
@@ -102,7 +102,7 @@ pub async fn start() -> Result<Embedded, EmbeddedError> {
 fn directory(account: &Account) -> Option<PathBuf> {
     let parent = |server: &Program| Path::new(&server.path).parent().map(Path::to_owned);
     let servers = programs::search(&[PROGRAM], versions(&VERSIONS)).filter(|server| {
-        parent(server).is_some_and(|directory| programs::is_installed(&path(&directory, CREATOR)))
+        parent(server).is_some_and(|directory| programs::is_installed(&path(&directory, INITDB)))
     });
     parent(&programs::first_executable(servers, account)?)
 }
@@ -110,10 +110,10 @@ fn directory(account: &Account) -> Option<PathBuf> {
 /// The folders of programs at places such as [`VERSIONS`], the newest version first.
 fn versions(places: &[(&str, &str)]) -> Vec<PathBuf> {
     let mut found: Vec<(Vec<u32>, PathBuf)> = Vec::new();
-    for (place, begin) in places {
+    for (place, prefix) in places {
         for entry in fs::read_dir(place).into_iter().flatten().flatten() {
             let name = entry.file_name().to_string_lossy().into_owned();
-            let version = name.strip_prefix(begin).unwrap_or_default();
+            let version = name.strip_prefix(prefix).unwrap_or_default();
             let version: Result<Vec<u32>, _> = version.split('.').map(str::parse).collect();
             if let Ok(version) = version {
                 found.push((version, entry.path().join("bin")));
@@ -137,7 +137,7 @@ struct Origin<'a> {
     /// that makes it, and the rest the server's command.
     script: &'a str,
     creator: &'a str,
-    told: Vec<(&'static str, String)>,
+    variables: Vec<(&'static str, String)>,
     password: &'a str,
     /// Settings beside [`SETTINGS`].
     settings: &'a [&'a str],
@@ -151,8 +151,8 @@ struct Origin<'a> {
 pub async fn start_with(access: &str, settings: &[&str]) -> Result<Embedded, EmbeddedError> {
     let password = OwnerToken::random();
     let password = password.as_str();
-    let told = vec![("ACCESS", access.to_owned()), ("PASSWORD", password.to_owned())];
-    launch(&Origin { script: START, creator: CREATOR, told, password, settings }).await
+    let variables = vec![("ACCESS", access.to_owned()), ("PASSWORD", password.to_owned())];
+    launch(&Origin { script: START, creator: INITDB, variables, password, settings }).await
 }
 
 async fn launch(origin: &Origin<'_>) -> Result<Embedded, EmbeddedError> {
@@ -163,7 +163,7 @@ async fn launch(origin: &Origin<'_>) -> Result<Embedded, EmbeddedError> {
 /// The folder of the programs, and the account under which they run.
 fn installed() -> Result<(PathBuf, Account), EmbeddedError> {
     let account = Account::instead_of_root(SYSTEM_USER);
-    let programs = directory(account.as_ref().unwrap_or(&Account::Ours));
+    let programs = directory(account.as_ref().unwrap_or(&Account::Current));
     let programs = programs.ok_or(EmbeddedError::NotInstalled(MISSING))?;
     Ok((programs, account.ok_or(EmbeddedError::NotInstalled(NO_USER))?))
 }
@@ -187,17 +187,18 @@ async fn launch_once(
         command.extend(["-c", *setting].map(str::to_owned));
     }
     let url = format!("postgres://locklab:{}@{address}/locklab", origin.password);
-    let told = origin.told.iter().cloned();
-    let server = Embedded::spawn(told, PROGRAM, address, url, Ending::Quit, folder, &command);
+    let variables = origin.variables.iter().cloned();
+    let server =
+        Embedded::spawn(variables, PROGRAM, address, url, StopMode::Quit, folder, &command);
     // If another program has taken the port, the lock file does not begin with the id of our child.
-    let is_ours = async |server: &Embedded| {
+    let is_own_server = async |server: &Embedded| {
         let file = fs::read_to_string(&lock_file).unwrap_or_default();
         file.lines().next() == Some(server.server.to_string().as_str())
             && PgConnection::connect(&server.url()).await.is_ok()
     };
     let version = programs::version(&path(programs, PROGRAM));
-    let server = server.await?.with_version(version).answering(is_ours).await?;
-    forget_memory(&fs::read_to_string(&lock_file).map_err(failed)?).await;
+    let server = server.await?.with_version(version).wait_until_ready(is_own_server).await?;
+    remove_shared_memory(&fs::read_to_string(&lock_file).map_err(failed)?).await;
     Ok(server)
 }
 
@@ -206,13 +207,13 @@ async fn launch_once(
 /// # Errors
 /// The server rejected the command, or did not respond.
 pub async fn end_sessions(server: &Embedded) -> io::Result<()> {
-    let ended = async {
+    let result = async {
         let mut conn = PgConnection::connect(&server.url()).await?;
         let others = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity \
                       WHERE usename = current_user AND pid <> pg_backend_pid()";
         conn.execute(others).await
     };
-    ended.await.map(drop).map_err(io::Error::other)
+    result.await.map(drop).map_err(io::Error::other)
 }
 
 /// Kills one process of the server, which then ends all others and recovers from its log.
@@ -227,7 +228,7 @@ pub fn crash(server: &Embedded) -> io::Result<()> {
 /// PostgreSQL notices a second server on its data by a segment of shared memory. Makes the kernel
 /// remove that segment when the last process that uses it ends. Otherwise the segment, of 56 bytes,
 /// would remain after the server is killed.
-async fn forget_memory(lock_file: &str) {
+async fn remove_shared_memory(lock_file: &str) {
     let segment = lock_file.lines().nth(6).and_then(|line| line.split_whitespace().nth(1));
     let Some(segment) = segment else { return };
     let mut remove = Command::from(clean_env::command("ipcrm"));

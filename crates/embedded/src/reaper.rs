@@ -59,14 +59,14 @@ fi
 "#;
 
 /// Starts a server that heeds no TERM, if it leaves its signal mask alone, as Redis does.
-const DEAF: &str = r#"
+const BLOCK_SIGNALS: &str = r#"
 env --block-signal=TERM true 2>/dev/null && exec env --block-signal=TERM "$@"
 exec "$@"
 "#;
 
 /// How a server is ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Ending {
+pub(super) enum StopMode {
     /// With SIGKILL: the server is a single process, and has nothing to clean up.
     Kill,
     /// With SIGQUIT, again and again until the server has ended, because it has to end its own
@@ -75,7 +75,7 @@ pub(super) enum Ending {
     Quit,
 }
 
-impl Ending {
+impl StopMode {
     /// The script that the guard runs to end the server.
     fn script(self) -> &'static str {
         match self {
@@ -97,15 +97,15 @@ kill -KILL $server
 }
 
 /// This process's end of the pipe to the guard. The guard acts when it closes.
-type Alive = Mutex<Option<ChildStdin>>;
+type StdinHandle = Mutex<Option<ChildStdin>>;
 
 /// The guards that this process has started, each with whether it has ended.
-static ALL: Mutex<Vec<(Weak<Alive>, watch::Receiver<bool>)>> = const_mutex(Vec::new());
+static GUARDS: Mutex<Vec<(Weak<StdinHandle>, watch::Receiver<bool>)>> = const_mutex(Vec::new());
 
 /// A guard and its server. Both end when this is dropped.
 #[derive(Debug)]
 pub(super) struct Guard {
-    alive: Arc<Alive>,
+    stdin: Arc<StdinHandle>,
     /// Becomes true when the server and its guard have ended.
     ended: watch::Receiver<bool>,
     /// The process id of the server.
@@ -119,16 +119,17 @@ impl Guard {
     /// Dropping the future ends the server.
     pub(super) async fn start(
         folder: &Path,
-        ending: Ending,
+        stop_mode: StopMode,
         environment: impl IntoIterator<Item = (&'static str, String)>,
         command: &[String],
     ) -> io::Result<Self> {
-        let deaf: &[&str] = if ending == Ending::Kill { &["sh", "-c", DEAF, "sh"] } else { &[] };
+        let wrapper: &[&str] =
+            if stop_mode == StopMode::Kill { &["sh", "-c", BLOCK_SIGNALS, "sh"] } else { &[] };
         let mut guard = Command::from(clean_env::command("sh"))
             .args(["-c", GUARD])
             .arg(folder)
-            .arg(ending.script())
-            .args(deaf)
+            .arg(stop_mode.script())
+            .args(wrapper)
             .args(command)
             .envs(environment)
             // Ctrl-C in a terminal reaches only this process, which finishes its purchases before
@@ -138,30 +139,30 @@ impl Guard {
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()?;
-        let alive = Arc::new(Mutex::new(guard.stdin.take()));
+        let stdin = Arc::new(Mutex::new(guard.stdin.take()));
         let stdout = guard.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
         let (sender, ended) = watch::channel(false);
         {
-            let mut all = ALL.lock();
+            let mut all = GUARDS.lock();
             all.retain(|(_, ended)| !*ended.borrow());
-            all.push((Arc::downgrade(&alive), ended.clone()));
+            all.push((Arc::downgrade(&stdin), ended.clone()));
         }
         tokio::spawn(async move {
             guard.wait().await.ok();
             sender.send_replace(true);
         });
         let server = read_pid(stdout).await?;
-        Ok(Self { alive, ended, server })
+        Ok(Self { stdin, ended, server })
     }
 
     /// Signals the guard to stop the server.
     pub(super) fn end(&self) {
-        drop(self.alive.lock().take());
+        drop(self.stdin.lock().take());
     }
 
     /// Whether the server should be running: no stop was requested.
     pub(super) fn is_wanted(&self) -> bool {
-        self.alive.lock().is_some()
+        self.stdin.lock().is_some()
     }
 
     /// Whether the server still exists. It may be stopped by a signal.
@@ -189,9 +190,9 @@ async fn read_pid(stdout: ChildStdout) -> io::Result<Pid> {
 /// Stops all embedded servers of this process, and waits up to 5 s until they and their directories
 /// are gone.
 pub async fn end_all() {
-    let all = mem::take(&mut *ALL.lock());
-    for alive in all.iter().filter_map(|(alive, _)| alive.upgrade()) {
-        drop(alive.lock().take());
+    let all = mem::take(&mut *GUARDS.lock());
+    for stdin in all.iter().filter_map(|(stdin, _)| stdin.upgrade()) {
+        drop(stdin.lock().take());
     }
     let ended = all.into_iter().map(|(_, ended)| until_ended(ended));
     time::timeout(STOP_TIMEOUT, join_all(ended)).await.ok();

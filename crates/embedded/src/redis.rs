@@ -10,7 +10,8 @@ use redis::AsyncConnectionConfig;
 use tokio::time::Duration;
 
 use super::{
-    Embedded, EmbeddedError, Ending, SOCKET_PATH_MAX, folder, free_address, on_free_ports, programs,
+    Embedded, EmbeddedError, SOCKET_PATH_MAX, StopMode, folder, free_address, on_free_ports,
+    programs,
 };
 
 /// The programs that can serve as Redis.
@@ -101,32 +102,28 @@ pub async fn start() -> Result<Embedded, EmbeddedError> {
 ///
 /// # Errors
 /// No Redis is installed, or it did not start.
-pub async fn start_beside(place: &RedisSpec) -> Result<(Embedded, RedisSpec), EmbeddedError> {
+pub async fn start_beside(spec: &RedisSpec) -> Result<(Embedded, RedisSpec), EmbeddedError> {
     // In a box, because the compiler gives up on futures that are nested too deeply.
-    on_free_ports(|| Box::pin(start_beside_once(place))).await
+    on_free_ports(|| Box::pin(start_beside_once(spec))).await
 }
 
-async fn start_beside_once(place: &RedisSpec) -> Result<(Embedded, RedisSpec), EmbeddedError> {
-    let place = place.beside()?;
-    Ok((start_at(&place).await?, place))
+async fn start_beside_once(spec: &RedisSpec) -> Result<(Embedded, RedisSpec), EmbeddedError> {
+    let spec = spec.beside()?;
+    Ok((start_at(&spec).await?, spec))
 }
 
 /// Starts a Redis without persistence at this address, and waits until it answers.
 ///
 /// # Errors
 /// No Redis is installed, or it did not start.
-pub async fn start_at(place: &RedisSpec) -> Result<Embedded, EmbeddedError> {
-    start_with(place, &[]).await
+pub async fn start_at(spec: &RedisSpec) -> Result<Embedded, EmbeddedError> {
+    start_with(spec, &[]).await
 }
 
 /// Starts a Redis in the way of [`start_at`], with more arguments.
-pub(super) async fn start_with(
-    place: &RedisSpec,
-    more: &[&str],
-) -> Result<Embedded, EmbeddedError> {
+pub(super) async fn start_with(spec: &RedisSpec, more: &[&str]) -> Result<Embedded, EmbeddedError> {
     let program = program()?;
-    let (RedisSpec { address, password, through, allows_debug }, folder) =
-        (place, folder(program)?);
+    let (RedisSpec { address, password, through, allows_debug }, folder) = (spec, folder(program)?);
     let (ip, port) = (address.ip().to_string(), address.port().to_string());
     let path = folder.path().display().to_string();
     // The password goes into a file, because every user can read the arguments of a program.
@@ -164,9 +161,10 @@ pub(super) async fn start_with(
         .chain(more.iter().copied())
         .map(str::to_owned);
     let command: Vec<String> = through.iter().cloned().chain(own).collect();
-    let url = place.url(*address);
-    let redis = Embedded::spawn([], program, *address, url, Ending::Kill, folder, &command).await?;
-    redis.with_version(programs::version(program)).answering(is_ours).await
+    let url = spec.url(*address);
+    let redis =
+        Embedded::spawn([], program, *address, url, StopMode::Kill, folder, &command).await?;
+    redis.with_version(programs::version(program)).wait_until_ready(is_own_server).await
 }
 
 /// The URL of the server's Unix socket, by which Locklab and its child processes connect. Only this
@@ -188,29 +186,29 @@ pub fn socket(server: &Embedded) -> String {
 ///
 /// # Errors
 /// The server rejected the command, or did not respond.
-pub async fn ask<T: redis::FromRedisValue>(server: &Embedded, words: &[&str]) -> io::Result<T> {
-    let told = async {
-        let patient = AsyncConnectionConfig::new()
+pub async fn ask<T: redis::FromRedisValue>(server: &Embedded, args: &[&str]) -> io::Result<T> {
+    let reply = async {
+        let config = AsyncConnectionConfig::new()
             .set_connection_timeout(CLIENT_TIMEOUT)
             .set_response_timeout(CLIENT_TIMEOUT);
         let client = redis::Client::open(server.url())?;
-        let mut conn = client.get_multiplexed_async_connection_with_config(&patient).await?;
-        redis::Cmd::new().arg(words).query_async(&mut conn).await
+        let mut conn = client.get_multiplexed_async_connection_with_config(&config).await?;
+        redis::Cmd::new().arg(args).query_async(&mut conn).await
     };
-    told.await.map_err(|error: redis::RedisError| io::Error::other(error))
+    reply.await.map_err(|error: redis::RedisError| io::Error::other(error))
 }
 
 /// Whether a server takes writes. This one changes nothing.
 pub async fn takes_writes(server: &Embedded) -> bool {
-    let tried = ask::<Option<String>>(server, &["SET", "locklab:nobody", "", "XX"]).await;
-    tried.is_ok()
+    let result = ask::<Option<String>>(server, &["SET", "locklab:nobody", "", "XX"]).await;
+    result.is_ok()
 }
 
 /// Whether the server that answers is the one that was started: another program may have taken its
 /// port. Only the right server has this process id.
-pub(super) async fn is_ours(server: &Embedded) -> bool {
-    let about = ask::<redis::InfoDict>(server, &["INFO", "server"]).await;
-    let pid = about.ok().and_then(|about| about.get::<i32>("process_id"));
+pub(super) async fn is_own_server(server: &Embedded) -> bool {
+    let info = ask::<redis::InfoDict>(server, &["INFO", "server"]).await;
+    let pid = info.ok().and_then(|info| info.get::<i32>("process_id"));
     pid == Some(server.server.as_raw())
 }
 

@@ -6,8 +6,8 @@ use std::{collections::HashMap, fs, io, net::SocketAddr};
 use futures_util::future::try_join_all;
 
 use super::{
-    Embedded, EmbeddedError, Ending, folder, free_address, on_free_ports, programs,
-    redis::{self, RedisSpec, ask, is_ours, program},
+    Embedded, EmbeddedError, StopMode, folder, free_address, on_free_ports, programs,
+    redis::{self, RedisSpec, ask, is_own_server, program},
 };
 
 /// How many servers have the data, the primary included.
@@ -42,24 +42,24 @@ pub async fn start() -> Result<SentinelGroup, EmbeddedError> {
 }
 
 async fn start_once() -> Result<SentinelGroup, EmbeddedError> {
-    let place = RedisSpec::free()?;
-    let mut servers = vec![redis::start_at(&place).await?];
+    let spec = RedisSpec::free()?;
+    let mut servers = vec![redis::start_at(&spec).await?];
     for _ in 1..SERVERS {
-        let replica = redis::start_at(&place.beside()?).await?;
-        let followed = follow(&replica, place.address).await;
+        let replica = redis::start_at(&spec.beside()?).await?;
+        let followed = follow(&replica, spec.address).await;
         followed.map_err(|source| EmbeddedError::Start { program: replica.program(), source })?;
         // A replica without the data could become the primary, and all products would be gone.
-        servers.push(replica.answering(has_data).await?);
+        servers.push(replica.wait_until_ready(has_data).await?);
     }
-    let SentinelGroup { servers: sentinels, url } = watch(&place).await?;
+    let SentinelGroup { servers: sentinels, url } = watch(&spec).await?;
     servers.extend(sentinels);
     Ok(SentinelGroup { servers, url })
 }
 
 /// Whether a replica has all data of its primary.
 pub async fn has_data(replica: &Embedded) -> bool {
-    let about = ask::<::redis::InfoDict>(replica, &["INFO", "replication"]).await.ok();
-    about.and_then(|about| about.get("master_link_status")).is_some_and(|it: String| it == "up")
+    let info = ask::<::redis::InfoDict>(replica, &["INFO", "replication"]).await.ok();
+    info.and_then(|info| info.get("master_link_status")).is_some_and(|it: String| it == "up")
 }
 
 /// Makes a server the replica of the one at this address, which may be that of a proxy.
@@ -133,10 +133,11 @@ async fn sentinel(primary: &RedisSpec) -> Result<Embedded, EmbeddedError> {
     // As an argument, the directory needs no quoting.
     let [state, directory] =
         [state.as_path(), folder.path()].map(|path| path.display().to_string());
-    let words = [program, &state, "--sentinel", "--dir", &directory, "--include", CONFIG]
+    let args = [program, &state, "--sentinel", "--dir", &directory, "--include", CONFIG]
         .map(str::to_owned);
-    let sentinel = Embedded::spawn([], program, address, url, Ending::Kill, folder, &words).await?;
-    sentinel.with_version(programs::version(program)).answering(is_ours).await
+    let sentinel =
+        Embedded::spawn([], program, address, url, StopMode::Kill, folder, &args).await?;
+    sentinel.with_version(programs::version(program)).wait_until_ready(is_own_server).await
 }
 
 // Former names, kept for compatibility. Do not use them in new code.

@@ -12,7 +12,7 @@ use tokio::{
 use zookeeper_client::{Acl, Client, Permission};
 
 use super::{
-    Embedded, EmbeddedError, Ending, QUESTION, folder, free_address, on_free_ports,
+    Embedded, EmbeddedError, PROBE_TIMEOUT, StopMode, folder, free_address, on_free_ports,
     programs::{is_installed, parse_version},
 };
 use locklab_locks::token::OwnerToken;
@@ -57,8 +57,8 @@ async fn start_once(servers: usize) -> Result<Vec<Embedded>, EmbeddedError> {
     // Waits for all servers, even if one fails: dropping the others would end them too early to say
     // why.
     let serving = spawned.into_iter().map(|server| async move {
-        let server = server.answering(is_ours).await?;
-        let status = time::timeout(QUESTION, ask(&server, "srvr")).await;
+        let server = server.wait_until_ready(is_own_server).await?;
+        let status = time::timeout(PROBE_TIMEOUT, four_letter_command(&server, "srvr")).await;
         let version = status.ok().and_then(|status| parse_version(&status.ok()?));
         Ok(server.with_version(version))
     });
@@ -115,7 +115,7 @@ async fn spawn(address: SocketAddr, id: usize, peers: &str) -> Result<Embedded, 
     ];
     let command: Vec<String> = [PROGRAM].into_iter().chain(arguments).map(str::to_owned).collect();
     let url = format!("zookeeper://{address}");
-    Embedded::spawn([], PROGRAM, address, url, Ending::Kill, folder, &command).await
+    Embedded::spawn([], PROGRAM, address, url, StopMode::Kill, folder, &command).await
 }
 
 /// Lets only a user with a password change the ensemble, because other users of this machine can
@@ -144,21 +144,21 @@ pub async fn close(servers: &[Embedded]) -> Result<String, EmbeddedError> {
 
 /// Whether the server that answers is the one that was started: another program may have taken its
 /// port. Only the right server has its data in our folder.
-async fn is_ours(server: &Embedded) -> bool {
+async fn is_own_server(server: &Embedded) -> bool {
     let data = server.folder.path().join("data").display().to_string();
-    ask(server, "conf").await.is_ok_and(|answer| answer.contains(&data))
+    four_letter_command(server, "conf").await.is_ok_and(|reply| reply.contains(&data))
 }
 
 /// Whether a server is the leader of its ensemble.
 pub async fn leads(server: &Embedded) -> bool {
-    ask(server, "srvr").await.is_ok_and(|answer| answer.contains("Mode: leader"))
+    four_letter_command(server, "srvr").await.is_ok_and(|reply| reply.contains("Mode: leader"))
 }
 
 /// Sends a four-letter command to a server, and gives the answer.
-async fn ask(server: &Embedded, word: &str) -> std::io::Result<String> {
+async fn four_letter_command(server: &Embedded, command: &str) -> std::io::Result<String> {
     let mut socket = TcpStream::connect(server.address).await?;
-    socket.write_all(word.as_bytes()).await?;
-    let mut answer = String::new();
-    socket.read_to_string(&mut answer).await?;
-    Ok(answer)
+    socket.write_all(command.as_bytes()).await?;
+    let mut reply = String::new();
+    socket.read_to_string(&mut reply).await?;
+    Ok(reply)
 }

@@ -106,9 +106,9 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// # Errors
 /// The server does not respond, or reports that it is not ready, and why.
 pub async fn check(listen: SocketAddr) -> Result<(), Cause> {
-    let asked = time::timeout(TIMEOUT, ask(connect_address(listen), Method::GET, "/readyz")).await;
-    let answer = asked.unwrap_or_else(|_| Err("request timed out".into()));
-    let (status, said) = answer.map_err(|error| {
+    let result = time::timeout(TIMEOUT, ask(connect_address(listen), Method::GET, "/readyz")).await;
+    let response = result.unwrap_or_else(|_| Err("request timed out".into()));
+    let (status, body) = response.map_err(|error| {
         format!(
             "cannot reach Locklab at {listen}: {error}. Start Locklab on that address. If \
              Locklab runs on another address, pass that address with --listen"
@@ -117,9 +117,9 @@ pub async fn check(listen: SocketAddr) -> Result<(), Cause> {
     if status.is_success() {
         Ok(())
     } else {
-        let problem: Value = serde_json::from_slice(&said).unwrap_or_default();
-        let why = problem["detail"].as_str().unwrap_or("no reason given");
-        Err(format!("Locklab at {listen} is not ready. /readyz answered {status}: {why}").into())
+        let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
+        let reason = problem["detail"].as_str().unwrap_or("no reason given");
+        Err(format!("Locklab at {listen} is not ready. /readyz answered {status}: {reason}").into())
     }
 }
 

@@ -37,9 +37,9 @@ use locklab_shop::{
 /// How often the exporter sorts recorded samples into the buckets of its histograms.
 const UPKEEP_INTERVAL: Duration = Duration::from_secs(1);
 /// Backoff before the default product is put on sale again in a store that did not respond; doubled
-/// each time that fails, up to [`OPEN_AGAIN_MAX`].
-const OPEN_AGAIN: Duration = Duration::from_secs(1);
-const OPEN_AGAIN_MAX: Duration = Duration::from_secs(60);
+/// each time that fails, up to [`RETRY_BACKOFF_MAX`].
+const RETRY_BACKOFF: Duration = Duration::from_secs(1);
+const RETRY_BACKOFF_MAX: Duration = Duration::from_secs(60);
 
 /// A running lab: its servers, its shop, and the tasks in the background.
 ///
@@ -107,18 +107,18 @@ impl Lab {
                     prepared.push(*store);
                 }
             }
-            let keeping = Arc::clone(&shop);
-            background.push(spawn(async move { keeping.refresh_expiry_loop().await }));
+            let expiry_shop = Arc::clone(&shop);
+            background.push(spawn(async move { expiry_shop.refresh_expiry_loop().await }));
             for (_, server) in &embedded {
                 background.push(spawn(watch(Arc::clone(server))));
             }
             let availability = Availability::new(Arc::clone(&backends), exporter.registry());
-            background.push(spawn(availability.keep_true()));
+            background.push(spawn(availability.refresh_loop()));
             for store in Store::VARIANTS.iter().filter(|store| shop.stock(**store).is_ok()) {
                 let (backends, shop) = (Arc::clone(&backends), Arc::clone(&shop));
                 let has_sold = prepared.contains(store);
-                let again = prepare_again(backends, shop, *store, config.stock, has_sold);
-                background.push(spawn(again));
+                let prepare_task = prepare_loop(backends, shop, *store, config.stock, has_sold);
+                background.push(spawn(prepare_task));
             }
             let closing = CancellationToken::new();
             Ok(Self {
@@ -229,33 +229,33 @@ async fn prepare(shop: &Shop, store: Store, stock: u64, has_sold: bool) -> bool 
 /// Prepares a store whenever it comes back: it may have lost its data, or be another server. Also
 /// does so when a request finds nothing there: Redis expires products by its wall clock, which
 /// jumps when a machine resumes from suspend.
-async fn prepare_again(
+async fn prepare_loop(
     backends: Arc<Backends>,
     shop: Arc<Shop>,
     store: Store,
     stock: u64,
     mut has_sold: bool,
 ) {
-    let (mut is_prepared, mut pause) = (has_sold, OPEN_AGAIN);
+    let (mut is_prepared, mut backoff) = (has_sold, RETRY_BACKOFF);
     loop {
         if is_prepared {
             tokio::select! {
                 () = backends.until(store, false) => {}
                 // Debounced, because many misses may follow.
-                () = shop.until_missed() => time::sleep(OPEN_AGAIN).await,
+                () = shop.until_missed() => time::sleep(RETRY_BACKOFF).await,
             }
         }
         backends.until(store, true).await;
         is_prepared = prepare(&shop, store, stock, has_sold).await;
         has_sold |= is_prepared;
         if is_prepared {
-            pause = OPEN_AGAIN;
+            backoff = RETRY_BACKOFF;
             continue;
         }
         // One failed command does not mean that the store is down, so no recovery may follow.
         tokio::select! {
-            () = backends.until(store, false) => pause = OPEN_AGAIN,
-            () = time::sleep(pause) => pause = (pause * 2).min(OPEN_AGAIN_MAX),
+            () = backends.until(store, false) => backoff = RETRY_BACKOFF,
+            () = time::sleep(backoff) => backoff = (backoff * 2).min(RETRY_BACKOFF_MAX),
         }
     }
 }

@@ -33,25 +33,25 @@ const REDLOCK_NODES: usize = 5;
 const QUORUM_SERVERS: usize = 3;
 
 /// A client, or why there is none and what to do; and the address of its server.
-type Found<T> = (Result<Arc<T>, String>, Place);
+type Connected<T> = (Result<Arc<T>, String>, Endpoint);
 
 /// The address of a server, or of several.
 #[derive(Default)]
-struct Place {
+struct Endpoint {
     /// The address to be shown.
-    shown: String,
+    display_url: String,
     /// The address to connect to, with its password.
     url: String,
     /// The embedded servers, if these are any.
     embedded: Vec<Arc<Embedded>>,
 }
 
-impl Place {
+impl Endpoint {
     /// The address of embedded servers.
-    fn of(embedded: Vec<Embedded>, where_one_is: impl Fn(&Embedded) -> String) -> Self {
-        let urls: Vec<String> = embedded.iter().map(where_one_is).collect();
+    fn of(embedded: Vec<Embedded>, url_of: impl Fn(&Embedded) -> String) -> Self {
+        let urls: Vec<String> = embedded.iter().map(url_of).collect();
         let embedded = embedded.into_iter().map(Arc::new).collect();
-        Self { shown: urls.join(","), url: urls.join(","), embedded }
+        Self { display_url: urls.join(","), url: urls.join(","), embedded }
     }
 
     /// The address of embedded Redis servers. People see URLs with ports, while Locklab connects
@@ -64,21 +64,25 @@ impl Place {
     /// The address of an embedded Redis that has replicas.
     fn watched(SentinelGroup { servers, url }: SentinelGroup) -> Self {
         let embedded = servers.into_iter().map(Arc::new).collect();
-        Self { shown: url.clone(), url, embedded }
+        Self { display_url: url.clone(), url, embedded }
     }
 
     /// The address of servers that the configuration names, if it names any. Passwords are not
     /// shown.
     fn named(urls: &[Secret]) -> Option<Self> {
-        let (shown, exposed): (Vec<_>, Vec<_>) =
+        let (display_url, exposed): (Vec<_>, Vec<_>) =
             urls.iter().map(|url| (url.redacted_url(), url.expose())).unzip();
-        let place = Self { shown: shown.join(","), url: exposed.join(","), embedded: Vec::new() };
-        (!urls.is_empty()).then_some(place)
+        let endpoint = Self {
+            display_url: display_url.join(","),
+            url: exposed.join(","),
+            embedded: Vec::new(),
+        };
+        (!urls.is_empty()).then_some(endpoint)
     }
 }
 
 /// The address of embedded servers, or why they did not start, which is logged.
-fn started(started: Result<Place, EmbeddedError>) -> Result<Place, String> {
+fn started(started: Result<Endpoint, EmbeddedError>) -> Result<Endpoint, String> {
     started.map_err(|error| {
         let reason = error.to_string();
         tracing::warn!(reason, "could not start an embedded server");
@@ -111,7 +115,7 @@ impl Lab {
 /// # Errors
 /// The configuration is not valid, or the embedded Redis did not start.
 pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers, LabError> {
-    let (redis, redis_place) = redis(config, exporter).await?;
+    let (redis, redis_endpoint) = redis(config, exporter).await?;
     let others = tokio::try_join!(
         redlock(config, exporter),
         etcd(config, exporter),
@@ -121,19 +125,19 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
     )?;
     let ((redlock, nodes), (etcd, members), (zookeeper, ensemble), postgres, mysql) = others;
     let (mut places, mut reach, mut embedded) = (Vec::new(), Vec::new(), Vec::new());
-    for (backend, variable, place) in [
-        (Backend::Redis, "REDIS_URL", redis_place),
+    for (backend, variable, endpoint) in [
+        (Backend::Redis, "REDIS_URL", redis_endpoint),
         (Backend::Redlock, "REDLOCK_URLS", nodes),
         (Backend::Etcd, "ETCD_ENDPOINTS", members),
         (Backend::ZooKeeper, "ZOOKEEPER_HOSTS", ensemble),
         (Backend::Postgres, "POSTGRES_URL", postgres.1),
         (Backend::MySql, "MYSQL_URL", mysql.1),
     ] {
-        if !place.url.is_empty() {
-            places.push((backend, place.shown));
-            reach.push((variable, place.url));
+        if !endpoint.url.is_empty() {
+            places.push((backend, endpoint.display_url));
+            reach.push((variable, endpoint.url));
         }
-        embedded.extend(place.embedded.into_iter().map(|server| (backend, server)));
+        embedded.extend(endpoint.embedded.into_iter().map(|server| (backend, server)));
     }
     let (postgres, mysql) = (postgres.0, mysql.0);
     let private = embedded.iter().map(|(backend, _)| *backend).collect();
@@ -147,17 +151,17 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
 async fn redis(
     config: &Config,
     exporter: &Exporter,
-) -> Result<(Arc<RedisClient>, Place), LabError> {
-    let place = match Place::named(config.redis_url.as_slice()) {
-        Some(place) => place,
+) -> Result<(Arc<RedisClient>, Endpoint), LabError> {
+    let endpoint = match Endpoint::named(config.redis_url.as_slice()) {
+        Some(endpoint) => endpoint,
         None => match config.embedded_redis().ok_or(LabError::Embed)? {
-            Embed::Sentinel => Place::watched(locklab_embedded::sentinel::start().await?),
-            Embed::Cluster => Place::watched(locklab_embedded::cluster::start().await?),
-            _ => Place::of_redis(vec![locklab_embedded::redis::start().await?]),
+            Embed::Sentinel => Endpoint::watched(locklab_embedded::sentinel::start().await?),
+            Embed::Cluster => Endpoint::watched(locklab_embedded::cluster::start().await?),
+            _ => Endpoint::of_redis(vec![locklab_embedded::redis::start().await?]),
         },
     };
     let options = RedisOptions {
-        url: place.url.clone(),
+        url: endpoint.url.clone(),
         tls: config.tls.redis(),
         mode: config.redis.redis_mode.into(),
         pool_size: config.redis.redis_pool_size,
@@ -169,42 +173,45 @@ async fn redis(
     };
     let client =
         RedisClient::connect(&options, exporter.backend(BackendKind::Redis, "redis")).await?;
-    Ok((Arc::new(client), place))
+    Ok((Arc::new(client), endpoint))
 }
 
 /// Connects to the nodes of Redlock, or starts embedded ones if the configuration asks for them.
-async fn redlock(config: &Config, exporter: &Exporter) -> Result<Found<RedlockClient>, LabError> {
-    let place = match Place::named(&config.redlock_urls) {
-        Some(place) => Ok(place),
+async fn redlock(
+    config: &Config,
+    exporter: &Exporter,
+) -> Result<Connected<RedlockClient>, LabError> {
+    let endpoint = match Endpoint::named(&config.redlock_urls) {
+        Some(endpoint) => Ok(endpoint),
         None if config.embeds(Embed::Redlock) => {
             let nodes = (0..REDLOCK_NODES).map(|_| locklab_embedded::redis::start());
-            started(try_join_all(nodes).await.map(Place::of_redis))
+            started(try_join_all(nodes).await.map(Endpoint::of_redis))
         }
         None => Err("Redlock is not configured. Restart with --embed redlock, or set \
             --redlock-urls (REDLOCK_URLS)"
             .to_owned()),
     };
-    let place = match place {
-        Ok(place) => place,
+    let endpoint = match endpoint {
+        Ok(endpoint) => endpoint,
         Err(reason) => {
             redlock::declare(exporter.registry());
-            return Ok((Err(reason), Place::default()));
+            return Ok((Err(reason), Endpoint::default()));
         }
     };
     let options = RedlockOptions {
-        urls: place.url.split(',').map(str::to_owned).collect(),
+        urls: endpoint.url.split(',').map(str::to_owned).collect(),
         tls: config.tls.redis(),
         timeout: config.redlock_timeout,
         restart_delay: config.redlock_restart_delay,
-        are_new: !place.embedded.is_empty() || config.redlock_new,
+        are_new: !endpoint.embedded.is_empty() || config.redlock_new,
         prefix: config.redis_prefix.clone(),
     };
     match RedlockClient::connect(&options, &exporter.shared_registry()).await {
-        Ok(nodes) => Ok((Ok(Arc::new(nodes)), place)),
+        Ok(nodes) => Ok((Ok(Arc::new(nodes)), endpoint)),
         // All other strategies can be used.
         Err(error @ InvalidNodes::Twice(_)) => {
             redlock::declare(exporter.registry());
-            Ok((Err(format!("--redlock-urls: {error}")), Place::default()))
+            Ok((Err(format!("--redlock-urls: {error}")), Endpoint::default()))
         }
         Err(error) => Err(LabError::RedlockUrls(error)),
     }
@@ -212,14 +219,14 @@ async fn redlock(config: &Config, exporter: &Exporter) -> Result<Found<RedlockCl
 
 /// Connects to the etcd cluster, or starts an embedded one if the configuration asks for it.
 #[cfg(feature = "etcd")]
-async fn etcd(config: &Config, exporter: &Exporter) -> Result<Found<EtcdClient>, LabError> {
-    let place = match Place::named(&config.etcd_endpoints) {
-        Some(place) => Ok(place),
+async fn etcd(config: &Config, exporter: &Exporter) -> Result<Connected<EtcdClient>, LabError> {
+    let endpoint = match Endpoint::named(&config.etcd_endpoints) {
+        Some(endpoint) => Ok(endpoint),
         None if config.embeds(Embed::Etcd) => {
             let start = async {
                 let members = locklab_embedded::etcd::start(QUORUM_SERVERS).await?;
                 let login = locklab_embedded::etcd::close(&members).await?;
-                Ok(Place::of(members, |member| format!("http://{login}@{}", member.address())))
+                Ok(Endpoint::of(members, |member| format!("http://{login}@{}", member.address())))
             };
             started(start.await)
         }
@@ -227,35 +234,35 @@ async fn etcd(config: &Config, exporter: &Exporter) -> Result<Found<EtcdClient>,
             (ETCD_ENDPOINTS)"
             .to_owned()),
     };
-    let place = match place {
-        Ok(place) => place,
-        Err(reason) => return Ok((Err(reason), Place::default())),
+    let endpoint = match endpoint {
+        Ok(endpoint) => endpoint,
+        Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
     let options = locklab_locks::clients::etcd::EtcdOptions {
-        endpoints: place.url.split(',').map(str::to_owned).collect(),
+        endpoints: endpoint.url.split(',').map(str::to_owned).collect(),
         user_file: config.etcd_user_file.as_ref().map(Into::into),
         tls: config.tls.etcd(),
         timeout: config.etcd_timeout,
     };
     let client = EtcdClient::connect(&options, exporter.backend(BackendKind::Etcd, "etcd")).await;
-    Ok((Ok(Arc::new(client.map_err(LabError::EtcdEndpoints)?)), place))
+    Ok((Ok(Arc::new(client.map_err(LabError::EtcdEndpoints)?)), endpoint))
 }
 
 #[cfg(not(feature = "etcd"))]
-async fn etcd(config: &Config, _: &Exporter) -> Result<Found<EtcdClient>, LabError> {
-    let is_wanted = !config.etcd_endpoints.is_empty() || config.embeds(Embed::Etcd);
-    Ok((Err(left_out("etcd", is_wanted)), Place::default()))
+async fn etcd(config: &Config, _: &Exporter) -> Result<Connected<EtcdClient>, LabError> {
+    let is_requested = !config.etcd_endpoints.is_empty() || config.embeds(Embed::Etcd);
+    Ok((Err(not_compiled_in("etcd", is_requested)), Endpoint::default()))
 }
 
 /// Why there is no client, if this program was built without it. It is also logged if the backend
 /// was requested.
 #[cfg(not(all(feature = "etcd", feature = "zookeeper")))]
-fn left_out(server: &str, is_wanted: bool) -> String {
+fn not_compiled_in(server: &str, is_requested: bool) -> String {
     let reason = format!(
         "this binary was built without {server} support. Run `make build` in the Locklab \
          repository, and restart"
     );
-    if is_wanted {
+    if is_requested {
         tracing::warn!("{reason}");
     }
     reason
@@ -266,21 +273,25 @@ fn left_out(server: &str, is_wanted: bool) -> String {
 async fn zookeeper(
     config: &Config,
     exporter: &Exporter,
-) -> Result<Found<ZooKeeperClient>, LabError> {
+) -> Result<Connected<ZooKeeperClient>, LabError> {
     use locklab_locks::clients::zookeeper::{Hosts, ZooKeeperOptions};
-    let place = match &config.zookeeper_hosts {
+    let endpoint = match &config.zookeeper_hosts {
         Some(hosts) => {
             let url = hosts.expose().to_owned();
-            Ok(Place { shown: url.parse::<Hosts>()?.to_string(), url, embedded: Vec::new() })
+            Ok(Endpoint {
+                display_url: url.parse::<Hosts>()?.to_string(),
+                url,
+                embedded: Vec::new(),
+            })
         }
         None if config.embeds(Embed::Zookeeper) => {
             let start = async {
                 let servers = locklab_embedded::zookeeper::start(QUORUM_SERVERS).await?;
                 let login = locklab_embedded::zookeeper::close(&servers).await?;
-                let place = Place::of(servers, |server| server.address().to_string());
+                let endpoint = Endpoint::of(servers, |server| server.address().to_string());
                 // ZooKeeper's clients take the login once, before all hosts.
-                let url = format!("{login}@{}", place.url);
-                Ok(Place { shown: url.clone(), url, ..place })
+                let url = format!("{login}@{}", endpoint.url);
+                Ok(Endpoint { display_url: url.clone(), url, ..endpoint })
             };
             started(start.await)
         }
@@ -288,11 +299,11 @@ async fn zookeeper(
             --zookeeper-hosts (ZOOKEEPER_HOSTS)"
             .to_owned()),
     };
-    let place = match place {
-        Ok(place) => place,
-        Err(reason) => return Ok((Err(reason), Place::default())),
+    let endpoint = match endpoint {
+        Ok(endpoint) => endpoint,
+        Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
-    let (hosts, tls) = (place.url.parse::<Hosts>()?, config.tls.zookeeper());
+    let (hosts, tls) = (endpoint.url.parse::<Hosts>()?, config.tls.zookeeper());
     if hosts.is_tls {
         tls.check()?;
     }
@@ -303,13 +314,13 @@ async fn zookeeper(
         session_timeout: config.zookeeper_session_timeout,
     };
     let metrics = exporter.backend(BackendKind::ZooKeeper, "zookeeper");
-    Ok((Ok(Arc::new(ZooKeeperClient::connect(options, metrics).await)), place))
+    Ok((Ok(Arc::new(ZooKeeperClient::connect(options, metrics).await)), endpoint))
 }
 
 #[cfg(not(feature = "zookeeper"))]
-async fn zookeeper(config: &Config, _: &Exporter) -> Result<Found<ZooKeeperClient>, LabError> {
-    let is_wanted = config.zookeeper_hosts.is_some() || config.embeds(Embed::Zookeeper);
-    Ok((Err(left_out("ZooKeeper", is_wanted)), Place::default()))
+async fn zookeeper(config: &Config, _: &Exporter) -> Result<Connected<ZooKeeperClient>, LabError> {
+    let is_requested = config.zookeeper_hosts.is_some() || config.embeds(Embed::Zookeeper);
+    Ok((Err(not_compiled_in("ZooKeeper", is_requested)), Endpoint::default()))
 }
 
 /// Connects two pools to a database, or to an embedded one if the configuration asks for it. The
@@ -318,7 +329,7 @@ async fn database(
     config: &Config,
     exporter: &Exporter,
     dialect: Dialect,
-) -> Result<(Result<Database, String>, Place), LabError> {
+) -> Result<(Result<Database, String>, Endpoint), LabError> {
     let (args, name) = (&config.databases, <&str>::from(dialect));
     let (product, url, pool_size, embed, locks) = match dialect {
         Dialect::Postgres => (
@@ -332,14 +343,14 @@ async fn database(
             ("MySQL", &args.mysql_url, args.mysql_pool_size, Embed::Mysql, "mysql-locks")
         }
     };
-    let place = match Place::named(url.as_slice()) {
-        Some(place) => Ok(place),
+    let endpoint = match Endpoint::named(url.as_slice()) {
+        Some(endpoint) => Ok(endpoint),
         None if config.embeds(embed) => {
             let server = match dialect {
                 Dialect::Postgres => locklab_embedded::postgres::start().await,
                 Dialect::MySql => locklab_embedded::mysql::start().await,
             };
-            started(server.map(|server| Place::of(vec![server], Embedded::url)))
+            started(server.map(|server| Endpoint::of(vec![server], Embedded::url)))
         }
         None => Err(format!(
             "{product} is not configured. Restart with --embed {name}, or set --{name}-url \
@@ -347,14 +358,14 @@ async fn database(
             name.to_uppercase()
         )),
     };
-    let place = match place {
-        Ok(place) => place,
-        Err(reason) => return Ok((Err(reason), Place::default())),
+    let endpoint = match endpoint {
+        Ok(endpoint) => endpoint,
+        Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
-    let connect = async |wire, name, needs| {
+    let connect = async |kind, name, needs| {
         let options =
-            SqlOptions { url: place.url.clone(), pool_size, timeout: args.sql_timeout, needs };
-        let metrics = exporter.backend(wire, name);
+            SqlOptions { url: endpoint.url.clone(), pool_size, timeout: args.sql_timeout, needs };
+        let metrics = exporter.backend(kind, name);
         let client = SqlClient::connect(dialect, &options, metrics).await;
         client.map(Arc::new).map_err(|error| match dialect {
             Dialect::Postgres => LabError::PostgresUrl(error),
@@ -366,5 +377,5 @@ async fn database(
             .await?,
         locks: connect(BackendKind::SqlLocks, locks, Requirements::Locks).await?,
     };
-    Ok((Ok(database), place))
+    Ok((Ok(database), endpoint))
 }

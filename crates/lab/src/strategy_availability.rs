@@ -23,7 +23,7 @@ pub(super) struct Availability {
     backends: Arc<Backends>,
     gauges: EnumMap<StrategyId, Gauge>,
     /// The reasons that were last published.
-    told: Reasons,
+    reported: Reasons,
 }
 
 impl Availability {
@@ -33,10 +33,10 @@ impl Availability {
         let gauge =
             |id: StrategyId| def::STRATEGY_AVAILABLE.gauge(registry, &[("lock", id.row().name)]);
         let (gauges, now) = (EnumMap::from_fn(gauge), reasons(&backends));
-        let is_missed = |id: StrategyId| backends.has(id.row());
-        let told = EnumMap::from_fn(|id| now[id].clone().filter(|_| !is_missed(id)));
-        let mut availability = Self { backends, gauges, told };
-        availability.tell(now);
+        let is_configured = |id: StrategyId| backends.has(id.row());
+        let reported = EnumMap::from_fn(|id| now[id].clone().filter(|_| !is_configured(id)));
+        let mut availability = Self { backends, gauges, reported };
+        availability.update(now);
         availability
     }
 
@@ -44,23 +44,23 @@ impl Availability {
     ///
     /// # Cancellation
     /// Runs until the future is dropped.
-    pub(super) async fn keep_true(mut self) {
+    pub(super) async fn refresh_loop(mut self) {
         let mut interval = time::interval(INTERVAL);
         loop {
             interval.tick().await;
-            self.tell(reasons(&self.backends));
+            self.update(reasons(&self.backends));
         }
     }
 
     /// Sets the gauges and logs what has changed: one line for each reason, because several
     /// strategies may need the same server.
-    fn tell(&mut self, now: Reasons) {
-        let (mut lost, mut back): (Changed, Changed) = Default::default();
+    fn update(&mut self, now: Reasons) {
+        let (mut lost, mut recovered): (Changed, Changed) = Default::default();
         for (id, gauge) in &self.gauges {
             gauge.set(f64::from(u8::from(now[id].is_none())));
-            let (changed, reason) = match (&self.told[id], &now[id]) {
+            let (changed, reason) = match (&self.reported[id], &now[id]) {
                 (None, Some(reason)) => (&mut lost, reason),
-                (Some(reason), None) => (&mut back, reason),
+                (Some(reason), None) => (&mut recovered, reason),
                 _ => continue,
             };
             changed.entry(reason.clone()).or_default().push(id.row().name);
@@ -68,14 +68,14 @@ impl Availability {
         for (reason, strategies) in lost {
             tracing::warn!(strategies = strategies.join(" "), reason, "strategies unavailable");
         }
-        for (reason, strategies) in back {
+        for (reason, strategies) in recovered {
             tracing::info!(
                 strategies = strategies.join(" "),
                 was = reason,
                 "strategies available again"
             );
         }
-        self.told = now;
+        self.reported = now;
     }
 }
 

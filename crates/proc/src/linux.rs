@@ -99,13 +99,15 @@ mod tests {
 
     #[test]
     fn a_process_has_memory_files_and_connections() {
-        let (here, nobody) = (Pid::this(), Pid::from_raw(i32::MAX));
+        let (own_pid, missing_pid) = (Pid::this(), Pid::from_raw(i32::MAX));
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let client = TcpStream::connect(listener.local_addr().unwrap()).unwrap();
         let port = client.peer_addr().unwrap().port();
-        assert!(peers(here).unwrap().contains(&port));
-        assert!(memory(here).unwrap() > 1 << 20 && files(here).unwrap() > 2);
-        assert!((memory(nobody), files(nobody), peers(nobody)) == (None, None, None));
+        assert!(peers(own_pid).unwrap().contains(&port));
+        assert!(memory(own_pid).unwrap() > 1 << 20 && files(own_pid).unwrap() > 2);
+        assert!(
+            (memory(missing_pid), files(missing_pid), peers(missing_pid)) == (None, None, None)
+        );
     }
 
     #[test]

@@ -40,17 +40,17 @@ impl Run {
     /// The run's headline if it oversold, or sold less than buyers wanted.
     #[must_use]
     pub fn headline(&self) -> Option<(String, String)> {
-        let Self { strategy, sold, initial_stock: had, .. } = self;
+        let Self { strategy, sold, initial_stock: stock, .. } = self;
         if self.oversold {
             return Some((
                 format!("OVERSOLD {}", with(strategy)),
-                format!("{sold} sold, stock {had}"),
+                format!("{sold} sold, stock {stock}"),
             ));
         }
         let gave_up = self.count(Outcome::Busy) as u64;
-        (sold < had && gave_up > 0).then(|| {
+        (sold < stock && gave_up > 0).then(|| {
             let buyers = counted(gave_up, "buyer", "buyers");
-            (format!("{sold} of {had} sold {}", with(strategy)), format!("{buyers} gave up"))
+            (format!("{sold} of {stock} sold {}", with(strategy)), format!("{buyers} gave up"))
         })
     }
 }
@@ -65,8 +65,8 @@ impl Report {
             for name in names.split(", ") {
                 // Of several runs, the first that shows it.
                 let runs = self.runs.0.iter().filter(|run| run.strategy == name);
-                let is_told = matches!(did, LockOutcome::SoldTwice | LockOutcome::SoldExactly);
-                match runs.filter(|_| is_told).find_map(Run::headline) {
+                let has_headline = matches!(did, LockOutcome::SoldTwice | LockOutcome::SoldExactly);
+                match runs.filter(|_| has_headline).find_map(Run::headline) {
                     Some((first, rest)) => all.push(Headline { did, first, rest }),
                     None => others.push(quoted(name)),
                 }

@@ -31,7 +31,7 @@ pub fn page(report: &Report) -> String {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light dark";
-                title { "locklab " (report.scenario) ": " (in_short(report)) }
+                title { "locklab " (report.scenario) ": " (short_result(report)) }
                 style { (PreEscaped(STYLE)) }
             }
             body {
@@ -47,9 +47,9 @@ pub fn page(report: &Report) -> String {
 }
 
 /// The worst lock outcome, or the check result if there is none.
-fn in_short(report: &Report) -> &'static str {
+fn short_result(report: &Report) -> &'static str {
     let label = report.subject().label(report.met());
-    report.locks().first().map_or(label, |(did, _)| did.words())
+    report.locks().first().map_or(label, |(outcome, _)| outcome.words())
 }
 
 /// Renders the result for a file or a served page. Only served pages link to other pages.
@@ -59,21 +59,21 @@ pub fn result(report: &Report, is_served: bool) -> Markup {
         report.parts.iter().partition(|part| !part.is_detail);
     html! {
         @if let Some(answer) = &report.answer { p.answer { strong { (prose(answer)) } } }
-        @if !first.iter().any(|part| race::is_about_one(part)) {
-            @for Headline { did, first, rest } in report.headlines() {
-                p class={ "verdict " (colour(did)) } {
+        @if !first.iter().any(|part| race::is_single_strategy(part)) {
+            @for Headline { did: outcome, first, rest } in report.headlines() {
+                p class={ "verdict " (colour(outcome)) } {
                     strong { (prose(&first)) } ": " (prose(&rest))
                 }
             }
         }
-        @for parts in [first, details] { (together(report, parts, is_served)) }
+        @for parts in [first, details] { (render_parts(report, parts, is_served)) }
     }
 }
 
 /// Renders parts. General parts are collapsed if there are per-strategy parts.
-fn together(report: &Report, parts: Vec<&Part>, is_served: bool) -> Markup {
+fn render_parts(report: &Report, parts: Vec<&Part>, is_served: bool) -> Markup {
     let (raced, others): (Vec<&Part>, Vec<&Part>) =
-        parts.into_iter().partition(|part| race::is_about_one(part));
+        parts.into_iter().partition(|part| race::is_single_strategy(part));
     html! {
         @if raced.is_empty() { @for part in &others { (section_about(part, report.subject())) } } @else {
             (race::summary(report, &raced, View::Report))
@@ -107,12 +107,12 @@ pub fn race_preview(report: &Report) -> Markup {
 
 /// The per-strategy parts of a report, and the others.
 fn partition(report: &Report) -> (Vec<&Part>, Vec<&Part>) {
-    report.parts.iter().partition(|part| race::is_about_one(part))
+    report.parts.iter().partition(|part| race::is_single_strategy(part))
 }
 
 /// The CSS class of a lock outcome: green or red, even if the failure was expected.
-pub fn colour(did: LockOutcome) -> &'static str {
-    if did.is_right() { "right" } else { "wrong" }
+pub fn colour(outcome: LockOutcome) -> &'static str {
+    if outcome.is_right() { "right" } else { "wrong" }
 }
 
 /// The CSS class of a check. Its words say the same as its colour.
@@ -163,12 +163,12 @@ fn section_about(part: &Part, subject: Subject) -> Markup {
     html! {
         section {
             h2 { (prose(&part.title)) }
-            @for (lock, did) in &part.locks {
-                p class={ "mark " (colour(*did)) } { (prose(&quoted(lock))) ": " (did.words()) }
+            @for (lock, outcome) in &part.locks {
+                p class={ "mark " (colour(*outcome)) } { (prose(&quoted(lock))) ": " (outcome.words()) }
             }
             @for picture in &part.pictures { (card(picture)) }
             (checks_about(&part.checks, subject))
-            @for table in &part.tables { (side_by_side(table)) }
+            @for table in &part.tables { (render_table(table)) }
             (measured(part.figures.iter()))
         }
     }
@@ -177,8 +177,8 @@ fn section_about(part: &Part, subject: Subject) -> Markup {
 /// Renders text in which backticks mark names.
 pub fn prose(text: &str) -> Markup {
     html! {
-        @for (number, piece) in text.split('`').enumerate() {
-            @if number % 2 == 0 { (piece) } @else { code { (piece) } }
+        @for (number, fragment) in text.split('`').enumerate() {
+            @if number % 2 == 0 { (fragment) } @else { code { (fragment) } }
         }
     }
 }
@@ -205,7 +205,7 @@ fn checks_about(checks: &[Check], subject: Subject) -> Markup {
     }
 }
 
-fn side_by_side(table: &Table) -> Markup {
+fn render_table(table: &Table) -> Markup {
     let is_number: Vec<bool> = (0..table.columns.len()).map(|it| table.has_numbers(it)).collect();
     let class = |column: usize| is_number.get(column).filter(|it| **it).map(|_| "number");
     html! {
@@ -239,15 +239,15 @@ fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Markup {
     let row = |Figure { name, unit, samples, .. }: &Figure| {
         let numbers = match Summary::of(samples) {
             None => ["unknown", "unknown", "unknown", "0"].map(str::to_owned),
-            Some(Summary { least, median, most, count }) => {
-                [short(median), short(least), short(most), count.to_string()]
+            Some(Summary { least: min, median, most: max, count }) => {
+                [short(median), short(min), short(max), count.to_string()]
             }
         };
         [name.clone(), (*unit).to_owned()].into_iter().chain(numbers).collect()
     };
     let columns = ["metric", "unit", "median", "min", "max", "samples"];
     let table = Table::new("Measurements", &columns, figures.map(row).collect());
-    html! { @if !table.rows.is_empty() { (side_by_side(&table)) } }
+    html! { @if !table.rows.is_empty() { (render_table(&table)) } }
 }
 
 /// A chart with its title. A timeline also gets a text alternative, because its data is in no
@@ -265,12 +265,12 @@ pub fn card(picture: &Picture) -> Markup {
 /// Renders a timeline at this width and at phone width; the browser shows one of them. Adds
 /// playback buttons and an event log.
 #[must_use]
-pub fn timeline(timeline: &Timeline, across: i32) -> Markup {
+pub fn timeline(timeline: &Timeline, pixel_width: i32) -> Markup {
     html! {
         figure.timeline {
             figcaption { (timeline.title) }
-            @for (class, across) in [("card large", across), ("card small", TELEPHONE)] {
-                div class=(class) { (narrow(timeline, across)) }
+            @for (class, pixel_width) in [("card large", pixel_width), ("card small", TELEPHONE)] {
+                div class=(class) { (narrow(timeline, pixel_width)) }
             }
             (player(&timeline.title))
             (moments(timeline))

@@ -12,7 +12,7 @@ mod tests {
 
     #[test]
     fn only_one_is_singular() {
-        let told = [0, 1, 2].map(|number| counted(number, "buyer wants", "buyers want"));
-        assert_eq!(told, ["0 buyers want", "1 buyer wants", "2 buyers want"]);
+        let texts = [0, 1, 2].map(|number| counted(number, "buyer wants", "buyers want"));
+        assert_eq!(texts, ["0 buyers want", "1 buyer wants", "2 buyers want"]);
     }
 }

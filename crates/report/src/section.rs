@@ -102,8 +102,9 @@ impl Part {
     }
 
     /// Adds a check that could not be measured, and why.
-    pub fn unknown(&mut self, claim: impl Into<String>, why: impl Display) {
-        let check = Check { claim: claim.into(), seen: why.to_string(), met: CheckResult::Unknown };
+    pub fn unknown(&mut self, claim: impl Into<String>, reason: impl Display) {
+        let check =
+            Check { claim: claim.into(), seen: reason.to_string(), met: CheckResult::Unknown };
         self.checks.push(check);
     }
 
@@ -153,13 +154,13 @@ impl Part {
 impl Display for Figure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { name, unit, samples, .. } = self;
-        let Some(Summary { least, median, most, count }) = Summary::of(samples) else {
+        let Some(Summary { least: min, median, most: max, count }) = Summary::of(samples) else {
             return Ok(());
         };
         match count {
             1 => write!(f, "{name}: {median:.1} {unit} (1 sample)"),
             many => {
-                write!(f, "{name}: {median:.1} {unit} ({least:.1} to {most:.1}, {many} samples)")
+                write!(f, "{name}: {median:.1} {unit} ({min:.1} to {max:.1}, {many} samples)")
             }
         }
     }

@@ -20,8 +20,8 @@ impl Summary {
     #[must_use]
     pub fn of(samples: &[f64]) -> Option<Self> {
         let sorted = sorted(samples);
-        let (&least, &most) = (sorted.first()?, sorted.last()?);
-        Some(Self { least, median: sample::median(&sorted), most, count: sorted.len() })
+        let (&min, &max) = (sorted.first()?, sorted.last()?);
+        Some(Self { least: min, median: sample::median(&sorted), most: max, count: sorted.len() })
     }
 
     /// The median with this unit, and the range if there are several samples.

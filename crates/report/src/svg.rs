@@ -32,10 +32,10 @@ pub fn svg(picture: &Picture) -> Markup {
 /// Converts an SVG for use as a standalone file, where no page supplies its colours.
 #[must_use]
 pub fn alone(svg: &str) -> String {
-    let mut pieces = svg.split("var(--");
-    let mut alone = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        let colour = piece.split_once(',').and_then(|(_, rest)| rest.split_once(')'));
+    let mut fragments = svg.split("var(--");
+    let mut alone = fragments.next().unwrap_or_default().to_owned();
+    for fragment in fragments {
+        let colour = fragment.split_once(',').and_then(|(_, rest)| rest.split_once(')'));
         let (colour, rest) = colour.unwrap_or_default();
         alone.extend([colour, rest]);
     }

@@ -41,7 +41,7 @@ impl Table {
 impl Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let width = line_width(f);
-        for columns in self.stretches(width) {
+        for columns in self.column_groups(width) {
             let mut table = comfy_table::Table::new();
             let line = LineStyle::none().fill('─').junction('─');
             table.load_style(TableStyle::new().header_separator(line));
@@ -69,28 +69,28 @@ impl Display for Table {
 
 impl Table {
     /// Divides the columns into groups that fit, each beginning with the names of the rows.
-    fn stretches(&self, line: usize) -> Vec<Vec<usize>> {
+    fn column_groups(&self, line: usize) -> Vec<Vec<usize>> {
         let width = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column));
             let words = cells.chain([&self.columns[column]]).flat_map(|it| it.split_whitespace());
             words.map(|word| word.chars().count()).max().unwrap_or(0).min(WORD_MAX) + GAP
         };
-        let mut stretches: Vec<Vec<usize>> = Vec::new();
+        let mut column_groups: Vec<Vec<usize>> = Vec::new();
         let mut room = 0;
         for column in 1..self.columns.len() {
-            match stretches.last_mut().filter(|_| room >= width(column)) {
-                Some(stretch) => stretch.push(column),
+            match column_groups.last_mut().filter(|_| room >= width(column)) {
+                Some(group) => group.push(column),
                 None => {
-                    stretches.push(vec![0, column]);
+                    column_groups.push(vec![0, column]);
                     room = line.saturating_sub(INDENT + width(0));
                 }
             }
             room = room.saturating_sub(width(column));
         }
-        if stretches.is_empty() && !self.columns.is_empty() {
-            stretches.push(vec![0]);
+        if column_groups.is_empty() && !self.columns.is_empty() {
+            column_groups.push(vec![0]);
         }
-        stretches
+        column_groups
     }
 
     /// Whether all cells of a column are figures, which are aligned to the right.

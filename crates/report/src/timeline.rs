@@ -162,9 +162,9 @@ impl Display for Timeline {
             }
             let marks = marks.iter().filter(|mark| mark.letter != WAITING);
             // Event marks are drawn over stock readings.
-            let (seen, others): (Vec<&Mark>, Vec<&Mark>) =
+            let (reads, others): (Vec<&Mark>, Vec<&Mark>) =
                 marks.partition(|mark| mark.letter.is_ascii_digit());
-            for mark in seen.into_iter().chain(others) {
+            for mark in reads.into_iter().chain(others) {
                 cells[column(mark.at_ns)] = mark.letter;
             }
             writeln!(f, "  {name:>names$.names$} |{}|", cells.iter().collect::<String>())?;
@@ -184,8 +184,8 @@ impl Display for Timeline {
         // A letter that others cover needs no explanation. One number explains the others.
         let number = shown.iter().rev().find(|letter| letter.is_ascii_digit());
         let letters = self.letters.iter().filter_map(|(letter, text)| {
-            let seen = if letter.is_ascii_digit() { number } else { shown.get(letter) };
-            Some((*seen?, text))
+            let reads = if letter.is_ascii_digit() { number } else { shown.get(letter) };
+            Some((*reads?, text))
         });
         let legend: Vec<String> =
             shades.chain(letters).map(|(letter, text)| format!("{letter} {text}")).collect();
@@ -200,7 +200,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_granted_is_drawn_over_what_was_believed() {
+    fn granted_spans_cover_believed_spans() {
         let span = |from_ns, until_ns, shade| Span { from_ns, until_ns, shade };
         let lane = Lane {
             name: "p1".to_owned(),

@@ -22,13 +22,13 @@ use self::{
     case::Case,
     decision::Decision,
     measurements::Measurement,
-    rules::{Ruling, is_lock, rulings},
+    rules::{Fit, assessments, is_lock},
     workload::Workload,
 };
 use super::{
     Harness, Progress, ScenarioError,
     compare::{self, benchmark_run::Sample},
-    harness::output::{tell_as, text},
+    harness::output::{print_report_with, text},
 };
 use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen};
 use locklab_report::{CheckResult, Part, Report, Table};
@@ -80,7 +80,7 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
         }
         _ => text(&report, true, width),
     };
-    tell_as(config, output, report, render).await
+    print_report_with(config, output, report, render).await
 }
 
 /// Says on standard error why checks failed or were not measured, which the summary omits.
@@ -99,13 +99,16 @@ async fn report(
     seed: u64,
     is_detailed: bool,
 ) -> Result<(Report, String), ScenarioError> {
-    let (case, rulings) = (&decision.case, rulings(decision));
-    let strategies =
-        if is_detailed { to_measure(&rulings) } else { Vec::from_iter(decision.advice.strategy) };
+    let (case, assessments) = (&decision.case, assessments(decision));
+    let strategies = if is_detailed {
+        to_measure(&assessments)
+    } else {
+        Vec::from_iter(decision.advice.strategy)
+    };
     // If no strategy fits, the default lock is shown failing.
     let control = StrategyId::default();
     let needed = if strategies.is_empty() { &[control][..] } else { &strategies };
-    let mut parts = vec![recommendation(decision), fitting(&rulings), ruled_out(&rulings)];
+    let mut parts = vec![recommendation(decision), fitting(&assessments), ruled_out(&assessments)];
     let answer = Some(format!("{} {}", decision.advice.sentence(), decision.advice.reason));
 
     let harness = match Harness::open(config, needed, compare::records(measurements::RACE)).await {
@@ -124,7 +127,7 @@ async fn report(
     let progress = Progress::bar(needed.len() as u64, "Testing");
     let mut results = Vec::new();
     for &lock in &strategies {
-        progress.say(format!("Testing `{}`", lock.row().name));
+        progress.set_message(format!("Testing `{}`", lock.row().name));
         let measure = measurements::measure(&harness, case, lock, seed);
         let Some((part, measurement)) = harness.until_stopped(measure).await else { break };
         results.push((lock, measurement));
@@ -132,10 +135,10 @@ async fn report(
         progress.tick();
     }
     if strategies.is_empty() {
-        progress.say(format!("Pausing the `{}` holder", control.row().name));
+        progress.set_message(format!("Pausing the `{}` holder", control.row().name));
         report.parts.extend(harness.until_stopped(measurements::control(&harness, control)).await);
     } else {
-        let fits = rulings.iter().filter(|(_, ruling)| ruling.is_ok()).count();
+        let fits = assessments.iter().filter(|(_, assessment)| assessment.is_ok()).count();
         report.parts.push(comparison(&results, fits));
     }
     harness.close().await;
@@ -162,8 +165,8 @@ fn test_result(
 }
 
 /// The first strategies that fit, including [`LOCKS_MEASURED`] locks if so many fit.
-fn to_measure(rulings: &[(StrategyId, Ruling)]) -> Vec<StrategyId> {
-    let fits = rulings.iter().filter(|(_, ruling)| ruling.is_ok()).map(|(id, _)| *id);
+fn to_measure(assessments: &[(StrategyId, Fit)]) -> Vec<StrategyId> {
+    let fits = assessments.iter().filter(|(_, assessment)| assessment.is_ok()).map(|(id, _)| *id);
     let (locks, mut chosen): (Vec<_>, Vec<_>) = fits.partition(|id| is_lock(*id));
     chosen.truncate(MEASURED_MAX - locks.len().min(LOCKS_MEASURED));
     chosen.extend(locks);
@@ -197,13 +200,13 @@ fn recommendation(decision: &Decision) -> Part {
     part
 }
 
-fn fitting(rulings: &[(StrategyId, Ruling)]) -> Part {
+fn fitting(assessments: &[(StrategyId, Fit)]) -> Part {
     let (mut reasons, mut guarantees) = (Vec::new(), Vec::new());
-    for (id, ruling) in rulings {
-        let Ok(why) = ruling else { continue };
+    for (id, assessment) in assessments {
+        let Ok(reason) = assessment else { continue };
         let row = id.row();
         let kind = if is_lock(*id) { "lock" } else { "no lock" };
-        reasons.push([row.name, kind, why].map(str::to_owned).to_vec());
+        reasons.push([row.name, kind, reason].map(str::to_owned).to_vec());
         let expected = row.expected.description();
         guarantees.push([row.name, expected, row.fails].map(str::to_owned).to_vec());
     }
@@ -217,10 +220,10 @@ fn fitting(rulings: &[(StrategyId, Ruling)]) -> Part {
     part
 }
 
-fn ruled_out(rulings: &[(StrategyId, Ruling)]) -> Part {
-    let rows = rulings.iter().filter_map(|(id, ruling)| {
-        let why = ruling.as_ref().err()?;
-        Some(vec![id.row().name.to_owned(), why.clone()])
+fn ruled_out(assessments: &[(StrategyId, Fit)]) -> Part {
+    let rows = assessments.iter().filter_map(|(id, assessment)| {
+        let reason = assessment.as_ref().err()?;
+        Some(vec![id.row().name.to_owned(), reason.clone()])
     });
     let mut part = Part::new("Strategies that do not fit");
     part.table("Reasons", &["strategy", "why it does not fit"], rows.collect());

@@ -27,8 +27,8 @@ pub async fn run(config: &Config, args: &AnomalyArgs) -> Result<Report, Scenario
         }
         let mut part = Part::new(title(name));
         let label = title(name).split(':').next().unwrap_or_default();
-        progress.say(format!("Reproducing `{label}`"));
-        match show(name, &databases, &mut part).await {
+        progress.set_message(format!("Reproducing `{label}`"));
+        match reproduce(name, &databases, &mut part).await {
             Err(error) if error.exit() == EXIT_USAGE => return Err(error),
             Err(error) => part.unknown("the scenario runs to completion", error),
             Ok(()) => {}
@@ -40,35 +40,35 @@ pub async fn run(config: &Config, args: &AnomalyArgs) -> Result<Report, Scenario
     Ok(report)
 }
 
-async fn show(
+async fn reproduce(
     name: AnomalyName,
     databases: &Databases,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let dialect = match name {
         AnomalyName::StrandedAdvisoryLock => {
-            return stranded_advisory_lock::show(databases, part).await;
+            return stranded_advisory_lock::reproduce(databases, part).await;
         }
         AnomalyName::LostGetLock | AnomalyName::StaleSnapshot => Dialect::MySql,
         AnomalyName::SkipLockedMiscount | AnomalyName::LateAdvisoryLock => Dialect::Postgres,
     };
     let url = databases.url(dialect).await?;
     let ledger = Ledger::create(databases.connect(dialect, url).await?).await?;
-    let shown = async {
+    let result = async {
         match name {
-            AnomalyName::LostGetLock => lost_get_lock::show(databases, &ledger, part).await,
-            AnomalyName::StaleSnapshot => stale_snapshot::show(&ledger, part).await,
-            AnomalyName::SkipLockedMiscount => skip_locked_miscount::show(&ledger, part).await,
+            AnomalyName::LostGetLock => lost_get_lock::reproduce(databases, &ledger, part).await,
+            AnomalyName::StaleSnapshot => stale_snapshot::reproduce(&ledger, part).await,
+            AnomalyName::SkipLockedMiscount => skip_locked_miscount::reproduce(&ledger, part).await,
             AnomalyName::LateAdvisoryLock | AnomalyName::StrandedAdvisoryLock => {
-                late_advisory_lock::show(&ledger, part).await
+                late_advisory_lock::reproduce(&ledger, part).await
             }
         }
     };
-    let shown = databases.config.stop.run_until_cancelled(shown).await;
+    let result = databases.config.stop.run_until_cancelled(result).await;
     // The tables are dropped even after an error or a signal, and the user is told if they are left
     // behind.
     let dropped = ledger.drop_tables().await;
-    shown.unwrap_or(Ok(())).and(dropped)
+    result.unwrap_or(Ok(())).and(dropped)
 }
 
 fn title(name: AnomalyName) -> &'static str {

@@ -26,16 +26,16 @@ use locklab_shop::{
 const STORES: [StrategyId; 3] =
     [StrategyId::PostgresAtomic, StrategyId::MysqlAtomic, StrategyId::Atomic];
 /// How long buyers retry while the product is sold out. Reservations expire much earlier.
-const OPEN: Duration = Duration::from_secs(7);
+const SALE_DURATION: Duration = Duration::from_secs(7);
 /// The delay of a late payment.
-const LATE: Duration = Duration::from_secs(4);
+const LATE_PAYMENT_DELAY: Duration = Duration::from_secs(4);
 /// The interval between sweeps for expired reservations, and between buyers' retries.
-const AGAIN: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// What a buyer does after reserving a unit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-enum Fate {
+enum BuyerBehavior {
     Pays,
     IsRefused,
     Vanishes,
@@ -45,7 +45,7 @@ enum Fate {
 /// The outcome of a buyer's order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-enum Ended {
+enum OrderOutcome {
     Paid,
     Refused,
     Vanished,
@@ -66,7 +66,7 @@ pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioE
             args.concurrency
         ));
         if harness.allows(id, &mut part, "every unit is paid for or back in stock")
-            && let Err(error) = show(&harness, store, args, &mut part).await
+            && let Err(error) = run_store(&harness, store, args, &mut part).await
         {
             part.unknown("the scenario runs to completion", error);
         }
@@ -80,7 +80,7 @@ pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioE
 }
 
 /// Runs two shops in one store. In the second, the control, abandoned reservations never expire.
-async fn show(
+async fn run_store(
     harness: &Harness,
     store: Store,
     args: &ChargeArgs,
@@ -89,37 +89,46 @@ async fn show(
     // Clamp to the maximum stock.
     let units = i64::try_from(args.stock).unwrap_or(i64::MAX);
     let sold = open(harness, store, units).await?;
-    let kept = match open(harness, store, units).await {
-        Ok(kept) => kept,
+    let unexpiring = match open(harness, store, units).await {
+        Ok(unexpiring) => unexpiring,
         Err(error) => return sold.close().await.and(Err(error)),
     };
-    let both = async { tokio::join!(sell(&sold, args, true), sell(&kept, args, false)) };
+    let both = async { tokio::join!(sell(&sold, args, true), sell(&unexpiring, args, false)) };
     let both = harness.until_stopped(both).await;
     // Clean up after a signal too: nothing else knows of this data.
-    sold.close().await.and(kept.close().await)?;
-    let Some((sold, kept)) = both else { return Ok(()) };
-    let (sold, kept) = (sold?, kept?);
+    sold.close().await.and(unexpiring.close().await)?;
+    let Some((sold, unexpiring)) = both else { return Ok(()) };
+    let (sold, unexpiring) = (sold?, unexpiring?);
     let (left, paid) = (sold.left, sold.paid);
     let tally = Tally { initial: units, stock: left, sold: paid };
     part.did(store.name(), LockOutcome::of(&tally, left + paid == units, false));
-    let seen = format!("of {units} units, {paid} were paid for and {left} are in stock");
-    part.check("every unit is paid for or back in stock", seen, left + paid == units);
-    let charged = sold.count(Ended::Paid);
-    let seen = format!("{charged} buyers were charged, and {paid} got a unit");
-    part.check("every charged buyer gets either a unit or a refund", seen, charged == paid);
-    let missing = units - kept.left - kept.paid;
+    let observed = format!("of {units} units, {paid} were paid for and {left} are in stock");
+    part.check("every unit is paid for or back in stock", observed, left + paid == units);
+    let charged = sold.count(OrderOutcome::Paid);
+    let observed = format!("{charged} buyers were charged, and {paid} got a unit");
+    part.check("every charged buyer gets either a unit or a refund", observed, charged == paid);
+    let missing = units - unexpiring.left - unexpiring.paid;
     part.check(
         "control: if reservations never expire, abandoned orders leak units",
         format!("{missing} of {units} units are neither paid for nor in stock"),
         missing > 0,
     );
-    let ends = [Ended::Paid, Ended::Refused, Ended::Vanished, Ended::Refunded, Ended::SoldOut];
-    let row = |name: &str, shop: &Sold| {
-        [name.to_owned()].into_iter().chain(ends.map(|end| shop.count(end).to_string())).collect()
+    let outcomes = [
+        OrderOutcome::Paid,
+        OrderOutcome::Refused,
+        OrderOutcome::Vanished,
+        OrderOutcome::Refunded,
+        OrderOutcome::SoldOut,
+    ];
+    let row = |name: &str, shop: &SaleResult| {
+        [name.to_owned()]
+            .into_iter()
+            .chain(outcomes.map(|end| shop.count(end).to_string()))
+            .collect()
     };
-    let heads = ["reservations", "paid", "declined", "abandoned", "refunded", "sold out"];
-    let rows = vec![row("expire", &sold), row("never expire", &kept)];
-    part.table("Order outcomes", &heads, rows);
+    let columns = ["reservations", "paid", "declined", "abandoned", "refunded", "sold out"];
+    let rows = vec![row("expire", &sold), row("never expire", &unexpiring)];
+    part.table("Order outcomes", &columns, rows);
     part.evidence.push(json!({ "buyers": sold.buyers, "left": left, "paid": paid }));
     Ok(())
 }
@@ -135,77 +144,78 @@ async fn open(
         Store::Postgres => &backends.postgres,
         Store::MySql => &backends.mysql,
     };
-    let database = database.as_ref().map_err(|why| ScenarioError::NotMeasured(why.clone()))?;
+    let database =
+        database.as_ref().map_err(|reason| ScenarioError::NotMeasured(reason.clone()))?;
     Ok(Arc::new(Tables::create(&database.stock, units).await?))
 }
 
 /// The result of one shop's run.
-struct Sold {
+struct SaleResult {
     left: i64,
     paid: i64,
-    buyers: Vec<(Fate, Ended)>,
+    buyers: Vec<(BuyerBehavior, OrderOutcome)>,
 }
 
-impl Sold {
-    fn count(&self, end: Ended) -> i64 {
-        self.buyers.iter().filter(|(_, ended)| *ended == end).count() as i64
+impl SaleResult {
+    fn count(&self, end: OrderOutcome) -> i64 {
+        self.buyers.iter().filter(|(_, outcome)| *outcome == end).count() as i64
     }
 }
 
-/// Runs all buyers. If `ends`, expired reservations are released.
+/// Runs all buyers. If `expires`, expired reservations are released.
 async fn sell(
     store: &Arc<dyn Inventory>,
     args: &ChargeArgs,
-    ends: bool,
-) -> Result<Sold, BackendError> {
-    let closes = Instant::now() + OPEN;
+    expires: bool,
+) -> Result<SaleResult, BackendError> {
+    let closes = Instant::now() + SALE_DURATION;
     let buyers = (0..args.concurrency).map(async |number| {
         let mut rng = SmallRng::seed_from_u64(args.seed.wrapping_add(number.into()));
-        let fate = fate(number);
+        let behavior = behavior(number);
         // Non-paying buyers go first, so that their units must be released.
-        if fate == Fate::Pays {
+        if behavior == BuyerBehavior::Pays {
             time::sleep(Duration::from_millis(rng.random_range(200..400))).await;
         }
-        let ended = buy(store, &format!("order-{number}"), fate, rng, closes).await?;
-        Ok::<_, BackendError>((fate, ended))
+        let outcome = buy(store, &format!("order-{number}"), behavior, rng, closes).await?;
+        Ok::<_, BackendError>((behavior, outcome))
     });
     let all_expire = Cell::new(None);
     let buyers = async {
         let buyers = join_all(buyers).await;
         // A reservation that a stall delayed must still get the time to expire.
-        all_expire.set(Some(Instant::now() + LATE));
+        all_expire.set(Some(Instant::now() + LATE_PAYMENT_DELAY));
         buyers
     };
-    let give_back = async {
-        let mut is_done = !ends;
+    let release = async {
+        let mut is_done = !expires;
         while !is_done {
             let began = Instant::now();
             let deadline = all_expire.get();
             for id in store.expired().await? {
-                store.give_back(&id).await?;
+                store.release(&id).await?;
             }
             if let Some(deadline) = deadline {
                 let count = store.count().await?;
                 is_done = began >= deadline || (count.left + count.paid) as u64 == args.stock;
             }
-            time::sleep(AGAIN).await;
+            time::sleep(POLL_INTERVAL).await;
         }
         Ok::<_, BackendError>(())
     };
-    let (buyers, given) = tokio::join!(buyers, give_back);
-    given?;
+    let (buyers, released) = tokio::join!(buyers, release);
+    released?;
     let count = store.count().await?;
     let buyers = buyers.into_iter().collect::<Result<_, _>>()?;
-    Ok(Sold { left: count.left, paid: count.paid, buyers })
+    Ok(SaleResult { left: count.left, paid: count.paid, buyers })
 }
 
 /// Of every ten buyers, one abandons the order, one pays too late, and one's card is declined.
-fn fate(number: u32) -> Fate {
+fn behavior(number: u32) -> BuyerBehavior {
     match number % 10 {
-        0 => Fate::Vanishes,
-        1 => Fate::PaysLate,
-        2 => Fate::IsRefused,
-        _ => Fate::Pays,
+        0 => BuyerBehavior::Vanishes,
+        1 => BuyerBehavior::PaysLate,
+        2 => BuyerBehavior::IsRefused,
+        _ => BuyerBehavior::Pays,
     }
 }
 
@@ -213,30 +223,33 @@ fn fate(number: u32) -> Fate {
 async fn buy(
     store: &Arc<dyn Inventory>,
     id: &str,
-    fate: Fate,
+    behavior: BuyerBehavior,
     mut rng: SmallRng,
-    closes: Instant,
-) -> Result<Ended, BackendError> {
-    while !store.take(id).await? {
+    deadline: Instant,
+) -> Result<OrderOutcome, BackendError> {
+    while !store.reserve(id).await? {
         // Do not reserve a unit if the reservation could outlast the run.
-        if Instant::now() + LATE > closes {
-            return Ok(Ended::SoldOut);
+        if Instant::now() + LATE_PAYMENT_DELAY > deadline {
+            return Ok(OrderOutcome::SoldOut);
         }
-        time::sleep(AGAIN).await;
+        time::sleep(POLL_INTERVAL).await;
     }
     // Retry as if the reply had been lost: the order must still have only one unit.
     if rng.random_bool(0.5) {
-        store.take(id).await?;
+        store.reserve(id).await?;
     }
-    let payment = if fate == Fate::PaysLate { LATE } else { AGAIN };
+    let payment =
+        if behavior == BuyerBehavior::PaysLate { LATE_PAYMENT_DELAY } else { POLL_INTERVAL };
     time::sleep(payment).await;
-    Ok(match fate {
-        Fate::Vanishes => Ended::Vanished,
-        Fate::IsRefused => {
-            store.give_back(id).await?;
-            Ended::Refused
+    Ok(match behavior {
+        BuyerBehavior::Vanishes => OrderOutcome::Vanished,
+        BuyerBehavior::IsRefused => {
+            store.release(id).await?;
+            OrderOutcome::Refused
         }
-        Fate::Pays | Fate::PaysLate if store.keep(id).await? => Ended::Paid,
-        Fate::Pays | Fate::PaysLate => Ended::Refunded,
+        BuyerBehavior::Pays | BuyerBehavior::PaysLate if store.confirm(id).await? => {
+            OrderOutcome::Paid
+        }
+        BuyerBehavior::Pays | BuyerBehavior::PaysLate => OrderOutcome::Refunded,
     })
 }

@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use clap::{ArgMatches, Args, Command, FromArgMatches};
 use futures_util::future::LocalBoxFuture;
 
-use crate::{Progress, ScenarioError, tell};
+use crate::{Progress, ScenarioError, print_report};
 use locklab_check::CheckArgs;
 pub use locklab_check::EXAMPLES;
 use locklab_cli::{Config, OutputArgs};
@@ -43,7 +43,8 @@ pub fn run<'a>(
         }
         let report = async {
             let progress = Progress::spinner("Starting Redis");
-            let report = locklab_check::run(&args, &config.stop, &|it| progress.say(it)).await;
+            let report =
+                locklab_check::run(&args, &config.stop, &|it| progress.set_message(it)).await;
             report.or_else(|reason| {
                 let message = format!("cannot check the lock: {reason}");
                 if !output.json && output.html.is_none() {
@@ -54,6 +55,6 @@ pub fn run<'a>(
                 Ok(locklab_check::unchecked_report(&args, &reason))
             })
         };
-        tell(config, &output, report).await
+        print_report(config, &output, report).await
     })
 }

@@ -13,7 +13,7 @@ use rand::{SeedableRng, rngs::SmallRng};
 use tokio::{task, time::Duration};
 
 use self::{
-    checks::{Samples, WORK_CUT, ttl},
+    checks::{Samples, WORK_CAP, ttl},
     hold_times::Work,
     input::{HoldTimes, Options},
     workloads::millis,
@@ -29,7 +29,7 @@ const ADDED_BUYERS: u32 = 8;
 /// Work samples drawn per unit of stock. Some are spent on sold units, or lost.
 const WORKS_PER_UNIT: usize = 4;
 /// The hold time percentiles that are tested as TTLs.
-const TRIED: [(&str, f64); 3] = [("p50", 0.5), ("p90", 0.9), ("p99", 0.99)];
+const TRIAL_QUANTILES: [(&str, f64); 3] = [("p50", 0.5), ("p90", 0.9), ("p99", 0.99)];
 
 /// The error if a signal comes before there is anything to report.
 const STOPPED: &str = "interrupted before anything was measured";
@@ -77,48 +77,48 @@ async fn choose(
 ) -> Result<(String, Vec<Part>), ScenarioError> {
     let (lock, mut rng) = (args.lock, SmallRng::seed_from_u64(args.seed));
     harness.need(lock)?;
-    let (known, mut part) = match source {
+    let (samples, mut part) = match source {
         Source::Drawn(work) => {
             let works = work.draw(args.samples as usize, &mut rng);
             measured(harness, args, works).await?
         }
         Source::Given(holds) => given(harness, args, holds.millis.clone()).await?,
     };
-    checks::quantiles(&known, &mut part);
+    checks::quantiles(&samples, &mut part);
     if let Source::Given(HoldTimes { millis, column, unit, skipped }) = source {
         let row = vec![column.clone(), unit.clone(), millis.len().to_string(), skipped.describe()];
         part.table("Input", &["column", "unit", "rows read", "rows skipped"], vec![row]);
     }
-    let (risks, mut answer, chosen) = checks::risks(&known);
+    let (risks, mut answer, chosen) = checks::risks(&samples);
     let mut parts = vec![part, risks];
-    let mut tried = Vec::new();
-    let candidates = candidates(&known, chosen);
+    let mut trials = Vec::new();
+    let candidates = candidates(&samples, chosen);
     let bar = Progress::bar(candidates.len() as u64, "Testing TTLs");
-    for (which, ttl) in candidates {
-        if known.are_given && ttl >= WORK_CUT {
-            tried.push((which, ttl, None));
+    for (label, ttl) in candidates {
+        if samples.are_given && ttl >= WORK_CAP {
+            trials.push((label, ttl, None));
             continue;
         }
-        bar.say(format!("Testing `{}` with a TTL of {ttl:?}", lock.row().name));
+        bar.set_message(format!("Testing `{}` with a TTL of {ttl:?}", lock.row().name));
         let count = args.purchases as usize * WORKS_PER_UNIT;
         let works = match source {
             Source::Drawn(work) => work.draw(count, &mut rng),
-            Source::Given(_) => hold_times::resample(&known.works, count, &mut rng),
+            Source::Given(_) => hold_times::resample(&samples.works, count, &mut rng),
         };
         let outcome = workloads::contend(harness, lock, &works, ttl, args.purchases);
         let Some(outcome) = harness.until_stopped(outcome).await else { break };
-        tried.push((which, ttl, Some(outcome?)));
+        trials.push((label, ttl, Some(outcome?)));
         bar.tick();
     }
-    if !tried.is_empty() {
+    if !trials.is_empty() {
         let units = counted(args.purchases.into(), "unit", "units");
         let mut part = Part::new(format!(
             "Validation of selected TTLs, with {units} each (seed {})",
             args.seed
         ));
-        checks::tried(&known, &tried, &mut part);
+        checks::trials(&samples, &trials, &mut part);
         parts.push(part);
-        answer.extend(checks::doubt(&known, &tried));
+        answer.extend(checks::caveat(&samples, &trials));
     }
     Ok((answer, parts))
 }
@@ -137,7 +137,7 @@ async fn given(
     let added: Vec<f64> = purchases.iter().map(|it| it.held_ms - it.work_ms).collect();
     let median = sample::median(&added);
     part.measure("purchase overhead on this machine", "ms", added);
-    let works = holds.iter().map(|hold| (hold - median).clamp(0.0, millis(WORK_CUT))).collect();
+    let works = holds.iter().map(|hold| (hold - median).clamp(0.0, millis(WORK_CAP))).collect();
     Ok((Samples::new(args, holds, works), part))
 }
 
@@ -167,10 +167,10 @@ async fn measured(
 }
 
 /// The TTLs to test. The first is the control: most purchases exceed it.
-fn candidates(known: &Samples, chosen: Option<Duration>) -> Vec<(&'static str, Duration)> {
-    let half = Duration::from_millis((known.quantile(0.5) / 2.0) as u64);
+fn candidates(samples: &Samples, chosen: Option<Duration>) -> Vec<(&'static str, Duration)> {
+    let half = Duration::from_millis((samples.quantile(0.5) / 2.0) as u64);
     let mut all = vec![("half of p50", half.max(Duration::from_millis(1)))];
-    all.extend(TRIED.map(|(name, q)| (name, ttl(known.quantile(q)))));
+    all.extend(TRIAL_QUANTILES.map(|(name, q)| (name, ttl(samples.quantile(q)))));
     all.extend(chosen.map(|chosen| (checks::RECOMMENDED, chosen)));
     all
 }

@@ -32,7 +32,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     let (mut parts, mut cells) = (Vec::new(), Vec::new());
     for &lock in &locks {
         let mut part = Part::new(title(lock, &load));
-        if harness.allows(lock, &mut part, checks::promise(lock, &load, &policies).claim()) {
+        if harness.allows(lock, &mut part, checks::guarantee(lock, &load, &policies).claim()) {
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
             if let Err(error) = warm_up(&harness, lock, &load).await {
                 part.unknown("the warm-up completes", error);
@@ -46,8 +46,8 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         let own: Vec<&Sample> = samples.iter().filter(|it| it.cell.lock == lock).collect();
         let failed = failures.iter().filter(|(of, _)| *of == lock);
         if let Some((_, first)) = failed.clone().next() {
-            let why = format!("{} could not be measured. First error: {first}", failed.count());
-            part.unknown("every run is measured", why);
+            let reason = format!("{} could not be measured. First error: {first}", failed.count());
+            part.unknown("every run is measured", reason);
         }
         if !own.is_empty() {
             checks::judge(&mut part, lock, &load, &own);
@@ -97,7 +97,7 @@ async fn measure(
         cells.shuffle(&mut rng);
         for &cell in &cells {
             let name = cell.name();
-            bar.say(format!("Measuring {name}, run {run} of {runs}"));
+            bar.set_message(format!("Measuring {name}, run {run} of {runs}"));
             let seed = seed.wrapping_add(run.into());
             let measured = harness.until_stopped(cell.measure(harness, load, run, seed)).await;
             let Some(measured) = measured else { return (samples, failures) };
@@ -113,6 +113,7 @@ async fn measure(
 
 pub fn title(lock: StrategyId, load: &Load) -> String {
     let Load { buyers, duration, work, ttl, processes, .. } = load;
-    let (name, who) = (lock.row().name, race::who(*buyers, *processes, ["client", "clients"]));
-    format!("{name}: {who} for {duration:?} (work {work:?}, TTL {ttl:?})")
+    let (name, describe_clients) =
+        (lock.row().name, race::describe_clients(*buyers, *processes, ["client", "clients"]));
+    format!("{name}: {describe_clients} for {duration:?} (work {work:?}, TTL {ttl:?})")
 }

@@ -6,8 +6,8 @@ mod ttl_edge;
 
 use tokio::time::Duration;
 
-use self::{killed_holder::kill, ttl_edge::outlast};
-use super::{RunContext, ScenarioError, harness::final_state::ending};
+use self::{killed_holder::kill, ttl_edge::run_ttl_edge};
+use super::{RunContext, ScenarioError, harness::final_state::describe_outcome};
 use locklab_cli::{CrashArgs, each_once};
 use locklab_locks::step::Step;
 use locklab_report::{Part, Report, RunEntry};
@@ -20,9 +20,9 @@ const RECORDS: u32 = 100;
 
 /// What releases the lock of a crashed holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Frees {
+enum ReleasedBy {
     /// Nothing: this strategy excludes no other process.
-    Nobody,
+    NotHeld,
     /// The server detects the closed connection.
     Connection,
     /// The holder's session times out.
@@ -31,15 +31,15 @@ enum Frees {
     Ttl,
 }
 
-impl Frees {
+impl ReleasedBy {
     fn of(strategy: StrategyId) -> Self {
         let row = strategy.row();
         match row.expected {
-            Expected::Oversells | Expected::ExactOnOneServer => Self::Nobody,
+            Expected::Oversells | Expected::ExactOnOneServer => Self::NotHeld,
             Expected::ExactWhileConnected => Self::Connection,
             _ if row.family == Family::LockFree && row.locks_rows() => Self::Connection,
             _ if row.steps.contains(&Step::Enqueue) => Self::Session,
-            _ if row.family == Family::LockFree => Self::Nobody,
+            _ if row.family == Family::LockFree => Self::NotHeld,
             _ if row.backend == Backend::ZooKeeper => Self::Session,
             _ => Self::Ttl,
         }
@@ -48,12 +48,12 @@ impl Frees {
 
 pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, ScenarioError> {
     let CrashArgs { ttl, work, ttl_edge, .. } = *args;
-    let asked = ("crash", RECORDS, Some(args.run.seed));
+    let settings = ("crash", RECORDS, Some(args.run.seed));
     context
-        .show_each(asked, &each_once(&args.lock), async |harness, lock, progress| {
+        .run_per_strategy(settings, &each_once(&args.lock), async |harness, lock, progress| {
             let name = lock.row().name;
             let what = if ttl_edge { "Slowing down" } else { "Killing" };
-            progress.say(format!("{what} a buyer that uses `{name}`"));
+            progress.set_message(format!("{what} a buyer that uses `{name}`"));
             let title = match ttl_edge {
                 true => {
                     format!("{name}: the first buyer works for {work:?}. The lock TTL is {ttl:?}")
@@ -68,7 +68,7 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
                 return (part, runs);
             }
             if ttl_edge {
-                runs = outlast(harness, args, lock, &mut part).await;
+                runs = run_ttl_edge(harness, args, lock, &mut part).await;
             } else {
                 let mut blocked = Vec::new();
                 for run in 1..=args.run.runs {
@@ -89,5 +89,5 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
 }
 
 fn outcome(entry: &RunEntry) -> &'static str {
-    ending(entry.outcome)
+    describe_outcome(entry.outcome)
 }

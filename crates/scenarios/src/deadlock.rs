@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 use tokio::time::Duration;
 
 use super::{
-    Harness, Recorded, RunContext, ScenarioError, StallMonitor,
+    FinalState, Harness, RunContext, ScenarioError, StallMonitor,
     harness::{
         self,
-        final_state::{buyers_of, ending},
+        final_state::{buyer_names, describe_outcome},
         holder_process,
         race::{
             self, RACES_MAX,
@@ -46,7 +46,7 @@ const RECORDS: u32 = 1_000;
 
 /// What resolves the deadlock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum EndsWait {
+enum DeadlockBreaker {
     /// There is no lock wait, and so no deadlock.
     Nothing,
     /// A lease expires, or a process gives up.
@@ -55,7 +55,7 @@ enum EndsWait {
     Database,
 }
 
-impl EndsWait {
+impl DeadlockBreaker {
     fn of(strategy: StrategyId) -> Self {
         let row = strategy.row();
         match (row.family, row.expected) {
@@ -76,9 +76,9 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
         _ => "in cyclic order",
     };
     let seed = args.run.seed;
-    let asked = ("deadlock", RECORDS, Some(seed));
+    let settings = ("deadlock", RECORDS, Some(seed));
     context
-        .show_each(asked, &locks, async |harness, lock, progress| {
+        .run_per_strategy(settings, &locks, async |harness, lock, progress| {
             let name = lock.row().name;
             let DeadlockArgs { processes, ttl, .. } = *args;
             let title = format!(
@@ -90,26 +90,26 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
                 return (part, runs);
             }
             for number in 1..=args.run.runs {
-                progress.say(format!("Locking {order} with `{name}`, run {number}"));
+                progress.set_message(format!("Locking {order} with `{name}`, run {number}"));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
-                let run = circle(harness, args, (lock, number), seed, &mut part);
+                let run = run_cycle(harness, args, (lock, number), seed, &mut part);
                 let Some(run) = harness.until_stopped(run).await else { break };
                 runs.extend(part.known(run));
             }
             let entries = runs.iter().flat_map(|run: &Run| &run.entries);
-            let took = entries.map(|entry| entry.duration_ms).collect();
-            let lesson = match EndsWait::of(lock) {
-                EndsWait::Lease if !args.mitigate => "deadlocked, and finished after {}",
-                EndsWait::Nothing => "no deadlock, finished in {}",
+            let elapsed = entries.map(|entry| entry.duration_ms).collect();
+            let lesson = match DeadlockBreaker::of(lock) {
+                DeadlockBreaker::Lease if !args.mitigate => "deadlocked, and finished after {}",
+                DeadlockBreaker::Nothing => "no deadlock, finished in {}",
                 _ => "no lasting deadlock, finished in {}",
             };
-            part.waited("purchase latency, including timeouts", lesson, took);
+            part.waited("purchase latency, including timeouts", lesson, elapsed);
             (part, runs)
         })
         .await
 }
 
-async fn circle(
+async fn run_cycle(
     harness: &Harness,
     args: &DeadlockArgs,
     (lock, number): (StrategyId, u32),
@@ -121,46 +121,48 @@ async fn circle(
     let mut races = 1;
     let (entries, all, schedule) = loop {
         let monitor = StallMonitor::start();
-        let (entries, all) = meet(harness, args, lock, seed).await?;
+        let (entries, all) = run_buyers(harness, args, lock, seed).await?;
         let conditions = json!({ "run": number, "race": races, "lock": lock.row().name });
-        all.iter().for_each(|recorded| recorded.show(part, &conditions));
-        let has_shown = missed(args, lock, &entries, is_circle(&all)).is_none();
-        if args.mitigate || is_hopeless || has_shown || races == RACES_MAX {
+        all.iter().for_each(|final_state| final_state.show(part, &conditions));
+        let is_conclusive = inconclusive_reason(args, lock, &entries, is_cycle(&all)).is_none();
+        if args.mitigate || is_hopeless || is_conclusive || races == RACES_MAX {
             break (entries, all, monitor.schedule(margin(args, lock)));
         }
         races += 1;
     };
     if number == 1 {
-        for (index, recorded) in all.iter().enumerate() {
-            part.pictures.extend(recorded.timeline(buyers_of(&entries)).map(|mut timeline| {
-                timeline.title = format!("Product {index}: {}", timeline.title);
-                Picture::Timeline(timeline)
-            }));
+        for (index, final_state) in all.iter().enumerate() {
+            part.pictures.extend(final_state.timeline(buyer_names(&entries)).map(
+                |mut timeline| {
+                    timeline.title = format!("Product {index}: {}", timeline.title);
+                    Picture::Timeline(timeline)
+                },
+            ));
         }
     }
-    judge(part, args, lock, &entries, is_circle(&all), schedule);
-    let held = all.iter().flat_map(Recorded::held_ms).collect();
+    judge(part, args, lock, &entries, is_cycle(&all), schedule);
+    let held = all.iter().flat_map(FinalState::held_ms).collect();
     part.measure(format!("run {number}: lock hold time"), "ms", held);
-    let is_ok = all.iter().all(|recorded| recorded.verdict.ok);
-    let tally = together(all.iter().map(|recorded| recorded.tally));
+    let is_ok = all.iter().all(|final_state| final_state.verdict.ok);
+    let tally = sum_tallies(all.iter().map(|final_state| final_state.tally));
     let sold = tally.sold;
-    let told = entries.iter().filter(|entry| entry.success).count();
-    let confirmed = counted(told as u64, "purchase was", "purchases were");
+    let successes = entries.iter().filter(|entry| entry.success).count();
+    let confirmed = counted(successes as u64, "purchase was", "purchases were");
     let units = counted(sold.max(0) as u64, "unit was", "units were");
-    let seen = format!("{confirmed} confirmed, and {units} sold");
+    let observed = format!("{confirmed} confirmed, and {units} sold");
     // Strategies without exclusion may oversell, which other scenarios show.
     if !matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer) {
         let claim = "a confirmed purchase gets both products, and a failed purchase gets nothing";
-        part.check(claim, seen, is_ok && sold == 2 * told as i64);
+        part.check(claim, observed, is_ok && sold == 2 * successes as i64);
     }
-    let audits: Vec<Value> = all.iter().map(Recorded::audit).collect();
+    let audits: Vec<Value> = all.iter().map(FinalState::audit).collect();
     let run =
         Run::new(lock.row().name, &tally, json!({ "ok": is_ok, "products": audits }), entries);
     Ok(Run { run: number, races, processes: args.processes, retry: "fixed", ..run })
 }
 
 /// The numbers of several products, added up.
-fn together(tallies: impl Iterator<Item = Tally>) -> Tally {
+fn sum_tallies(tallies: impl Iterator<Item = Tally>) -> Tally {
     tallies.fold(Tally { initial: 0, stock: 0, sold: 0 }, |sum, it| Tally {
         initial: sum.initial + it.initial,
         stock: sum.stock + it.stock,
@@ -169,65 +171,65 @@ fn together(tallies: impl Iterator<Item = Tally>) -> Tally {
 }
 
 /// Runs one purchase per process. Returns the purchases and each product's history.
-async fn meet(
+async fn run_buyers(
     harness: &Harness,
     args: &DeadlockArgs,
     lock: StrategyId,
     seed: u64,
-) -> Result<(Vec<RunEntry>, Vec<Recorded>), ScenarioError> {
+) -> Result<(Vec<RunEntry>, Vec<FinalState>), ScenarioError> {
     let base = harness::product("deadlock", lock)?;
     // In a cluster, products in one order must share the prefix before the colon.
-    let names = (0..args.processes).map(|index| harness::named(&format!("{base}:{index}")));
+    let names = (0..args.processes).map(|index| harness::parse_product(&format!("{base}:{index}")));
     let products = names.collect::<Result<Vec<Product>, _>>()?;
     for product in &products {
-        harness.stock_up(product, args.processes.into(), lock).await?;
+        harness.reset_stock(product, args.processes.into(), lock).await?;
     }
     let plans = shuffled(args.processes, seed, |buyer| plan(args, lock, &products, buyer));
     let entries = race::run(harness, plans, args.processes).await?;
     let mut all = Vec::new();
     for product in &products {
-        all.push(Recorded::of(&harness.lab, product, lock).await?);
+        all.push(FinalState::of(&harness.lab, product, lock).await?);
     }
     Ok((entries, all))
 }
 
 /// The delay that a race tolerates.
 fn margin(args: &DeadlockArgs, lock: StrategyId) -> Duration {
-    match EndsWait::of(lock) {
+    match DeadlockBreaker::of(lock) {
         // A process may hold its first lock while all the others take their turns.
-        EndsWait::Lease if args.mitigate => {
+        DeadlockBreaker::Lease if args.mitigate => {
             args.ttl.saturating_sub(args.processes * (2 * PAUSE + WORK + BASE))
         }
-        EndsWait::Lease => PAUSE.min(args.ttl.saturating_sub(PAUSE)),
-        EndsWait::Nothing | EndsWait::Database => PAUSE,
+        DeadlockBreaker::Lease => PAUSE.min(args.ttl.saturating_sub(PAUSE)),
+        DeadlockBreaker::Nothing | DeadlockBreaker::Database => PAUSE,
     }
 }
 
 /// How the race missed its schedule, if it did.
-fn missed(
+fn inconclusive_reason(
     args: &DeadlockArgs,
     lock: StrategyId,
     entries: &[RunEntry],
-    is_circle: bool,
+    is_cycle: bool,
 ) -> Option<&'static str> {
     let all_sold = entries.iter().all(|entry| entry.success);
-    let is_outlived = entries.iter().any(|entry| entry.ttl_violated);
-    match (args.mitigate, EndsWait::of(lock)) {
-        (true, EndsWait::Lease) if !is_circle && (!all_sold || is_outlived) => {
+    let has_ttl_violation = entries.iter().any(|entry| entry.ttl_violated);
+    match (args.mitigate, DeadlockBreaker::of(lock)) {
+        (true, DeadlockBreaker::Lease) if !is_cycle && (!all_sold || has_ttl_violation) => {
             Some("Locks expired before the work finished. Raise --ttl")
         }
-        (false, EndsWait::Lease) if !is_circle => Some(
+        (false, DeadlockBreaker::Lease) if !is_cycle => Some(
             "No deadlock formed, because the processes never held their first locks at the same \
              time. Raise --ttl",
         ),
-        (false, EndsWait::Database) if all_sold && undone(entries) == 0 => {
+        (false, DeadlockBreaker::Database) if all_sold && rolled_back(entries) == 0 => {
             Some("The transactions did not overlap")
         }
         _ => None,
     }
 }
 
-fn undone(entries: &[RunEntry]) -> usize {
+fn rolled_back(entries: &[RunEntry]) -> usize {
     let is_undone = |entry: &&RunEntry| entry.retries > 0 || entry.outcome == Outcome::Conflict;
     entries.iter().filter(is_undone).count()
 }
@@ -240,28 +242,30 @@ fn plan(args: &DeadlockArgs, lock: StrategyId, products: &[Product], buyer: u32)
     if args.mitigate {
         items.sort_by(|one, other| one.product.cmp(&other.product));
     }
-    let (ttl, patience) = (args.ttl, holder_process::asking(BASE, WAIT.0 * args.ttl + WAIT.1));
+    let (ttl, retry) = (args.ttl, holder_process::fixed_retry(BASE, WAIT.0 * args.ttl + WAIT.1));
     let order = Order::of(lock, products[index].clone());
-    let mut plan = Plan::new(buyer, Order { items, delay: WORK, ttl, patience, ..order });
-    let step =
-        holder_process::first_of(lock, &[Step::Acquire, Step::LockRow, Step::Read, Step::Take]);
+    let mut plan = Plan::new(buyer, Order { items, delay: WORK, ttl, patience: retry, ..order });
+    let step = holder_process::first_supported_step(
+        lock,
+        &[Step::Acquire, Step::LockRow, Step::Read, Step::Take],
+    );
     plan.faults.extend(step.map(|step| Fault { action: Action::Pause(PAUSE), step }));
     plan
 }
 
 /// Whether the recorded leases show a circular wait.
-fn is_circle(all: &[Recorded]) -> bool {
-    let first: Vec<_> = all.iter().filter_map(Recorded::first_lease).collect();
-    first.len() == all.len() && stood_at_once(&first)
+fn is_cycle(all: &[FinalState]) -> bool {
+    let first: Vec<_> = all.iter().filter_map(FinalState::first_lease).collect();
+    first.len() == all.len() && leases_overlap(&first)
 }
 
 /// Whether each process got one lock, and all these locks were still held when the last process
 /// asked for its second.
-fn stood_at_once(first: &[(&str, u64, u64)]) -> bool {
+fn leases_overlap(first: &[(&str, u64, u64)]) -> bool {
     let owners: BTreeSet<&str> = first.iter().map(|(order_id, ..)| *order_id).collect();
     let granted_ns = first.iter().map(|(_, from_ns, _)| *from_ns).max().unwrap_or_default();
-    let asked_ns = granted_ns + PAUSE.as_nanos() as u64;
-    owners.len() == first.len() && first.iter().all(|(.., until_ns)| *until_ns > asked_ns)
+    let requested_ns = granted_ns + PAUSE.as_nanos() as u64;
+    owners.len() == first.len() && first.iter().all(|(.., until_ns)| *until_ns > requested_ns)
 }
 
 fn judge(
@@ -269,48 +273,55 @@ fn judge(
     args: &DeadlockArgs,
     lock: StrategyId,
     entries: &[RunEntry],
-    is_circle: bool,
+    is_cycle: bool,
     schedule: Schedule,
 ) {
-    let seen = entries.iter().map(|entry| {
-        format!("Buyer {} {} after {:.0} ms", entry.buyer, ending(entry.outcome), entry.duration_ms)
+    let observed = entries.iter().map(|entry| {
+        format!(
+            "Buyer {} {} after {:.0} ms",
+            entry.buyer,
+            describe_outcome(entry.outcome),
+            entry.duration_ms
+        )
     });
-    let mut seen = seen.collect::<Vec<_>>().join(". ");
-    let ends = EndsWait::of(lock);
-    let claim = match ends {
+    let mut observed = observed.collect::<Vec<_>>().join(". ");
+    let breaker = DeadlockBreaker::of(lock);
+    let claim = match breaker {
         _ if args.mitigate => "there is no deadlock, and every process gets both products",
-        EndsWait::Nothing => "every process gets both products without waiting for a lock",
-        EndsWait::Lease => {
+        DeadlockBreaker::Nothing => "every process gets both products without waiting for a lock",
+        DeadlockBreaker::Lease => {
             "the processes stay deadlocked until a lock expires or a process times out"
         }
-        EndsWait::Database => "the database detects the deadlock, and rolls back one transaction",
+        DeadlockBreaker::Database => {
+            "the database detects the deadlock, and rolls back one transaction"
+        }
     };
     let undecided = entries.iter().find(|entry| !entry.outcome.is_decided());
     let error = undecided.map(|entry| entry.error.clone().unwrap_or_default());
     if let Some(error) = error {
-        return part.unknown(claim, format!("{seen}. {error}"));
+        return part.unknown(claim, format!("{observed}. {error}"));
     }
-    if let Some(why) = missed(args, lock, entries, is_circle) {
-        return schedule.check(part, claim, format!("{seen}. {why}"), false);
+    if let Some(reason) = inconclusive_reason(args, lock, entries, is_cycle) {
+        return schedule.check(part, claim, format!("{observed}. {reason}"), false);
     }
     let all_sold = entries.iter().all(|entry| entry.success);
-    let undone = undone(entries);
-    if ends == EndsWait::Database {
-        let purchases = counted(undone as u64, "purchase was", "purchases were");
-        seen += &format!(". {purchases} rolled back");
+    let rolled_back = rolled_back(entries);
+    if breaker == DeadlockBreaker::Database {
+        let purchases = counted(rolled_back as u64, "purchase was", "purchases were");
+        observed += &format!(". {purchases} rolled back");
     }
     // No lease expires before this, since none was granted before the first process began. A
     // process that began later is blocked for less than a TTL.
     let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
-    let over_ns = began_ns + args.ttl.as_nanos() as u64;
-    let is_met = match (ends, args.mitigate) {
-        (EndsWait::Nothing, _) => all_sold,
-        (EndsWait::Lease, true) => all_sold && !is_circle,
-        (EndsWait::Lease, false) => entries.iter().all(|entry| entry.ended_ns >= over_ns),
-        (EndsWait::Database, true) => all_sold && undone == 0,
-        (EndsWait::Database, false) => undone > 0,
+    let expiry_ns = began_ns + args.ttl.as_nanos() as u64;
+    let is_met = match (breaker, args.mitigate) {
+        (DeadlockBreaker::Nothing, _) => all_sold,
+        (DeadlockBreaker::Lease, true) => all_sold && !is_cycle,
+        (DeadlockBreaker::Lease, false) => entries.iter().all(|entry| entry.ended_ns >= expiry_ns),
+        (DeadlockBreaker::Database, true) => all_sold && rolled_back == 0,
+        (DeadlockBreaker::Database, false) => rolled_back > 0,
     };
-    part.check(claim, seen, is_met);
+    part.check(claim, observed, is_met);
 }
 
 #[cfg(test)]
@@ -319,22 +330,22 @@ mod tests {
 
     /// Without a lock, both buyers read that there are 2 units, and write that there is 1.
     #[test]
-    fn a_lost_update_of_one_product_is_one_of_all() {
-        let all = together([Tally { initial: 2, stock: 1, sold: 2 }; 2].into_iter());
+    fn lost_updates_are_summed_over_products() {
+        let all = sum_tallies([Tally { initial: 2, stock: 1, sold: 2 }; 2].into_iter());
         assert_eq!((all.initial, all.stock, all.sold, all.lost_updates()), (4, 2, 4, 2));
     }
 
     #[test]
     fn circular_wait_needs_overlapping_leases() {
         // Each lease is its owner, its beginning and its end, in ms.
-        let is_circle = |leases: [(&'static str, u64, u64); 2]| {
-            stood_at_once(
+        let is_cycle = |leases: [(&'static str, u64, u64); 2]| {
+            leases_overlap(
                 &leases.map(|(id, from, until)| (id, from * 1_000_000, until * 1_000_000)),
             )
         };
-        assert!(is_circle([("a", 100, 1_100), ("b", 110, 1_110)]));
-        assert!(!is_circle([("a", 100, 350), ("a", 200, 350)]), "one has both");
-        assert!(!is_circle([("a", 100, 150), ("b", 110, 160)]), "they end before");
-        assert!(!is_circle([("a", 100, 300), ("b", 310, 500)]), "one after the other");
+        assert!(is_cycle([("a", 100, 1_100), ("b", 110, 1_110)]));
+        assert!(!is_cycle([("a", 100, 350), ("a", 200, 350)]), "one has both");
+        assert!(!is_cycle([("a", 100, 150), ("b", 110, 160)]), "they end before");
+        assert!(!is_cycle([("a", 100, 300), ("b", 310, 500)]), "one after the other");
     }
 }

@@ -17,7 +17,7 @@ mod split_brain;
 
 use parking_lot::Mutex;
 
-use super::{Progress, ScenarioError, harness::part_runner::show_parts};
+use super::{Progress, ScenarioError, harness::part_runner::run_parts};
 use locklab_cli::{Config, FailoverArgs, FailoverPart};
 use locklab_embedded::Embedded;
 use locklab_report::{Part, Report};
@@ -39,15 +39,15 @@ pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, Scenari
     let postgres = locklab_embedded::postgres::start().await?;
     drop(progress);
     let context = Context { config, postgres: &postgres, servers: &servers };
-    let show = async |name, part: &mut Part| once(&context, name, part).await;
-    report.parts = show_parts(config, (&args.parts, args.runs), title, show).await?;
+    let run_one = async |name, part: &mut Part| run_part(&context, name, part).await;
+    report.parts = run_parts(config, (&args.parts, args.runs), title, run_one).await?;
     postgres.stop().await;
     report.servers = servers.into_inner();
     Ok(report)
 }
 
 /// Runs one part once.
-async fn once(
+async fn run_part(
     context: &Context<'_>,
     name: FailoverPart,
     part: &mut Part,

@@ -31,7 +31,7 @@ use locklab_shop::{backends::version::ServerVersion, product::Product, strategy:
 /// The timeout for any wait in a scenario.
 pub const STEP_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long servers may take to become ready after their start.
-const SETTLING: Duration = Duration::from_secs(5);
+const SETTLE_TIMEOUT: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// The hint after a timeout or an inconclusive run.
 pub const AGAIN: &str = "run it again";
@@ -43,7 +43,7 @@ pub struct Harness {
     /// The configuration of the lab, and of every process that the scenario starts.
     pub config: Config,
     /// The handle that is notified of the product on sale.
-    pub watched: Option<ProgressHandle>,
+    pub progress_handle: Option<ProgressHandle>,
 }
 
 impl Harness {
@@ -61,8 +61,8 @@ impl Harness {
         config.stock = 0;
         let _spinner = Progress::spinner("Starting servers");
         let lab = Lab::open(&config).await?;
-        let harness = Self { lab: Arc::new(lab), config, watched: None };
-        time::timeout(SETTLING, harness.until_settled(strategies)).await.ok();
+        let harness = Self { lab: Arc::new(lab), config, progress_handle: None };
+        time::timeout(SETTLE_TIMEOUT, harness.until_settled(strategies)).await.ok();
         Ok(harness)
     }
 
@@ -98,35 +98,35 @@ impl Harness {
     }
 
     /// Puts units of a new product on sale, which no other run uses.
-    pub async fn put_on_sale(
+    pub async fn create_product(
         &self,
         scenario: &str,
         lock: StrategyId,
         units: u64,
     ) -> Result<Product, ScenarioError> {
         let product = product(scenario, lock)?;
-        self.stock_up(&product, units, lock).await?;
-        if let Some(watched) = &self.watched {
-            watched.lock().on_sale = Some((lock, product.clone()));
+        self.reset_stock(&product, units, lock).await?;
+        if let Some(progress_handle) = &self.progress_handle {
+            progress_handle.lock().on_sale = Some((lock, product.clone()));
         }
         Ok(product)
     }
 
     /// Puts a product on sale. In the user's Redis, it expires a day after the run.
-    pub async fn stock_up(
+    pub async fn reset_stock(
         &self,
         product: &Product,
         units: u64,
         lock: StrategyId,
     ) -> Result<(), ScenarioError> {
         let (shop, keep) = (self.lab.shop(), Duration::from_secs(86_400));
-        let turn = shop.reset_turn(product).await;
-        Ok(shop.reset_for(&turn, product, units, Some(lock), Some(keep)).await?)
+        let permit = shop.reset_turn(product).await;
+        Ok(shop.reset_for(&permit, product, units, Some(lock), Some(keep)).await?)
     }
 
-    /// Waits for `what`. `None` if the user stops the scenario before.
-    pub async fn until_stopped<T>(&self, what: impl Future<Output = T>) -> Option<T> {
-        self.config.stop.run_until_cancelled(what).await
+    /// Waits for `future`. `None` if the user stops the scenario before.
+    pub async fn until_stopped<T>(&self, future: impl Future<Output = T>) -> Option<T> {
+        self.config.stop.run_until_cancelled(future).await
     }
 
     /// Closes the lab and stops its embedded servers, unless the lab is shared.
@@ -146,31 +146,31 @@ pub struct RunContext {
 }
 
 impl RunContext {
-    /// Calls `show` for each of these strategies in turn, and puts the parts and runs that it
-    /// returns into one report. When the scenario is stopped, `show` returns what it has found. A
+    /// Calls `run_strategy` for each of these strategies in turn, and puts the parts and runs that it
+    /// returns into one report. When the scenario is stopped, `run_strategy` returns what it has found. A
     /// lab of its own keeps at least `records` records of each product.
-    pub async fn show_each(
+    pub async fn run_per_strategy(
         &self,
         (scenario, records, seed): (&'static str, u32, Option<u64>),
         locks: &[StrategyId],
-        show: impl AsyncFn(&Harness, StrategyId, &Progress) -> (Part, Vec<Run>),
+        run_strategy: impl AsyncFn(&Harness, StrategyId, &Progress) -> (Part, Vec<Run>),
     ) -> Result<Report, ScenarioError> {
         if self.config.stop.is_cancelled() {
             return Ok(Report::new(scenario));
         }
         let harness = match self.host.clone() {
             None => Harness::open(&self.config, locks, records).await?,
-            Some((lab, watched)) => {
-                Harness { lab, config: self.config.clone(), watched: Some(watched) }
+            Some((lab, progress_handle)) => {
+                Harness { lab, config: self.config.clone(), progress_handle: Some(progress_handle) }
             }
         };
         let mut report = harness.report(scenario, seed).await;
-        let bar = match &harness.watched {
-            Some(watched) => Progress::told(watched.clone()),
+        let bar = match &harness.progress_handle {
+            Some(progress_handle) => Progress::shared(progress_handle.clone()),
             None => Progress::bar(locks.len() as u64, format!("Running {scenario}")),
         };
         for &lock in locks {
-            let (part, runs) = show(&harness, lock, &bar).await;
+            let (part, runs) = run_strategy(&harness, lock, &bar).await;
             if self.config.stop.is_cancelled() && part.checks.is_empty() {
                 // Interrupted before there was a result.
                 break;
@@ -186,42 +186,46 @@ impl RunContext {
 
 /// A new product with a random name, so that concurrent runs do not collide.
 pub fn product(scenario: &str, lock: StrategyId) -> Result<Product, ScenarioError> {
-    named(&format!("{scenario}-{}-{}", lock.row().name, &OwnerToken::random().as_str()[..8]))
+    parse_product(&format!(
+        "{scenario}-{}-{}",
+        lock.row().name,
+        &OwnerToken::random().as_str()[..8]
+    ))
 }
 
 /// The error for a product that has disappeared during a scenario.
-pub fn gone(product: &Product) -> ScenarioError {
+pub fn missing_product(product: &Product) -> ScenarioError {
     ScenarioError::NotMeasured(format!("product {product} disappeared during the run; {AGAIN}"))
 }
 
-pub fn named(name: &str) -> Result<Product, ScenarioError> {
+pub fn parse_product(name: &str) -> Result<Product, ScenarioError> {
     name.parse().map_err(|_| ScenarioError::NotMeasured(format!("invalid product name {name}")))
 }
 
 /// Notes the versions of the servers that a lab uses, each of them once.
-pub async fn note_versions(lab: &Lab, noted: &Mutex<Vec<ServerVersion>>) {
+pub async fn record_versions(lab: &Lab, versions: &Mutex<Vec<ServerVersion>>) {
     for version in lab.backends().versions().await {
-        let mut noted = noted.lock();
-        if !noted.contains(&version) {
-            noted.push(version);
+        let mut versions = versions.lock();
+        if !versions.contains(&version) {
+            versions.push(version);
         }
     }
 }
 
 /// Polls until the condition holds, for at most [`STEP_TIMEOUT`].
-pub async fn until(what: &str, is_so: impl AsyncFn() -> bool) -> Result<(), ScenarioError> {
-    poll(what, async || Ok(is_so().await.then_some(()))).await
+pub async fn until(what: &str, condition: impl AsyncFn() -> bool) -> Result<(), ScenarioError> {
+    poll(what, async || Ok(condition().await.then_some(()))).await
 }
 
-/// Polls `look` until it returns a value, for at most [`STEP_TIMEOUT`].
+/// Polls `probe` until it returns a value, for at most [`STEP_TIMEOUT`].
 pub async fn poll<T>(
     what: &str,
-    look: impl AsyncFn() -> Result<Option<T>, ScenarioError>,
+    probe: impl AsyncFn() -> Result<Option<T>, ScenarioError>,
 ) -> Result<T, ScenarioError> {
     let deadline = Instant::now() + STEP_TIMEOUT;
     loop {
-        if let Some(seen) = time::timeout_at(deadline, look()).await.unwrap_or(Ok(None))? {
-            return Ok(seen);
+        if let Some(value) = time::timeout_at(deadline, probe()).await.unwrap_or(Ok(None))? {
+            return Ok(value);
         }
         if Instant::now() >= deadline {
             return Err(ScenarioError::NotMeasured(format!(

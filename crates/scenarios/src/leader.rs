@@ -9,7 +9,7 @@ use tokio::time::{self, Duration};
 
 use self::{candidate_processes::Election, checks::judge};
 use super::{
-    Harness, Progress, Recorded, RunContext, ScenarioError, StallMonitor,
+    FinalState, Harness, Progress, RunContext, ScenarioError, StallMonitor,
     harness::race::buyer_plan::Plan,
 };
 use locklab_cli::LeaderArgs;
@@ -22,14 +22,14 @@ const UNITS: u64 = 1_000_000;
 /// The history size of an election. Each job has one record.
 const RECORDS: u32 = 5_000;
 /// How long a candidate waits to be elected before it starts a new candidacy.
-const CANDIDACY: Duration = Duration::from_secs(10);
+const CAMPAIGN_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long an election may take to end after a signal: the report has to be there within 5 s.
-const LAST: Duration = Duration::from_secs(4);
+const REPORT_TIMEOUT: Duration = Duration::from_secs(4);
 
 pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, ScenarioError> {
     let locks: Vec<StrategyId> = args.locks().collect();
     context
-        .show_each(("leader", RECORDS, None), &locks, async |harness, lock, progress| {
+        .run_per_strategy(("leader", RECORDS, None), &locks, async |harness, lock, progress| {
             let mut part = Part::new(title(lock));
             if let Err(error) = elect(harness, args, lock, progress, &mut part).await {
                 part.unknown("the scenario runs to completion", error);
@@ -40,13 +40,13 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, Scen
 }
 
 fn title(strategy: StrategyId) -> String {
-    let (row, place) = (strategy.row(), <&str>::from(strategy.row().backend));
+    let (row, backend) = (strategy.row(), <&str>::from(strategy.row().backend));
     let renewed = if strategy == StrategyId::Fenced { " with renewal" } else { "" };
     let tokens = match row.has_fencing_token() {
         true => "with fencing tokens",
         false => "without fencing tokens (control)",
     };
-    format!("`{}`{renewed}: leader election on {place}, {tokens}", row.name)
+    format!("`{}`{renewed}: leader election on {backend}, {tokens}", row.name)
 }
 
 /// Runs and checks elections. After a signal, only completed rounds are checked.
@@ -63,7 +63,7 @@ async fn elect(
     let monitor = StallMonitor::start();
     let mut handovers = Vec::new();
     for round in 1..=args.rounds {
-        progress.say(format!("Electing leaders with `{}`, round {round}", lock.row().name));
+        progress.set_message(format!("Electing leaders with `{}`, round {round}", lock.row().name));
         let Some(round_handovers) = harness.until_stopped(election.round()).await else { break };
         handovers.extend(round_handovers?);
     }
@@ -72,20 +72,20 @@ async fn elect(
     }
     // A leader must be paused within its task, and renew its lease in time.
     let schedule = monitor.schedule(args.work.min(args.ttl / 2));
-    let recorded = async {
-        let ended = election.end().await?;
-        Ok::<_, ScenarioError>((ended, Recorded::of(&harness.lab, &product, lock).await?))
+    let final_state = async {
+        let log = election.end().await?;
+        Ok::<_, ScenarioError>((log, FinalState::of(&harness.lab, &product, lock).await?))
     };
-    let is_late = async {
+    let timed_out = async {
         harness.config.stop.cancelled().await;
-        time::sleep(LAST).await;
+        time::sleep(REPORT_TIMEOUT).await;
     };
     tokio::select! {
-        recorded = recorded => {
-            let (ended, recorded) = recorded?;
-            judge(part, lock, &handovers, &ended, &recorded, schedule);
+        final_state = final_state => {
+            let (log, final_state) = final_state?;
+            judge(part, lock, &handovers, &log, &final_state, schedule);
         }
-        () = is_late => {}
+        () = timed_out => {}
     }
     Ok(())
 }
@@ -96,11 +96,11 @@ async fn begin(
     args: &LeaderArgs,
     lock: StrategyId,
 ) -> Result<(Product, Election), ScenarioError> {
-    let product = harness.put_on_sale("leader", lock, UNITS).await?;
-    let (policy, max_retries, wait) = (RetryPolicy::Notify, u32::MAX, CANDIDACY);
-    let patience = RetryOptions { policy, max_retries, wait, ..RetryOptions::default() };
+    let product = harness.create_product("leader", lock, UNITS).await?;
+    let (policy, max_retries, wait) = (RetryPolicy::Notify, u32::MAX, CAMPAIGN_TIMEOUT);
+    let retry = RetryOptions { policy, max_retries, wait, ..RetryOptions::default() };
     let order = Order::of(lock, product.clone());
-    let order = Order { ttl: args.ttl, delay: args.work, patience, ..order };
+    let order = Order { ttl: args.ttl, delay: args.work, patience: retry, ..order };
     let plan = Plan { leads: true, ..Plan::new(0, order) };
     Ok((product, Election::start(harness, plan, args.candidates).await?))
 }

@@ -40,8 +40,8 @@ pub use self::{
 };
 // The scenarios import these from here.
 use self::harness::{
-    AGAIN, Harness, RunContext, STEP_TIMEOUT, final_state::Recorded, note_versions, output::tell,
-    poll, progress::Progress, stall::StallMonitor, until,
+    AGAIN, Harness, RunContext, STEP_TIMEOUT, final_state::FinalState, output::print_report, poll,
+    progress::Progress, record_versions, stall::StallMonitor, until,
 };
 use futures_util::future::LocalBoxFuture;
 use locklab_cli::{Config, Scenario};
@@ -78,7 +78,7 @@ pub fn run<'a>(
             Scenario::Advise(args) => return advise::run(config, args).await,
             Scenario::ChooseTtl(args) => (&args.report, Box::pin(choose_ttl::run(config, args))),
         };
-        tell(config, output, report).await
+        print_report(config, output, report).await
     })
 }
 

@@ -24,8 +24,8 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use self::{
-    checks::{Record, look_again, settle},
-    faults::{Drawn, draw, may_stick},
+    checks::{Record, reaudit, settle},
+    faults::{ScheduledFault, draw, may_stick},
     http_buyer::{Buyer, TTL},
     testbed::Testbed,
     workload::{StrategyProducts, Workload},
@@ -40,14 +40,14 @@ use locklab_shop::measure::clock;
 
 /// A fault, and each strategy's recovery time.
 pub struct Phase {
-    drawn: Drawn,
+    scheduled: ScheduledFault,
     /// From the beginning of the fault to its end.
     span: Span,
     /// For each strategy, the time from the end of the fault to its first sale of a purchase that
     /// began afterwards. `None` if there was none in time.
     recoveries: Vec<Option<Duration>>,
     /// Whether all Locklab servers became ready again.
-    is_well: bool,
+    is_healthy: bool,
 }
 
 /// Runs the workload, and injects one fault after another.
@@ -65,8 +65,8 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         testbed::LOCKLABS,
         args.duration
     ));
-    for (_, why) in absent {
-        part.unknown("every backend is available", why);
+    for (_, reason) in absent {
+        part.unknown("every backend is available", reason);
     }
     let available =
         workload.strategies.iter().map(|products| testbed.until_available(products.lock));
@@ -74,68 +74,77 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         part.unknown("every strategy is available", error);
     }
     renew(&workload, None).await?;
-    let enough = CancellationToken::new();
-    let mut buyers = send(args, &workload, &enough);
+    let stop = CancellationToken::new();
+    let mut buyers = spawn_buyers(args, &workload, &stop);
     let record = |products: &StrategyProducts| Record { lock: products.lock, ..Record::default() };
     let mut records: Vec<Record> = workload.strategies.iter().map(record).collect();
-    let (mut phases, ends) = (Vec::new(), Instant::now() + args.duration);
-    let mut found = Ok(());
+    let (mut phases, deadline) = (Vec::new(), Instant::now() + args.duration);
+    let mut result = Ok(());
     until_all_sell(&workload).await;
-    let (faults, least) = possible(args, &testbed, &mut part);
-    for drawn in draw(args.seed, faults.clone(), TTL) {
-        if Instant::now() >= ends && phases.len() >= least {
+    let (faults, min) = injectable_faults(args, &testbed, &mut part);
+    for scheduled in draw(args.seed, faults.clone(), TTL) {
+        if Instant::now() >= deadline && phases.len() >= min {
             break;
         }
-        progress.say(format!("Injecting fault {}: {}", phases.len() + 1, drawn.name.name()));
+        progress.set_message(format!(
+            "Injecting fault {}: {}",
+            phases.len() + 1,
+            scheduled.name.name()
+        ));
         let phase = async {
             // Audit earlier products first, because the fault may destroy their ledger.
-            renew(&workload, Some(drawn.name)).await?;
+            renew(&workload, Some(scheduled.name)).await?;
             settle(&workload, &mut records).await?;
             let from_ns = clock::now_ns();
-            testbed.suffer(&drawn).await?;
+            testbed.inject(&scheduled).await?;
             let span = Span { from_ns, until_ns: clock::now_ns(), shade: Shade::Overlap };
-            let (recoveries, is_well) = tokio::join!(until_all_sell(&workload), testbed.is_well());
-            Ok::<_, ScenarioError>(Phase { drawn, span, recoveries, is_well })
+            let (recoveries, is_healthy) =
+                tokio::join!(until_all_sell(&workload), testbed.is_healthy());
+            Ok::<_, ScenarioError>(Phase { scheduled, span, recoveries, is_healthy })
         };
         match config.stop.run_until_cancelled(phase).await {
             Some(Ok(phase)) => phases.push(phase),
             Some(Err(error)) => {
-                found = Err(error);
+                result = Err(error);
                 break;
             }
             None => break,
         }
     }
-    enough.cancel();
+    stop.cancel();
     // After a signal or an error, servers may be paused, so only products already audited are
     // shown.
-    if found.is_ok() && !config.stop.is_cancelled() {
-        progress.say("Waiting for in-flight purchases");
+    if result.is_ok() && !config.stop.is_cancelled() {
+        progress.set_message("Waiting for in-flight purchases");
         time::timeout(STEP_TIMEOUT, async { while buyers.join_next().await.is_some() {} })
             .await
             .ok();
         let settled = async {
             renew(&workload, None).await?;
             settle(&workload, &mut records).await?;
-            look_again(&workload, &mut records).await
+            reaudit(&workload, &mut records).await
         };
-        found = settled.await;
+        result = settled.await;
         testbed.close().await;
     }
-    if let Err(error) = found {
+    if let Err(error) = result {
         part.unknown("the scenario runs to completion", error);
     }
     let mut report = Report { seed: Some(args.seed), servers, ..Report::new("nemesis") };
-    report::tell(&mut part, &workload, &records, &phases, &faults);
+    report::write_report(&mut part, &workload, &records, &phases, &faults);
     report.parts.push(part);
     Ok(report)
 }
 
 /// The faults that can be injected here, and how many must occur: all that the user selected.
-fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<FaultName>, usize) {
+fn injectable_faults(
+    args: &NemesisArgs,
+    testbed: &Testbed,
+    part: &mut Part,
+) -> (Vec<FaultName>, usize) {
     let mut faults = args.faults();
     faults.retain(|name| {
-        let reason = testbed.reason_against(*name);
+        let reason = testbed.unavailable_reason(*name);
         if let Some((why, is_defect)) = reason
             && (is_defect || args.names_faults())
         {
@@ -146,24 +155,28 @@ fn possible(args: &NemesisArgs, testbed: &Testbed, part: &mut Part) -> (Vec<Faul
         }
         reason.is_none()
     });
-    let least = if args.names_faults() { faults.len() } else { 0 };
-    (faults, least)
+    let min = if args.names_faults() { faults.len() } else { 0 };
+    (faults, min)
 }
 
-/// Starts the clients, which run until `enough` is cancelled.
-fn send(args: &NemesisArgs, workload: &Arc<Workload>, enough: &CancellationToken) -> JoinSet<()> {
+/// Starts the clients, which run until `stop` is cancelled.
+fn spawn_buyers(
+    args: &NemesisArgs,
+    workload: &Arc<Workload>,
+    stop: &CancellationToken,
+) -> JoinSet<()> {
     let (mut buyers, mut rng) = (JoinSet::new(), SmallRng::seed_from_u64(args.seed));
     let all = workload.strategies.len() as u32 * args.buyers;
     for index in
         (0..workload.strategies.len()).flat_map(|index| (0..args.buyers).map(move |_| index))
     {
-        let pace = args.rate.map(|rate| {
-            let mut pace = time::interval(Duration::from_secs(all.into()) / rate);
-            pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
-            pace
+        let interval = args.rate.map(|rate| {
+            let mut interval = time::interval(Duration::from_secs(all.into()) / rate);
+            interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+            interval
         });
         let buyer = Buyer::new(workload, index, rng.random());
-        buyers.spawn(buyer.buy(pace, enough.clone()));
+        buyers.spawn(buyer.buy(interval, stop.clone()));
     }
     buyers
 }
@@ -176,9 +189,9 @@ async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), Scen
         Ok::<_, ScenarioError>(())
     });
     let renewed = time::timeout(STEP_TIMEOUT, try_join_all(renewals)).await;
-    let late =
+    let timed_out =
         |_| ScenarioError::NotMeasured("timed out creating a new product with /reset".to_owned());
-    renewed.map_err(late)?.map(drop)
+    renewed.map_err(timed_out)?.map(drop)
 }
 
 /// Waits until every strategy has made a sale, except those whose lock may leak. Returns the

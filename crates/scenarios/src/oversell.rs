@@ -8,8 +8,8 @@ use serde_json::json;
 use super::{
     Harness, Progress, RunContext, ScenarioError,
     harness::{
-        expected_result::{Promise, judge, until_judged},
-        final_state::buyers_of,
+        expected_result::{Guarantee, judge, run_until_conclusive},
+        final_state::buyer_names,
         output,
         race::{self, Race},
     },
@@ -24,17 +24,17 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     if let Some(path) = &args.output {
         output::check_output(path)?;
     }
-    let asked = ("oversell", args.concurrency, Some(args.run.seed));
+    let settings = ("oversell", args.concurrency, Some(args.run.seed));
     let show = async |harness: &Harness, lock, progress: &Progress| {
         sell(harness, args, lock, progress).await
     };
-    let mut report = context.show_each(asked, &locks, show).await?;
+    let mut report = context.run_per_strategy(settings, &locks, show).await?;
     if let Some(path) = &args.output {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         // The names of the files are those of the PHP lab.
-        output::write_runs(&mut report, |run, which| match locks.len() {
-            1 => path.with_file_name(format!("{which}{name}")),
-            _ => path.with_file_name(format!("{}_{which}{name}", run.strategy)),
+        output::write_runs(&mut report, |run, run_prefix| match locks.len() {
+            1 => path.with_file_name(format!("{run_prefix}{name}")),
+            _ => path.with_file_name(format!("{}_{run_prefix}{name}", run.strategy)),
         });
     }
     let has_oversold = report.runs.0.iter().any(|run| run.oversold);
@@ -46,7 +46,7 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
              purpose, add --expect={expect}."
         ));
     }
-    report.parts.push(side_by_side(&report.runs.0, locks.len()));
+    report.parts.push(comparison(&report.runs.0, locks.len()));
     Ok(report)
 }
 
@@ -57,54 +57,56 @@ async fn sell(
     progress: &Progress,
 ) -> (Part, Vec<Run>) {
     let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;
-    let patience = RetryOptions { policy: args.retry, ..RetryOptions::default() };
-    let race = Race { scenario: "oversell", lock, units, buyers, processes, work, ttl, patience };
-    let (name, who) = (lock.row().name, race::who(buyers, processes, ["buyer", "buyers"]));
+    let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
+    let race =
+        Race { scenario: "oversell", lock, units, buyers, processes, work, ttl, patience: retry };
+    let (name, clients) =
+        (lock.row().name, race::describe_clients(buyers, processes, ["buyer", "buyers"]));
     let stock = counted(units, "unit", "units");
     let compete = if buyers == 1 { "competes" } else { "compete" };
     let mut part = Part::new(format!(
-        "{name}: {who} {compete} for {stock}. The work takes {work:?}, and the lock TTL is {ttl:?}"
+        "{name}: {clients} {compete} for {stock}. The work takes {work:?}, and the lock TTL is {ttl:?}"
     ));
-    let promise = match args.expect {
-        Expect::Exact => Promise::Exact,
-        Expect::Oversell => Promise::Oversell,
-        Expect::Listed => Promise::listed(&race),
+    let guarantee = match args.expect {
+        Expect::Exact => Guarantee::Exact,
+        Expect::Oversell => Guarantee::Oversell,
+        Expect::Listed => Guarantee::listed(&race),
     };
     let mut runs: Vec<Run> = Vec::new();
-    if !harness.allows(lock, &mut part, promise.claim()) {
+    if !harness.allows(lock, &mut part, guarantee.claim()) {
         return (part, runs);
     }
     let mut timeline = None;
     for number in 1..=args.run.runs {
-        progress.say(format!("Racing {who} with `{name}`, run {number}"));
+        progress.set_message(format!("Racing {clients} with `{name}`, run {number}"));
         let seed = args.run.seed.wrapping_add(u64::from(number) - 1);
-        let raced = until_judged(&race, promise, async |races| {
-            let (entries, recorded) = race.run(harness, seed).await?;
-            recorded.show(&mut part, json!({ "run": number, "race": races, "lock": name }));
-            Ok((entries, recorded))
+        let raced = run_until_conclusive(&race, guarantee, async |races| {
+            let (entries, final_state) = race.run(harness, seed).await?;
+            final_state.show(&mut part, json!({ "run": number, "race": races, "lock": name }));
+            Ok((entries, final_state))
         });
         let Some(raced) = harness.until_stopped(raced).await else { break };
-        let Some((races, entries, recorded)) = part.known(raced) else { continue };
+        let Some((races, entries, final_state)) = part.known(raced) else { continue };
         if !args.run.report.quiet && !args.run.report.json {
-            tell(&entries);
+            print_entries(&entries);
         }
         let is_first_oversold =
-            recorded.tally.oversold() > 0 && runs.iter().all(|run| !run.oversold);
+            final_state.tally.oversold() > 0 && runs.iter().all(|run| !run.oversold);
         if timeline.is_none() || is_first_oversold {
-            timeline = recorded.timeline(buyers_of(&entries));
+            timeline = final_state.timeline(buyer_names(&entries));
         }
-        let run = recorded.run(entries);
+        let run = final_state.run(entries);
         runs.push(Run { run: number, races, processes, retry: args.retry.name(), ..run });
     }
     if !runs.is_empty() {
-        judge(&mut part, promise, &race, &runs);
+        judge(&mut part, guarantee, &race, &runs);
     }
     part.pictures.extend(timeline.map(Picture::Timeline));
     (part, runs)
 }
 
 /// Writes the result of each purchase to standard error, as the PHP lab did.
-fn tell(entries: &[RunEntry]) {
+fn print_entries(entries: &[RunEntry]) {
     let mut err = io::stderr().lock();
     for entry in entries {
         let outcome = <&str>::from(entry.outcome);
@@ -119,10 +121,10 @@ fn tell(entries: &[RunEntry]) {
     }
 }
 
-fn side_by_side(runs: &[Run], strategies: usize) -> Part {
+fn comparison(runs: &[Run], strategies: usize) -> Part {
     let mut part = Part::new("Results by strategy");
     let columns = ["strategy", "requests", "sold", "sold out", "busy", "other", "contention", "ms"];
-    let ended = |run: &Run| {
+    let outcome_row = |run: &Run| {
         let (sold_out, busy) = (run.count(Outcome::SoldOut), run.count(Outcome::Busy));
         vec![
             run.strategy.to_owned(),
@@ -135,7 +137,7 @@ fn side_by_side(runs: &[Run], strategies: usize) -> Part {
             format!("{:.1}", run.duration_ms),
         ]
     };
-    part.table("Purchase outcomes", &columns, runs.iter().map(ended).collect());
+    part.table("Purchase outcomes", &columns, runs.iter().map(outcome_row).collect());
     let columns = ["strategy", "stock", "sold", "left", "oversold", "lost updates"];
     let counted = |run: &Run| {
         let units =
@@ -154,8 +156,8 @@ fn side_by_side(runs: &[Run], strategies: usize) -> Part {
         }
         groups
     };
-    let took = groups(|run| run.entries.iter().map(|entry| entry.duration_ms).collect());
-    part.pictures.push(Picture::distribution("Purchase latency", "ms", took));
+    let elapsed = groups(|run| run.entries.iter().map(|entry| entry.duration_ms).collect());
+    part.pictures.push(Picture::distribution("Purchase latency", "ms", elapsed));
     if strategies > 1 {
         let oversold = groups(|run| vec![run.units_oversold as f64]);
         part.pictures.push(Picture::bars("Units oversold", "units", oversold));

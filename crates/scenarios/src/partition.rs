@@ -16,8 +16,8 @@ mod workload;
 use parking_lot::Mutex;
 use serde_json::json;
 
-use self::testbed::{Testbed, Wanted};
-use crate::{ScenarioError, harness::part_runner::show_parts, note_versions};
+use self::testbed::{Testbed, TestbedOptions};
+use crate::{ScenarioError, harness::part_runner::run_parts, record_versions};
 use locklab_cli::{Config, PartName, PartitionArgs};
 use locklab_report::{Part, Report};
 use locklab_shop::{
@@ -35,28 +35,32 @@ pub struct Context<'a> {
 
 impl Context<'_> {
     /// Starts the servers of a part, and adds to its title how nodes are partitioned.
-    async fn testbed(&self, wanted: Wanted, part: &mut Part) -> Result<Testbed, ScenarioError> {
-        let testbed = self.open(wanted).await?;
+    async fn testbed(
+        &self,
+        options: TestbedOptions,
+        part: &mut Part,
+    ) -> Result<Testbed, ScenarioError> {
+        let testbed = self.open(options).await?;
         let why_no_namespaces = &testbed.without_namespaces;
         let cut_by = if why_no_namespaces.is_none() { "namespaces" } else { "a proxy" };
-        let told = json!({ "cut_by": cut_by, "why_no_namespaces": why_no_namespaces });
-        if !part.evidence.contains(&told) {
+        let evidence = json!({ "cut_by": cut_by, "why_no_namespaces": why_no_namespaces });
+        if !part.evidence.contains(&evidence) {
             part.title += &format!(" (partitioned with {cut_by})");
-            part.evidence.push(told);
+            part.evidence.push(evidence);
         }
         Ok(testbed)
     }
 
     /// Starts the servers of a part, and notes their versions.
-    async fn open(&self, wanted: Wanted) -> Result<Testbed, ScenarioError> {
-        let testbed = Testbed::open(self.config, self.args.via, wanted).await?;
-        note_versions(&testbed.labs[0], self.servers).await;
+    async fn open(&self, options: TestbedOptions) -> Result<Testbed, ScenarioError> {
+        let testbed = Testbed::open(self.config, self.args.via, options).await?;
+        record_versions(&testbed.labs[0], self.servers).await;
         Ok(testbed)
     }
 
     /// The servers for a part without special needs.
-    fn wanted(&self) -> Wanted {
-        Wanted { restart_delay: self.args.restart_delay, clocks: false, all: false }
+    fn options(&self) -> TestbedOptions {
+        TestbedOptions { restart_delay: self.args.restart_delay, clocks: false, all: false }
     }
 }
 
@@ -82,17 +86,21 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
     }
     let (mut report, servers) = (Report::new("partition"), Mutex::default());
     let context = Context { config, args, servers: &servers };
-    let show = async |name, part: &mut Part| once(&context, name, part).await;
-    report.parts = show_parts(config, (&args.parts, args.runs), title, show).await?;
+    let run_one = async |name, part: &mut Part| run_part(&context, name, part).await;
+    report.parts = run_parts(config, (&args.parts, args.runs), title, run_one).await?;
     report.servers = servers.into_inner();
     Ok(report)
 }
 
 /// Runs one part once.
-async fn once(context: &Context<'_>, name: PartName, part: &mut Part) -> Result<(), ScenarioError> {
+async fn run_part(
+    context: &Context<'_>,
+    name: PartName,
+    part: &mut Part,
+) -> Result<(), ScenarioError> {
     match name {
         PartName::Minority | PartName::Majority => {
-            let mut testbed = context.testbed(context.wanted(), part).await?;
+            let mut testbed = context.testbed(context.options(), part).await?;
             for &how in &context.args.hows {
                 if name == PartName::Minority {
                     node_loss::minority(context, &mut testbed, how, part).await?;
@@ -106,10 +114,12 @@ async fn once(context: &Context<'_>, name: PartName, part: &mut Part) -> Result<
         PartName::Restart => restart_and_clock_jump::restart(context, part).await,
         PartName::Clock => restart_and_clock_jump::clock(context, part).await,
         PartName::Pause => server_pause::pause(context, part).await,
-        PartName::Ghost => delayed_write::ghost(context, part).await,
-        PartName::EtcdMember => quorum_member_loss::away(context, StrategyId::Etcd, part).await,
+        PartName::Ghost => delayed_write::run_delayed_write(context, part).await,
+        PartName::EtcdMember => {
+            quorum_member_loss::unavailable(context, StrategyId::Etcd, part).await
+        }
         PartName::ZookeeperServer => {
-            quorum_member_loss::away(context, StrategyId::Zookeeper, part).await
+            quorum_member_loss::unavailable(context, StrategyId::Zookeeper, part).await
         }
     }
 }

@@ -10,9 +10,9 @@ use serde_json::json;
 use tokio::time::Duration;
 
 use super::{
-    AGAIN, Harness, Recorded, RunContext, ScenarioError, StallMonitor,
+    AGAIN, FinalState, Harness, RunContext, ScenarioError, StallMonitor,
     harness::{
-        final_state::ending,
+        final_state::describe_outcome,
         holder_process::{self, Holder},
         race::buyer_plan::Plan,
         schedule::{Purchases, Schedule},
@@ -29,7 +29,7 @@ use locklab_shop::{
 };
 
 /// How long the injected fault pauses the holder, so that its process can be stopped meanwhile.
-const STANDS: Duration = Duration::from_secs(2);
+const PAUSE_DURATION: Duration = Duration::from_secs(2);
 /// The most attempts to stop a holder during its pause. Only a signal that was measured to be late
 /// causes another attempt.
 const STOPS_MAX: u32 = 3;
@@ -45,7 +45,7 @@ const OTHER: &str = "second buyer";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum LateWrite {
     /// The write is accepted, which oversells.
-    Lands,
+    Accepted,
     /// The store rejects the write.
     Refused,
     /// The unit is sold once: the lock stays held, or the sale is one atomic step.
@@ -59,7 +59,7 @@ impl LateWrite {
             | Expected::OversellsOrSticks
             | Expected::ExactOnOneServer
             | Expected::ExactWithinTtl
-            | Expected::ExactWhileRenewed => Self::Lands,
+            | Expected::ExactWhileRenewed => Self::Accepted,
             Expected::ExactAlways => Self::Refused,
             Expected::ExactWhileConnected | Expected::Exact | Expected::ExactInLayers => {
                 Self::Harmless
@@ -69,7 +69,9 @@ impl LateWrite {
 
     fn claim(self) -> &'static str {
         match self {
-            Self::Lands => "the paused buyer's stale write is accepted, so the product is oversold",
+            Self::Accepted => {
+                "the paused buyer's stale write is accepted, so the product is oversold"
+            }
             Self::Refused => "the paused buyer's stale write is rejected, so there is no oversell",
             Self::Harmless => "only one of the two buyers gets the unit, so there is no oversell",
         }
@@ -77,9 +79,9 @@ impl LateWrite {
 }
 
 pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, ScenarioError> {
-    let (ttl, asked) = (args.ttl, ("pause", RECORDS, Some(args.run.seed)));
+    let (ttl, settings) = (args.ttl, ("pause", RECORDS, Some(args.run.seed)));
     context
-        .show_each(asked, &each_once(&args.lock), async |harness, lock, progress| {
+        .run_per_strategy(settings, &each_once(&args.lock), async |harness, lock, progress| {
             let name = lock.row().name;
             let title = format!(
                 "{name}: the first buyer is paused just before it writes the stock. The lock TTL \
@@ -90,7 +92,7 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
                 return (part, runs);
             }
             for number in 1..=args.run.runs {
-                progress.say(format!("Pausing a buyer that uses `{name}`, run {number}"));
+                progress.set_message(format!("Pausing a buyer that uses `{name}`, run {number}"));
                 let run = stop(harness, ttl, lock, number, &mut part);
                 let Some(run) = harness.until_stopped(run).await else { break };
                 runs.extend(part.known(run));
@@ -110,23 +112,23 @@ pub async fn stop(
     let monitor = StallMonitor::start();
     let (product, mut stale, stopped_ns) = stopped(harness, ttl, lock).await?;
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
-    let (delay, patience) = (ttl / 4, holder_process::asking(BASE, ttl + SLACK));
-    let other = Order { delay, ttl, patience, ..Order::of(lock, product.clone()) };
+    let (delay, retry) = (ttl / 4, holder_process::fixed_retry(BASE, ttl + SLACK));
+    let other = Order { delay, ttl, patience: retry, ..Order::of(lock, product.clone()) };
     let other = holder_process::buy(harness, Plan::new(1, other)).await;
     let resumed_ns = stale.signal(Signal::SIGCONT)?;
     let (other, stale) = (other?, stale.entry().await?);
-    let recorded = Recorded::of(&harness.lab, &product, lock).await?;
-    judge(part, lock, &stale, &other, &recorded, monitor.schedule(ttl - delay));
+    let final_state = FinalState::of(&harness.lab, &product, lock).await?;
+    judge(part, lock, &stale, &other, &final_state, monitor.schedule(ttl - delay));
     if number == 1 {
-        part.pictures.extend(picture(&recorded, &stale, [('S', stopped_ns), ('C', resumed_ns)]));
+        part.pictures.extend(picture(&final_state, &stale, [('S', stopped_ns), ('C', resumed_ns)]));
     }
     let buyers = BTreeMap::from([(&stale.order_id, PAUSED), (&other.order_id, OTHER)]);
     let conditions = json!({
         "run": number, "lock": lock.row().name, "stopped_ns": stopped_ns, "resumed_ns": resumed_ns,
         "buyers": buyers,
     });
-    recorded.show(part, conditions);
-    let run = recorded.run(vec![stale, other]);
+    final_state.show(part, conditions);
+    let run = final_state.run(vec![stale, other]);
     Ok(Run { run: number, processes: 2, retry: "fixed", ..run })
 }
 
@@ -137,24 +139,25 @@ async fn stopped(
     ttl: Duration,
     lock: StrategyId,
 ) -> Result<(Product, Holder, u64), ScenarioError> {
-    let step = holder_process::first_of(lock, &[Step::Write, Step::Take]).unwrap_or(Step::Write);
+    let step = holder_process::first_supported_step(lock, &[Step::Write, Step::Take])
+        .unwrap_or(Step::Write);
     for _ in 0..STOPS_MAX {
-        let product = harness.put_on_sale("pause", lock, 1).await?;
+        let product = harness.create_product("pause", lock, 1).await?;
         let plan = Plan::new(0, Order { ttl, ..Order::of(lock, product.clone()) });
-        let mut stale = Holder::start(harness, plan, step, STANDS).await?;
+        let mut stale = Holder::start(harness, plan, step, PAUSE_DURATION).await?;
         let stopped_ns = stale.signal(Signal::SIGSTOP)?;
-        if stopped_ns < stale.began_ns + STANDS.as_nanos() as u64 {
+        if stopped_ns < stale.began_ns + PAUSE_DURATION.as_nanos() as u64 {
             return Ok((product, stale, stopped_ns));
         }
     }
-    let why = format!("the first buyer may have written before it was paused; {AGAIN}");
-    Err(ScenarioError::NotMeasured(why))
+    let reason = format!("the first buyer may have written before it was paused; {AGAIN}");
+    Err(ScenarioError::NotMeasured(reason))
 }
 
 /// A timeline of who held the lock, with what was done to the stale holder.
-fn picture(recorded: &Recorded, stale: &RunEntry, done: [(char, u64); 2]) -> Option<Picture> {
+fn picture(final_state: &FinalState, stale: &RunEntry, done: [(char, u64); 2]) -> Option<Picture> {
     let name = |id: &str| if id == stale.order_id { PAUSED } else { OTHER };
-    let mut timeline = recorded.timeline(|id| Some(name(id).to_owned()))?;
+    let mut timeline = final_state.timeline(|id| Some(name(id).to_owned()))?;
     for lane in timeline.lanes.iter_mut().filter(|lane| lane.name == PAUSED) {
         // Later marks are drawn over earlier ones, and the marks of the purchase matter more.
         lane.marks.splice(0..0, done.map(|(letter, at_ns)| Mark { at_ns, letter }));
@@ -168,30 +171,31 @@ fn judge(
     lock: StrategyId,
     stale: &RunEntry,
     other: &RunEntry,
-    recorded: &Recorded,
+    final_state: &FinalState,
     schedule: Schedule,
 ) {
-    let fate = LateWrite::of(lock);
-    let (of_stale, of_other) = (ending(stale.outcome), ending(other.outcome));
-    let seen = format!("the {PAUSED} {of_stale}. The {OTHER} {of_other}. {}", recorded.numbers());
-    let is_so = match fate {
-        LateWrite::Lands => stale.success && other.success && recorded.tally.oversold() == 1,
+    let late_write = LateWrite::of(lock);
+    let (of_stale, of_other) = (describe_outcome(stale.outcome), describe_outcome(other.outcome));
+    let observed =
+        format!("the {PAUSED} {of_stale}. The {OTHER} {of_other}. {}", final_state.numbers());
+    let is_met = match late_write {
+        LateWrite::Accepted => stale.success && other.success && final_state.tally.oversold() == 1,
         LateWrite::Refused => {
-            stale.outcome == Outcome::Fenced && other.success && recorded.is_exact(1)
+            stale.outcome == Outcome::Fenced && other.success && final_state.is_exact(1)
         }
-        LateWrite::Harmless => recorded.is_exact(1) && stale.success != other.success,
+        LateWrite::Harmless => final_state.is_exact(1) && stale.success != other.success,
     };
     let outcomes = [stale.outcome, other.outcome];
-    let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok, schedule };
-    purchases.check(part, fate.claim(), seen, is_so);
-    if lock.row().has_lock() && fate != LateWrite::Harmless {
-        let beliefs = recorded.verdict.overlaps.beliefs;
-        let overlaps = counted(beliefs, "period", "periods");
+    let purchases = Purchases { outcomes, audit_passed: final_state.verdict.ok, schedule };
+    purchases.check(part, late_write.claim(), observed, is_met);
+    if lock.row().has_lock() && late_write != LateWrite::Harmless {
+        let stale_holders = final_state.verdict.overlaps.beliefs;
+        let overlaps = counted(stale_holders, "period", "periods");
         let claim =
             "the lock expires during the pause, so both buyers think that they hold the lock";
-        let seen = format!(
+        let observed = format!(
             "the audit found {overlaps} in which two buyers assumed that they held the lock"
         );
-        purchases.check(part, claim, seen, beliefs > 0);
+        purchases.check(part, claim, observed, stale_holders > 0);
     }
 }

@@ -6,7 +6,7 @@ use tokio::time::Duration;
 use super::{
     Harness, Progress, ScenarioError,
     harness::{
-        expected_result::{Promise, hardest, judge},
+        expected_result::{Guarantee, judge, most_demanding_policy},
         race::{self, Race},
     },
 };
@@ -24,7 +24,7 @@ const BASE: Duration = Duration::from_millis(100);
 /// The longest delay before a retry, as in the PHP lab.
 const CAP: Duration = Duration::from_secs(5);
 /// The time allowed for all attempts of a buyer, excluding the delays between them.
-const TRIES: Duration = Duration::from_secs(45);
+const ATTEMPTS_ALLOWANCE: Duration = Duration::from_secs(45);
 
 pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioError> {
     if config.stop.is_cancelled() {
@@ -37,33 +37,33 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     let mut part = Part::new(format!(
         "{}: {}, {} in stock, up to {} each (TTL {ttl:?})",
         lock.row().name,
-        race::who(concurrency, args.processes, ["client", "clients"]),
+        race::describe_clients(concurrency, args.processes, ["client", "clients"]),
         counted(stock, "unit", "units"),
         counted(args.max_retries.into(), "retry", "retries")
     ));
-    let raced = race(args, hardest(args.policies(), args.processes));
-    let promise = Promise::listed(&raced);
-    if harness.allows(lock, &mut part, promise.claim()) {
+    let raced = race(args, most_demanding_policy(args.policies(), args.processes));
+    let guarantee = Guarantee::listed(&raced);
+    if harness.allows(lock, &mut part, guarantee.claim()) {
         let rounds = u64::from(args.run.runs) * args.policies().count() as u64;
         let bar = Progress::bar(rounds, "Comparing retry policies");
         // All policies race in each run, so that a disturbance of the machine affects all.
         for number in 1..=args.run.runs {
             for policy in args.policies() {
-                bar.say(format!("Measuring retry={}, run {number}", policy.name()));
+                bar.set_message(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
                 let race = race(args, policy);
-                let ended = harness.until_stopped(race.run(&harness, seed)).await;
-                let Some(ended) = ended else { break };
+                let result = harness.until_stopped(race.run(&harness, seed)).await;
+                let Some(result) = result else { break };
                 bar.tick();
-                let Some((entries, recorded)) = part.known(ended) else { continue };
-                recorded.show(&mut part, json!({ "retry": policy.name() }));
+                let Some((entries, final_state)) = part.known(result) else { continue };
+                final_state.show(&mut part, json!({ "retry": policy.name() }));
                 let (retry, processes) = (policy.name(), args.processes);
-                let run = Run { run: number, retry, processes, ..recorded.run(entries) };
+                let run = Run { run: number, retry, processes, ..final_state.run(entries) };
                 report.runs.0.push(run);
             }
         }
         if !report.runs.0.is_empty() {
-            judge(&mut part, promise, &raced, &report.runs.0);
+            judge(&mut part, guarantee, &raced, &report.runs.0);
             show(&mut part, args, &report.runs.0);
             report.answer = winner(&by_policy(args, &report.runs.0));
         }
@@ -90,7 +90,7 @@ fn race(args: &RetryArgs, policy: RetryPolicy) -> Race {
             cap: CAP,
             max_retries,
             // The retry limit ends the wait before this timeout does.
-            wait: CAP.saturating_mul(max_retries) + TRIES,
+            wait: CAP.saturating_mul(max_retries) + ATTEMPTS_ALLOWANCE,
             ..RetryOptions::default()
         },
     }
@@ -98,11 +98,11 @@ fn race(args: &RetryArgs, policy: RetryPolicy) -> Race {
 
 /// Groups the runs by policy. A policy without runs is left out.
 fn by_policy<'a>(args: &RetryArgs, runs: &'a [Run]) -> Vec<PolicyRuns<'a>> {
-    let each = args.policies().map(|policy| {
+    let values = args.policies().map(|policy| {
         let name = policy.name();
         PolicyRuns { name, runs: runs.iter().filter(|run| run.retry == name).collect() }
     });
-    each.filter(|it| !it.runs.is_empty()).collect()
+    values.filter(|it| !it.runs.is_empty()).collect()
 }
 
 /// Names the policy that sold the most units, in the shortest time. `None` if there is nothing to
@@ -112,13 +112,13 @@ fn winner(policies: &[PolicyRuns<'_>]) -> Option<String> {
     if policies.len() < 2 || runs.any(|run| run.audit["ok"] != true) {
         return None;
     }
-    let most = policies.iter().map(PolicyRuns::sold).max().filter(|most| *most > 0)?;
-    let finalists = policies.iter().filter(|it| it.sold() == most);
+    let max = policies.iter().map(PolicyRuns::sold).max().filter(|max| *max > 0)?;
+    let finalists = policies.iter().filter(|it| it.sold() == max);
     let times: Vec<(&str, Summary)> =
         finalists.filter_map(|it| Some((it.name, Summary::of(&it.durations_ms())?))).collect();
     let (name, best) = times.iter().min_by(|one, other| one.1.median.total_cmp(&other.1.median))?;
     let result =
-        format!("retry={name} sold {} in {}", counted(most, "unit", "units"), best.words(" ms"));
+        format!("retry={name} sold {} in {}", counted(max, "unit", "units"), best.words(" ms"));
     let rule = "most units sold, then shortest time";
     let overlaps = times.iter().any(|(other, time)| other != name && time.least <= best.most);
     Some(if overlaps {
@@ -132,24 +132,24 @@ fn winner(policies: &[PolicyRuns<'_>]) -> Option<String> {
 
 /// Adds the table and charts of all policies to a part.
 fn show(part: &mut Part, args: &RetryArgs, runs: &[Run]) {
-    let each = by_policy(args, runs);
+    let values = by_policy(args, runs);
     let columns =
         ["retry", "total ms", "sold", "retries", "p50 ms", "max ms", "stddev ms", "fairness"];
     let title = "Retry policies. Total time and units sold are medians over runs. The retries \
         column is the mean per client. The p50 and max columns are lock wait times. Stddev and \
         fairness (Jain's index) describe the latency of all purchases";
-    part.table(title, &columns, each.iter().map(PolicyRuns::row).collect());
-    for policy in &each {
+    part.table(title, &columns, values.iter().map(PolicyRuns::row).collect());
+    for policy in &values {
         part.measure(format!("retry={}: total time", policy.name), "ms", policy.durations_ms());
     }
-    let waits = each.iter().map(|it| Group::new(it.name, it.each(|entry| entry.wait_ms)));
+    let waits = values.iter().map(|it| Group::new(it.name, it.values(|entry| entry.wait_ms)));
     part.pictures.push(Picture::distribution("Lock wait time", "ms", waits.collect()));
     part.pictures.push(Picture::Lines(Curves {
         title: "Cumulative retries of completed purchases (first run)".to_owned(),
         x: "ms since the start",
         in_ratios: false,
         y: "retries",
-        lines: each.iter().map(PolicyRuns::retries).collect(),
+        lines: values.iter().map(PolicyRuns::retries).collect(),
     }));
 }
 
@@ -160,7 +160,7 @@ struct PolicyRuns<'a> {
 }
 
 impl PolicyRuns<'_> {
-    fn each(&self, number: impl Fn(&RunEntry) -> f64) -> Vec<f64> {
+    fn values(&self, number: impl Fn(&RunEntry) -> f64) -> Vec<f64> {
         self.runs.iter().flat_map(|run| &run.entries).map(number).collect()
     }
 
@@ -175,9 +175,9 @@ impl PolicyRuns<'_> {
     }
 
     fn row(&self) -> Vec<String> {
-        let waits = self.each(|entry| entry.wait_ms);
-        let ends = self.each(|entry| entry.duration_ms);
-        let retries = self.each(|entry| f64::from(entry.retries));
+        let waits = self.values(|entry| entry.wait_ms);
+        let ends = self.values(|entry| entry.duration_ms);
+        let retries = self.values(|entry| f64::from(entry.retries));
         vec![
             self.name.to_owned(),
             format!("{:.0}", sample::median(&self.durations_ms())),
@@ -195,11 +195,11 @@ impl PolicyRuns<'_> {
     fn retries(&self) -> Curve {
         let entries = self.runs.first().map_or(&[][..], |run| &run.entries);
         let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
-        let mut ended: Vec<_> =
+        let mut result: Vec<_> =
             entries.iter().map(|entry| (entry.ended_ns, entry.retries)).collect();
-        ended.sort_unstable();
+        result.sort_unstable();
         let mut sum = 0;
-        let points = ended.into_iter().map(|(at_ns, retries)| {
+        let points = result.into_iter().map(|(at_ns, retries)| {
             sum += retries;
             (at_ns.saturating_sub(began_ns) as f64 / 1e6, f64::from(sum))
         });

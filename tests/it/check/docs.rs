@@ -97,10 +97,14 @@ async fn laravel_without_seconds_never_expires() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_libraries_with_unusual_protocols_can_be_checked() {
-    for (library, mistakes) in
-        [("aioredlock", &[][..]), ("tooz", &[]), ("dramatiq", &["late-release"]), ("huey", &["crash"])]
-    {
-        let worker = [PYTHON, &format!("{ROOT}/tests/check/libraries.py"), library].map(str::to_owned);
+    for (library, mistakes) in [
+        ("aioredlock", &[][..]),
+        ("tooz", &[]),
+        ("dramatiq", &["late-release"]),
+        ("huey", &["crash"]),
+    ] {
+        let worker =
+            [PYTHON, &format!("{ROOT}/tests/check/libraries.py"), library].map(str::to_owned);
         let results = results("race,crash,late-release", &["--budget=30"], &worker).await;
         assert_eq!(having(&results, &["fail"]), mistakes, "{library}: {results:#?}");
     }

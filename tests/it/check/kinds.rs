@@ -23,7 +23,10 @@ async fn a_semaphore_passes_only_with_its_number_of_holders() {
     for flags in [&[][..], &["--holders=2"]] {
         let (_, failed, report) = search("semaphore 3", flags).await;
         assert_eq!(failed, ["held"], "{report}");
-        assert!(report.contains("check it with --holders 3") && !report.contains("one key"), "{report}");
+        assert!(
+            report.contains("check it with --holders 3") && !report.contains("one key"),
+            "{report}"
+        );
     }
     let (code, _, report) = search("semaphore 3", &["--holders=4"]).await;
     assert!(code == 2 && report.contains("fewer than --holders"), "{report}");
@@ -66,7 +69,8 @@ async fn suspicious_tokens_and_ttls_get_a_warning() {
 #[ignore = "slow"]
 async fn a_ttl_on_a_hash_field_is_a_lease() {
     let worker = handwritten("ttl_on_hash_field", LONG_TTL_MS);
-    let commands: Vec<Option<redis::Value>> = Redis::start().await.send(&["COMMAND", "INFO", "HSETEX"]).await;
+    let commands: Vec<Option<redis::Value>> =
+        Redis::start().await.send(&["COMMAND", "INFO", "HSETEX"]).await;
     if commands[0].is_some() {
         assert_no_mistakes(&worker).await;
     } else {

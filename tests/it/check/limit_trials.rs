@@ -41,7 +41,8 @@ async fn tokens_fence_a_stale_holder_until_redis_loses_the_counter() {
 async fn checking_the_lease_does_not_stop_a_late_write() {
     let expected = [("cut", "detected"), ("pause", "detected"), ("late-write", "lost_update")];
     assert_verdicts(&handwritten("checks_before_write", 2_000), &expected).await;
-    assert_verdicts(&handwritten("checks_before_write", LONG_TTL_MS), &[("restart", "detected")]).await;
+    assert_verdicts(&handwritten("checks_before_write", LONG_TTL_MS), &[("restart", "detected")])
+        .await;
 }
 
 /// `timeout` moves itself and the worker to a process group of their own.
@@ -85,8 +86,10 @@ async fn exhaustive_locklabs_own_strategies() {
     let (_, module) = module_path!().split_once("::").unwrap();
     let worker = |strategy: &str| {
         let binary = env::current_exe().unwrap().display().to_string();
-        let (strategy, test) =
-            (format!("WORKER_STRATEGY={strategy}"), format!("{module}::exhaustive_locklabs_own_strategies"));
+        let (strategy, test) = (
+            format!("WORKER_STRATEGY={strategy}"),
+            format!("{module}::exhaustive_locklabs_own_strategies"),
+        );
         ["env", &strategy, &binary, "--ignored", "--exact", &test].map(str::to_owned)
     };
     for (strategy, mistakes, slow, late_write) in [

@@ -99,7 +99,8 @@ async fn no_worker_survives_a_signal() {
         let pids = tempfile::NamedTempFile::new().unwrap();
         let arguments = [vec![pids.path().display().to_string()], handwritten("correct", 60_000)];
         let worker = shell(r#"echo $$ >>"$0"; exec "$@""#, &arguments.concat());
-        let mut command = tokio::process::Command::from(check(&["--only=pause", "--budget=2"], &worker));
+        let mut command =
+            tokio::process::Command::from(check(&["--only=pause", "--budget=2"], &worker));
         command.stdout(Stdio::piped()).stderr(Stdio::null()).kill_on_drop(true);
         let locklab = command.spawn().unwrap();
         let is_paused = |pid: &String| {

@@ -12,8 +12,13 @@ use crate::support::{
 /// Fails unless only this trial fails, with a fix that contains this text.
 async fn assert_fails(flags: &[&str], worker: &[String], trial: &str, fix: &str) {
     let (code, report) = report(flags, worker).await;
-    assert_eq!((code, having(&by_trial(&report), &["fail"])), (1, vec![trial.to_owned()]), "{report:#}");
-    let failed = list(&report["parts"][0], "checks").iter().find(|check| check["met"] == "no").unwrap();
+    assert_eq!(
+        (code, having(&by_trial(&report), &["fail"])),
+        (1, vec![trial.to_owned()]),
+        "{report:#}"
+    );
+    let failed =
+        list(&report["parts"][0], "checks").iter().find(|check| check["met"] == "no").unwrap();
     assert!(failed["seen"].as_str().unwrap().contains(fix), "{fix}: {failed}");
 }
 
@@ -111,7 +116,8 @@ async fn an_expiry_in_the_value_needs_the_ttl_flag_and_passes() {
     let worker = handwritten("timestamp_in_value", 4_000);
     let (code, report) = report(&["--only=crash", SHORT_PATIENCE], &worker).await;
     assert!(code == 2 && report.to_string().contains("pass --ttl"), "{report:#}");
-    let results = results("crash,handover", &["--ttl=4s", "--budget=10", SHORT_PATIENCE], &worker).await;
+    let results =
+        results("crash,handover", &["--ttl=4s", "--budget=10", SHORT_PATIENCE], &worker).await;
     assert_eq!(having(&results, &["pass"]).len(), 4, "{results:#?}");
 }
 

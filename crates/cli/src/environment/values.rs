@@ -6,26 +6,26 @@ use std::{any::TypeId, ffi::OsString};
 use clap::{Arg, Command};
 use tokio::time::Duration;
 
-use crate::secret::SEVERAL;
+use crate::secret::MULTI_HOST_SCHEMES;
 use locklab_shop::stock::whole_number;
 
 /// Normalizes the value of every flag on a command line. The first word is the program.
-pub(super) fn normalize_arguments(mut command: &Command, words: &mut [OsString]) {
+pub(super) fn normalize_arguments(mut command: &Command, args: &mut [OsString]) {
     let mut pending: Option<&Arg> = None;
-    for word in words.iter_mut().skip(1) {
+    for arg in args.iter_mut().skip(1) {
         let flag = pending.take();
-        let Some(text) = word.to_str() else { continue };
+        let Some(text) = arg.to_str() else { continue };
         match (text.strip_prefix("--"), flag) {
             (Some(""), _) => return,
             (Some(long), _) => match long.split_once('=') {
                 Some((name, value)) => {
                     if let Some(flag) = flag_with_value(command, name) {
-                        *word = format!("--{name}={}", normalize(flag, value)).into();
+                        *arg = format!("--{name}={}", normalize(flag, value)).into();
                     }
                 }
                 None => pending = flag_with_value(command, long),
             },
-            (None, Some(flag)) => *word = normalize(flag, text).into(),
+            (None, Some(flag)) => *arg = normalize(flag, text).into(),
             (None, None) => command = command.find_subcommand(text).unwrap_or(command),
         }
     }
@@ -62,7 +62,8 @@ fn list(text: &str) -> String {
 
 /// Normalizes the hosts of a Sentinel or cluster URL, but not its password, which may have commas.
 fn redis_hosts(url: &str) -> Option<String> {
-    let scheme = SEVERAL.iter().find_map(|scheme| Some(url.find(scheme)? + scheme.len()))?;
+    let scheme =
+        MULTI_HOST_SCHEMES.iter().find_map(|scheme| Some(url.find(scheme)? + scheme.len()))?;
     let query = url.find('?').unwrap_or(url.len());
     let start = scheme + url.get(scheme..query)?.rfind('@').map_or(0, |at| at + 1);
     let end = url[start..].find(['/', '?', '#']).map_or(url.len(), |at| start + at);
@@ -100,10 +101,10 @@ mod tests {
                 "--redis-url=redis+sentinel://:p,,w@a:1,b:2/main?sentinel_password=x,,@y",
             ),
         ] {
-            let words = ["locklab"].into_iter().chain(given.split('|'));
-            let mut words: Vec<OsString> = words.map(OsString::from).collect();
-            normalize_arguments(&command, &mut words);
-            assert_eq!(words[1..], expected.split('|').collect::<Vec<_>>());
+            let args = ["locklab"].into_iter().chain(given.split('|'));
+            let mut args: Vec<OsString> = args.map(OsString::from).collect();
+            normalize_arguments(&command, &mut args);
+            assert_eq!(args[1..], expected.split('|').collect::<Vec<_>>());
         }
     }
 }

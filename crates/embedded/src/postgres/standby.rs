@@ -9,12 +9,12 @@ use super::{ACCESS, DATA, Origin, installed, launch, path, start_with};
 use crate::{Embedded, EmbeddedError, clean_env};
 
 /// The program that copies the data folder of a running server.
-const COPIER: &str = "pg_basebackup";
+const BASEBACKUP: &str = "pg_basebackup";
 /// The program that makes a standby the primary.
 const CONTROL: &str = "pg_ctl";
 
 /// Who may follow a primary, as a line of `pg_hba.conf`.
-const FOLLOWERS: &str = "host replication locklab 127.0.0.1/32 scram-sha-256";
+const REPLICATION_ACCESS: &str = "host replication locklab 127.0.0.1/32 scram-sha-256";
 
 /// See [`Origin::script`]. The password is in the environment, because every user can read the
 /// arguments of a program. The copy remembers it, and where the primary is.
@@ -32,7 +32,7 @@ wait $! && unset PGHOST PGPORT PGUSER PGPASSWORD && exec "$@"
 /// PostgreSQL is not installed, or did not start.
 pub async fn start_primary(waits: bool) -> Result<Embedded, EmbeddedError> {
     let settings: &[&str] = if waits { &["synchronous_standby_names=*"] } else { &[] };
-    start_with(&format!("{ACCESS}\n{FOLLOWERS}"), settings).await
+    start_with(&format!("{ACCESS}\n{REPLICATION_ACCESS}"), settings).await
 }
 
 /// Starts a standby with the data of a primary, which it reaches at this address. It has the same
@@ -42,13 +42,14 @@ pub async fn start_primary(waits: bool) -> Result<Embedded, EmbeddedError> {
 /// PostgreSQL is not installed, or did not start.
 pub async fn follow(primary: &Embedded, address: SocketAddr) -> Result<Embedded, EmbeddedError> {
     let password = primary.password();
-    let told = vec![
+    let variables = vec![
         ("PGHOST", address.ip().to_string()),
         ("PGPORT", address.port().to_string()),
         ("PGUSER", "locklab".to_owned()),
         ("PGPASSWORD", password.to_owned()),
     ];
-    launch(&Origin { script: FOLLOW, creator: COPIER, told, password, settings: &[] }).await
+    launch(&Origin { script: FOLLOW, creator: BASEBACKUP, variables, password, settings: &[] })
+        .await
 }
 
 /// Whether a standby has everything that its primary has written until now.
@@ -56,7 +57,7 @@ pub async fn follow(primary: &Embedded, address: SocketAddr) -> Result<Embedded,
 /// # Errors
 /// One of them rejected the command, or did not respond.
 pub async fn has_all(standby: &Embedded, primary: &Embedded) -> io::Result<bool> {
-    let asked = async {
+    let query = async {
         let mut primary = PgConnection::connect(&primary.url()).await?;
         let written = sqlx::query_scalar::<_, String>("SELECT pg_current_wal_lsn()::text");
         let written = written.fetch_one(&mut primary).await?;
@@ -64,7 +65,7 @@ pub async fn has_all(standby: &Embedded, primary: &Embedded) -> io::Result<bool>
         let has = "SELECT coalesce(pg_last_wal_replay_lsn() >= $1::pg_lsn, false)";
         sqlx::query_scalar(has).bind(written).fetch_one(&mut standby).await
     };
-    asked.await.map_err(|error: sqlx::Error| io::Error::other(error))
+    query.await.map_err(|error: sqlx::Error| io::Error::other(error))
 }
 
 /// Makes a standby the primary, and waits until it is.
@@ -74,11 +75,11 @@ pub async fn has_all(standby: &Embedded, primary: &Embedded) -> io::Result<bool>
 pub async fn promote(standby: &Embedded) -> io::Result<()> {
     let (programs, account) = installed().map_err(io::Error::other)?;
     let data = standby.folder.path().join("home").join(DATA).display().to_string();
-    let mut words = account.through();
-    words.extend([path(&programs, CONTROL), "promote".to_owned(), "--pgdata".to_owned(), data]);
-    let mut command = Command::from(clean_env::command(&words[0]));
+    let mut args = account.through();
+    args.extend([path(&programs, CONTROL), "promote".to_owned(), "--pgdata".to_owned(), data]);
+    let mut command = Command::from(clean_env::command(&args[0]));
     // The account may not be allowed into the folder in which Locklab was started.
-    let command = command.args(&words[1..]).current_dir("/").stdin(Stdio::null());
+    let command = command.args(&args[1..]).current_dir("/").stdin(Stdio::null());
     let output = command.output().await?;
     match output.status.success() {
         true => Ok(()),

@@ -17,7 +17,7 @@ use crate::{
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// The width of a timeline that has another one beside it, in pixels.
-const ACROSS: i32 = 556;
+const TIMELINE_WIDTH: i32 = 556;
 /// A wait of at least this many milliseconds counts as long.
 const LONG_MS: f64 = 500.0;
 
@@ -33,7 +33,7 @@ pub enum View {
 }
 
 /// One strategy's part of a report.
-pub struct Raced<'a> {
+pub struct StrategyRace<'a> {
     scenario: &'a str,
     strategy: StrategyId,
     conditions: &'a str,
@@ -44,7 +44,7 @@ pub struct Raced<'a> {
 }
 
 /// Whether a part is about one strategy: then its title begins with that name and a colon.
-pub fn is_about_one(part: &Part) -> bool {
+pub fn is_single_strategy(part: &Part) -> bool {
     subject(part).is_some()
 }
 
@@ -56,7 +56,7 @@ fn subject(part: &Part) -> Option<(StrategyId, &str)> {
 
 /// Renders these parts side by side. Their timelines share one time axis and play together.
 pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
-    let mut all = Raced::all(report, parts);
+    let mut all = StrategyRace::all(report, parts);
     if view == View::Preview {
         // Elsewhere, a lane keeps the number that its buyer has in the JSON report.
         for timeline in all.iter_mut().flat_map(|raced| &mut raced.timelines) {
@@ -66,10 +66,10 @@ pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
         }
     }
     let timelines = all.iter().flat_map(|raced| &raced.timelines);
-    let lasts_ns = timelines.map(|it| it.until_ns.saturating_sub(it.from_ns)).max().unwrap_or(0);
+    let duration_ns = timelines.map(|it| it.until_ns.saturating_sub(it.from_ns)).max().unwrap_or(0);
     html! {
         div.race-summary data-together[view != View::Preview] {
-            div.beside { @for raced in &all { (raced.card(lasts_ns, view)) } }
+            div.beside { @for raced in &all { (raced.card(duration_ns, view)) } }
             @if view != View::Preview { (player("all timelines")) }
         }
     }
@@ -81,7 +81,7 @@ pub fn details(report: &Report, parts: &[&Part], others: &[&Part], is_served: bo
         details.race-details open[!is_served] {
             summary { "Numbers and evidence" }
             div.beside {
-                @for raced in Raced::all(report, parts) { (details::draw(&raced, is_served)) }
+                @for raced in StrategyRace::all(report, parts) { (details::draw(&raced, is_served)) }
             }
             @if !others.is_empty() {
                 details { summary { "All metrics" } @for part in others { (section(part)) } }
@@ -91,7 +91,7 @@ pub fn details(report: &Report, parts: &[&Part], others: &[&Part], is_served: bo
     }
 }
 
-impl<'a> Raced<'a> {
+impl<'a> StrategyRace<'a> {
     fn all(report: &'a Report, parts: &[&'a Part]) -> Vec<Self> {
         parts.iter().filter_map(|part| Self::new(report, part)).collect()
     }
@@ -129,7 +129,7 @@ impl<'a> Raced<'a> {
         html! { (title) " " code.strategy data-strategy=(name) { "lock=" (name) } }
     }
 
-    fn card(&self, lasts_ns: u64, view: View) -> Markup {
+    fn card(&self, duration_ns: u64, view: View) -> Markup {
         let (class, verdict) = self.verdict();
         html! {
             section.raced aria-label=(self.strategy.row().name) {
@@ -139,7 +139,7 @@ impl<'a> Raced<'a> {
                         @if view == View::Report { small { (prose(&sentence(self.conditions))) } }
                     }
                     p.result { strong class=(class) { (verdict) } (self.count()) }
-                    div { (self.figures(lasts_ns)) }
+                    div { (self.figures(duration_ns)) }
                 }
                 div.how {
                     p.why { b { (commands::of(self.strategy).title) } (prose(&self.why())) }
@@ -149,12 +149,12 @@ impl<'a> Raced<'a> {
         }
     }
 
-    fn figures(&self, lasts_ns: u64) -> Markup {
+    fn figures(&self, duration_ns: u64) -> Markup {
         html! {
             @for it in &self.timelines {
-                @let it = Timeline { until_ns: it.from_ns.saturating_add(lasts_ns), ..it.clone() };
+                @let it = Timeline { until_ns: it.from_ns.saturating_add(duration_ns), ..it.clone() };
                 figure.timeline {
-                    div.large { (narrow(&it, ACROSS)) }
+                    div.large { (narrow(&it, TIMELINE_WIDTH)) }
                     div.small { (narrow(&it, TELEPHONE)) }
                 }
             }

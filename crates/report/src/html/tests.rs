@@ -23,7 +23,8 @@ fn report() -> Report {
 
 #[test]
 fn a_page_says_everything() {
-    let (report, page) = (report(), page(&report()));
+    let report = report();
+    let page = page(&report);
     for text in [
         "<title>locklab test: oversold</title>",
         "<strong>oversold</strong>: no lock</p>",
@@ -85,7 +86,8 @@ fn a_page_tells_timelines_in_words() {
 /// The report can be read back from the page, whatever texts it has, and none is run as a script.
 #[test]
 fn a_page_carries_the_report() {
-    let (report, page) = (report(), page(&report()));
+    let report = report();
+    let page = page(&report);
     assert_eq!(page.matches("<script").count(), 1, "{page}");
     let (_, json) = page.split_once("id=\"report\">").unwrap();
     let (json, _) = json.split_once("</script>").unwrap();

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use super::{
     legend::others,
     scale::{self, Axis, LABELS, Scale},
-    shapes::{INK, PLAIN, SIZE, WIDTH, bar, fit, line, nothing, picture, text, width},
+    shapes::{INK, PLAIN, SIZE, WIDTH, bar, fit, line, picture, placeholder, text, width},
 };
 use crate::{picture::Groups, summary::Summary};
 
@@ -28,7 +28,7 @@ pub fn draw(groups: &Groups) -> Markup {
     });
     let rows: Vec<(String, Option<Summary>, String)> = rows.collect();
     let ends = rows.iter().filter_map(|row| row.1).flat_map(|it| [it.least, it.most]);
-    let Some(span) = scale::span(ends) else { return nothing(&groups.title) };
+    let Some(span) = scale::span(ends) else { return placeholder(&groups.title) };
     let names = rows.iter().map(|row| width(&row.0, SIZE)).max().unwrap_or(0) + 24;
     let values = rows.iter().map(|row| width(&row.2, SIZE)).max().unwrap_or(0) + 24;
     let axis = Axis { scale: Scale::from_zero(span), pixels: (names, WIDTH - values) };
@@ -52,14 +52,14 @@ pub fn draw(groups: &Groups) -> Markup {
 
 /// The bar and the whisker of a group.
 fn whisker(axis: &Axis, y: i32, summary: &Summary) -> Markup {
-    let Summary { least, median, most, .. } = *summary;
-    let [zero, least, median, most] = [0.0, least, median, most].map(|value| axis.at(value));
+    let Summary { least: min, median, most: max, .. } = *summary;
+    let [zero, min, median, max] = [0.0, min, median, max].map(|value| axis.at(value));
     let upright = |x: i32, half: i32| line(&[(x, y - half), (x, y + half)], INK, 2, None);
     html! {
         (bar((zero.min(median), y - 8), (zero.max(median), y + 8), BAR))
         (upright(median, 8))
-        (line(&[(least, y), (most, y)], INK, 2, None))
-        (upright(least, 4))
-        (upright(most, 4))
+        (line(&[(min, y), (max, y)], INK, 2, None))
+        (upright(min, 4))
+        (upright(max, 4))
     }
 }

@@ -91,14 +91,14 @@ pub fn legend<S>(
     symbol: impl Fn(S, Point) -> Markup,
 ) -> (Markup, i32) {
     let (mut x, mut y, mut height) = (MARGIN, top + ROW / 2, top);
-    let drawn = entries.map(|(what, words)| {
-        let lines = wrapped(&words, FONT.size, across - 2 * MARGIN - indent);
+    let drawn = entries.map(|(what, caption)| {
+        let lines = wrapped(&caption, FONT.size, across - 2 * MARGIN - indent);
         let wide = indent + lines.iter().map(|line| width(line, FONT.size)).max().unwrap_or(0);
         if x > MARGIN && (lines.len() > 1 || x + wide > across - MARGIN) {
             (x, y) = (MARGIN, y + ROW);
         }
         let symbol = symbol(what, (x, y));
-        let words = html! {
+        let caption = html! {
             @for (number, line) in lines.iter().enumerate() {
                 @let place = (x + indent, y + LINE * number as i32);
                 (text(line, place, "start", &FONT))
@@ -106,7 +106,7 @@ pub fn legend<S>(
         };
         y += LINE * (lines.len() as i32 - 1);
         (x, height) = (x + wide + GAP, y + ROW / 2 + 2);
-        html! { (symbol) (words) }
+        html! { (symbol) (caption) }
     });
     let drawn = html! { @for entry in drawn { (entry) } };
     (drawn, height)

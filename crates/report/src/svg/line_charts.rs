@@ -8,8 +8,8 @@ use super::{
     legend::{self, STROKES, Stroke},
     scale::{self, Axis, LABELS, Scale},
     shapes::{
-        BOLD, FAINT, Font, GRID, PLAIN, Point, RED, SIZE, WIDTH, dot, line, list, nothing, picture,
-        text, width,
+        BOLD, FAINT, Font, GRID, PLAIN, Point, RED, SIZE, WIDTH, dot, line, list, picture,
+        placeholder, text, width,
     },
 };
 use crate::{
@@ -66,7 +66,7 @@ impl Chart {
 pub fn distribution(groups: &Groups) -> Markup {
     let drawn = &groups.groups[..groups.groups.len().min(GROUPS_MAX)];
     let samples = drawn.iter().flat_map(|group| group.samples.iter().copied());
-    let Some(span) = scale::span(samples) else { return nothing(&groups.title) };
+    let Some(span) = scale::span(samples) else { return placeholder(&groups.title) };
     let chart = Chart::new((WIDTH, HEIGHT), Scale::of(span), Scale::parts());
     let range = &chart.x.scale.range;
     let strokes = drawn.iter().enumerate().map(|(number, group)| Stroke::new(number, &group.name));
@@ -117,7 +117,7 @@ pub fn lines(lines: &Curves) -> Markup {
     let is_drawable = |&(x, y): &(f64, f64)| x.is_finite() && y.is_finite();
     let all = || drawn.iter().flat_map(|line| &line.points).copied().filter(is_drawable);
     let spans = (scale::span(all().map(|it| it.0)), scale::span(all().map(|it| it.1)));
-    let (Some(across), Some(up)) = spans else { return nothing(&lines.title) };
+    let (Some(across), Some(up)) = spans else { return placeholder(&lines.title) };
     let across = if lines.in_ratios { Scale::of(across) } else { Scale::from_zero(across) };
     let chart = Chart::new((WIDTH, HEIGHT), across, Scale::from_zero(up));
     let strokes = drawn.iter().enumerate().map(|(number, line)| Stroke::new(number, &line.name));
@@ -154,12 +154,12 @@ pub fn course(course: &TimeSeries, across: i32) -> Markup {
     let ends = |value: f64| chart.places(&[(-seconds, value), (0.0, value)]);
     let label = Font { colour: FAINT, ..PLAIN };
     let shapes = html! {
-        @for (value, words) in ticks.iter().filter(|_| !lines.is_empty()) {
+        @for (value, caption) in ticks.iter().filter(|_| !lines.is_empty()) {
             (line(&ends(*value), GRID, 1, None))
-            (text(words, (left - 8, chart.y.at(*value)), "end", &label))
+            (text(caption, (left - 8, chart.y.at(*value)), "end", &label))
         }
-        @for (at, words) in time_ticks(*seconds, right - left) {
-            (text(&words, (chart.x.at(at), bottom + 14), "middle", &label))
+        @for (at, caption) in time_ticks(*seconds, right - left) {
+            (text(&caption, (chart.x.at(at), bottom + 14), "middle", &label))
         }
         (self::marks(&chart, marks))
         @if lines.is_empty() {
@@ -167,10 +167,10 @@ pub fn course(course: &TimeSeries, across: i32) -> Markup {
             (text("No data", ((left + right) / 2, bottom / 2), "middle", &label))
         } @else if let Some(limit) = limit {
             (line(&ends(*limit), RED, 1, Some("6 4")))
-            @let words = with_unit(&short(*limit), unit);
+            @let caption = with_unit(&short(*limit), unit);
             @let y = chart.y.at(*limit);
             @let y = y + if y < bottom / 2 { 9 } else { -9 };
-            (text(&words, (left + 2, y), "start", &label))
+            (text(&caption, (left + 2, y), "start", &label))
         }
         @for (at, line) in lines {
             @let stroke = stroke_of(*at, &line.name);

@@ -8,24 +8,24 @@ use super::shapes::{FAINT, Font, GRID, INK, PLAIN, SIZE, line, text, width};
 use crate::summary::short;
 
 /// The largest number that is drawn. The difference of larger numbers may overflow.
-const MOST: f64 = 1e300;
+const VALUE_MAX: f64 = 1e300;
 /// The smallest difference that is drawn.
-const LEAST: f64 = 1e-12;
+const VALUE_MIN: f64 = 1e-12;
 /// About how many ticks an axis has at most.
 const TICKS: i32 = 9;
 /// The least distance between labels beside each other, in pixels.
-const APART: i32 = 8;
+const LABEL_GAP: i32 = 8;
 /// The height of what is written below an axis, in pixels.
 pub const LABELS: i32 = 50;
 const AXIS: &str = "var(--line,#dfe3ea)";
 const TICK: Font = Font { size: SIZE - 1.0, colour: FAINT, ..PLAIN };
 
-/// The minimum and maximum of the drawable values: finite, and within [`MOST`].
+/// The minimum and maximum of the drawable values: finite, and within [`VALUE_MAX`].
 pub fn span(values: impl Iterator<Item = f64>) -> Option<(f64, f64)> {
-    let drawable = values.filter(|it| it.is_finite()).map(|it| it.clamp(-MOST, MOST));
+    let drawable = values.filter(|it| it.is_finite()).map(|it| it.clamp(-VALUE_MAX, VALUE_MAX));
     drawable.fold(None, |span, it| {
-        let (least, most) = span.unwrap_or((it, it));
-        Some((it.min(least), it.max(most)))
+        let (min, max) = span.unwrap_or((it, it));
+        Some((it.min(min), it.max(max)))
     })
 }
 
@@ -41,22 +41,22 @@ pub struct Scale {
 
 impl Scale {
     /// An axis that begins at 0, or at the least value if that is negative.
-    pub fn from_zero((least, most): (f64, f64)) -> Self {
-        let (least, most) = (least.min(0.0), most.max(0.0));
-        let room = (most - least) * 0.04;
+    pub fn from_zero((min, max): (f64, f64)) -> Self {
+        let (min, max) = (min.min(0.0), max.max(0.0));
+        let room = (max - min) * 0.04;
         Self::exactly(match room {
-            room if room < LEAST => 0.0..1.0,
-            room if least < 0.0 => least - room..most + room,
-            room => 0.0..most + room,
+            room if room < VALUE_MIN => 0.0..1.0,
+            room if min < 0.0 => min - room..max + room,
+            room => 0.0..max + room,
         })
     }
 
     /// An axis that begins at 0, unless the values are so far apart that only a logarithmic axis
     /// shows them all.
     pub fn of(span: (f64, f64)) -> Self {
-        let (least, most) = span;
-        if least > LEAST && most / least > 100.0 {
-            Self { is_logarithmic: true, ..Self::exactly(least / 1.1..most * 1.1) }
+        let (min, max) = span;
+        if min > VALUE_MIN && max / min > 100.0 {
+            Self { is_logarithmic: true, ..Self::exactly(min / 1.1..max * 1.1) }
         } else {
             Self::from_zero(span)
         }
@@ -82,16 +82,16 @@ impl Scale {
         self.few_ticks(TICKS)
     }
 
-    /// The round values that get a tick if there is room for about `most` of them.
-    fn few_ticks(&self, most: i32) -> Vec<(f64, String)> {
+    /// The round values that get a tick if there is room for about `max` of them.
+    fn few_ticks(&self, max: i32) -> Vec<(f64, String)> {
         let Range { start, end } = self.range;
-        let most = f64::from(most);
+        let max = f64::from(max);
         let ticks: Vec<f64> = if self.is_logarithmic {
             let (first, last) = (start.log10().ceil() as i32, end.log10().floor() as i32);
-            let stride = 1 + f64::from(last - first).div_euclid(most) as usize;
+            let stride = 1 + f64::from(last - first).div_euclid(max) as usize;
             (first..=last).step_by(stride).map(|it| 10f64.powi(it)).collect()
         } else {
-            let step = round_step(end - start, most);
+            let step = round_step(end - start, max);
             let (first, last) = ((start / step).ceil() as i32, (end / step).floor() as i32);
             (first..=last).map(|number| f64::from(number) * step).collect()
         };
@@ -99,11 +99,11 @@ impl Scale {
     }
 }
 
-/// The distance between ticks on an axis of this length that has about `most` ticks.
-fn round_step(length: f64, most: f64) -> f64 {
-    let scale = 10f64.powf((length / most).log10().floor());
+/// The distance between ticks on an axis of this length that has about `max` ticks.
+fn round_step(length: f64, max: f64) -> f64 {
+    let scale = 10f64.powf((length / max).log10().floor());
     let steps = [1.0, 2.0, 5.0, 10.0].map(|step| step * scale);
-    steps.into_iter().find(|step| length / step <= most).unwrap_or(length)
+    steps.into_iter().find(|step| length / step <= max).unwrap_or(length)
 }
 
 /// An axis, and the pixels of its first and its last value.
@@ -130,18 +130,18 @@ impl Axis {
         let have_room = |ticks: &Vec<(f64, String)>| {
             ticks.iter().zip(ticks.iter().skip(1)).all(|((one, left), (other, right))| {
                 let labels = width(left, SIZE) + width(right, SIZE);
-                self.at(*other) - self.at(*one) >= labels / 2 + APART
+                self.at(*other) - self.at(*one) >= labels / 2 + LABEL_GAP
             })
         };
-        let mut fewer = (1..=TICKS).rev().map(|most| self.scale.few_ticks(most));
+        let mut fewer = (1..=TICKS).rev().map(|max| self.scale.few_ticks(max));
         fewer.find(have_room).unwrap_or_default()
     }
 
     /// Draws the axis from left to right, at the height `bottom`. Its grid reaches up to `top`.
-    pub fn across(&self, (top, bottom): (i32, i32), shows: &str) -> Markup {
+    pub fn across(&self, (top, bottom): (i32, i32), axis_title: &str) -> Markup {
         let (left, right) = self.pixels;
         let logarithmic = if self.scale.is_logarithmic { ", logarithmic" } else { "" };
-        let shows = format!("{shows}{logarithmic}");
+        let axis_title = format!("{axis_title}{logarithmic}");
         html! {
             @for (value, label) in self.ticks_across() {
                 @let x = self.at(value);
@@ -149,14 +149,14 @@ impl Axis {
                 (text(&label, (x, bottom + 15), "middle", &TICK))
             }
             (line(&[(left, bottom), (right, bottom)], AXIS, 1, None))
-            @if !shows.is_empty() {
-                (text(&shows, ((left + right) / 2, bottom + 37), "middle", &PLAIN))
+            @if !axis_title.is_empty() {
+                (text(&axis_title, ((left + right) / 2, bottom + 37), "middle", &PLAIN))
             }
         }
     }
 
     /// Draws the axis upwards, at the left. Its grid reaches to `right`.
-    pub fn up(&self, (left, right): (i32, i32), shows: &str) -> Markup {
+    pub fn up(&self, (left, right): (i32, i32), axis_title: &str) -> Markup {
         let (bottom, top) = self.pixels;
         let (x, y) = (left - 70, (top + bottom) / 2);
         html! {
@@ -167,7 +167,7 @@ impl Axis {
             }
             (line(&[(left, bottom), (left, top)], AXIS, 1, None))
             text x=(x) y=(y) dy="0.5ex" text-anchor="middle" font-size=(SIZE) fill=(INK)
-                transform={ "rotate(-90 " (x) " " (y) ")" } { (shows) }
+                transform={ "rotate(-90 " (x) " " (y) ")" } { (axis_title) }
         }
     }
 }

@@ -11,7 +11,7 @@ pub type Point = (i32, i32);
 pub const WIDTH: i32 = 960;
 /// The colours of the background, text, axes, grid and errors. Each is a CSS variable of the page,
 /// which may be dark, with a fallback.
-pub const GROUND: &str = "var(--card,#fff)";
+pub const BACKGROUND: &str = "var(--card,#fff)";
 pub const INK: &str = "var(--ink,#1a1f2b)";
 pub const FAINT: &str = "var(--faint,#566070)";
 pub const GRID: &str = "var(--grid,#eceef2)";
@@ -43,14 +43,14 @@ pub fn picture(
             width=(width) height=(height) viewBox={ "0 0 " (width) " " (height) }
             data-lanes=[lanes.map(|it| it.0)] data-lasts-ns=[lanes.map(|it| it.1)] {
             title { (title) }
-            (bar((0, 0), (width, height), GROUND))
+            (bar((0, 0), (width, height), BACKGROUND))
             (shapes)
         }
     }
 }
 
 /// The picture to show if there is nothing to draw.
-pub fn nothing(title: &str) -> Markup {
+pub fn placeholder(title: &str) -> Markup {
     picture(title, (WIDTH, 48), None, &text("not measured", (16, 24), "start", &PLAIN))
 }
 
@@ -79,10 +79,10 @@ pub fn dot((x, y): Point, radius: i32, colour: &str) -> Markup {
 
 /// A text at the height of its middle. `anchor` says which part of it is at this place: its
 /// `start`, its `middle` or its `end`.
-pub fn text(words: &str, (x, y): Point, anchor: &str, font: &Font) -> Markup {
+pub fn text(caption: &str, (x, y): Point, anchor: &str, font: &Font) -> Markup {
     html! {
         text x=(x) y=(y) dy="0.5ex" text-anchor=(anchor) font-size=(font.size)
-            font-weight=(font.weight) fill=(font.colour) { (words) }
+            font-weight=(font.weight) fill=(font.colour) { (caption) }
     }
 }
 

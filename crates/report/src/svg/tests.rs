@@ -29,7 +29,7 @@ fn drawn(picture: &Picture) -> String {
 }
 
 #[test]
-fn whatever_was_measured_can_be_drawn() {
+fn any_samples_render() {
     let many = |count: u32| (0..count).map(f64::from).collect::<Vec<_>>();
     let sets: Vec<Vec<Vec<f64>>> = vec![
         vec![],
@@ -67,7 +67,7 @@ fn whatever_was_measured_can_be_drawn() {
 }
 
 #[test]
-fn what_is_left_out_is_said() {
+fn omitted_groups_are_noted() {
     let bars = drawn(&Picture::Bars(groups(vec![vec![1.0]; 151])));
     assert!(bars.contains("1 more group not shown"));
     let distribution = drawn(&Picture::Distribution(groups(vec![vec![1.0]; 22])));
@@ -101,14 +101,14 @@ fn timeline(lanes: usize, marks: &[(u64, char)]) -> Timeline {
 }
 
 #[test]
-fn whatever_happened_can_be_drawn() {
+fn any_timeline_renders() {
     let marks: Vec<_> =
         (0..500).map(|at| (at * 4, ['W', 'K', 'T', 'X'][at as usize % 4])).collect();
     for lanes in [0, 1, 2, 12, 13, 60, 61, 500] {
         for marks in [&[][..], &[(1_200, 'X')], &marks] {
             let svg = drawn(&Picture::Timeline(timeline(lanes, marks)));
-            let told = svg.contains(&format!("the first 60 of {lanes} rows"));
-            assert_eq!(told, lanes > 60);
+            let is_truncated = svg.contains(&format!("the first 60 of {lanes} rows"));
+            assert_eq!(is_truncated, lanes > 60);
         }
     }
     let no_time = Timeline { until_ns: 100, ..timeline(2, &marks) };
@@ -140,15 +140,15 @@ fn a_pause_is_one_span() {
 
 /// On a telephone, long words are on several lines, and none are cut.
 #[test]
-fn a_telephone_shows_all_words() {
+fn narrow_timeline_keeps_its_legend() {
     let meaning = "resumes, finishes the rest of its work, and then writes the stock";
     let mut timeline = timeline(2, &[(1_050, 'C')]);
     timeline.letters.push(('C', meaning));
     let svg = narrow(&timeline, 330).into_string();
     let document = roxmltree::Document::parse(&svg).unwrap();
     let texts = document.descendants().filter(|it| it.tag_name().name() == "text");
-    let said = texts.filter_map(|it| it.text()).collect::<Vec<_>>().join(" ");
-    assert!(said.contains(meaning) && !said.contains('…'), "{said}");
+    let text = texts.filter_map(|it| it.text()).collect::<Vec<_>>().join(" ");
+    assert!(text.contains(meaning) && !text.contains('…'), "{text}");
 }
 
 #[test]

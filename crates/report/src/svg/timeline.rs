@@ -12,7 +12,7 @@ use maud::{Markup, html};
 use super::{
     legend::legend,
     scale::{Axis, Scale},
-    shapes::{Point, SIZE, nothing, picture, width},
+    shapes::{Point, SIZE, picture, placeholder, width},
 };
 use crate::{
     Timeline,
@@ -25,7 +25,7 @@ const LANES_MAX: usize = 60;
 /// With more lanes than this, lanes are thinner and have no labels.
 const LABELLED_MAX: usize = 12;
 /// From this width on, a few lanes are drawn further apart, in pixels.
-const ROOMY: i32 = 480;
+const WIDE_MIN: i32 = 480;
 /// The maximum width of a lane's name, in pixels.
 const NAMES_MAX: i32 = 230;
 /// The space above the lanes, to their right, and for the tick labels below them, in pixels.
@@ -48,7 +48,7 @@ enum Symbol {
 /// a player can mask future events.
 pub fn draw(timeline: &Timeline, across: i32) -> Markup {
     if timeline.lanes.is_empty() {
-        return nothing(&timeline.title);
+        return placeholder(&timeline.title);
     }
     let lanes = &timeline.lanes[..timeline.lanes.len().min(LANES_MAX)];
     let layout = Layout::new(timeline, lanes, across);
@@ -69,8 +69,8 @@ pub fn draw(timeline: &Timeline, across: i32) -> Markup {
     };
     let (left, right) = layout.axis.pixels;
     let edges = format!("{left} {TOP} {right} {bottom}");
-    let lasts_ns = timeline.until_ns.saturating_sub(timeline.from_ns);
-    picture(&timeline.title, (across, height), Some((&edges, lasts_ns)), &shapes)
+    let duration_ns = timeline.until_ns.saturating_sub(timeline.from_ns);
+    picture(&timeline.title, (across, height), Some((&edges, duration_ns)), &shapes)
 }
 
 /// The legend, and the height of the picture with it.
@@ -107,16 +107,16 @@ impl<'a> Layout<'a> {
         let has_labels = lanes.len() <= LABELLED_MAX;
         let names = lanes.iter().map(|lane| width(&lane.name, SIZE)).max().unwrap_or(0);
         let pixels = (names.min(NAMES_MAX) + 16, across - RIGHT);
-        let lasts_ns = timeline.until_ns.saturating_sub(timeline.from_ns).max(1);
-        let (unit_ns, label): (f64, fn(f64) -> String) = match lasts_ns < SECONDS_FROM_NS {
+        let duration_ns = timeline.until_ns.saturating_sub(timeline.from_ns).max(1);
+        let (unit_ns, label): (f64, fn(f64) -> String) = match duration_ns < SECONDS_FROM_NS {
             true => (1e6, |value| format!("{} ms", short(value))),
             false => (1e9, |value| format!("{} s", short(value))),
         };
-        let scale = Scale::exactly(0.0..lasts_ns as f64 / unit_ns).labelled(label);
+        let scale = Scale::exactly(0.0..duration_ns as f64 / unit_ns).labelled(label);
         let row = match lanes.len() {
             _ if !has_labels => 19,
-            ..=3 if across >= ROOMY => 48,
-            ..=6 if across >= ROOMY => 38,
+            ..=3 if across >= WIDE_MIN => 48,
+            ..=6 if across >= WIDE_MIN => 38,
             _ => 32,
         };
         Self { timeline, axis: Axis { scale, pixels }, unit_ns, across, row, has_labels }

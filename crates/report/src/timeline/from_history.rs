@@ -17,9 +17,9 @@ use locklab_shop::{
 };
 
 /// The title if no buyer held a lock.
-const UNLOCKED: &str = "Timeline without a lock";
+const UNLOCKED_TITLE: &str = "Timeline without a lock";
 /// The title if the store serializes purchases without a lock.
-const DECIDED: &str = "Atomic writes";
+const ATOMIC_TITLE: &str = "Atomic writes";
 
 /// Builds a timeline with a lane for each order that had a lease or that the store serialized;
 /// `None` if there was none. `name` maps an order id to its name. Unnamed orders are numbered.
@@ -46,9 +46,9 @@ pub fn timeline(
         lane.marks.extend(waiting(trace, from_ns, until_ns));
     }
     let has_lock = traces.iter().any(|trace| trace.leases().any(|it| it.exclusive));
-    let is_decided = !traces.iter().any(|trace| trace.leases().next().is_some());
+    let is_lock_free = !traces.iter().any(|trace| trace.leases().next().is_some());
     let shades = [
-        (Shade::Granted, if is_decided { "in the database" } else { "holds the lock" }),
+        (Shade::Granted, if is_lock_free { "in the database" } else { "holds the lock" }),
         (
             Shade::Believed,
             if has_lock { "lock expired, still running" } else { "running without a lock" },
@@ -71,25 +71,25 @@ pub fn timeline(
             && front.from_ns <= behind.from_ns
             && front.until_ns >= behind.until_ns
     };
-    let seen = lanes.iter().flat_map(|Lane { spans, .. }| {
+    let visible = lanes.iter().flat_map(|Lane { spans, .. }| {
         spans.iter().filter(move |behind| !spans.iter().any(|front| covers(front, behind)))
     });
-    let seen: BTreeSet<Shade> = seen.map(|span| span.shade).collect();
+    let visible: BTreeSet<Shade> = visible.map(|span| span.shade).collect();
     let marked: BTreeSet<char> =
         lanes.iter().flat_map(|lane| &lane.marks).map(|mark| mark.letter).collect();
     // One number explains the others.
-    let most = marked.iter().rev().find(|letter| letter.is_ascii_digit());
-    let seen_units = most.map(|letter| (*letter, "stock that the buyer read"));
-    let title = match (has_lock, is_decided) {
+    let max = marked.iter().rev().find(|letter| letter.is_ascii_digit());
+    let seen_units = max.map(|letter| (*letter, "stock that the buyer read"));
+    let title = match (has_lock, is_lock_free) {
         (true, _) => "Lock timeline",
-        (_, true) => DECIDED,
-        _ => UNLOCKED,
+        (_, true) => ATOMIC_TITLE,
+        _ => UNLOCKED_TITLE,
     };
     Some(Timeline {
         title: title.to_owned(),
         from_ns,
         until_ns,
-        legend: shades.into_iter().filter(|(shade, _)| seen.contains(shade)).collect(),
+        legend: shades.into_iter().filter(|(shade, _)| visible.contains(shade)).collect(),
         letters: letters
             .into_iter()
             .filter(|(letter, _)| marked.contains(letter))
@@ -116,8 +116,8 @@ fn waiting(trace: &Trace<'_>, from_ns: u64, until_ns: u64) -> Vec<Mark> {
 /// The latest time at which each unit can have been sold, by the number of the unit in the ledger.
 /// Buyers may hear of their sales in another order, but the ledger numbers the units in the order
 /// in which they were sold.
-fn instants(heard: impl Iterator<Item = (i64, u64)>) -> BTreeMap<i64, u64> {
-    let mut instants: BTreeMap<i64, u64> = heard.collect();
+fn instants(reported: impl Iterator<Item = (i64, u64)>) -> BTreeMap<i64, u64> {
+    let mut instants: BTreeMap<i64, u64> = reported.collect();
     let mut next_ns = u64::MAX;
     for at_ns in instants.values_mut().rev() {
         *at_ns = next_ns.saturating_sub(1).min(*at_ns);
@@ -128,7 +128,7 @@ fn instants(heard: impl Iterator<Item = (i64, u64)>) -> BTreeMap<i64, u64> {
 
 /// Marks how many units an order saw, each time that it read the stock. There are no marks for more
 /// than nine.
-fn seen<'a>(trace: &'a Trace<'_>) -> impl Iterator<Item = Mark> + 'a {
+fn read_marks<'a>(trace: &'a Trace<'_>) -> impl Iterator<Item = Mark> + 'a {
     trace.lanes().flatten().filter_map(|traced| match traced.event.kind {
         EventKind::Read { stock, .. } => {
             let letter = u32::try_from(stock).ok().and_then(|stock| char::from_digit(stock, 10))?;
@@ -140,7 +140,7 @@ fn seen<'a>(trace: &'a Trace<'_>) -> impl Iterator<Item = Mark> + 'a {
 
 /// Builds the lane of an order that the store serialized without a lease: from the locking read, or
 /// from sending the atomic statement, until the reply.
-fn decided(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
+fn lock_free_lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
     let (invoked, _) = trace.invoked()?;
     let row = invoked.origin.lock.parse::<StrategyId>().ok()?.row();
     let is_alone = row.steps.contains(&Step::Take) || row.locks_rows();
@@ -156,7 +156,7 @@ fn decided(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Opti
             span(last_read(lane, sent_ns).map_or(sent_ns, |read| read.at_ns), it.event.at_ns)
         }));
     }
-    let mut marks: Vec<Mark> = seen(trace).collect();
+    let mut marks: Vec<Mark> = read_marks(trace).collect();
     if spans.is_empty() {
         let ended = trace.ended().filter(|_| trace.failure() == Some(Outcome::SoldOut))?;
         let at_ns = ended.event.at_ns;
@@ -183,9 +183,9 @@ fn sold(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Vec<Mar
 fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
     let leases: Vec<HeldLease<'_>> = trace.leases().collect();
     if leases.is_empty() {
-        return decided(tally, sales, trace);
+        return lock_free_lane(tally, sales, trace);
     }
-    let (mut spans, mut marks) = (Vec::new(), seen(trace).collect::<Vec<_>>());
+    let (mut spans, mut marks) = (Vec::new(), read_marks(trace).collect::<Vec<_>>());
     for lease in leases {
         let from_ns = lease.at_ns;
         let believed_ns = lease.believed_until().max(from_ns);

@@ -36,8 +36,8 @@ impl Timeline {
                 };
                 (span.from_ns, sentence(&format!("{who} {what}{on}{others}")))
             }));
-            let seen = lane.marks.iter().filter(|mark| mark.letter.is_ascii_digit());
-            moments.extend(seen.map(|mark| {
+            let reads = lane.marks.iter().filter(|mark| mark.letter.is_ascii_digit());
+            moments.extend(reads.map(|mark| {
                 let units = if mark.letter == '1' { "unit" } else { "units" };
                 (mark.at_ns, sentence(&format!("{who} sees {} {units}{of} in stock", mark.letter)))
             }));

@@ -203,7 +203,7 @@ fn sell_first(
     let limit = serial_limit(case).map(|limit| {
         format!("Without a lock, your requests work in parallel. With a lock, {limit}")
     });
-    let note = (case.fears_failover() && case.calls_service())
+    let note = (case.must_survive_failover() && case.calls_service())
         .then_some("Replicate synchronously, or a failover can lose a sale.");
     Advice { limit, note, ..advice(headline, reason, Some(strategy), code, risk, guide_page) }
 }
@@ -288,7 +288,7 @@ fn fencing(case: &Case) -> Advice {
     let has_consensus = case.has(Backend::Etcd) || case.has(Backend::ZooKeeper);
     let (strategy, note) = if has_consensus {
         (consensus(case).0, None)
-    } else if case.has(Backend::Redis) && !case.fears_failover() {
+    } else if case.has(Backend::Redis) && !case.must_survive_failover() {
         let note = "A Redis failover or restart can roll back the counter that issues the tokens. \
             etcd and ZooKeeper do not have that problem.";
         (StrategyId::Fenced, Some(note))

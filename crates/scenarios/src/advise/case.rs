@@ -92,7 +92,7 @@ impl Case {
     }
 
     /// Whether a failover can lose a write that matters.
-    pub fn fears_failover(&self) -> bool {
+    pub fn must_survive_failover(&self) -> bool {
         self.failover == Failover::Yes && self.is_duplicate_harmful()
     }
 

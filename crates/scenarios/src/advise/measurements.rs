@@ -89,7 +89,7 @@ pub async fn measure(
         Family::Lock => RetryPolicy::Notify,
     };
     if let Err(reason) = harness.need(lock) {
-        part.unknown(checks::promise(lock, &load, &[policy]).claim(), reason);
+        part.unknown(checks::guarantee(lock, &load, &[policy]).claim(), reason);
         return (part, measurement);
     }
     let race = race(harness, Cell { lock, policy }, &load, seed).await;

@@ -132,7 +132,7 @@ static FAILOVER: Question = Question {
         ),
         answer("yes", "Yes", &[Flag::Failover(Failover::Yes)], Next::Use(Pattern::DurableStore)),
     ],
-    implied: |case| if case.fears_failover() { "yes" } else { "no" },
+    implied: |case| if case.must_survive_failover() { "yes" } else { "no" },
 };
 
 static WORK: Question = Question {

@@ -9,7 +9,7 @@ use locklab_shop::strategy::{
 };
 
 /// Why a strategy fits a case, or why it does not.
-pub type Ruling = Result<String, String>;
+pub type Fit = Result<String, String>;
 
 /// Whether a strategy needs a lock service.
 pub fn is_lock(strategy: StrategyId) -> bool {
@@ -19,18 +19,18 @@ pub fn is_lock(strategy: StrategyId) -> bool {
 
 /// The rulings on all strategies. Those that fit come first: the recommended one, then those that
 /// need no lock service.
-pub fn rulings(decision: &Decision) -> Vec<(StrategyId, Ruling)> {
+pub fn assessments(decision: &Decision) -> Vec<(StrategyId, Fit)> {
     let case = &decision.case;
-    let rule = |row| ruling(case, row).and_then(|why| after_failover(case, row, why));
-    let mut rulings: Vec<_> = StrategyId::all().map(|id| (id, rule(id.row()))).collect();
-    rulings.sort_by_key(|(id, ruling)| match ruling {
+    let rule = |row| assessment(case, row).and_then(|reason| after_failover(case, row, reason));
+    let mut assessments: Vec<_> = StrategyId::all().map(|id| (id, rule(id.row()))).collect();
+    assessments.sort_by_key(|(id, assessment)| match assessment {
         Err(_) => (3, false),
         Ok(_) if decision.advice.strategy == Some(*id) => (0, false),
         // For a row, the lock that also locks the row comes first.
         Ok(_) if is_lock(*id) => (2, case.change != Change::Row || !id.row().locks_rows()),
         Ok(_) => (1, !is_atomic(id.row())),
     });
-    rulings
+    assessments
 }
 
 fn is_atomic(row: &Strategy) -> bool {
@@ -42,7 +42,7 @@ pub fn checks_tokens(case: &Case) -> bool {
     !case.is_job() || case.target != Target::Api
 }
 
-fn ruling(case: &Case, row: &Strategy) -> Ruling {
+fn assessment(case: &Case, row: &Strategy) -> Fit {
     if matches!(row.expected, Expected::Oversells | Expected::OversellsOrSticks) {
         return Err("It is unsafe, and can oversell.".to_owned());
     }
@@ -70,18 +70,18 @@ fn ruling(case: &Case, row: &Strategy) -> Ruling {
 }
 
 /// Amends the ruling on a strategy that fits, if a failover can lose the latest writes.
-fn after_failover(case: &Case, row: &Strategy, why: String) -> Ruling {
+fn after_failover(case: &Case, row: &Strategy, reason: String) -> Fit {
     // A mutex is in the process, and the database behind `layered` is safe without its lock.
     let needs_no_redis = [Expected::ExactOnOneServer, Expected::ExactInLayers];
     let is_in_redis = row.backend == Backend::Redis && !needs_no_redis.contains(&row.expected);
-    if !case.fears_failover() || !is_in_redis && case.is_job() {
-        return Ok(why);
+    if !case.must_survive_failover() || !is_in_redis && case.is_job() {
+        return Ok(reason);
     }
     let lost = "A Redis failover can lose the latest writes";
     match (is_in_redis, case.double_sale) {
         (true, DoubleSale::Forbidden) => Err(format!("{lost}, and no setting prevents that.")),
-        (true, _) => Ok(format!("{why} {lost}, so reconcile afterwards.")),
-        (false, _) => Ok(format!("{why} The database must replicate synchronously.")),
+        (true, _) => Ok(format!("{reason} {lost}, so reconcile afterwards.")),
+        (false, _) => Ok(format!("{reason} The database must replicate synchronously.")),
     }
 }
 
@@ -110,7 +110,7 @@ fn without_lease(case: &Case, row: &Strategy) -> Result<&'static str, &'static s
     }
 }
 
-fn with_lease(case: &Case, row: &Strategy) -> Ruling {
+fn with_lease(case: &Case, row: &Strategy) -> Fit {
     let (ttl, worst) = (case.ttl, case.worst);
     match row.expected {
         Expected::ExactInLayers if case.is_job() => {

@@ -5,7 +5,7 @@
 
 use super::{
     purchase_checks::ExpectedResult,
-    scratch_tables::{Awaited, Buyer, Ledger, Writes},
+    scratch_tables::{Buyer, Ledger, LockWait, Writes},
 };
 use crate::ScenarioError;
 use locklab_locks::error::BackendError;
@@ -50,41 +50,43 @@ const ARMS: [Arm; 4] = [
 ];
 
 /// Two buyers want the same unit, and the second waits for the lock of the first.
-pub async fn show(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
     let left = format!(
         "SELECT (SELECT units FROM {} WHERE item = ?) - (SELECT count(*) FROM {} WHERE item = ?)",
         ledger.stock, ledger.sales
     );
-    for (number, (claim, enters, writes, ends)) in ARMS.into_iter().enumerate() {
+    for (number, (claim, statements, writes, expected)) in ARMS.into_iter().enumerate() {
         let item = &*format!("unit-{number}");
-        ledger.put_on_sale(item, 1, 1).await?;
+        ledger.create_product(item, 1, 1).await?;
         // The key is random, because advisory locks are shared by all users of the database.
         let key = i64::from(rand::random::<u32>());
         let values = [item.into(), item.into()];
-        let (mut first, mut second) = (ledger.enter("first").await?, ledger.enter("second").await?);
-        enter(&mut first, enters, key).await?;
-        let seen = first.look(item, &left, &values).await?;
+        let (mut first, mut second) =
+            (ledger.open_session("first").await?, ledger.open_session("second").await?);
+        open_session(&mut first, statements, key).await?;
+        let first_read = first.read_stock(item, &left, &values).await?;
         let second_id = second.id;
         let sells = async {
-            ledger.until_waits(second_id, Awaited::Advisory).await?;
-            let sold = first.decide(item, seen, writes).await;
-            if enters.contains(&LOCK_BEFORE) {
+            ledger.until_blocked(second_id, LockWait::Advisory).await?;
+            let sold = first.decide(item, first_read, writes).await;
+            if statements.contains(&LOCK_BEFORE) {
                 first.send("SELECT pg_advisory_unlock(?)", &[key.into()]).await?;
             }
             Ok::<_, ScenarioError>(sold)
         };
-        let waits = async { Ok(enter(&mut second, enters, key).await?) };
+        let waits = async { Ok(open_session(&mut second, statements, key).await?) };
         let (sold, ()) = tokio::try_join!(sells, waits)?;
-        let look = second.look(item, &left, &values).await?;
-        let bought = second.decide(item, look, writes).await;
-        let story = "the second buyer waited for the first buyer to release the lock".to_owned();
-        ledger.judge(part, item, (claim, ends), story, &[sold, bought]).await?;
+        let stock_read = second.read_stock(item, &left, &values).await?;
+        let bought = second.decide(item, stock_read, writes).await;
+        let narrative =
+            "the second buyer waited for the first buyer to release the lock".to_owned();
+        ledger.judge(part, item, (claim, expected), narrative, &[sold, bought]).await?;
     }
     Ok(())
 }
 
 /// Sends the statements that take the lock and begin the transaction, in their order.
-async fn enter(buyer: &mut Buyer<'_>, by: [&str; 2], key: i64) -> Result<(), BackendError> {
+async fn open_session(buyer: &mut Buyer<'_>, by: [&str; 2], key: i64) -> Result<(), BackendError> {
     for sql in by {
         if sql.starts_with("BEGIN") {
             buyer.begin(sql).await?;

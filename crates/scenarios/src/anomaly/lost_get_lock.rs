@@ -8,7 +8,7 @@ use tokio::time::Duration;
 use super::{
     databases::Databases,
     purchase_checks::{ExpectedResult, totals},
-    scratch_tables::{Awaited, Ledger, Writes},
+    scratch_tables::{Ledger, LockWait, Writes},
 };
 use crate::{AGAIN, STEP_TIMEOUT, ScenarioError, harness, poll};
 use locklab_lab::Lab;
@@ -25,11 +25,11 @@ use locklab_shop::{
 
 /// The connection over which the first buyer works.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Works {
+enum WorkConnection {
     /// Another connection than the one that holds the lock.
-    Elsewhere,
+    Other,
     /// The connection that holds the lock.
-    There,
+    LockHolder,
 }
 
 /// Asks which session holds a named lock.
@@ -41,29 +41,31 @@ const TTL: Duration = Duration::from_secs(3);
 
 /// Two buyers want the same unit. The connection with which the first holds the lock is killed
 /// while it works.
-pub async fn show(
+pub async fn reproduce(
     databases: &Databases,
     ledger: &Ledger,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let claim = "if the buyer locks on one connection and writes on another connection, the \
         product is oversold";
-    race(ledger, part, "elsewhere", Works::Elsewhere, (claim, ExpectedResult::Overlap)).await?;
+    race(ledger, part, "elsewhere", WorkConnection::Other, (claim, ExpectedResult::Overlap))
+        .await?;
     let claim = "control: if the buyer locks and writes on the same connection, its write fails. \
         There is no oversell";
-    race(ledger, part, "there", Works::There, (claim, ExpectedResult::Failed)).await?;
+    race(ledger, part, "there", WorkConnection::LockHolder, (claim, ExpectedResult::Failed))
+        .await?;
     // The strategy is tried in a lab that sells from the same MySQL.
     let servers = [(Backend::MySql, databases.url(Dialect::MySql).await?)];
     let config = databases.config.with_servers(&servers);
     let claim = "control: `mysql-lock` checks its lock before it writes. The purchase ends with \
         the outcome `lost`, so there is no oversell";
-    let asked = async {
+    let result = async {
         let lab = Lab::open(&config).await?;
-        let asked = ask_first(&lab, ledger, claim, part).await;
+        let result = check_ownership_first(&lab, ledger, claim, part).await;
         lab.close().await;
-        asked
+        result
     };
-    if let Err(error) = asked.await {
+    if let Err(error) = result.await {
         part.unknown(claim, error);
     }
     Ok(())
@@ -73,32 +75,32 @@ async fn race(
     ledger: &Ledger,
     part: &mut Part,
     item: &str,
-    works: Works,
+    works: WorkConnection,
     claim: (&str, ExpectedResult),
 ) -> Result<(), ScenarioError> {
-    ledger.put_on_sale(item, 1, 1).await?;
+    ledger.create_product(item, 1, 1).await?;
     // Named locks are server-wide, so the name includes the table's name.
     let lock = format!("{}_{item}", ledger.stock);
     let left = format!("SELECT stock FROM {} WHERE item = ?", ledger.stock);
-    let mut holder = ledger.enter("first").await?;
-    let (holder_id, mut other) = (holder.id, ledger.enter("first").await?);
+    let mut holder = ledger.open_session("first").await?;
+    let (holder_id, mut other) = (holder.id, ledger.open_session("first").await?);
     holder.number("SELECT CAST(GET_LOCK(?, 0) AS SIGNED)", &[lock.as_str().into()]).await?;
-    let first = if works == Works::There { &mut holder } else { &mut other };
-    let first_look = first.look(item, &left, &[item.into()]).await?;
-    let mut second = ledger.enter("second").await?;
+    let first = if works == WorkConnection::LockHolder { &mut holder } else { &mut other };
+    let first_read = first.read_stock(item, &left, &[item.into()]).await?;
+    let mut second = ledger.open_session("second").await?;
     let second_id = second.id;
-    let strikes = async {
-        ledger.until_waits(second_id, Awaited::Named).await?;
-        let before = ledger.ask(HOLDER, &[lock.as_str().into()]).await?;
-        ledger.enter("operator").await?.run(&format!("KILL {holder_id}")).await?;
+    let kill_holder = async {
+        ledger.until_blocked(second_id, LockWait::Named).await?;
+        let before = ledger.query_number(HOLDER, &[lock.as_str().into()]).await?;
+        ledger.open_session("operator").await?.run(&format!("KILL {holder_id}")).await?;
         Ok::<_, ScenarioError>(before)
     };
     let waits = async {
         let values = [lock.as_str().into(), (STEP_TIMEOUT.as_secs() as i64).into()];
         Ok(second.number("SELECT CAST(GET_LOCK(?, ?) AS SIGNED)", &values).await?)
     };
-    let (before, granted) = tokio::try_join!(strikes, waits)?;
-    let after = ledger.ask(HOLDER, &[lock.as_str().into()]).await?;
+    let (before, granted) = tokio::try_join!(kill_holder, waits)?;
+    let after = ledger.query_number(HOLDER, &[lock.as_str().into()]).await?;
     if granted != Some(1) || (before, after) != (Some(holder_id), Some(second_id)) {
         let text = format!(
             "the lock did not pass to the second buyer (session before: {before:?}, after: \
@@ -106,18 +108,18 @@ async fn race(
         );
         return Err(ScenarioError::NotMeasured(text));
     }
-    let second_look = second.look(item, &left, &[item.into()]).await?;
-    let sold = first.decide(item, first_look, Writes::StockToo).await;
-    let bought = second.decide(item, second_look, Writes::StockToo).await;
-    let story = format!(
+    let second_read = second.read_stock(item, &left, &[item.into()]).await?;
+    let sold = first.decide(item, first_read, Writes::StockToo).await;
+    let bought = second.decide(item, second_read, Writes::StockToo).await;
+    let narrative = format!(
         "the connection that held the first buyer's lock (session {holder_id}) was killed. The \
          second buyer then acquired the lock"
     );
-    ledger.judge(part, item, claim, story, &[sold, bought]).await
+    ledger.judge(part, item, claim, narrative, &[sold, bought]).await
 }
 
 /// Two buyers compete for one unit under `mysql-lock`.
-async fn ask_first(
+async fn check_ownership_first(
     lab: &Lab,
     ledger: &Ledger,
     claim: &str,
@@ -130,30 +132,33 @@ async fn ask_first(
     let (product, shop) = (harness::product("anomaly", strategy)?, lab.shop());
     shop.reset(&product, 1, Some(strategy)).await?;
     let lock = format!("locklab:{product}");
-    let holder = async || Ok(ledger.ask(HOLDER, &[lock.as_str().into()]).await?);
+    let holder = async || Ok(ledger.query_number(HOLDER, &[lock.as_str().into()]).await?);
     let order = || Order { ttl: TTL, ..Order::of(strategy, product.clone()) };
     let first = Order { delay: WORK, ..order() };
     let second = Order { delay: Duration::ZERO, ..order() };
-    let strikes = async {
+    let kill_holder = async {
         let killed = poll("the first buyer holds the lock", holder).await?;
-        ledger.enter("operator").await?.run(&format!("KILL {killed}")).await?;
+        ledger.open_session("operator").await?.run(&format!("KILL {killed}")).await?;
         let is_free = async || Ok(holder().await?.is_none().then_some(()));
         poll("the lock is free", is_free).await?;
         Ok::<_, ScenarioError>((killed, shop.purchase(&second).await))
     };
-    let (first, struck) = tokio::join!(shop.purchase(&first), strikes);
+    let (first, struck) = tokio::join!(shop.purchase(&first), kill_holder);
     let (killed, second) = struck?;
-    let tally = shop.tally(&product, Store::MySql).await?.ok_or_else(|| harness::gone(&product))?;
+    let tally = shop
+        .tally(&product, Store::MySql)
+        .await?
+        .ok_or_else(|| harness::missing_product(&product))?;
     let (initial, sold, oversold) = (tally.initial, tally.sold, tally.oversold());
     let outcomes = [first.outcome, second.outcome];
     let [of_first, of_second] = outcomes.map(<&str>::from);
-    let seen = format!(
+    let observed = format!(
         "the connection that held the first buyer's lock (session {killed}) was killed. The first \
          buyer's outcome was `{of_first}`. The second buyer's outcome was `{of_second}`. {}",
         totals(&tally)
     );
     let is_met = outcomes == [Outcome::Lost, Outcome::Sold] && (initial, sold) == (1, 1);
-    part.check(claim, seen, is_met);
+    part.check(claim, observed, is_met);
     part.evidence.push(json!({
         "claim": claim, "killed": killed, "outcomes": outcomes, "steps": ledger.steps(),
         "ledger": { "initial": initial, "sold": sold, "oversold": oversold },

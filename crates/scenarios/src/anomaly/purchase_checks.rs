@@ -10,7 +10,7 @@ pub struct Purchase {
     pub buyer: &'static str,
     pub session: i64,
     #[serde(flatten)]
-    pub look: StockRead,
+    pub read_stock: StockRead,
     pub did: PurchaseResult,
 }
 
@@ -34,14 +34,14 @@ pub enum PurchaseResult {
 
 impl Purchase {
     pub fn seen(&self) -> String {
-        let Self { buyer, session, look: StockRead { read, free }, did } = self;
+        let Self { buyer, session, read_stock: StockRead { read, free }, did } = self;
         let who = if *buyer == "buyer" { "buyer".to_owned() } else { format!("{buyer} buyer") };
         let real =
             if read == free { String::new() } else { format!(", but the real stock was {free}") };
         let did = match did {
             PurchaseResult::Sold => "That buyer completed its purchase".to_owned(),
             PurchaseResult::TurnedAway => "That buyer found the product sold out".to_owned(),
-            PurchaseResult::Failed(why) => format!("That buyer got an error ({why})"),
+            PurchaseResult::Failed(reason) => format!("That buyer got an error ({reason})"),
         };
         format!("The {who} (session {session}) read a stock of {read}{real}. {did}")
     }
@@ -76,7 +76,9 @@ impl ExpectedResult {
         let is_exact = tally.initial > 0 && tally.sold == tally.initial;
         let is_oversold_by_one = tally.initial > 0 && tally.oversold() == 1;
         let all_sold = purchases.iter().all(|purchase| purchase.did == PurchaseResult::Sold);
-        let misread = purchases.iter().any(|Purchase { look, .. }| look.read > look.free);
+        let misread = purchases
+            .iter()
+            .any(|Purchase { read_stock: stock_read, .. }| stock_read.read > stock_read.free);
         let turned_away =
             purchases.iter().any(|purchase| purchase.did == PurchaseResult::TurnedAway);
         let failed =
@@ -95,7 +97,7 @@ mod tests {
     use super::*;
 
     fn purchase(read: i64, free: i64, did: PurchaseResult) -> Purchase {
-        Purchase { buyer: "first", session: 1, look: StockRead { read, free }, did }
+        Purchase { buyer: "first", session: 1, read_stock: StockRead { read, free }, did }
     }
 
     fn tally(initial: i64, sold: i64) -> Tally {

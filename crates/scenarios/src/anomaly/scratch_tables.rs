@@ -38,11 +38,11 @@ pub enum Writes {
 }
 
 /// The poll interval for InnoDB's transaction table, which is cached for 100 ms.
-const FRESH: Duration = Duration::from_millis(110);
+const INNODB_TRX_REFRESH: Duration = Duration::from_millis(110);
 
 /// The kind of lock that a session waits for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Awaited {
+pub enum LockWait {
     /// An advisory lock of Postgres.
     Advisory,
     /// A lock of MySQL that was taken with GET_LOCK.
@@ -51,7 +51,7 @@ pub enum Awaited {
     Row,
 }
 
-impl Awaited {
+impl LockWait {
     /// The query that returns a row if a session waits for such a lock.
     fn sql(self) -> &'static str {
         match self {
@@ -88,13 +88,18 @@ impl Ledger {
         Ok(Self { client, stock, sales, steps: Mutex::default() })
     }
 
-    /// Puts an item on sale: `rows` rows with `each` units each.
-    pub async fn put_on_sale(&self, item: &str, rows: i64, each: i64) -> Result<(), BackendError> {
+    /// Puts an item on sale: `rows` rows with `units_per_row` units each.
+    pub async fn create_product(
+        &self,
+        item: &str,
+        rows: i64,
+        units_per_row: i64,
+    ) -> Result<(), BackendError> {
         let mut session = self.client.session_soon().await?;
         let sql =
             format!("INSERT INTO {} (item, unit, units, stock) VALUES (?, ?, ?, ?)", self.stock);
         for unit in 1..=rows {
-            let values = [item.into(), unit.into(), each.into(), each.into()];
+            let values = [item.into(), unit.into(), units_per_row.into(), units_per_row.into()];
             session.change(Duration::ZERO, Op::Write, &sql, &values).await?;
         }
         Ok(())
@@ -115,7 +120,7 @@ impl Ledger {
     }
 
     /// Opens a dedicated session for a buyer.
-    pub async fn enter(&self, name: &'static str) -> Result<Buyer<'_>, BackendError> {
+    pub async fn open_session(&self, name: &'static str) -> Result<Buyer<'_>, BackendError> {
         let mut session = self.client.session_soon().await?;
         // The session may keep settings or locks, so its connection is closed at the end instead of
         // being used again.
@@ -130,10 +135,10 @@ impl Ledger {
     }
 
     /// Waits until a session waits for a lock of this kind, according to the database.
-    pub async fn until_waits(&self, waiter: i64, lock: Awaited) -> Result<(), ScenarioError> {
-        let said = poll("a session blocks on the lock", async || {
-            if lock == Awaited::Row {
-                time::sleep(FRESH).await;
+    pub async fn until_blocked(&self, waiter: i64, lock: LockWait) -> Result<(), ScenarioError> {
+        let wait_state = poll("a session blocks on the lock", async || {
+            if lock == LockWait::Row {
+                time::sleep(INNODB_TRX_REFRESH).await;
             }
             let mut session = self.client.session_soon().await?;
             let rows = session.rows::<(String,)>(Op::Read, lock.sql(), &[waiter.into()]).await;
@@ -141,39 +146,43 @@ impl Ledger {
             let rows = rows.map_err(|error| ScenarioError::needs("PROCESS on *.*", error))?;
             Ok(rows.into_iter().next())
         });
-        let (said,) = said.await?;
-        self.note(json!({ "session": waiter, "waits": said }));
+        let (wait_state,) = wait_state.await?;
+        self.note(json!({ "session": waiter, "waits": wait_state }));
         Ok(())
     }
 
     /// Queries a number in a separate session.
-    pub async fn ask(&self, sql: &str, values: &[Value<'_>]) -> Result<Option<i64>, BackendError> {
+    pub async fn query_number(
+        &self,
+        sql: &str,
+        values: &[Value<'_>],
+    ) -> Result<Option<i64>, BackendError> {
         let mut session = self.client.session_soon().await?;
         let rows: Vec<(Option<i64>,)> = session.rows(Op::Read, sql, values).await?;
         Ok(rows.first().and_then(|(number,)| *number))
     }
 
     /// Adds an experiment's result to a part: the claim, the expected result, the events before the
-    /// decisions (`story`), and every purchase of the item.
+    /// decisions (`narrative`), and every purchase of the item.
     pub async fn judge(
         &self,
         part: &mut Part,
         item: &str,
-        (claim, ends): (&str, ExpectedResult),
-        story: String,
+        (claim, expected): (&str, ExpectedResult),
+        narrative: String,
         purchases: &[Purchase],
     ) -> Result<(), ScenarioError> {
         let tally = self.tally(item).await?;
         let (initial, sold, oversold) = (tally.initial, tally.sold, tally.oversold());
-        let mut seen = vec![story];
-        seen.extend(purchases.iter().map(Purchase::seen));
-        seen.push(totals(&tally));
+        let mut observed = vec![narrative];
+        observed.extend(purchases.iter().map(Purchase::seen));
+        observed.push(totals(&tally));
         let anomaly = part.title.split(':').next().unwrap_or_default().to_owned();
         let counted = Tally { stock: tally.expected(), ..tally };
         part.did(&anomaly, LockOutcome::of(&counted, true, false));
-        part.check(claim, seen.join(". "), ends.is_met(purchases, &tally));
+        part.check(claim, observed.join(". "), expected.is_met(purchases, &tally));
         part.evidence.push(json!({
-            "claim": claim, "expected": ends, "purchases": purchases, "steps": self.steps(),
+            "claim": claim, "expected": expected, "purchases": purchases, "steps": self.steps(),
             "ledger": { "initial": initial, "sold": sold, "oversold": oversold },
         }));
         Ok(())
@@ -211,23 +220,23 @@ impl Buyer<'_> {
         values: &[Value<'_>],
     ) -> Result<Option<i64>, BackendError> {
         let rows = self.session.rows_within(STEP_TIMEOUT, Op::LockRow, sql, values).await;
-        let answer = rows.map(|rows: Vec<(Option<i64>,)>| rows.first().and_then(|(it,)| *it));
-        self.note(sql, values, answer.as_ref().map(|number| json!(number)));
-        answer
+        let result = rows.map(|rows: Vec<(Option<i64>,)>| rows.first().and_then(|(it,)| *it));
+        self.note(sql, values, result.as_ref().map(|number| json!(number)));
+        result
     }
 
     /// Sends a statement that may wait for a lock, and returns the matched row count.
     pub async fn send(&mut self, sql: &str, values: &[Value<'_>]) -> Result<u64, BackendError> {
-        let answer = self.session.change(STEP_TIMEOUT, Op::Write, sql, values).await;
-        self.note(sql, values, answer.as_ref().map(|rows| json!({ "rows": rows })));
-        answer
+        let result = self.session.change(STEP_TIMEOUT, Op::Write, sql, values).await;
+        self.note(sql, values, result.as_ref().map(|rows| json!({ "rows": rows })));
+        result
     }
 
     /// Executes statements, ignoring their results.
     pub async fn run(&mut self, sql: &str) -> Result<(), BackendError> {
-        let answer = self.session.run(Op::Begin, sql).await;
-        self.note(sql, &[], answer.as_ref().map(|()| json!("ok")));
-        answer
+        let result = self.session.run(Op::Begin, sql).await;
+        self.note(sql, &[], result.as_ref().map(|()| json!("ok")));
+        result
     }
 
     pub async fn begin(&mut self, sql: &str) -> Result<(), BackendError> {
@@ -237,7 +246,7 @@ impl Buyer<'_> {
     }
 
     /// Reads the stock with this statement. No row counts as 0.
-    pub async fn look(
+    pub async fn read_stock(
         &mut self,
         item: &str,
         sql: &str,
@@ -247,26 +256,26 @@ impl Buyer<'_> {
         Ok(StockRead { read, free: self.ledger.tally(item).await?.expected() })
     }
 
-    /// Buys one unit and commits, if `look` shows one.
-    pub async fn decide(&mut self, item: &str, look: StockRead, writes: Writes) -> Purchase {
-        let did = match look.read {
+    /// Buys one unit and commits, if `stock_read` shows one.
+    pub async fn decide(&mut self, item: &str, stock_read: StockRead, writes: Writes) -> Purchase {
+        let did = match stock_read.read {
             ..=0 => PurchaseResult::TurnedAway,
             read => match self.buy(item, read, writes).await {
                 Ok(()) => PurchaseResult::Sold,
                 Err(error) => PurchaseResult::Failed(error.to_string()),
             },
         };
-        self.leave(look, did).await
+        self.leave(stock_read, did).await
     }
 
     /// Ends the purchase. Unless it has sold, its transaction is rolled back.
-    pub async fn leave(&mut self, look: StockRead, did: PurchaseResult) -> Purchase {
+    pub async fn leave(&mut self, stock_read: StockRead, did: PurchaseResult) -> Purchase {
         if did != PurchaseResult::Sold && self.is_open {
             // An error means that the connection is closed, which rolls back as well.
             self.run("ROLLBACK").await.ok();
         }
         self.is_open = false;
-        Purchase { buyer: self.name, session: self.id, look, did }
+        Purchase { buyer: self.name, session: self.id, read_stock: stock_read, did }
     }
 
     async fn buy(&mut self, item: &str, read: i64, writes: Writes) -> Result<(), BackendError> {
@@ -283,7 +292,7 @@ impl Buyer<'_> {
         self.run("COMMIT").await
     }
 
-    fn note(&self, sql: &str, values: &[Value<'_>], answer: Result<Json, &BackendError>) {
+    fn note(&self, sql: &str, values: &[Value<'_>], result: Result<Json, &BackendError>) {
         let values: Vec<Json> = values
             .iter()
             .map(|value| match *value {
@@ -293,8 +302,8 @@ impl Buyer<'_> {
             .collect();
         let mut step =
             json!({ "who": self.name, "session": self.id, "sql": sql, "values": values });
-        match answer {
-            Ok(answer) => step["answer"] = answer,
+        match result {
+            Ok(result) => step["answer"] = result,
             Err(error) => step["error"] = json!(error.to_string()),
         }
         self.ledger.note(step);

@@ -25,24 +25,24 @@ use locklab_report::Part;
 
 /// A boolean query result, and the PostgreSQL session that returned it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-struct Answered {
+struct LockReply {
     session: i64,
     yes: bool,
 }
 
 /// What happened to a lock, and who held it.
 #[derive(Debug, Serialize)]
-struct LockTries {
+struct LockAttempts {
     /// A client takes the lock. It disconnects later.
-    taken: Answered,
+    taken: LockReply,
     /// The client releases the lock, if it does.
-    released: Option<Answered>,
+    released: Option<LockReply>,
     /// Another client tries to take the lock while it is held, if one does.
-    meanwhile: Option<Answered>,
+    meanwhile: Option<LockReply>,
     /// The next client tries to take it after the first has disconnected.
-    next: Answered,
+    next: LockReply,
     /// A client tries to take it in the session in which it was first taken, if there is one.
-    same: Option<Answered>,
+    same: Option<LockReply>,
     /// The sessions that hold the lock at the end according to `pg_locks`, with their states.
     holders: Vec<(i64, String)>,
 }
@@ -62,7 +62,7 @@ struct Pooled {
 
 /// Takes a session lock through the pooler. For comparison, takes locks that end with their client
 /// or their transaction.
-pub async fn show(databases: &Databases, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn reproduce(databases: &Databases, part: &mut Part) -> Result<(), ScenarioError> {
     let server = databases.private_postgres().await?;
     let pooler = pgbouncer::start(server, POOLER_SESSIONS, PoolMode::Transaction).await?;
     let through = databases.connect(Dialect::Postgres, pooler.url()).await?;
@@ -70,26 +70,26 @@ pub async fn show(databases: &Databases, part: &mut Part) -> Result<(), Scenario
     let pooled = Pooled { pooler, through, direct };
     judge_stranded(part, &strand(&pooled).await?);
     let claim = "control: without PgBouncer, the lock is released when its client disconnects";
-    judge_free(part, claim, &let_go(&pooled, LockScope::Session).await?);
+    judge_free(part, claim, &acquire_and_release(&pooled, LockScope::Session).await?);
     let claim =
         "control: behind PgBouncer, a lock taken with pg_advisory_xact_lock is released at commit";
-    judge_free(part, claim, &let_go(&pooled, LockScope::Transaction).await?);
+    judge_free(part, claim, &acquire_and_release(&pooled, LockScope::Transaction).await?);
     pooled.pooler.stop().await;
     Ok(())
 }
 
 /// Takes a lock through the pooler, releases it in another session, and disconnects.
-async fn strand(pooled: &Pooled) -> Result<LockTries, ScenarioError> {
-    let (key, try_it) = lock("pg_try_advisory_lock");
-    let mut client = enter(&pooled.through).await?;
-    let taken = ask(&mut client, &try_it).await?;
+async fn strand(pooled: &Pooled) -> Result<LockAttempts, ScenarioError> {
+    let (key, try_lock) = lock("pg_try_advisory_lock");
+    let mut client = open_session(&pooled.through).await?;
+    let taken = query_bool(&mut client, &try_lock).await?;
     // Two other clients begin transactions, so that the pooler has to give one of them the session
     // in which the lock was taken.
-    let mut others = [enter(&pooled.through).await?, enter(&pooled.through).await?];
+    let mut others = [open_session(&pooled.through).await?, open_session(&pooled.through).await?];
     let mut sessions = Vec::new();
     for other in &mut others {
         other.run(Op::Begin, "BEGIN").await?;
-        sessions.push(ask(other, "SELECT true").await?.session);
+        sessions.push(query_bool(other, "SELECT true").await?.session);
     }
     let [one, other] = others;
     let (mut same, mut next) =
@@ -103,23 +103,23 @@ async fn strand(pooled: &Pooled) -> Result<LockTries, ScenarioError> {
     }
     next.run(Op::Rollback, "ROLLBACK").await?;
     let release = format!("SELECT pg_advisory_unlock({key})");
-    let released = ask(&mut client, &release).await?;
+    let released = query_bool(&mut client, &release).await?;
     let clients = pgbouncer::clients(&pooled.pooler).await?;
     drop(client);
     poll("PgBouncer detects the disconnect", async || {
         Ok((pgbouncer::clients(&pooled.pooler).await? < clients).then_some(()))
     })
     .await?;
-    let next = ask(&mut next, &try_it).await?;
-    let granted = ask(&mut same, &try_it).await?;
+    let next = query_bool(&mut next, &try_lock).await?;
+    let granted = query_bool(&mut same, &try_lock).await?;
     if granted.yes {
         // A session lock counts how often it was taken. This client releases what it took itself.
-        ask(&mut same, &release).await?;
+        query_bool(&mut same, &release).await?;
     }
     same.run(Op::Rollback, "ROLLBACK").await?;
     let (released, same) = (Some(released), Some(granted));
     let holders = holders(pooled, key).await?;
-    Ok(LockTries { taken, released, meanwhile: None, next, same, holders })
+    Ok(LockAttempts { taken, released, meanwhile: None, next, same, holders })
 }
 
 /// The lock's scope in the controls.
@@ -132,20 +132,23 @@ enum LockScope {
 }
 
 /// Takes a lock, which another client then cannot take, and ends its session or transaction.
-async fn let_go(pooled: &Pooled, ends: LockScope) -> Result<LockTries, ScenarioError> {
-    let (clients, function) = match ends {
+async fn acquire_and_release(
+    pooled: &Pooled,
+    scope: LockScope,
+) -> Result<LockAttempts, ScenarioError> {
+    let (clients, function) = match scope {
         LockScope::Session => (&pooled.direct, "pg_try_advisory_lock"),
         LockScope::Transaction => (&pooled.through, "pg_try_advisory_xact_lock"),
     };
-    let (key, try_it) = lock(function);
-    let mut client = enter(clients).await?;
-    if ends == LockScope::Transaction {
+    let (key, try_lock) = lock(function);
+    let mut client = open_session(clients).await?;
+    if scope == LockScope::Transaction {
         client.run(Op::Begin, "BEGIN").await?;
     }
-    let taken = ask(&mut client, &try_it).await?;
-    let mut next = enter(clients).await?;
-    let meanwhile = Some(ask(&mut next, &try_it).await?);
-    if ends == LockScope::Transaction {
+    let taken = query_bool(&mut client, &try_lock).await?;
+    let mut next = open_session(clients).await?;
+    let meanwhile = Some(query_bool(&mut next, &try_lock).await?);
+    if scope == LockScope::Transaction {
         client.run(Op::Commit, "COMMIT").await?;
     } else {
         drop(client);
@@ -154,12 +157,12 @@ async fn let_go(pooled: &Pooled, ends: LockScope) -> Result<LockTries, ScenarioE
         poll("the lock is released", is_free).await?;
     }
     let holders = holders(pooled, key).await?;
-    let next = ask(&mut next, &try_it).await?;
-    Ok(LockTries { taken, released: None, meanwhile, next, same: None, holders })
+    let next = query_bool(&mut next, &try_lock).await?;
+    Ok(LockAttempts { taken, released: None, meanwhile, next, same: None, holders })
 }
 
 /// Opens a client session whose connection closes on drop.
-async fn enter(client: &Arc<SqlClient>) -> Result<Session, BackendError> {
+async fn open_session(client: &Arc<SqlClient>) -> Result<Session, BackendError> {
     let mut session = client.session_soon().await?;
     session.holds(true);
     Ok(session)
@@ -172,11 +175,11 @@ fn lock(function: &str) -> (u32, String) {
 }
 
 /// Runs a boolean query, and also returns the session that ran it.
-async fn ask(client: &mut Session, question: &str) -> Result<Answered, BackendError> {
-    let sql = format!("{question}, CAST(pg_backend_pid() AS BIGINT)");
+async fn query_bool(client: &mut Session, query: &str) -> Result<LockReply, BackendError> {
+    let sql = format!("{query}, CAST(pg_backend_pid() AS BIGINT)");
     let rows: Vec<(bool, i64)> = client.rows(Op::LockRow, &sql, &[]).await?;
     let (yes, session) = rows.into_iter().next().unwrap_or_default();
-    Ok(Answered { session, yes })
+    Ok(LockReply { session, yes })
 }
 
 /// The sessions that hold the lock of a key, according to Postgres.
@@ -188,60 +191,59 @@ async fn holders(pooled: &Pooled, key: u32) -> Result<Vec<(i64, String)>, Backen
     pooled.direct.session_soon().await?.rows(Op::Read, sql, &[key.into()]).await
 }
 
-fn judge_stranded(part: &mut Part, tries: &LockTries) {
-    let LockTries { taken, released, holders, next, same, .. } = tries;
-    let took = taken.session;
-    let is_by =
-        |answered: &Answered, yes, same| answered.yes == yes && (answered.session == took) == same;
+fn judge_stranded(part: &mut Part, attempts: &LockAttempts) {
+    let LockAttempts { taken, released, holders, next, same, .. } = attempts;
+    let owner = taken.session;
+    let is_by = |reply: &LockReply, yes, same| reply.yes == yes && (reply.session == owner) == same;
     part.check(
         "PgBouncer sends the unlock to a different server session, so the lock is not released",
         format!(
-            "the lock was acquired in session {took}. Then pg_advisory_unlock {}",
-            told(released.as_ref())
+            "the lock was acquired in session {owner}. Then pg_advisory_unlock {}",
+            format_reply(released.as_ref())
         ),
         taken.yes && released.as_ref().is_some_and(|released| is_by(released, false, false)),
     );
     part.check(
         "after the holder disconnects, the next client cannot acquire the lock",
-        format!("pg_try_advisory_lock {}", told(Some(next))),
+        format!("pg_try_advisory_lock {}", format_reply(Some(next))),
         is_by(next, false, false),
     );
     part.check(
         "if PgBouncer gives another client the holder's server session, that client acquires the \
          lock immediately",
-        format!("pg_try_advisory_lock {}", told(same.as_ref())),
+        format!("pg_try_advisory_lock {}", format_reply(same.as_ref())),
         same.as_ref().is_some_and(|same| is_by(same, true, true)),
     );
     part.check(
         "the lock is still held after all clients have finished",
-        format!("the lock is held by {}", named(holders)),
-        matches!(holders.as_slice(), [(holder, _)] if *holder == took),
+        format!("the lock is held by {}", format_holders(holders)),
+        matches!(holders.as_slice(), [(holder, _)] if *holder == owner),
     );
-    part.evidence.push(json!(tries));
+    part.evidence.push(json!(attempts));
 }
 
-fn judge_free(part: &mut Part, claim: &str, tries: &LockTries) {
-    let LockTries { taken, meanwhile, holders, next, .. } = tries;
-    let seen = format!(
+fn judge_free(part: &mut Part, claim: &str, attempts: &LockAttempts) {
+    let LockAttempts { taken, meanwhile, holders, next, .. } = attempts;
+    let observed = format!(
         "the lock was acquired in session {}. While it was held, another client's attempt {}. \
          Afterwards, the lock was held by {}. The next attempt {}",
         taken.session,
-        told(meanwhile.as_ref()),
-        named(holders),
-        told(Some(next))
+        format_reply(meanwhile.as_ref()),
+        format_holders(holders),
+        format_reply(Some(next))
     );
     let was_held = taken.yes && meanwhile.is_some_and(|meanwhile| !meanwhile.yes);
-    part.check(claim, seen, was_held && holders.is_empty() && next.yes);
-    part.evidence.push(json!(tries));
+    part.check(claim, observed, was_held && holders.is_empty() && next.yes);
+    part.evidence.push(json!(attempts));
 }
 
-fn told(answered: Option<&Answered>) -> String {
-    answered.map_or("did not run".to_owned(), |Answered { session, yes }| {
+fn format_reply(reply: Option<&LockReply>) -> String {
+    reply.map_or("did not run".to_owned(), |LockReply { session, yes }| {
         format!("returned {yes} in session {session}")
     })
 }
 
-fn named(holders: &[(i64, String)]) -> String {
+fn format_holders(holders: &[(i64, String)]) -> String {
     if holders.is_empty() {
         return "no session".to_owned();
     }
@@ -254,45 +256,59 @@ mod tests {
     use super::*;
     use locklab_report::CheckResult;
 
-    fn tries() -> LockTries {
-        let answered = |session, yes| Answered { session, yes };
-        LockTries {
-            taken: answered(1, true),
-            released: Some(answered(2, false)),
-            meanwhile: Some(answered(2, false)),
+    fn attempts() -> LockAttempts {
+        let reply = |session, yes| LockReply { session, yes };
+        LockAttempts {
+            taken: reply(1, true),
+            released: Some(reply(2, false)),
+            meanwhile: Some(reply(2, false)),
             holders: vec![(1, "idle".to_owned())],
-            next: answered(2, false),
-            same: Some(answered(1, true)),
+            next: reply(2, false),
+            same: Some(reply(1, true)),
         }
     }
 
-    fn met(judge: impl Fn(&mut Part, &LockTries), tries: &LockTries) -> Vec<bool> {
+    fn met(judge: impl Fn(&mut Part, &LockAttempts), attempts: &LockAttempts) -> Vec<bool> {
         let mut part = Part::new("a lock");
-        judge(&mut part, tries);
+        judge(&mut part, attempts);
         part.checks.iter().map(|check| check.met == CheckResult::Yes).collect()
     }
 
     #[test]
-    fn a_lock_is_stranded_or_it_is_not() {
-        let met = |tries: LockTries| met(judge_stranded, &tries);
-        let yes = |session| Answered { session, yes: true };
-        assert_eq!(met(tries()), [true, true, true, true]);
-        assert_eq!(met(LockTries { released: Some(yes(2)), ..tries() }), [false, true, true, true]);
-        assert_eq!(met(LockTries { released: None, ..tries() }), [false, true, true, true]);
-        assert_eq!(met(LockTries { next: yes(2), ..tries() }), [true, false, true, true]);
-        assert_eq!(met(LockTries { same: Some(yes(2)), ..tries() }), [true, true, false, true]);
-        assert_eq!(met(LockTries { holders: Vec::new(), ..tries() }), [true, true, true, false]);
+    fn stranded_lock_checks() {
+        let met = |attempts: LockAttempts| met(judge_stranded, &attempts);
+        let yes = |session| LockReply { session, yes: true };
+        assert_eq!(met(attempts()), [true, true, true, true]);
+        assert_eq!(
+            met(LockAttempts { released: Some(yes(2)), ..attempts() }),
+            [false, true, true, true]
+        );
+        assert_eq!(met(LockAttempts { released: None, ..attempts() }), [false, true, true, true]);
+        assert_eq!(met(LockAttempts { next: yes(2), ..attempts() }), [true, false, true, true]);
+        assert_eq!(
+            met(LockAttempts { same: Some(yes(2)), ..attempts() }),
+            [true, true, false, true]
+        );
+        assert_eq!(
+            met(LockAttempts { holders: Vec::new(), ..attempts() }),
+            [true, true, true, false]
+        );
     }
 
     #[test]
-    fn a_control_has_to_be_held_and_then_free() {
-        let met =
-            |tries: LockTries| met(|part, tries| judge_free(part, "it is free", tries), &tries);
-        let next = Answered { session: 2, yes: true };
-        let free = || LockTries { holders: Vec::new(), next, ..tries() };
+    fn control_lock_must_be_held_then_released() {
+        let met = |attempts: LockAttempts| {
+            met(|part, attempts| judge_free(part, "it is free", attempts), &attempts)
+        };
+        let next = LockReply { session: 2, yes: true };
+        let free = || LockAttempts { holders: Vec::new(), next, ..attempts() };
         assert_eq!(met(free()), [true]);
-        assert_eq!(met(tries()), [false], "stranded");
-        assert_eq!(met(LockTries { meanwhile: Some(next), ..free() }), [false], "never exclusive");
-        assert_eq!(met(LockTries { meanwhile: None, ..free() }), [false]);
+        assert_eq!(met(attempts()), [false], "stranded");
+        assert_eq!(
+            met(LockAttempts { meanwhile: Some(next), ..free() }),
+            [false],
+            "never exclusive"
+        );
+        assert_eq!(met(LockAttempts { meanwhile: None, ..free() }), [false]);
     }
 }

@@ -34,11 +34,11 @@ pub struct Count {
 #[async_trait]
 pub trait Inventory: Send + Sync {
     /// Reserves a unit for an order. Returns false if sold out.
-    async fn take(&self, id: &str) -> Result<bool, BackendError>;
+    async fn reserve(&self, id: &str) -> Result<bool, BackendError>;
     /// Marks an order as paid. Returns false if its reservation was already released.
-    async fn keep(&self, id: &str) -> Result<bool, BackendError>;
+    async fn confirm(&self, id: &str) -> Result<bool, BackendError>;
     /// Releases an unpaid reservation. Returns false if the order has none.
-    async fn give_back(&self, id: &str) -> Result<bool, BackendError>;
+    async fn release(&self, id: &str) -> Result<bool, BackendError>;
     /// The orders whose reservations have expired.
     async fn expired(&self) -> Result<Vec<String>, BackendError>;
     async fn count(&self) -> Result<Count, BackendError>;
@@ -100,19 +100,19 @@ impl Tables {
     }
 
     /// Runs a section's statements in a transaction, rolling back if one matches no row.
-    async fn carry_out(&self, name: &str, id: &str) -> Result<bool, BackendError> {
+    async fn run_transaction(&self, name: &str, id: &str) -> Result<bool, BackendError> {
         let mut session = self.session().await?;
         // On cancellation, the connection closes and the transaction rolls back.
         session.holds(true);
-        let done = self.within(&mut session, name, id).await;
-        if !matches!(done, Ok(true)) {
+        let result = self.run_statements(&mut session, name, id).await;
+        if !matches!(result, Ok(true)) {
             session.run(Op::Rollback, "ROLLBACK").await?;
         }
         session.holds(false);
-        done
+        result
     }
 
-    async fn within(
+    async fn run_statements(
         &self,
         session: &mut Session,
         name: &str,
@@ -123,7 +123,7 @@ impl Tables {
                 session.run(Op::Write, &statement).await?;
                 continue;
             }
-            let (sql, values) = filled(&statement, id);
+            let (sql, values) = bind_parameters(&statement, id);
             if session.change(STEP_TIMEOUT, Op::Write, &sql, &values).await? == 0 {
                 return Ok(false);
             }
@@ -139,18 +139,18 @@ impl Tables {
 }
 
 /// Replaces named parameters with `?`, and returns the values to bind.
-fn filled<'a>(statement: &str, id: &'a str) -> (String, Vec<Value<'a>>) {
+fn bind_parameters<'a>(statement: &str, id: &'a str) -> (String, Vec<Value<'a>>) {
     let (mut sql, mut values) = (String::new(), Vec::new());
-    for (place, piece) in statement.split(':').enumerate() {
+    for (index, fragment) in statement.split(':').enumerate() {
         let named = [("id", id), ("product", PRODUCT)].into_iter();
-        let named = named.filter(|_| place > 0).find(|(name, _)| piece.starts_with(name));
+        let named = named.filter(|_| index > 0).find(|(name, _)| fragment.starts_with(name));
         match named {
             Some((name, value)) => {
                 values.push(value.into());
                 sql += "?";
-                sql += &piece[name.len()..];
+                sql += &fragment[name.len()..];
             }
-            None => sql += piece,
+            None => sql += fragment,
         }
     }
     (sql, values)
@@ -158,9 +158,9 @@ fn filled<'a>(statement: &str, id: &'a str) -> (String, Vec<Value<'a>>) {
 
 #[async_trait]
 impl Inventory for Tables {
-    async fn take(&self, id: &str) -> Result<bool, BackendError> {
+    async fn reserve(&self, id: &str) -> Result<bool, BackendError> {
         loop {
-            match self.carry_out("Reserve", id).await {
+            match self.run_transaction("Reserve", id).await {
                 // Either the order already has its unit, or this transaction was a deadlock victim.
                 Err(BackendError::Undone { .. }) => {
                     let sql =
@@ -169,20 +169,20 @@ impl Inventory for Tables {
                         return Ok(true);
                     }
                 }
-                done => return done,
+                result => return result,
             }
         }
     }
 
-    async fn keep(&self, id: &str) -> Result<bool, BackendError> {
-        self.carry_out("Confirm", id).await
+    async fn confirm(&self, id: &str) -> Result<bool, BackendError> {
+        self.run_transaction("Confirm", id).await
     }
 
-    async fn give_back(&self, id: &str) -> Result<bool, BackendError> {
+    async fn release(&self, id: &str) -> Result<bool, BackendError> {
         loop {
-            match self.carry_out("Release", id).await {
+            match self.run_transaction("Release", id).await {
                 Err(BackendError::Undone { .. }) => {}
-                done => return done,
+                result => return result,
             }
         }
     }
@@ -245,23 +245,23 @@ impl Keys {
         self.client.script(Op::Write, call.arg(value)).await
     }
 
-    async fn has_done(&self, name: &str, id: &str) -> Result<bool, BackendError> {
+    async fn run_section(&self, name: &str, id: &str) -> Result<bool, BackendError> {
         Ok(self.run::<i64>(&section(SCRIPTS, name), id).await? == 1)
     }
 }
 
 #[async_trait]
 impl Inventory for Keys {
-    async fn take(&self, id: &str) -> Result<bool, BackendError> {
-        self.has_done("Reserve", id).await
+    async fn reserve(&self, id: &str) -> Result<bool, BackendError> {
+        self.run_section("Reserve", id).await
     }
 
-    async fn keep(&self, id: &str) -> Result<bool, BackendError> {
-        self.has_done("Confirm", id).await
+    async fn confirm(&self, id: &str) -> Result<bool, BackendError> {
+        self.run_section("Confirm", id).await
     }
 
-    async fn give_back(&self, id: &str) -> Result<bool, BackendError> {
-        self.has_done("Release", id).await
+    async fn release(&self, id: &str) -> Result<bool, BackendError> {
+        self.run_section("Release", id).await
     }
 
     async fn expired(&self) -> Result<Vec<String>, BackendError> {
@@ -287,7 +287,7 @@ mod tests {
 
     #[test]
     fn named_parameters_are_bound_in_order() {
-        let (sql, values) = filled("SET a = 1 WHERE id = :id AND p = :product", "7");
+        let (sql, values) = bind_parameters("SET a = 1 WHERE id = :id AND p = :product", "7");
         assert_eq!((sql.as_str(), values.len()), ("SET a = 1 WHERE id = ? AND p = ?", 2));
     }
 

@@ -5,8 +5,8 @@ use serde_json::json;
 use tokio::time::Duration;
 
 use super::{
-    confidence_intervals::{DOUBT, Share, samples_for},
-    workloads::{TimedPurchase, Tried, millis},
+    confidence_intervals::{ALPHA, Proportion, samples_for},
+    workloads::{TimedPurchase, TtlTrial, millis},
 };
 use locklab_cli::ChooseTtlArgs;
 use locklab_report::{
@@ -18,7 +18,7 @@ use locklab_shop::{measure::sample, outcome::Outcome, strategy::StrategyId};
 /// The TTLs that are listed, as multiples of the 99th percentile of hold times.
 const MULTIPLES: [f64; 8] = [0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 5.0, 10.0];
 /// A result contradicts the prediction if its probability is below this.
-const STRICT: f64 = 1e-4;
+const STRICT_ALPHA: f64 = 1e-4;
 /// The label of the recommended TTL among the candidates.
 pub const RECOMMENDED: &str = "recommended";
 /// The floating-point error tolerated in a percentage, in units of the last displayed digit.
@@ -29,7 +29,7 @@ const CAVEAT: &str = "This estimate ignores pauses that are longer than any samp
     but only fencing makes them harmless";
 
 /// Imported work is capped at this length in TTL tests, which does not affect shorter TTLs.
-pub const WORK_CUT: Duration = Duration::from_secs(1);
+pub const WORK_CAP: Duration = Duration::from_secs(1);
 
 pub struct Samples {
     pub lock: StrategyId,
@@ -69,7 +69,7 @@ pub fn ttl(ms: f64) -> Duration {
 }
 
 /// A candidate TTL: its label, its length and its result (`None` if too long to test).
-type Candidate = (&'static str, Duration, Option<Tried>);
+type Candidate = (&'static str, Duration, Option<TtlTrial>);
 
 /// Checks that the purchases whose hold times were measured did not disturb each other.
 pub fn undisturbed(part: &mut Part, purchases: &[TimedPurchase], planned: usize) {
@@ -84,39 +84,39 @@ pub fn undisturbed(part: &mut Part, purchases: &[TimedPurchase], planned: usize)
 }
 
 /// Adds the quantiles of the hold times to a part.
-pub fn quantiles(known: &Samples, part: &mut Part) {
-    let n = known.holds.len();
+pub fn quantiles(samples: &Samples, part: &mut Part) {
+    let n = samples.holds.len();
     let row = |(name, q): (&str, f64)| {
         let needed = samples_for(q);
         let is_enough = q >= 1.0 || n >= needed;
         let note = format!("unreliable: needs {needed} samples, has {n}");
         let note = if is_enough { String::new() } else { note };
-        vec![name.to_owned(), format!("{:.1}", known.quantile(q)), note]
+        vec![name.to_owned(), format!("{:.1}", samples.quantile(q)), note]
     };
     let rows = [("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p99.9", 0.999), ("max", 1.0)].map(row);
     part.table(format!("Hold times (samples: {n})"), &["quantile", "ms", ""], rows.to_vec());
-    let mut groups = vec![Group::new("hold time", known.holds.clone())];
-    if !known.are_given {
-        groups.push(Group::new("work", known.works.clone()));
+    let mut groups = vec![Group::new("hold time", samples.holds.clone())];
+    if !samples.are_given {
+        groups.push(Group::new("work", samples.works.clone()));
     }
     part.pictures.push(Picture::distribution("Hold time distribution", "ms", groups));
 }
 
 /// A TTL in the list of risks.
-struct Listed {
+struct TtlRisk {
     multiple: f64,
     ttl: Duration,
     /// How many hold times were longer.
-    longer: Share,
+    longer: Proportion,
     /// The confidence interval of the probability that a hold time is longer.
     bounds: (f64, f64),
 }
 
-impl Listed {
-    fn new(known: &Samples, multiple: f64) -> Self {
-        let ttl = ttl(multiple * known.quantile(0.99));
-        let longer = Share::above(&known.holds, known.limit(ttl));
-        Self { multiple, ttl, longer, bounds: longer.interval(DOUBT) }
+impl TtlRisk {
+    fn new(samples: &Samples, multiple: f64) -> Self {
+        let ttl = ttl(multiple * samples.quantile(0.99));
+        let longer = Proportion::above(&samples.holds, samples.limit(ttl));
+        Self { multiple, ttl, longer, bounds: longer.interval(ALPHA) }
     }
 
     fn row(&self) -> Vec<String> {
@@ -134,9 +134,9 @@ impl Listed {
 
 /// Lists how often each TTL would be exceeded, and chooses the shortest within the risk. Returns
 /// the conclusion, and the TTL if there is one.
-pub fn risks(known: &Samples) -> (Part, String, Option<Duration>) {
+pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
     let mut part = Part::new("Risk and cost of each TTL");
-    let listed = MULTIPLES.map(|multiple| Listed::new(known, multiple));
+    let ttl_risk = MULTIPLES.map(|multiple| TtlRisk::new(samples, multiple));
     let columns = [
         "TTL",
         "lockout after a crash",
@@ -147,44 +147,46 @@ pub fn risks(known: &Samples) -> (Part, String, Option<Duration>) {
     ];
     let title = "Probability that the lock expires mid-work, with Clopper-Pearson intervals. If \
         none of n samples exceeds the TTL, the one-sided bound is about 3/n";
-    part.table(title, &columns, listed.iter().map(Listed::row).collect());
-    part.pictures.push(Picture::Lines(lines(known)));
-    let claim = format!("at most {} of purchases exceed the recommended TTL", percent(known.risk));
-    let (n, needed) = (known.holds.len(), samples_for(1.0 - known.risk));
-    let chosen = listed.iter().find(|listed| listed.bounds.1 <= known.risk);
-    if let Some(Listed { multiple, ttl, longer: Share { k, n }, bounds: (_, high) }) = chosen {
-        let most = at_most(*high);
-        let seen = format!(
+    part.table(title, &columns, ttl_risk.iter().map(TtlRisk::row).collect());
+    part.pictures.push(Picture::Lines(lines(samples)));
+    let claim =
+        format!("at most {} of purchases exceed the recommended TTL", percent(samples.risk));
+    let (n, needed) = (samples.holds.len(), samples_for(1.0 - samples.risk));
+    let chosen = ttl_risk.iter().find(|ttl_risk| ttl_risk.bounds.1 <= samples.risk);
+    if let Some(TtlRisk { multiple, ttl, longer: Proportion { k, n }, bounds: (_, high) }) = chosen
+    {
+        let max = at_most(*high);
+        let observed = format!(
             "the recommended TTL is {ttl:?} ({multiple} × p99). {k} of {n} samples exceeded it, so \
-             the risk is at most {most}"
+             the risk is at most {max}"
         );
-        part.check(claim, format!("{seen}. {CAVEAT}"), true);
+        part.check(claim, format!("{observed}. {CAVEAT}"), true);
         let answer = format!(
-            "Recommended TTL: {ttl:?}. Based on the measured hold times, at most {most} of \
+            "Recommended TTL: {ttl:?}. Based on the measured hold times, at most {max} of \
              purchases exceed it."
         );
         return (part, answer, Some(*ttl));
     }
-    let why = if n < needed {
+    let reason = if n < needed {
         format!("Too few samples ({n}). Collect at least {needed}, or increase --risk")
     } else {
-        let most = ttl(10.0 * known.quantile(0.99));
+        let max = ttl(10.0 * samples.quantile(0.99));
         format!(
-            "No TTL up to {most:?} meets the risk target. Hold the lock for less time, renew it, \
+            "No TTL up to {max:?} meets the risk target. Hold the lock for less time, renew it, \
              or collect more samples"
         )
     };
-    part.unknown(claim, format!("{why}. {CAVEAT}"));
-    (part, format!("Cannot recommend a TTL. {why}."), None)
+    part.unknown(claim, format!("{reason}. {CAVEAT}"));
+    (part, format!("Cannot recommend a TTL. {reason}."), None)
 }
 
 /// The probability that each TTL is exceeded, with its bounds.
-fn lines(known: &Samples) -> Curves {
+fn lines(samples: &Samples) -> Curves {
     let names = ["measured", "lower bound (95%)", "upper bound (95%)"];
     let mut lines = names.map(|name| Curve { name: name.to_owned(), points: Vec::new() });
     for quarter in 1..=40 {
-        let Listed { multiple, longer, bounds: (low, high), .. } =
-            Listed::new(known, f64::from(quarter) / 4.0);
+        let TtlRisk { multiple, longer, bounds: (low, high), .. } =
+            TtlRisk::new(samples, f64::from(quarter) / 4.0);
         for (line, y) in lines.iter_mut().zip([longer.ratio(), low, high]) {
             line.points.push((multiple, y));
         }
@@ -200,13 +202,13 @@ fn lines(known: &Samples) -> Curves {
 
 /// A caveat, if the recommended TTL was exceeded far more often than the imported hold times
 /// predict.
-pub fn doubt(known: &Samples, candidates: &[Candidate]) -> Option<String> {
-    let (_, ttl, tried) = candidates.iter().find(|(which, ..)| *which == RECOMMENDED)?;
-    let tried = tried.as_ref().filter(|_| known.are_given)?;
-    let outlasted = Share { k: tried.violated() as u64, n: tried.purchases.len() as u64 };
-    let is_more = outlasted.n > 0 && outlasted.interval(DOUBT).0 > known.risk;
+pub fn caveat(samples: &Samples, candidates: &[Candidate]) -> Option<String> {
+    let (_, ttl, trial) = candidates.iter().find(|(label, ..)| *label == RECOMMENDED)?;
+    let trial = trial.as_ref().filter(|_| samples.are_given)?;
+    let outlasted = Proportion { k: trial.violated() as u64, n: trial.purchases.len() as u64 };
+    let is_more = outlasted.n > 0 && outlasted.interval(ALPHA).0 > samples.risk;
     is_more.then(|| {
-        let Share { k, n } = outlasted;
+        let Proportion { k, n } = outlasted;
         format!(
             " However, {k} of {n} test purchases exceeded {ttl:?}. On this machine, the lock and \
              the data store add more latency than your samples include. Use a longer TTL."
@@ -215,21 +217,21 @@ pub fn doubt(known: &Samples, candidates: &[Candidate]) -> Option<String> {
 }
 
 /// Reports what happened under the TTLs that were tried out, beside what was predicted.
-pub fn tried(known: &Samples, candidates: &[Candidate], part: &mut Part) {
-    let rows = candidates.iter().map(|candidate| compare(known, candidate, part)).collect();
-    let done = candidates.iter().filter_map(|(_, ttl, tried)| Some((*ttl, tried.as_ref()?)));
-    let purchases = done.flat_map(|(ttl, tried)| tried.purchases.iter().map(move |it| (ttl, it)));
+pub fn trials(samples: &Samples, candidates: &[Candidate], part: &mut Part) {
+    let rows = candidates.iter().map(|candidate| compare(samples, candidate, part)).collect();
+    let done = candidates.iter().filter_map(|(_, ttl, trial)| Some((*ttl, trial.as_ref()?)));
+    let purchases = done.flat_map(|(ttl, trial)| trial.purchases.iter().map(move |it| (ttl, it)));
     let all = purchases.clone().count();
-    let wrong = purchases.filter(|(ttl, purchase)| is_wrong(known, *ttl, purchase)).count();
+    let wrong = purchases.filter(|(ttl, purchase)| is_wrong(samples, *ttl, purchase)).count();
     let claim = "a TTL violation is recorded if and only if the purchase exceeds its TTL";
     if all > 0 {
         part.check(claim, format!("{wrong} of {all} purchases were misreported"), wrong == 0);
     } else {
         part.unknown(claim, "no TTL was tested, because the hold times are too long");
     }
-    control(known, part, candidates.first());
-    let from = if known.are_given {
-        format!("your hold times, minus purchase overhead and capped at {WORK_CUT:?}")
+    control(samples, part, candidates.first());
+    let from = if samples.are_given {
+        format!("your hold times, minus purchase overhead and capped at {WORK_CAP:?}")
     } else {
         "the same distribution".to_owned()
     };
@@ -239,79 +241,79 @@ pub fn tried(known: &Samples, candidates: &[Candidate], part: &mut Part) {
 }
 
 /// Checks the result of one ttl against its prediction, and returns its row of the table.
-fn compare(known: &Samples, (which, ttl, tried): &Candidate, part: &mut Part) -> Vec<String> {
-    let predicted = percent(Share::above(&known.holds, known.limit(*ttl)).ratio());
-    let mut row = vec![format!("{ttl:?}, {which}"), predicted.clone()];
-    let Some(tried) = tried else {
-        let why = format!("not tested: work is capped at {WORK_CUT:?}");
-        row.extend([String::new(), why, String::new(), String::new()]);
+fn compare(samples: &Samples, (label, ttl, trial): &Candidate, part: &mut Part) -> Vec<String> {
+    let predicted = percent(Proportion::above(&samples.holds, samples.limit(*ttl)).ratio());
+    let mut row = vec![format!("{ttl:?}, {label}"), predicted.clone()];
+    let Some(trial) = trial else {
+        let reason = format!("not tested: work is capped at {WORK_CAP:?}");
+        row.extend([String::new(), reason, String::new(), String::new()]);
         return row;
     };
-    let violated = tried.violated();
-    let recorded = Share { k: violated as u64, n: tried.purchases.len() as u64 };
-    let allowed = allowed(known, *ttl, &tried.purchases);
+    let violated = trial.violated();
+    let final_state = Proportion { k: violated as u64, n: trial.purchases.len() as u64 };
+    let allowed = allowed(samples, *ttl, &trial.purchases);
     let range = range(allowed);
-    let seen = format!("{violated} of {}", recorded.n);
+    let observed = format!("{violated} of {}", final_state.n);
     part.check(
-        format!("a TTL of {ttl:?} ({which}) is violated as often as predicted"),
+        format!("a TTL of {ttl:?} ({label}) is violated as often as predicted"),
         format!(
             "the predicted violation rate was {predicted}. With backend latency, the expected \
-             range was {range}. {seen} purchases ({}) exceeded the TTL. Units oversold: {}",
-            percent(recorded.ratio()),
-            tried.oversold
+             range was {range}. {observed} purchases ({}) exceeded the TTL. Units oversold: {}",
+            percent(final_state.ratio()),
+            trial.oversold
         ),
-        recorded.n > 0 && recorded.is_plausible(allowed, STRICT),
+        final_state.n > 0 && final_state.is_plausible(allowed, STRICT_ALPHA),
     );
-    part.evidence.push(json!(tried));
-    let sold = format!("{} of {}", tried.sold, tried.units);
-    row.extend([range, seen, sold, tried.oversold.to_string()]);
+    part.evidence.push(json!(trial));
+    let sold = format!("{} of {}", trial.sold, trial.units);
+    row.extend([range, observed, sold, trial.oversold.to_string()]);
     row
 }
 
 /// The control: a TTL that is too short must be seen to be exceeded.
-fn control(known: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
+fn control(samples: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
     let claim =
         "control: a TTL below the p50 hold time causes TTL violations, and Locklab detects them";
-    let why = match candidate {
-        Some((_, ttl, _)) if millis(*ttl) >= known.quantile(0.5) => {
+    let reason = match candidate {
+        Some((_, ttl, _)) if millis(*ttl) >= samples.quantile(0.5) => {
             format!("the minimum TTL, {ttl:?}, is not below the p50 hold time")
         }
-        Some((_, ttl, Some(tried))) => {
-            let violated = tried.violated();
-            let seen = format!(
+        Some((_, ttl, Some(trial))) => {
+            let violated = trial.violated();
+            let observed = format!(
                 "{violated} of {} purchases exceeded a TTL of {ttl:?}",
-                tried.purchases.len()
+                trial.purchases.len()
             );
-            return part.check(claim, seen, violated > 0);
+            return part.check(claim, observed, violated > 0);
         }
-        _ => format!("not tested: the TTL is not below {WORK_CUT:?}, the cap on simulated work"),
+        _ => format!("not tested: the TTL is not below {WORK_CAP:?}, the cap on simulated work"),
     };
-    part.unknown(claim, why);
+    part.unknown(claim, reason);
 }
 
 /// The range of probabilities with which a TTL may be exceeded here. At least, the work alone takes
 /// longer than the TTL; at most, the work and all that the servers add to it do, acquire and
 /// release included. Both bounds allow for the uncertainty of the samples.
-fn allowed(known: &Samples, ttl: Duration, purchases: &[TimedPurchase]) -> (f64, f64) {
-    let alone = Share::above(&known.works, millis(ttl));
-    let limit = known.limit(ttl);
+fn allowed(samples: &Samples, ttl: Duration, purchases: &[TimedPurchase]) -> (f64, f64) {
+    let alone = Proportion::above(&samples.works, millis(ttl));
+    let limit = samples.limit(ttl);
     let longer = purchases.iter().map(|purchase| {
         let added = purchase.held_ms - purchase.work_ms;
-        Share::above(&known.works, limit - added).ratio()
+        Proportion::above(&samples.works, limit - added).ratio()
     });
-    let most = longer.sum::<f64>() / purchases.len().max(1) as f64;
-    if known.are_given {
-        return (alone.ratio(), most);
+    let max = longer.sum::<f64>() / purchases.len().max(1) as f64;
+    if samples.are_given {
+        return (alone.ratio(), max);
     }
     let n = alone.n;
-    let most = Share { k: (most * n as f64).round() as u64, n };
-    (alone.interval(STRICT).0, most.interval(STRICT).1)
+    let max = Proportion { k: (max * n as f64).round() as u64, n };
+    (alone.interval(STRICT_ALPHA).0, max.interval(STRICT_ALPHA).1)
 }
 
 /// Whether the record of a purchase contradicts its times.
-fn is_wrong(known: &Samples, ttl: Duration, purchase: &TimedPurchase) -> bool {
+fn is_wrong(samples: &Samples, ttl: Duration, purchase: &TimedPurchase) -> bool {
     let TimedPurchase { work_ms, held_ms, violated, .. } = *purchase;
-    if violated { held_ms < known.limit(ttl) } else { work_ms > millis(ttl) }
+    if violated { held_ms < samples.limit(ttl) } else { work_ms > millis(ttl) }
 }
 
 /// Formats a fraction as a percentage, with more digits if it is small.
@@ -348,8 +350,8 @@ mod tests {
     #[test]
     fn bounds_are_rounded_outward() {
         let shown = [0.0, 0.000_001_2, 0.009_936, 0.07, 0.5, 0.912_34, 1.0].map(at_most);
-        let least = ["0%", "0.0002%", "1.00%", "7.0%", "50.0%", "91.3%", "100.0%"];
-        assert_eq!(shown, least);
+        let min = ["0%", "0.0002%", "1.00%", "7.0%", "50.0%", "91.3%", "100.0%"];
+        assert_eq!(shown, min);
         assert_eq!(range((0.034_99, 0.034_01)), "3.4% to 3.5%");
         assert_eq!(percent(0.009_936), "0.99%");
     }

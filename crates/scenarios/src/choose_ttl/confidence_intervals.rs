@@ -4,22 +4,22 @@
 use statrs::distribution::{Beta, ContinuousCDF};
 
 /// The significance level, for 95% confidence.
-pub const DOUBT: f64 = 0.05;
+pub const ALPHA: f64 = 0.05;
 
 /// How many samples are needed to bound a quantile from above. With fewer, even the greatest sample
 /// may well be below the quantile.
 pub fn samples_for(q: f64) -> usize {
-    (DOUBT.ln() / q.ln()).ceil() as usize
+    (ALPHA.ln() / q.ln()).ceil() as usize
 }
 
 /// `k` of `n` samples.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Share {
+pub struct Proportion {
     pub k: u64,
     pub n: u64,
 }
 
-impl Share {
+impl Proportion {
     /// How many samples are greater than `limit`.
     pub fn above(sorted: &[f64], limit: f64) -> Self {
         let below = sorted.partition_point(|sample| *sample <= limit);
@@ -33,27 +33,27 @@ impl Share {
 
     /// The Clopper-Pearson interval (Biometrika 26, 1934). It is one-sided if `k` is 0 or `n`: at a
     /// significance level of 5%, the bound is then close to 3/n (the rule of three).
-    pub fn interval(self, doubt: f64) -> (f64, f64) {
+    pub fn interval(self, alpha: f64) -> (f64, f64) {
         let is_one_sided = self.k == 0 || self.k == self.n;
-        self.bounds(if is_one_sided { doubt } else { doubt / 2.0 })
+        self.bounds(if is_one_sided { alpha } else { alpha / 2.0 })
     }
 
     /// Whether this share is compatible with any probability from `low` to `high`. It is not if a
-    /// result so far off has a probability below `doubt`.
-    pub fn is_plausible(self, (low, high): (f64, f64), doubt: f64) -> bool {
-        let (least, most) = self.bounds(doubt / 2.0);
-        least <= high && most >= low
+    /// result so far off has a probability below `alpha`.
+    pub fn is_plausible(self, (low, high): (f64, f64), alpha: f64) -> bool {
+        let (min, max) = self.bounds(alpha / 2.0);
+        min <= high && max >= low
     }
 
-    /// The probabilities at which the upper and the lower binomial tail of `k` equal `doubt`. Both
+    /// The probabilities at which the upper and the lower binomial tail of `k` equal `alpha`. Both
     /// are quantiles of beta distributions.
-    fn bounds(self, doubt: f64) -> (f64, f64) {
+    fn bounds(self, alpha: f64) -> (f64, f64) {
         let (k, rest) = (self.k as f64, (self.n - self.k) as f64);
         let quantile = |a: f64, b: f64, part: f64| Some(Beta::new(a, b).ok()?.inverse_cdf(part));
         // If `k` is 0, there is no lower bound; if it is `n`, there is no upper bound.
-        let least = quantile(k, rest + 1.0, doubt).unwrap_or(0.0);
-        let most = quantile(k + 1.0, rest, 1.0 - doubt).unwrap_or(1.0);
-        (least, most)
+        let min = quantile(k, rest + 1.0, alpha).unwrap_or(0.0);
+        let max = quantile(k + 1.0, rest, 1.0 - alpha).unwrap_or(1.0);
+        (min, max)
     }
 }
 
@@ -70,14 +70,14 @@ mod tests {
         assert!(samples_for(1.0 - 3e-6) <= 1_000_000 && samples_for(1.0 - 2.9e-6) > 1_000_000);
     }
 
-    fn is_close(seen: f64, known: f64) -> bool {
-        (seen - known).abs() < 5e-5
+    fn is_close(actual: f64, expected: f64) -> bool {
+        (actual - expected).abs() < 5e-5
     }
 
     #[test]
     fn a_sample_as_long_as_the_limit_is_not_above_it() {
-        assert_eq!(Share::above(&[1.0, 2.0, 2.0, 3.0], 2.0), Share { k: 1, n: 4 });
-        assert_eq!(Share::above(&[1.0], 0.0).ratio(), 1.0);
+        assert_eq!(Proportion::above(&[1.0, 2.0, 2.0, 3.0], 2.0), Proportion { k: 1, n: 4 });
+        assert_eq!(Proportion::above(&[1.0], 0.0).ratio(), 1.0);
     }
 
     /// The expected values are from R's `binom.test`, and for `k` = 0 from `1 - 0.05^(1/n)`.
@@ -92,16 +92,16 @@ mod tests {
             (0, 3_000, 0.0, 0.001_00),
             (10, 10, 0.741_13, 1.0),
         ] {
-            let seen = Share { k, n }.interval(DOUBT);
-            assert!(is_close(seen.0, low) && is_close(seen.1, high), "{k} of {n}: {seen:?}");
+            let actual = Proportion { k, n }.interval(ALPHA);
+            assert!(is_close(actual.0, low) && is_close(actual.1, high), "{k} of {n}: {actual:?}");
         }
-        let many = Share { k: 500_000, n: 1_000_000 }.interval(DOUBT);
+        let many = Proportion { k: 500_000, n: 1_000_000 }.interval(ALPHA);
         assert!((many.0 - 0.499_02).abs() < 1e-5 && (many.1 - 0.500_98).abs() < 1e-5, "{many:?}");
     }
 
     #[test]
     fn improbable_share_is_implausible() {
-        let plausible = |k, range| Share { k, n: 100 }.is_plausible(range, 1e-4);
+        let plausible = |k, range| Proportion { k, n: 100 }.is_plausible(range, 1e-4);
         assert!(plausible(50, (0.5, 0.5)) && plausible(66, (0.5, 0.5)));
         assert!(!plausible(75, (0.5, 0.5)) && !plausible(25, (0.5, 0.5)));
         assert!(

@@ -20,7 +20,8 @@ const WORK_MAX: u32 = 10;
 
 /// Reads hold times from a file. `-` is standard input.
 pub fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioError> {
-    let wrong = |what: String| ScenarioError::Usage(format!("--holds {}: {what}", path.display()));
+    let usage_error =
+        |what: String| ScenarioError::Usage(format!("--holds {}: {what}", path.display()));
     // One byte more than the limit tells a file that is too large from one that fits.
     let (mut bytes, limit) = (Vec::new(), BYTES_MAX as u64 + 1);
     let read = if path.as_os_str() == "-" {
@@ -29,15 +30,15 @@ pub fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioErro
         File::open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes))
     };
     read.map_err(|error| {
-        wrong(format!("{error}. Specify a readable file, or pass `-` to read standard input"))
+        usage_error(format!("{error}. Specify a readable file, or pass `-` to read standard input"))
     })?;
-    input::parse(&bytes, options).map_err(wrong)
+    input::parse(&bytes, options).map_err(usage_error)
 }
 
 /// Work whose duration has a log-normal distribution.
 pub struct Work {
     millis: LogNormal<f64>,
-    most: Duration,
+    max: Duration,
 }
 
 impl Work {
@@ -51,12 +52,12 @@ impl Work {
         let millis = LogNormal::new(median_ms.ln(), (p99_ms / median_ms).ln() / Z_99);
         let millis =
             millis.map_err(|error| ScenarioError::Usage(format!("--work-p99: {error}")))?;
-        Ok(Self { millis, most: p99 * WORK_MAX })
+        Ok(Self { millis, max: p99 * WORK_MAX })
     }
 
     /// Draws `count` pieces of work.
     pub fn draw(&self, count: usize, rng: &mut SmallRng) -> Vec<Duration> {
-        let most_ms = self.most.as_secs_f64() * 1e3;
+        let most_ms = self.max.as_secs_f64() * 1e3;
         let draws = (0..count).map(|_| self.millis.sample(rng).min(most_ms));
         draws.map(|ms| Duration::from_secs_f64(ms / 1e3)).collect()
     }
@@ -84,7 +85,7 @@ mod tests {
         let work = Work::between(median, p99).unwrap();
         let mut works = work.draw(20_000, &mut rng(1));
         works.sort_unstable();
-        let near = |work: Duration, wanted: Duration| work.abs_diff(wanted) < wanted / 10;
+        let near = |work: Duration, expected: Duration| work.abs_diff(expected) < expected / 10;
         assert!(near(works[10_000], median) && near(works[19_800], p99), "{:?}", works[19_800]);
         assert!(works[19_999] <= p99 * WORK_MAX);
         assert!(Work::between(p99, median).is_err());

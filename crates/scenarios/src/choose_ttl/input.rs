@@ -50,7 +50,8 @@ impl Skipped {
 
     /// For example, `3 (no value: 2, summary: 1)`.
     pub fn describe(&self) -> String {
-        let reasons: Vec<_> = self.0.iter().map(|(why, count)| format!("{why}: {count}")).collect();
+        let reasons: Vec<_> =
+            self.0.iter().map(|(reason, count)| format!("{reason}: {count}")).collect();
         match self.0.values().sum::<usize>() {
             0 => "0".to_owned(),
             total => format!("{total} ({})", reasons.join(", ")),

@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use serde::Serialize;
 use tokio::time::{self, Duration};
 
-use crate::{AGAIN, Harness, Recorded, STEP_TIMEOUT, ScenarioError};
+use crate::{AGAIN, FinalState, Harness, STEP_TIMEOUT, ScenarioError};
 use locklab_locks::token::OwnerToken;
 use locklab_shop::{
     order::{Order, receipt::Receipt},
@@ -21,7 +21,7 @@ const LONG_TTL: Duration = Duration::from_secs(60);
 const PRODUCTS: usize = 4;
 const BUYERS: usize = 2;
 /// The retry delay.
-const AGAIN_AFTER: Duration = Duration::from_millis(2);
+const RETRY_DELAY: Duration = Duration::from_millis(2);
 
 /// A purchase that got the lock.
 #[derive(Debug, Clone, Serialize)]
@@ -41,7 +41,7 @@ pub fn millis(duration: Duration) -> f64 {
 
 /// What happened to purchases under a TTL.
 #[derive(Debug, Default, Serialize)]
-pub struct Tried {
+pub struct TtlTrial {
     pub ttl_ms: f64,
     /// All purchases that got the lock.
     pub purchases: Vec<TimedPurchase>,
@@ -53,7 +53,7 @@ pub struct Tried {
     pub oversold: i64,
 }
 
-impl Tried {
+impl TtlTrial {
     /// How many purchases took longer than the TTL.
     pub fn violated(&self) -> usize {
         self.purchases.iter().filter(|purchase| purchase.violated).count()
@@ -83,8 +83,9 @@ async fn buy(
         match receipt.outcome {
             Outcome::SoldOut => return Ok(purchases),
             Outcome::Unavailable | Outcome::Error => {
-                let why = receipt.error().unwrap_or_default();
-                let text = format!("a purchase failed: {why}. Check that the backend is running");
+                let reason = receipt.error().unwrap_or_default();
+                let text =
+                    format!("a purchase failed: {reason}. Check that the backend is running");
                 return Err(ScenarioError::NotMeasured(text));
             }
             outcome => purchases.push(TimedPurchase {
@@ -107,7 +108,7 @@ async fn buy_when_free(shop: &Shop, order: &Order, delay: Duration) -> Receipt {
         if receipt.outcome != Outcome::Busy {
             return receipt;
         }
-        time::sleep(AGAIN_AFTER).await;
+        time::sleep(RETRY_DELAY).await;
     }
 }
 
@@ -121,7 +122,7 @@ pub async fn measure(
 ) -> Result<Vec<TimedPurchase>, ScenarioError> {
     let queue = Mutex::new(works.iter());
     let buys = (0..buyers).map(|_| async {
-        let product = harness.put_on_sale("choose-ttl", lock, works.len() as u64).await?;
+        let product = harness.create_product("choose-ttl", lock, works.len() as u64).await?;
         let order = Order { ttl: LONG_TTL, ..Order::of(lock, product) };
         buy(harness.lab.shop(), &order, &queue).await
     });
@@ -143,23 +144,23 @@ pub async fn contend(
     works: &[Duration],
     ttl: Duration,
     units: u32,
-) -> Result<Tried, ScenarioError> {
+) -> Result<TtlTrial, ScenarioError> {
     let units = units.div_ceil(PRODUCTS as u32);
     let sales = works.chunks(works.len().div_ceil(PRODUCTS)).map(|works| async {
-        let product = harness.put_on_sale("choose-ttl", lock, units.into()).await?;
+        let product = harness.create_product("choose-ttl", lock, units.into()).await?;
         let order = Order { ttl, ..Order::of(lock, product.clone()) };
         let queue = Mutex::new(works.iter());
         let buys = (0..BUYERS).map(|_| buy(harness.lab.shop(), &order, &queue));
         let purchases = try_join_all(buys).await?.concat();
-        let recorded = Recorded::of(&harness.lab, &product, lock).await?;
-        Ok::<_, ScenarioError>((purchases, recorded.tally))
+        let final_state = FinalState::of(&harness.lab, &product, lock).await?;
+        Ok::<_, ScenarioError>((purchases, final_state.tally))
     });
-    let mut tried = Tried { ttl_ms: millis(ttl), ..Tried::default() };
+    let mut trial = TtlTrial { ttl_ms: millis(ttl), ..TtlTrial::default() };
     for (purchases, tally) in try_join_all(sales).await? {
-        tried.purchases.extend(purchases);
-        tried.units += tally.initial;
-        tried.sold += tally.sold;
-        tried.oversold += tally.oversold();
+        trial.purchases.extend(purchases);
+        trial.units += tally.initial;
+        trial.sold += tally.sold;
+        trial.oversold += tally.oversold();
     }
-    Ok(tried)
+    Ok(trial)
 }

@@ -7,11 +7,11 @@ use tokio::time::Duration;
 
 use super::handoff_latency::hand_offs;
 use crate::{
-    Harness, Recorded, ScenarioError,
+    FinalState, Harness, ScenarioError,
     harness::race::{
         self, Race,
         buyer_plan::{Plan, shuffled, spread},
-        worker_pool::BuyerProcesses,
+        worker_pool::WorkerPool,
     },
 };
 use locklab_lab::Lab;
@@ -50,10 +50,10 @@ impl Load {
         let Self { buyers, duration, work, ttl, base, cap, processes } = *self;
         // Long enough for any lease that was left behind to expire.
         let (wait, max_retries) = (duration + ttl, u32::MAX);
-        let patience =
+        let retry =
             RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() };
         let (scenario, units) = ("compare", STOCK_MAX);
-        Race { scenario, lock, units, buyers, processes, work, ttl, patience }
+        Race { scenario, lock, units, buyers, processes, work, ttl, patience: retry }
     }
 }
 
@@ -106,7 +106,7 @@ pub struct Sample {
 }
 
 /// The CPU time so far of Locklab, and of the strategy's backends.
-type Used = [Option<Duration>; 2];
+type CpuTimes = [Option<Duration>; 2];
 
 impl Cell {
     pub fn name(&self) -> String {
@@ -121,41 +121,41 @@ impl Cell {
         seed: u64,
     ) -> Result<Sample, ScenarioError> {
         let race = load.race(self);
-        let product = harness.put_on_sale(race.scenario, race.lock, race.units).await?;
+        let product = harness.create_product(race.scenario, race.lock, race.units).await?;
         let plans = shuffled(load.buyers, seed, |buyer| {
             let until = Some(load.duration);
             Plan { until, ..Plan::new(buyer, race.order(&product)) }
         });
-        let (entries, used) = if load.processes <= 1 {
-            let before = self.used(&harness.lab, None);
+        let (entries, cpu_times) = if load.processes <= 1 {
+            let before = self.cpu_times(&harness.lab, None);
             let entries = race::run(harness, plans, 1).await?;
-            (entries, since(before, self.used(&harness.lab, None)))
+            (entries, since(before, self.cpu_times(&harness.lab, None)))
         } else {
             // The first purchases of new processes make connections, and are not counted.
             let warm = spread(self.warm_up(harness, load).await?, load.processes);
-            let mut processes = BuyerProcesses::start(harness, warm).await?;
+            let mut processes = WorkerPool::start(harness, warm).await?;
             processes.race().await?;
-            processes.deal(spread(plans, load.processes)).await?;
-            let before = self.used(&harness.lab, Some(&processes));
+            processes.assign(spread(plans, load.processes)).await?;
+            let before = self.cpu_times(&harness.lab, Some(&processes));
             let entries = processes.race().await?;
-            let after = self.used(&harness.lab, Some(&processes));
+            let after = self.cpu_times(&harness.lab, Some(&processes));
             processes.end().await?;
             (entries, since(before, after))
         };
-        let recorded = Recorded::of(&harness.lab, &product, self.lock).await?;
-        Ok(self.sum_up(load, run, &entries, &recorded, used))
+        let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;
+        Ok(self.summarize(load, run, &entries, &final_state, cpu_times))
     }
 
     /// The warm-up purchases that open connections: one per client, on a separate product.
     pub async fn warm_up(self, harness: &Harness, load: &Load) -> Result<Vec<Plan>, ScenarioError> {
-        let product = harness.put_on_sale("warm-up", self.lock, STOCK_MAX).await?;
+        let product = harness.create_product("warm-up", self.lock, STOCK_MAX).await?;
         let race = load.race(Self { policy: RetryPolicy::Fixed, ..self });
         Ok((0..load.buyers).map(|buyer| Plan::new(buyer, race.order(&product))).collect())
     }
 
-    fn used(self, lab: &Lab, processes: Option<&BuyerProcesses>) -> Used {
+    fn cpu_times(self, lab: &Lab, processes: Option<&WorkerPool>) -> CpuTimes {
         let row = self.lock.row();
-        let processes = processes.map_or(Some(Duration::ZERO), BuyerProcesses::cpu);
+        let processes = processes.map_or(Some(Duration::ZERO), WorkerPool::cpu);
         let here = cpu::here().zip(processes).map(|(here, processes)| here + processes);
         let mut backends = vec![row.backend];
         if row.backend != row.store.into() {
@@ -164,15 +164,15 @@ impl Cell {
         [here, backends.into_iter().map(|backend| lab.cpu(backend)).sum()]
     }
 
-    fn sum_up(
+    fn summarize(
         self,
         load: &Load,
         run: u32,
         entries: &[RunEntry],
-        recorded: &Recorded,
-        [here, servers]: Used,
+        final_state: &FinalState,
+        [here, servers]: CpuTimes,
     ) -> Sample {
-        let sold = recorded.tally.sold;
+        let sold = final_state.tally.sold;
         let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
         let until_ns = began_ns.saturating_add(load.duration.as_nanos() as u64);
         let sales = || entries.iter().filter(|entry| entry.success);
@@ -202,22 +202,22 @@ impl Cell {
             sold_per_s: in_time as f64 / load.duration.as_secs_f64(),
             waits_ms: sales().map(|entry| (entry.duration_ms - entry.work_ms).max(0.0)).collect(),
             holds_ms: holds.collect(),
-            hand_offs_ms: hand_offs(&recorded.history),
+            hand_offs_ms: hand_offs(&final_state.history),
             tries_per_sale: per_sale(tries as f64),
             fairness: if sold > 0 { sample::jain(&units) } else { f64::NAN },
             units,
             longest_ms,
             cpu_us: micros(here),
             servers_cpu_us: micros(servers),
-            oversold: recorded.tally.oversold(),
-            lost_updates: recorded.tally.lost_updates(),
+            oversold: final_state.tally.oversold(),
+            lost_updates: final_state.tally.lost_updates(),
             ttl_violated: entries.iter().filter(|entry| entry.ttl_violated).count(),
             undecided: undecided.clone().count(),
             error: undecided.filter_map(|entry| entry.error.clone()).next(),
-            did: recorded.did(),
-            ok: recorded.verdict.ok,
-            gaps: recorded.verdict.gaps.clone(),
-            audit: recorded.audit(),
+            did: final_state.did(),
+            ok: final_state.verdict.ok,
+            gaps: final_state.verdict.gaps.clone(),
+            audit: final_state.audit(),
         }
     }
 }
@@ -229,8 +229,8 @@ fn longest_gap(began_ns: u64, mut sold_ns: Vec<u64>, ended_ns: u64) -> u64 {
     sold_ns.windows(2).map(|pair| pair[1] - pair[0]).max().unwrap_or_default()
 }
 
-fn since(before: Used, after: Used) -> Used {
-    std::array::from_fn(|whose| Some(after[whose]?.saturating_sub(before[whose]?)))
+fn since(before: CpuTimes, after: CpuTimes) -> CpuTimes {
+    std::array::from_fn(|index| Some(after[index]?.saturating_sub(before[index]?)))
 }
 
 #[cfg(test)]

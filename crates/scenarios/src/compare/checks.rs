@@ -4,65 +4,68 @@
 use std::collections::BTreeSet;
 
 use super::benchmark_run::{Cell, Load, Sample};
-use crate::harness::expected_result::{Promise, hardest, note_undecided};
+use crate::harness::expected_result::{Guarantee, most_demanding_policy, record_undecided};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::Part;
 use locklab_shop::strategy::StrategyId;
 
 /// What a strategy promises under this load, if it is measured with these retry policies.
-pub fn promise(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Promise {
-    let policy = match hardest(policies.iter().copied(), load.processes) {
+pub fn guarantee(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Guarantee {
+    let policy = match most_demanding_policy(policies.iter().copied(), load.processes) {
         // Clients loop. If they outlast a lease, the effect is that of a retry.
         RetryPolicy::None if load.duration > load.ttl => RetryPolicy::Fixed,
         policy => policy,
     };
-    Promise::listed(&load.race(Cell { lock, policy }))
+    Guarantee::listed(&load.race(Cell { lock, policy }))
 }
 
 pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]) {
     samples.iter().for_each(|it| part.did(lock.row().name, it.did));
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
-    let promise = promise(lock, load, &policies);
-    let claim = promise.claim();
+    let guarantee = guarantee(lock, load, &policies);
+    let claim = guarantee.claim();
     let sold: i64 = samples.iter().map(|it| it.sold).sum();
     let lost: i64 = samples.iter().map(|it| it.lost_updates).sum();
     let oversold: i64 = samples.iter().map(|it| it.oversold).sum();
     let not_ok = samples.iter().filter(|it| !it.ok).count();
     let retries: BTreeSet<&str> = policies.iter().map(|policy| policy.name()).collect();
     let retries = retries.into_iter().collect::<Vec<_>>().join(",");
-    let found = match not_ok {
+    let audit = match not_ok {
         0 => "audit passed".to_owned(),
         count => format!("audit failed in {count} of {} runs", samples.len()),
     };
-    let mut seen = format!(
+    let mut observed = format!(
         "with retry={retries}, the clients bought {sold} units ({oversold} oversold, {lost} lost \
-         updates). The {found}"
+         updates). The {audit}"
     );
     let gaps: Vec<&String> = samples.iter().flat_map(|it| it.gaps.first()).collect();
     if let Some(first) = gaps.first() {
-        seen += &format!(
+        observed += &format!(
             ". The evidence is incomplete in {} of the runs. In the first of them, {first}",
             gaps.len()
         );
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
     // `None` if clients contend under any of the retry policies.
-    let apart = samples.iter().map(|it| load.race(it.cell).keeps_apart()).min().flatten();
-    match promise {
+    let no_contention =
+        samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min().flatten();
+    match guarantee {
         _ if sold == 0 => part.unknown(claim, "a run that sells nothing proves nothing"),
-        _ if apart.is_some() && is_clean => part.unknown(claim, apart.unwrap_or_default()),
-        Promise::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
-            let why = "Locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.check(claim, format!("{seen}. {why}"), false);
+        _ if no_contention.is_some() && is_clean => {
+            part.unknown(claim, no_contention.unwrap_or_default())
         }
-        Promise::Exact | Promise::ExactWithinTtl => part.check(claim, seen, is_clean),
-        Promise::Oversell => {
-            let is_caught = |it: &&Sample| !it.ok && (it.lost_updates > 0 || it.oversold > 0);
-            part.check(claim, seen, samples.iter().any(is_caught));
+        Guarantee::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
+            let reason = "Locks expired although the work is shorter than the TTL. Raise --ttl";
+            part.check(claim, format!("{observed}. {reason}"), false);
+        }
+        Guarantee::Exact | Guarantee::ExactWithinTtl => part.check(claim, observed, is_clean),
+        Guarantee::Oversell => {
+            let is_detected = |it: &&Sample| !it.ok && (it.lost_updates > 0 || it.oversold > 0);
+            part.check(claim, observed, samples.iter().any(is_detected));
         }
     }
     let first = samples.iter().find_map(|it| it.error.as_deref());
-    note_undecided(part, samples.iter().map(|it| it.undecided).sum(), first);
+    record_undecided(part, samples.iter().map(|it| it.undecided).sum(), first);
 }
 
 #[cfg(test)]
@@ -77,14 +80,14 @@ mod tests {
         let promised = |duration, policies: &[RetryPolicy]| {
             let load =
                 Load { buyers: 8, duration, work, ttl, base: short, cap: short, processes: 1 };
-            promise(StrategyId::Safe, &load, policies)
+            guarantee(StrategyId::Safe, &load, policies)
         };
-        assert_eq!(promised(short, &[RetryPolicy::None]), Promise::ExactWithinTtl);
+        assert_eq!(promised(short, &[RetryPolicy::None]), Guarantee::ExactWithinTtl);
         assert_eq!(
             promised(short, &[RetryPolicy::None, RetryPolicy::Fifo]),
-            Promise::ExactWithinTtl
+            Guarantee::ExactWithinTtl
         );
-        assert_eq!(promised(short, &[RetryPolicy::None, RetryPolicy::Fixed]), Promise::Oversell);
-        assert_eq!(promised(long, &[RetryPolicy::None]), Promise::Oversell, "they still come");
+        assert_eq!(promised(short, &[RetryPolicy::None, RetryPolicy::Fixed]), Guarantee::Oversell);
+        assert_eq!(promised(long, &[RetryPolicy::None]), Guarantee::Oversell, "they still come");
     }
 }

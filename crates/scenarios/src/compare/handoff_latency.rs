@@ -49,7 +49,7 @@ mod tests {
         if let EventKind::Granted { exclusive, .. } = &mut shared.events[0].kind {
             *exclusive = false;
         }
-        for (history, why) in [
+        for (history, reason) in [
             (vec![], "nobody came"),
             (vec![first.clone()], "nobody came after"),
             (vec![held("a", 1, None), next.clone()], "nobody knows when it was released"),
@@ -57,7 +57,7 @@ mod tests {
             (vec![first, elsewhere], "clocks cannot be compared"),
             (vec![shared, next], "a lock that excludes nobody is handed to nobody"),
         ] {
-            assert!(hand_offs(&history).is_empty(), "{why}");
+            assert!(hand_offs(&history).is_empty(), "{reason}");
         }
     }
 }

@@ -35,30 +35,30 @@ pub fn figures(part: &mut Part, policies: &[RetryPolicy], samples: &[&Sample]) {
 }
 
 /// How wide the longest bar of a chart is in a terminal, in characters.
-const BAR: f64 = 10.0;
+const BAR_WIDTH: f64 = 10.0;
 
 /// One row for each strategy, the quickest first, each with the retry policy that sells most. This
 /// is what a terminal shows.
-fn overview(part: &mut Part, mut best: Vec<Of<'_>>) {
-    let speed = |of: &Of<'_>| sample::median(&of.each(|it| it.sold_per_s));
+fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
+    let speed = |of: &CellSamples<'_>| sample::median(&of.values(|it| it.sold_per_s));
     best.sort_by(|one, other| speed(other).total_cmp(&speed(one)));
-    let most = best.first().map_or(0.0, speed).max(1.0);
-    let row = |of: &Of<'_>| {
-        let (rate, waits) = (speed(of), of.each(|it| sample::quantile(&it.waits_ms, 0.99)));
-        let did = of.samples.iter().filter_map(|it| it.did).max();
-        let bar = "█".repeat((rate / most * BAR).ceil() as usize);
-        let wrong = did.filter(|did| !did.is_right()).map_or("", LockOutcome::words);
+    let max = best.first().map_or(0.0, speed).max(1.0);
+    let row = |of: &CellSamples<'_>| {
+        let (rate, waits) = (speed(of), of.values(|it| sample::quantile(&it.waits_ms, 0.99)));
+        let outcome = of.samples.iter().filter_map(|it| it.did).max();
+        let bar = "█".repeat((rate / max * BAR_WIDTH).ceil() as usize);
+        let wrong = outcome.filter(|outcome| !outcome.is_right()).map_or("", LockOutcome::words);
         vec![
             of.lock().to_owned(),
             of.retry().unwrap_or(UNKNOWN).to_owned(),
-            shown(rate),
-            shown(sample::median(&waits)),
+            format_number(rate),
+            format_number(sample::median(&waits)),
             format!("{bar} {wrong}").trim_end().to_owned(),
         ]
     };
-    let heads = ["strategy", "retry", "sold/s", "p99 ms", ""];
+    let columns = ["strategy", "retry", "sold/s", "p99 ms", ""];
     let title = "Throughput with the best retry policy (--html FILE has the details)";
-    part.table(title, &heads, best.iter().map(row).collect());
+    part.table(title, &columns, best.iter().map(row).collect());
     let speeds = best.iter().map(|of| of.group(&of.name(), |it| it.sold_per_s)).collect();
     part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
 }
@@ -70,15 +70,18 @@ pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[S
          client at a time",
     );
     overview(&mut part, best(locks, samples));
-    let cells: Vec<Of<'_>> = locks
+    let cells: Vec<CellSamples<'_>> = locks
         .iter()
         .flat_map(|&lock| policies.iter().map(move |&policy| Cell { lock, policy }))
-        .map(|cell| Of { cell, samples: samples.iter().filter(|it| it.cell == cell).collect() })
+        .map(|cell| CellSamples {
+            cell,
+            samples: samples.iter().filter(|it| it.cell == cell).collect(),
+        })
         .filter(|of| !of.samples.is_empty())
         .collect();
     for (title, columns) in TABLES {
         let heads = ["strategy", "retry"].into_iter().chain(columns.iter().map(|column| column.0));
-        let row = |of: &Of<'_>| {
+        let row = |of: &CellSamples<'_>| {
             let names = [of.lock(), of.cell.policy.name()].map(str::to_owned).into_iter();
             names.chain(columns.iter().map(|column| of.column(column))).collect()
         };
@@ -95,7 +98,8 @@ pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[S
     let best = best(locks, samples);
     for family in [Family::Lock, Family::LockFree] {
         let own = best.iter().filter(|of| of.cell.lock.row().family == family);
-        let waits_ms = |of: &Of<'_>| of.samples.iter().flat_map(|it| it.waits_ms.clone()).collect();
+        let waits_ms =
+            |of: &CellSamples<'_>| of.samples.iter().flat_map(|it| it.waits_ms.clone()).collect();
         let waits: Vec<Group> = own.map(|of| Group::new(&of.name(), waits_ms(of))).collect();
         if !waits.is_empty() {
             let title = format!("Latency excluding work ({family}, best retry policy)");
@@ -105,7 +109,7 @@ pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[S
     let locklab = best.iter().map(|of| of.group(&of.name(), |it| it.cpu_us));
     let locklab = locklab.filter(|group| !group.samples.is_empty()).collect();
     part.pictures.push(Picture::bars("CPU time per sale: Locklab", "µs", locklab));
-    let servers = best.iter().filter(|of| of.ticked(|it| it.servers_cpu_us).is_some());
+    let servers = best.iter().filter(|of| of.cpu_per_sale(|it| it.servers_cpu_us).is_some());
     let servers = servers.map(|of| of.group(&of.name(), |it| it.servers_cpu_us)).collect();
     let title = "CPU time per sale: embedded servers";
     part.pictures.push(Picture::bars(title, "µs", servers));
@@ -114,17 +118,17 @@ pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[S
 
 /// Which combination sold most, among the strategies that guarantee no oversell and had none.
 pub fn answer(samples: &[Sample]) -> Option<String> {
-    let is_wrong = |it: &Sample| it.did.is_some_and(|did| !did.is_right());
-    let is_right = |of: &Of<'_>| {
+    let is_wrong = |it: &Sample| it.did.is_some_and(|outcome| !outcome.is_right());
+    let is_right = |of: &CellSamples<'_>| {
         let mut own = samples.iter().filter(|it| it.cell.lock == of.cell.lock);
         of.cell.lock.row().is_safe_on_many() && !own.any(is_wrong)
     };
-    let right = rivals(samples).into_iter().filter(is_right);
-    let name = |of: &Of<'_>| match of.retry() {
+    let right = contenders(samples).into_iter().filter(is_right);
+    let name = |of: &CellSamples<'_>| match of.retry() {
         Some(retry) => format!("`{}` with retry={retry}", of.lock()),
         None => format!("`{}`", of.lock()),
     };
-    let sold = right.map(|of| (name(&of), of.each(|it| it.sold_per_s)));
+    let sold = right.map(|of| (name(&of), of.values(|it| it.sold_per_s)));
     most(&sold.collect::<Vec<_>>())
 }
 
@@ -134,15 +138,15 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     let known = sold.iter().filter_map(|(name, runs)| Some((name, Summary::of(runs)?)));
     let known: Vec<(&String, Summary)> = known.collect();
     if !known.is_empty() && known.iter().all(|(_, it)| it.most == 0.0) {
-        let why = "no sale completed within --duration. Set --duration higher than the time that \
+        let reason = "no sale completed within --duration. Set --duration higher than the time that \
             one sale takes";
-        return Some(format!("No winner: {why}."));
+        return Some(format!("No winner: {reason}."));
     }
     let best = known.iter().max_by(|one, other| one.1.median.total_cmp(&other.1.median));
     let (first, best) = best?;
     if known.len() > 1 && known.iter().any(|(_, it)| it.count == 1) {
-        let why = "some strategies were measured only once. Raise --runs";
-        return Some(format!("No clear winner, because {why}."));
+        let reason = "some strategies were measured only once. Raise --runs";
+        return Some(format!("No clear winner, because {reason}."));
     }
     let near = known.iter().filter(|(name, it)| name != first && it.most >= best.least).count();
     let rate = best.words(" units/s");
@@ -156,8 +160,8 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
 }
 
 /// All runs, grouped by strategy and retry policy. Runs are pooled if the policy has no effect.
-fn rivals(samples: &[Sample]) -> Vec<Of<'_>> {
-    let mut all: Vec<Of<'_>> = Vec::new();
+fn contenders(samples: &[Sample]) -> Vec<CellSamples<'_>> {
+    let mut all: Vec<CellSamples<'_>> = Vec::new();
     for it in samples {
         let is_alike = |cell: Cell| {
             let Cell { lock, policy } = it.cell;
@@ -165,16 +169,16 @@ fn rivals(samples: &[Sample]) -> Vec<Of<'_>> {
         };
         match all.iter_mut().find(|of| is_alike(of.cell)) {
             Some(of) => of.samples.push(it),
-            None => all.push(Of { cell: it.cell, samples: vec![it] }),
+            None => all.push(CellSamples { cell: it.cell, samples: vec![it] }),
         }
     }
     all
 }
 
 /// For each strategy, the retry policy under which it sold most in its median run.
-fn best<'a>(locks: &[StrategyId], samples: &'a [Sample]) -> Vec<Of<'a>> {
-    let speed = |of: &Of<'_>| sample::median(&of.each(|it| it.sold_per_s));
-    let mut best = rivals(samples);
+fn best<'a>(locks: &[StrategyId], samples: &'a [Sample]) -> Vec<CellSamples<'a>> {
+    let speed = |of: &CellSamples<'_>| sample::median(&of.values(|it| it.sold_per_s));
+    let mut best = contenders(samples);
     best.sort_by(|one, other| speed(other).total_cmp(&speed(one)));
     best.sort_by_key(|of| locks.iter().position(|lock| *lock == of.cell.lock));
     best.dedup_by_key(|of| of.cell.lock);
@@ -182,12 +186,12 @@ fn best<'a>(locks: &[StrategyId], samples: &'a [Sample]) -> Vec<Of<'a>> {
 }
 
 /// All runs of one strategy with one retry policy.
-struct Of<'a> {
+struct CellSamples<'a> {
     cell: Cell,
     samples: Vec<&'a Sample>,
 }
 
-impl Of<'_> {
+impl CellSamples<'_> {
     fn lock(&self) -> &'static str {
         self.cell.lock.row().name
     }
@@ -203,12 +207,12 @@ impl Of<'_> {
     }
 
     /// A value of each run, if it is known.
-    fn each(&self, of: fn(&Sample) -> f64) -> Vec<f64> {
+    fn values(&self, of: fn(&Sample) -> f64) -> Vec<f64> {
         self.samples.iter().map(|it| of(it)).filter(|it| it.is_finite()).collect()
     }
 
     /// The mean CPU time per sale, in µs. `None` if the clock counted too few ticks.
-    fn ticked(&self, of: fn(&Sample) -> f64) -> Option<f64> {
+    fn cpu_per_sale(&self, of: fn(&Sample) -> f64) -> Option<f64> {
         let known = self.samples.iter().filter(|it| of(it).is_finite());
         let sold: f64 = known.clone().map(|it| it.sold as f64).sum();
         let used_us: f64 = known.map(|it| of(it) * it.sold as f64).sum();
@@ -216,26 +220,27 @@ impl Of<'_> {
     }
 
     fn group(&self, name: &str, of: fn(&Sample) -> f64) -> Group {
-        Group::new(name, self.each(of))
+        Group::new(name, self.values(of))
     }
 
     fn column(&self, (_, sum, of): &Column) -> String {
-        let each = self.each(*of);
-        let middle = sample::median(&each);
+        let values = self.values(*of);
+        let middle = sample::median(&values);
         match sum {
-            Sum::Total => format!("{:.0}", each.iter().sum::<f64>()),
-            Sum::Spread if each.len() > 1 => {
-                let [least, most] = [0.0, 1.0].map(|part| shown(sample::quantile(&each, part)));
-                format!("{} ({least} to {most})", shown(middle))
+            Aggregate::Total => format!("{:.0}", values.iter().sum::<f64>()),
+            Aggregate::Spread if values.len() > 1 => {
+                let [min, max] =
+                    [0.0, 1.0].map(|part| format_number(sample::quantile(&values, part)));
+                format!("{} ({min} to {max})", format_number(middle))
             }
-            Sum::Median | Sum::Spread => shown(middle),
-            Sum::Ticked => self.ticked(*of).map_or_else(|| UNKNOWN.to_owned(), rough),
+            Aggregate::Median | Aggregate::Spread => format_number(middle),
+            Aggregate::Ticked => self.cpu_per_sale(*of).map_or_else(|| UNKNOWN.to_owned(), rough),
         }
     }
 }
 
 /// A number that is short enough for its column.
-fn shown(number: f64) -> String {
+fn format_number(number: f64) -> String {
     match number {
         it if !it.is_finite() => UNKNOWN.to_owned(),
         it if it < 10.0 => format!("{it:.2}"),
@@ -244,7 +249,7 @@ fn shown(number: f64) -> String {
     }
 }
 
-enum Sum {
+enum Aggregate {
     Median,
     /// The median, with the minimum and maximum.
     Spread,
@@ -254,7 +259,7 @@ enum Sum {
 }
 
 /// A table column: its heading, its aggregation, and the value of a run.
-type Column = (&'static str, Sum, fn(&Sample) -> f64);
+type Column = (&'static str, Aggregate, fn(&Sample) -> f64);
 
 const TABLES: [(&str, &[Column]); 4] = [
     (
@@ -262,38 +267,38 @@ const TABLES: [(&str, &[Column]); 4] = [
          clients that gave up. Those clients are counted in attempts per sale. With fewer than 100 \
          sales in a run, p99 is the maximum",
         &[
-            ("sold/s", Sum::Spread, |it| it.sold_per_s),
-            ("p50 ms", Sum::Median, |it| sample::median(&it.waits_ms)),
-            ("p99 ms", Sum::Spread, |it| sample::quantile(&it.waits_ms, 0.99)),
+            ("sold/s", Aggregate::Spread, |it| it.sold_per_s),
+            ("p50 ms", Aggregate::Median, |it| sample::median(&it.waits_ms)),
+            ("p99 ms", Aggregate::Spread, |it| sample::quantile(&it.waits_ms, 0.99)),
         ],
     ),
     (
         "Hold time, handoff latency and fairness. Starvation is the longest time that a client \
          went without a sale. Fairness is Jain's index of units per client",
         &[
-            ("hold ms", Sum::Median, |it| sample::median(&it.holds_ms)),
-            ("handoff ms", Sum::Median, |it| sample::median(&it.hand_offs_ms)),
-            ("starvation ms", Sum::Median, |it| it.longest_ms),
-            ("fairness", Sum::Median, |it| it.fairness),
+            ("hold ms", Aggregate::Median, |it| sample::median(&it.holds_ms)),
+            ("handoff ms", Aggregate::Median, |it| sample::median(&it.hand_offs_ms)),
+            ("starvation ms", Aggregate::Median, |it| it.longest_ms),
+            ("fairness", Aggregate::Median, |it| it.fairness),
         ],
     ),
     (
         "Cost per sale: attempts and CPU time. Locklab's CPU time includes the clients. A server's \
          CPU time is shown only if the server is embedded and used at least 50 ms in total",
         &[
-            ("attempts per sale", Sum::Median, |it| it.tries_per_sale),
-            ("Locklab µs", Sum::Median, |it| it.cpu_us),
-            ("servers µs", Sum::Ticked, |it| it.servers_cpu_us),
+            ("attempts per sale", Aggregate::Median, |it| it.tries_per_sale),
+            ("Locklab µs", Aggregate::Median, |it| it.cpu_us),
+            ("servers µs", Aggregate::Ticked, |it| it.servers_cpu_us),
         ],
     ),
     (
         "Ledger totals over all runs",
         &[
-            ("sold", Sum::Total, |it| it.sold as f64),
-            ("oversold", Sum::Total, |it| it.oversold as f64),
-            ("lost updates", Sum::Total, |it| it.lost_updates as f64),
-            ("TTL violations", Sum::Total, |it| it.ttl_violated as f64),
-            ("errors", Sum::Total, |it| it.undecided as f64),
+            ("sold", Aggregate::Total, |it| it.sold as f64),
+            ("oversold", Aggregate::Total, |it| it.oversold as f64),
+            ("lost updates", Aggregate::Total, |it| it.lost_updates as f64),
+            ("TTL violations", Aggregate::Total, |it| it.ttl_violated as f64),
+            ("errors", Aggregate::Total, |it| it.undecided as f64),
         ],
     ),
 ];
@@ -302,7 +307,7 @@ const TABLES: [(&str, &[Column]); 4] = [
 mod tests {
     use super::*;
 
-    fn said(sold: &[(&str, &[f64])]) -> String {
+    fn winner_text(sold: &[(&str, &[f64])]) -> String {
         let sold = sold.iter().map(|(name, runs)| ((*name).to_owned(), runs.to_vec()));
         most(&sold.collect::<Vec<_>>()).unwrap()
     }
@@ -311,17 +316,22 @@ mod tests {
     fn winner_must_lead_in_every_run() {
         let (slow, quick) = (("safe", &[200.0, 232.0][..]), ("atomic", &[1e3, 3e3, 1.5e3][..]));
         let clear = "Winner: atomic sold 1500 units/s (1000 to 3000), with no oversell.";
-        assert_eq!(said(&[slow, quick]), clear);
+        assert_eq!(winner_text(&[slow, quick]), clear);
         let near = ("queue", &[900.0, 1_000.0][..]);
         let range = "atomic sold 1500 units/s (1000 to 3000)";
         let unclear = format!("No clear winner: {range}. That range overlaps with 1 other result.");
-        assert_eq!(said(&[near, quick, slow]), unclear);
-        assert!(said(&[slow, ("atomic", &[3e3])]).starts_with("No clear winner, because some"));
-        assert!(said(&[("safe", &[84.0])]).starts_with("Winner: safe sold 84 units/s, "));
+        assert_eq!(winner_text(&[near, quick, slow]), unclear);
+        assert!(
+            winner_text(&[slow, ("atomic", &[3e3])]).starts_with("No clear winner, because some")
+        );
+        assert!(winner_text(&[("safe", &[84.0])]).starts_with("Winner: safe sold 84 units/s, "));
         assert!(most(&[]).is_none());
         let idle = ("redlock", &[0.0, 0.0][..]);
-        assert!(said(&[idle]).starts_with("No winner: no sale completed within --duration"));
-        assert!(said(&[idle, ("atomic", &[0.0])]).starts_with("No winner:"), "not for few runs");
-        assert!(said(&[idle, slow]).starts_with("Winner: safe sold 216"));
+        assert!(winner_text(&[idle]).starts_with("No winner: no sale completed within --duration"));
+        assert!(
+            winner_text(&[idle, ("atomic", &[0.0])]).starts_with("No winner:"),
+            "not for few runs"
+        );
+        assert!(winner_text(&[idle, slow]).starts_with("Winner: safe sold 216"));
     }
 }

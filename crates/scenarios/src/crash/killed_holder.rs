@@ -6,9 +6,9 @@ use nix::sys::signal::Signal;
 use serde_json::json;
 use tokio::time::Duration;
 
-use super::{Frees, SLACK, outcome};
+use super::{ReleasedBy, SLACK, outcome};
 use crate::{
-    Harness, Recorded, ScenarioError, StallMonitor,
+    FinalState, Harness, ScenarioError, StallMonitor,
     harness::{
         holder_process::{self, Holder},
         race::buyer_plan::Plan,
@@ -40,30 +40,40 @@ pub async fn kill(
     run: u32,
     part: &mut Part,
 ) -> Result<Option<f64>, ScenarioError> {
-    let product = harness.put_on_sale("crash", lock, UNITS).await?;
+    let product = harness.create_product("crash", lock, UNITS).await?;
     let plan = |buyer, wait| {
-        let patience = holder_process::asking(BASE, wait);
-        Plan::new(buyer, Order { ttl, patience, ..Order::of(lock, product.clone()) })
+        let retry = holder_process::fixed_retry(BASE, wait);
+        Plan::new(buyer, Order { ttl, patience: retry, ..Order::of(lock, product.clone()) })
     };
-    let step =
-        holder_process::first_of(lock, &[Step::BeforeWrite, Step::Take]).unwrap_or(Step::Write);
+    let step = holder_process::first_supported_step(lock, &[Step::BeforeWrite, Step::Take])
+        .unwrap_or(Step::Write);
     // The holder uses the default retry options: it may wait for a connection, or in a queue.
-    let mut dead = plan(0, Duration::ZERO);
-    dead.order.patience = RetryOptions::default();
-    let dead_id = dead.order.id.as_str().to_owned();
+    let mut victim = plan(0, Duration::ZERO);
+    victim.order.patience = RetryOptions::default();
+    let victim_id = victim.order.id.as_str().to_owned();
     let monitor = StallMonitor::start();
-    let mut dead = Holder::start(harness, dead, step, PAUSE_MAX).await?;
+    let mut victim = Holder::start(harness, victim, step, PAUSE_MAX).await?;
     let before = holder_process::buy(harness, plan(1, Duration::ZERO)).await?;
-    let killed_ns = dead.signal(Signal::SIGKILL)?;
+    let killed_ns = victim.signal(Signal::SIGKILL)?;
     let at_once = holder_process::buy(harness, plan(2, Duration::ZERO)).await?;
     let next = holder_process::buy(harness, plan(3, ttl + SLACK)).await?;
     let schedule = monitor.schedule(ttl);
-    let began_ns = dead.began_ns;
-    dead.end().await?;
-    let recorded = Recorded::of(&harness.lab, &product, lock).await?;
-    let has_ns = next.began_ns + (next.wait_ms * 1e6) as u64;
-    let killed =
-        Killed { lock, ttl, dead_id, began_ns, killed_ns, has_ns, before, at_once, next, recorded };
+    let began_ns = victim.began_ns;
+    victim.end().await?;
+    let final_state = FinalState::of(&harness.lab, &product, lock).await?;
+    let acquired_ns = next.began_ns + (next.wait_ms * 1e6) as u64;
+    let killed = Killed {
+        lock,
+        ttl,
+        victim_id,
+        began_ns,
+        killed_ns,
+        acquired_ns,
+        before,
+        at_once,
+        next,
+        final_state,
+    };
     killed.judge_wait(part, schedule);
     killed.judge_sales(part);
     if run == 1 {
@@ -71,110 +81,110 @@ pub async fn kill(
     }
     let (name, buyers) = (lock.row().name, killed.buyers());
     let conditions = json!({ "run": run, "lock": name, "killed_ns": killed_ns, "buyers": buyers });
-    killed.recorded.show(part, conditions);
+    killed.final_state.show(part, conditions);
     Ok(killed.next.success.then(|| killed.blocked_ms()))
 }
 
 /// The name of the holder that was killed, in the picture.
-const DEAD: &str = "first buyer";
+const KILLED_BUYER: &str = "first buyer";
 
 /// A holder that was killed, and the buyers who came before and after.
 struct Killed {
     lock: StrategyId,
     ttl: Duration,
-    dead_id: String,
+    victim_id: String,
     /// When the holder was started, in nanoseconds by the machine's clock.
     began_ns: u64,
     killed_ns: u64,
     /// When the next buyer had the lock, in nanoseconds by the machine's clock.
-    has_ns: u64,
+    acquired_ns: u64,
     /// The buyer who came while the holder lived.
     before: RunEntry,
     /// The buyer who came just after the kill, and did not wait.
     at_once: RunEntry,
     /// The buyer who came after that, and waited.
     next: RunEntry,
-    recorded: Recorded,
+    final_state: FinalState,
 }
 
 impl Killed {
     fn blocked_ms(&self) -> f64 {
-        self.has_ns.saturating_sub(self.killed_ns) as f64 / 1e6
+        self.acquired_ns.saturating_sub(self.killed_ns) as f64 / 1e6
     }
 
     /// Checks when the lock became free.
     fn judge_wait(&self, part: &mut Part, schedule: Schedule) {
         let Self { ttl, before, at_once, next, .. } = self;
         let blocked_ms = self.blocked_ms();
-        let seen = format!(
+        let observed = format!(
             "the second buyer arrived before the crash and {}. The third buyer arrived right after \
              the crash and {}. The next buyer kept retrying, and {} after {blocked_ms:.0} ms",
             outcome(before),
             outcome(at_once),
             outcome(next)
         );
-        let (is_served, kept_out) = (next.success, !before.success);
-        let frees = Frees::of(self.lock);
+        let (is_served, was_blocked) = (next.success, !before.success);
+        let released_by = ReleasedBy::of(self.lock);
         // The lease was granted after the holder had begun, so it lasts at least this long.
-        let over_ns = self.began_ns + ttl.as_nanos() as u64;
+        let expiry_ns = self.began_ns + ttl.as_nanos() as u64;
         let early = || [before, at_once].into_iter().filter(|entry| entry.success);
         let were_blocked = early().count() == 0;
-        let (claim, is_met) = match frees {
-            Frees::Nobody => {
+        let (claim, is_met) = match released_by {
+            ReleasedBy::NotHeld => {
                 ("the killed process blocks no other buyer", before.success && at_once.success)
             }
-            Frees::Connection => (
+            ReleasedBy::Connection => (
                 "the lock is released as soon as the killed buyer's connection closes, before the \
                  TTL expires",
-                kept_out,
+                was_blocked,
             ),
-            Frees::Session => {
+            ReleasedBy::Session => {
                 ("the next buyer is served once the killed buyer's session expires", were_blocked)
             }
-            Frees::Ttl => (
+            ReleasedBy::Ttl => (
                 "the next buyer is served only after the killed buyer's lock expires",
-                were_blocked && self.has_ns >= over_ns,
+                were_blocked && self.acquired_ns >= expiry_ns,
             ),
         };
         let is_met = is_met && is_served;
-        let too_short = match frees {
-            Frees::Connection if is_met && blocked_ms >= ttl.as_secs_f64() * 1e3 => {
+        let too_short = match released_by {
+            ReleasedBy::Connection if is_met && blocked_ms >= ttl.as_secs_f64() * 1e3 => {
                 "The TTL may have expired before the connection closed"
             }
-            Frees::Session | Frees::Ttl
-                if !were_blocked && early().all(|entry| entry.ended_ns > over_ns) =>
+            ReleasedBy::Session | ReleasedBy::Ttl
+                if !were_blocked && early().all(|entry| entry.ended_ns > expiry_ns) =>
             {
                 "The lock may have expired before the other buyers arrived"
             }
             _ if were_blocked && next.outcome == Outcome::Lost => {
                 "The next buyer's own lease expired"
             }
-            _ => return part.check(claim, seen, is_met),
+            _ => return part.check(claim, observed, is_met),
         };
-        schedule.check(part, claim, format!("{seen}. {too_short}. Raise --ttl"), false);
+        schedule.check(part, claim, format!("{observed}. {too_short}. Raise --ttl"), false);
     }
 
     /// Checks that the units sold match the confirmed purchases.
     fn judge_sales(&self, part: &mut Part) {
-        let Self { before, at_once, next, recorded, .. } = self;
-        let told = [before, at_once, next].into_iter().filter(|entry| entry.success).count();
-        let confirmed = counted(told as u64, "purchase was", "purchases were");
-        let seen = format!("{confirmed} confirmed. {}", recorded.numbers());
-        let (is_ok, sold) = (recorded.verdict.ok, recorded.tally.sold - told as i64);
+        let Self { before, at_once, next, final_state, .. } = self;
+        let successes = [before, at_once, next].into_iter().filter(|entry| entry.success).count();
+        let confirmed = counted(successes as u64, "purchase was", "purchases were");
+        let observed = format!("{confirmed} confirmed. {}", final_state.numbers());
+        let (is_ok, sold) = (final_state.verdict.ok, final_state.tally.sold - successes as i64);
         if self.lock.row().steps.contains(&Step::Enqueue) {
             // The ticket of the dead holder is still in the queue, and may be served.
             let claim = "the killed buyer's order is processed at most once";
-            part.check(claim, seen, is_ok && (0..=1).contains(&sold));
+            part.check(claim, observed, is_ok && (0..=1).contains(&sold));
         } else {
             let claim = "no unit is sold to the killed buyer";
-            part.check(claim, seen, is_ok && sold == 0);
+            part.check(claim, observed, is_ok && sold == 0);
         }
     }
 
     /// The name of each buyer, by its order.
     fn buyers(&self) -> BTreeMap<&str, &'static str> {
         BTreeMap::from([
-            (&*self.dead_id, DEAD),
+            (&*self.victim_id, KILLED_BUYER),
             (&self.before.order_id, "second buyer"),
             (&self.at_once.order_id, "third buyer"),
             (&self.next.order_id, "next buyer"),
@@ -183,21 +193,21 @@ impl Killed {
 
     /// A timeline of who held the lock, with the kill.
     fn picture(&self) -> Option<Picture> {
-        let (killed_ns, has_ns) = (self.killed_ns, self.has_ns);
+        let (killed_ns, acquired_ns) = (self.killed_ns, self.acquired_ns);
         let buyers = self.buyers();
         let mut timeline =
-            self.recorded.timeline(|id| buyers.get(id).copied().map(str::to_owned))?;
+            self.final_state.timeline(|id| buyers.get(id).copied().map(str::to_owned))?;
         // The kill may come before all events: under `queue`, the holder died while it waited, and
         // was served later.
         timeline.from_ns = timeline.from_ns.min(killed_ns);
         // When the server has freed the lock, if that was not by its TTL. The history knows only
         // when the holder last read.
-        let freed_ns = match Frees::of(self.lock) {
-            Frees::Connection => Some(killed_ns),
-            Frees::Session if self.lock.row().family == Family::Lock => Some(has_ns),
+        let freed_ns = match ReleasedBy::of(self.lock) {
+            ReleasedBy::Connection => Some(killed_ns),
+            ReleasedBy::Session if self.lock.row().family == Family::Lock => Some(acquired_ns),
             _ => None,
         };
-        for lane in timeline.lanes.iter_mut().filter(|lane| lane.name == DEAD) {
+        for lane in timeline.lanes.iter_mut().filter(|lane| lane.name == KILLED_BUYER) {
             if let Some(freed_ns) = freed_ns {
                 for held in lane.spans.iter_mut().filter(|it| it.shade == Shade::Granted) {
                     held.until_ns = freed_ns.max(held.from_ns);
@@ -208,7 +218,7 @@ impl Killed {
         }
         if freed_ns.is_some() {
             let spans = timeline.lanes.iter().flat_map(|lane| &lane.spans);
-            timeline.until_ns = spans.map(|span| span.until_ns).fold(has_ns, u64::max);
+            timeline.until_ns = spans.map(|span| span.until_ns).fold(acquired_ns, u64::max);
             timeline.letters.retain(|(letter, _)| *letter != EXPIRY);
         }
         timeline.letters.push(('K', "killed"));

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use serde_json::json;
 use tokio::time::Duration;
 
-use super::{Frees, SLACK, outcome};
+use super::{ReleasedBy, SLACK, outcome};
 use crate::{
-    Harness, Recorded, ScenarioError,
+    FinalState, Harness, ScenarioError,
     harness::{
-        expected_result::{Promise, judge, until_judged},
+        expected_result::{Guarantee, judge, run_until_conclusive},
         holder_process,
         race::{self, Race, buyer_plan::Plan},
     },
@@ -23,17 +23,20 @@ use locklab_shop::{
 };
 
 /// How much later than the holder the next buyer comes.
-const LATER: Duration = Duration::from_millis(100);
+const ARRIVAL_DELAY: Duration = Duration::from_millis(100);
 
 /// Runs a holder and the next buyer in separate processes. Returns their purchases and the history.
-async fn meet(harness: &Harness, race: &Race) -> Result<(Vec<RunEntry>, Recorded), ScenarioError> {
-    let product = harness.put_on_sale(race.scenario, race.lock, race.units).await?;
-    let patience = RetryOptions::default();
-    let holder = Plan::new(0, Order { patience, ..race.order(&product) });
-    let next = Plan { after: LATER, ..Plan::new(1, race.order(&product)) };
+async fn run_buyers(
+    harness: &Harness,
+    race: &Race,
+) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
+    let product = harness.create_product(race.scenario, race.lock, race.units).await?;
+    let retry = RetryOptions::default();
+    let holder = Plan::new(0, Order { patience: retry, ..race.order(&product) });
+    let next = Plan { after: ARRIVAL_DELAY, ..Plan::new(1, race.order(&product)) };
     let entries = race::run(harness, vec![holder, next], race.processes).await?;
-    let recorded = Recorded::of(&harness.lab, &product, race.lock).await?;
-    Ok((entries, recorded))
+    let final_state = FinalState::of(&harness.lab, &product, race.lock).await?;
+    Ok((entries, final_state))
 }
 
 /// The names of a holder and of the next buyer, by their orders.
@@ -42,42 +45,42 @@ fn names(entries: &[RunEntry]) -> BTreeMap<&str, &'static str> {
 }
 
 /// A holder works for longer than its lease lasts, while a buyer in another process waits.
-pub async fn outlast(
+pub async fn run_ttl_edge(
     harness: &Harness,
     args: &CrashArgs,
     lock: StrategyId,
     part: &mut Part,
 ) -> Vec<Run> {
     let CrashArgs { ttl, work, .. } = *args;
-    let patience = holder_process::asking(LATER, ttl + work + SLACK);
+    let retry = holder_process::fixed_retry(ARRIVAL_DELAY, ttl + work + SLACK);
     let (scenario, units, buyers, processes) = ("crash", 1, 2, 2);
-    let race = Race { scenario, lock, units, buyers, processes, work, ttl, patience };
-    let promise = Promise::listed(&race);
+    let race = Race { scenario, lock, units, buyers, processes, work, ttl, patience: retry };
+    let guarantee = Guarantee::listed(&race);
     let mut runs = Vec::new();
     for number in 1..=args.run.runs {
         // The two processes are not synchronized, so a race may lack the overlap.
-        let met = until_judged(&race, promise, async |races| {
-            let (entries, recorded) = meet(harness, &race).await?;
+        let met = run_until_conclusive(&race, guarantee, async |races| {
+            let (entries, final_state) = run_buyers(harness, &race).await?;
             let (name, buyers) = (lock.row().name, names(&entries));
             let conditions =
                 json!({ "run": number, "race": races, "lock": name, "buyers": buyers });
-            recorded.show(part, conditions);
-            Ok((entries, recorded))
+            final_state.show(part, conditions);
+            Ok((entries, final_state))
         });
         let Some(met) = harness.until_stopped(met).await else { break };
-        let Some((races, entries, recorded)) = part.known(met) else { continue };
+        let Some((races, entries, final_state)) = part.known(met) else { continue };
         if runs.is_empty() {
             let buyers = names(&entries);
             let name = |id: &str| buyers.get(id).copied().map(str::to_owned);
-            part.pictures.extend(recorded.timeline(name).map(Picture::Timeline));
+            part.pictures.extend(final_state.timeline(name).map(Picture::Timeline));
         }
-        let run = recorded.run(entries);
+        let run = final_state.run(entries);
         runs.push(Run { run: number, races, processes: 2, retry: "fixed", ..run });
     }
     if runs.is_empty() {
         return runs;
     }
-    judge(part, promise, &race, &runs);
+    judge(part, guarantee, &race, &runs);
     let holders = || runs.iter().filter_map(|run| run.entries.first());
     let ends = holders().map(outcome).collect::<Vec<_>>().join(", then ");
     let late = runs.iter().filter(|run| run.entries.iter().any(|entry| entry.ttl_violated)).count();
@@ -87,12 +90,16 @@ pub async fn outlast(
         (_, 1) => "A lock expired mid-work".to_owned(),
         _ => format!("A lock expired mid-work in {late} of {all} runs"),
     };
-    let seen = format!("the first buyer {ends}. {expired}");
-    if promise == Promise::Oversell && Frees::of(lock) == Frees::Ttl {
-        part.check("the first buyer keeps working after its lock expires", seen, late == all);
+    let observed = format!("the first buyer {ends}. {expired}");
+    if guarantee == Guarantee::Oversell && ReleasedBy::of(lock) == ReleasedBy::Ttl {
+        part.check("the first buyer keeps working after its lock expires", observed, late == all);
     } else if lock.row().expected == Expected::ExactAlways && work > ttl {
         let is_refused = holders().all(|entry| !entry.success || !entry.ttl_violated);
-        part.check("a buyer whose lock has expired cannot complete its purchase", seen, is_refused);
+        part.check(
+            "a buyer whose lock has expired cannot complete its purchase",
+            observed,
+            is_refused,
+        );
     }
     runs
 }

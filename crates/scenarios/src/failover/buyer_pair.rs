@@ -8,15 +8,14 @@ use tokio::time::Duration;
 
 use super::{Context, primary_timeline::PrimaryTimeline};
 use crate::{
-    Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
+    FinalState, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::{
-        holder_process::asking,
+        holder_process::fixed_retry,
         product,
-        two_buyers::{self, BASE, First, Meeting},
+        two_buyers::{self, BASE, FirstBuyer, TwoBuyerRun},
     },
-    note_versions,
     partition::testbed::{HISTORY, NODE_TIMEOUT},
-    poll, until,
+    poll, record_versions, until,
 };
 use locklab_cli::Config;
 use locklab_lab::Lab;
@@ -31,7 +30,7 @@ use locklab_shop::{
 /// The TTL of a lease that must outlive the failover.
 pub const TTL: Duration = Duration::from_secs(300);
 /// How long the second buyer retries a held lock.
-const ASKS: Duration = Duration::from_secs(1);
+const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Two labs that sell one product.
 pub struct Pair {
@@ -63,18 +62,18 @@ impl Pair {
         });
         let open = configs.iter().map(Lab::open);
         let labs = try_join_all(open).await?;
-        note_versions(&labs[0], context.servers).await;
-        let seller = match lock.row().family {
+        record_versions(&labs[0], context.servers).await;
+        let store_strategy = match lock.row().family {
             Family::Lock => StrategyId::PostgresRow,
             Family::LockFree => lock,
         };
-        let (product, elsewhere) = (product("failover", lock)?, Some(seller.row().store));
+        let (product, elsewhere) = (product("failover", lock)?, Some(store_strategy.row().store));
         let order = Order { ttl: TTL, elsewhere, ..Order::of(lock, product.clone()) };
         let pair = Self { labs, product, order, monitor: StallMonitor::start() };
         for buyer in 0..pair.labs.len() {
             pair.until_ready(buyer).await?;
         }
-        pair.labs[0].shop().reset(&pair.product, units, Some(seller)).await?;
+        pair.labs[0].shop().reset(&pair.product, units, Some(store_strategy)).await?;
         Ok(pair)
     }
 
@@ -96,9 +95,9 @@ impl Pair {
         until("the stock is readable", is_read).await
     }
 
-    /// Starts the first buyer, and pauses it at this step until [`First::end`].
-    pub async fn first(&self, step: Step) -> Result<First, ScenarioError> {
-        First::come(&self.labs[0], self.order.clone(), step, STEP_TIMEOUT).await
+    /// Starts the first buyer, and pauses it at this step until [`FirstBuyer::end`].
+    pub async fn first(&self, step: Step) -> Result<FirstBuyer, ScenarioError> {
+        FirstBuyer::arrive(&self.labs[0], self.order.clone(), step, STEP_TIMEOUT).await
     }
 
     /// Retries the second buyer until its outcome is final. `busy` is final if the lock is held,
@@ -106,8 +105,8 @@ impl Pair {
     pub async fn second(&self) -> Result<Receipt, ScenarioError> {
         poll("the second buyer gets a response", async || {
             self.until_read(1).await?;
-            let (id, patience) = (OwnerToken::random(), asking(BASE, ASKS));
-            let order = Order { id, patience, ..self.order.clone() };
+            let (id, retry) = (OwnerToken::random(), fixed_retry(BASE, ACQUIRE_TIMEOUT));
+            let order = Order { id, patience: retry, ..self.order.clone() };
             let receipt = self.labs[1].shop().purchase(&order).await;
             let is_late = receipt.outcome == Outcome::Busy && receipt.failure.is_some();
             Ok((receipt.outcome.is_decided() && !is_late).then_some(receipt))
@@ -123,37 +122,39 @@ impl Pair {
     }
 
     /// Reads what was recorded, and closes both labs.
-    pub async fn close(self) -> Result<Recorded, ScenarioError> {
+    pub async fn close(self) -> Result<FinalState, ScenarioError> {
         for buyer in 0..self.labs.len() {
             self.until_read(buyer).await?;
         }
         let Self { labs, product, order, .. } = self;
-        let recorded = Recorded::of_store(&labs, &product, order.strategy, order.store()).await?;
+        let final_state =
+            FinalState::of_store(&labs, &product, order.strategy, order.store()).await?;
         join_all(labs.into_iter().map(|lab| lab.close())).await;
-        Ok(recorded)
+        Ok(final_state)
     }
 
     /// Closes both labs, and sums up what came of the purchases.
-    pub async fn sum_up(
+    pub async fn summarize(
         self,
         receipts: [Receipt; 2],
         roles: PrimaryTimeline,
         conditions: Value,
-    ) -> Result<Meeting, ScenarioError> {
+    ) -> Result<TwoBuyerRun, ScenarioError> {
         let first = self.order.id.clone();
-        let margin = if self.order.strategy == StrategyId::Redlock { NODE_TIMEOUT } else { ASKS };
+        let margin =
+            if self.order.strategy == StrategyId::Redlock { NODE_TIMEOUT } else { ACQUIRE_TIMEOUT };
         let schedule = self.monitor.schedule(margin);
-        let recorded = self.close().await?;
+        let final_state = self.close().await?;
         let name = |id: &str| if id == first.as_str() { "first buyer" } else { "second buyer" };
-        let timeline = recorded.timeline(|id| Some(name(id).to_owned()));
+        let timeline = final_state.timeline(|id| Some(name(id).to_owned()));
         let timeline = timeline.map(|timeline| roles.draw(timeline));
-        let told = receipts.each_ref().map(tell);
-        Ok(Meeting { receipts, told, recorded, timeline, conditions, schedule })
+        let descriptions = receipts.each_ref().map(format_receipt);
+        Ok(TwoBuyerRun { receipts, descriptions, final_state, timeline, conditions, schedule })
     }
 }
 
 /// Describes a purchase's outcome and fencing token.
-pub fn tell(receipt: &Receipt) -> String {
+pub fn format_receipt(receipt: &Receipt) -> String {
     let token = receipt.line().fencing_token;
-    two_buyers::tell(receipt, token.map(|token| format!("fencing token {token}")))
+    two_buyers::format_receipt(receipt, token.map(|token| format!("fencing token {token}")))
 }

@@ -13,7 +13,7 @@ use super::{
     buyer_pair::Pair,
     primary_timeline::{CUT_OFF, PrimaryTimeline},
 };
-use crate::{Progress, ScenarioError, harness::two_buyers::Meeting, poll, until};
+use crate::{Progress, ScenarioError, harness::two_buyers::TwoBuyerRun, poll, until};
 use locklab_cli::Config;
 use locklab_embedded::{Embedded, cluster, redis::ask, sentinel::SentinelGroup};
 use locklab_locks::step::Step;
@@ -26,40 +26,45 @@ const KEYS_MAX: &str = "100";
 /// Kills the primary before the lock is replicated, after it is, and before it is with `WAIT 1`.
 pub async fn cluster(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the Redis Cluster primary that has the lock");
-    let (mut seen, control) = try_join!(meet(context, false, 0), meet(context, true, 0))?;
-    let acked = meet(context, false, 1).await?;
-    seen.draw(part);
+    let (mut observed, control) =
+        try_join!(run_buyers(context, false, 0), run_buyers(context, true, 0))?;
+    let acked = run_buyers(context, false, 1).await?;
+    observed.draw(part);
     let claim = "the lock was not replicated, so two buyers hold it and oversell";
-    seen.check(part, claim, seen.is_sold_twice());
+    observed.check(part, claim, observed.is_oversold());
     let claim = "with WAIT 1, an unreplicated lock is not granted, so there is no oversell";
     acked.check(part, claim, acked.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
     let claim = "control: the lock was replicated, so the second buyer cannot acquire it";
-    control.check(part, claim, control.is_kept_out());
+    control.check(part, claim, control.is_second_blocked());
     Ok(())
 }
 
 /// Whether a node is the primary for a key's slot. Other nodes reply with a redirect.
-async fn leads(node: &Embedded, key: &str) -> bool {
+async fn serves_key(node: &Embedded, key: &str) -> bool {
     ask::<Option<String>>(node, &["GET", key]).await.is_ok()
 }
 
-/// Runs both buyers, with a failover in between. `is_heard`: the lock is replicated first. `acked`:
+/// Runs both buyers, with a failover in between. `is_replicated`: the lock is replicated first. `acked`:
 /// how many replicas must acknowledge the lock.
-async fn meet(context: &Context<'_>, is_heard: bool, acked: u32) -> Result<Meeting, ScenarioError> {
+async fn run_buyers(
+    context: &Context<'_>,
+    is_replicated: bool,
+    acked: u32,
+) -> Result<TwoBuyerRun, ScenarioError> {
     let SentinelGroup { servers: nodes, url } = cluster::start().await?;
     let acks = |config: &mut Config| config.redis.redis_replicas_acked = acked;
     let pair = Pair::open(context, (StrategyId::Safe, 1), [&url; 2], &acks).await?;
     let key = format!("{}lock:{{{}}}", context.config.redis_prefix, pair.product);
     let at = poll("a primary serves the lock's hash slot", async || {
-        let told = join_all(nodes.iter().map(|node| leads(node, &key))).await;
-        Ok(told.into_iter().position(|leads| leads))
+        let descriptions = join_all(nodes.iter().map(|node| serves_key(node, &key))).await;
+        Ok(descriptions.into_iter().position(|serves_key| serves_key))
     })
     .await?;
     // The replicas follow in the order of their primaries.
     let primaries = nodes.len() / 2;
     let (primary, replica) = (&nodes[at], &nodes[at + primaries]);
     let mut roles = PrimaryTimeline::new(&["primary", "replica"], 0);
-    if !is_heard {
+    if !is_replicated {
         replica.signal(Signal::SIGSTOP).map_err(io::Error::from)?;
         // Close the replication link, or buffered writes would still arrive. A paused replica
         // cannot reconnect.
@@ -67,21 +72,21 @@ async fn meet(context: &Context<'_>, is_heard: bool, acked: u32) -> Result<Meeti
         roles.mark(1, CUT_OFF);
     }
     let first = pair.first(Step::Work).await?;
-    if is_heard {
+    if is_replicated {
         let slot = ask::<u16>(replica, &["CLUSTER", "KEYSLOT", &key]).await?.to_string();
         poll("the lock is replicated", async || {
-            let look = ["CLUSTER", "GETKEYSINSLOT", &slot, KEYS_MAX];
-            let keys: Vec<String> = ask(replica, &look).await?;
+            let command = ["CLUSTER", "GETKEYSINSLOT", &slot, KEYS_MAX];
+            let keys: Vec<String> = ask(replica, &command).await?;
             Ok(keys.contains(&key).then_some(()))
         })
         .await?;
     }
 
     roles.kill(&[(0, primary)]).await?;
-    if !is_heard {
+    if !is_replicated {
         replica.signal(Signal::SIGCONT).map_err(io::Error::from)?;
     }
-    until("the replica is promoted", async || leads(replica, &key).await).await?;
+    until("the replica is promoted", async || serves_key(replica, &key).await).await?;
     roles.begin(1);
     if acked > 0 {
         // The new primary has no replica to acknowledge writes, so it gets another primary's.
@@ -94,7 +99,7 @@ async fn meet(context: &Context<'_>, is_heard: bool, acked: u32) -> Result<Meeti
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
     let conditions = json!({
-        "lock": StrategyId::Safe.row().name, "replicas_acked": acked, "replica_has_heard": is_heard,
+        "lock": StrategyId::Safe.row().name, "replicas_acked": acked, "replica_has_heard": is_replicated,
     });
-    pair.sum_up([first, second], roles, conditions).await
+    pair.summarize([first, second], roles, conditions).await
 }

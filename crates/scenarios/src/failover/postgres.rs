@@ -7,8 +7,8 @@ use super::{Context, buyer_pair::Pair, primary_timeline::PrimaryTimeline};
 use crate::{
     Progress, ScenarioError,
     harness::{
-        faults::proxy::{Passes, Proxy},
-        two_buyers::Meeting,
+        faults::proxy::{LinkMode, Proxy},
+        two_buyers::TwoBuyerRun,
     },
     poll,
 };
@@ -37,12 +37,12 @@ impl Replicated {
         let standby = standby::follow(&primary, link.address).await?;
         let roles = PrimaryTimeline::new(&["postgres 1", "postgres 2"], 0);
         let servers = Self { primary, standby, link, front, roles };
-        servers.until_heard().await?;
+        servers.until_replicated().await?;
         Ok(servers)
     }
 
     /// Waits until the standby has caught up.
-    async fn until_heard(&self) -> Result<(), ScenarioError> {
+    async fn until_replicated(&self) -> Result<(), ScenarioError> {
         poll("the standby has caught up", async || {
             Ok(standby::has_all(&self.standby, &self.primary).await?.then_some(()))
         })
@@ -53,7 +53,7 @@ impl Replicated {
     async fn fail_over(&mut self) -> Result<(), ScenarioError> {
         self.roles.kill(&[(0, &self.primary)]).await?;
         standby::promote(&self.standby).await?;
-        self.front.lead_to(self.standby.address());
+        self.front.set_target(self.standby.address());
         self.roles.begin(1);
         Ok(())
     }
@@ -62,12 +62,13 @@ impl Replicated {
 /// A sale is confirmed, and the primary dies.
 pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let progress = Progress::spinner("Killing the PostgreSQL primary after a sale");
-    let (seen, heard) = try_join!(sell(context, false, true), sell(context, false, false))?;
-    progress.say("Repeating the failover with synchronous replication");
+    let (observed, replicated) =
+        try_join!(sell(context, false, true), sell(context, false, false))?;
+    progress.set_message("Repeating the failover with synchronous replication");
     let waited = sell(context, true, true).await?;
     let claim = "the sale was not replicated, so the same unit is confirmed to two buyers";
-    let is_met = seen.is_sold_once([Outcome::Sold; 2]);
-    seen.check(part, claim, is_met);
+    let is_met = observed.is_sold_once([Outcome::Sold; 2]);
+    observed.check(part, claim, is_met);
     if is_met {
         // The ledger has lost one of the two sales.
         part.did(StrategyId::PostgresRow.row().name, Some(LockOutcome::SoldTwice));
@@ -75,19 +76,23 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     let claim = "with synchronous_standby_names, an unreplicated sale is never confirmed";
     waited.check(part, claim, waited.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
     let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
-    heard.check(part, claim, heard.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
+    replicated.check(part, claim, replicated.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
     Ok(())
 }
 
 /// The first buyer buys the unit, the primary dies, and the second buyer comes.
-async fn sell(context: &Context<'_>, waits: bool, is_cut: bool) -> Result<Meeting, ScenarioError> {
+async fn sell(
+    context: &Context<'_>,
+    waits: bool,
+    is_cut: bool,
+) -> Result<TwoBuyerRun, ScenarioError> {
     let mut postgres = Replicated::start(waits).await?;
     let lock = StrategyId::PostgresRow;
     let url = postgres.front.url(&postgres.primary);
     let pair = Pair::open(context, (lock, 1), [&url; 2], &|_| ()).await?;
-    postgres.until_heard().await?;
+    postgres.until_replicated().await?;
     if is_cut {
-        postgres.link.pass(Passes::Nothing);
+        postgres.link.set_mode(LinkMode::Nothing);
     }
     let first = pair.labs[0].shop().purchase(&pair.order).await;
     if first.outcome == Outcome::Sold {
@@ -95,32 +100,32 @@ async fn sell(context: &Context<'_>, waits: bool, is_cut: bool) -> Result<Meetin
         pair.until_recorded().await?;
     }
     if !is_cut {
-        postgres.until_heard().await?;
+        postgres.until_replicated().await?;
     }
     postgres.fail_over().await?;
     let second = pair.second().await?;
     let conditions = json!({
         "lock": lock.row().name, "synchronous": waits, "standby_cut_off": is_cut,
     });
-    pair.sum_up([first, second], postgres.roles, conditions).await
+    pair.summarize([first, second], postgres.roles, conditions).await
 }
 
 /// Database locks are lost with the primary.
 pub async fn locks(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the PostgreSQL primary while a lock is held");
     let advisory = StrategyId::PostgresAdvisory;
-    let (seen, mut late) =
+    let (observed, mut late) =
         try_join!(hold(context, advisory, Step::Work), hold(context, advisory, Step::Write))?;
     let row = hold(context, StrategyId::PostgresRow, Step::Work).await?;
     late.draw(part);
     let claim = "before it writes, the holder detects that its advisory lock is lost";
-    seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
+    observed.check(part, claim, observed.is_sold_once([Outcome::Lost, Outcome::Sold]));
     let claim =
         "if the advisory lock is lost after the holder's last check, the product is oversold";
-    late.check(part, claim, late.is_sold_twice());
+    late.check(part, claim, late.is_oversold());
     let claim =
         "control: with a row lock, the write is lost with its transaction, so there is no oversell";
-    let is_met = row.receipts[1].outcome == Outcome::Sold && row.recorded.is_exact(1);
+    let is_met = row.receipts[1].outcome == Outcome::Sold && row.final_state.is_exact(1);
     row.check(part, claim, is_met);
     Ok(())
 }
@@ -130,16 +135,16 @@ async fn hold(
     context: &Context<'_>,
     lock: StrategyId,
     step: Step,
-) -> Result<Meeting, ScenarioError> {
+) -> Result<TwoBuyerRun, ScenarioError> {
     let mut postgres = Replicated::start(false).await?;
     let url = postgres.front.url(&postgres.primary);
     let pair = Pair::open(context, (lock, 1), [&url; 2], &|_| ()).await?;
     let first = pair.first(step).await?;
-    postgres.until_heard().await?;
+    postgres.until_replicated().await?;
     postgres.fail_over().await?;
     let second = pair.second().await?;
     pair.until_ready(0).await?;
     let (first, _) = first.end().await?;
     let conditions = json!({ "lock": lock.row().name, "stands_at": step.name() });
-    pair.sum_up([first, second], postgres.roles, conditions).await
+    pair.summarize([first, second], postgres.roles, conditions).await
 }

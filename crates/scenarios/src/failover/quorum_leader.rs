@@ -13,7 +13,7 @@ use crate::{
     Progress, ScenarioError,
     harness::{
         faults::faulty_server::{ensemble, leader},
-        two_buyers::Meeting,
+        two_buyers::TwoBuyerRun,
     },
 };
 use locklab_cli::{Config, How};
@@ -27,13 +27,14 @@ const SESSION_TIMEOUT: Duration = Duration::from_secs(10);
 /// Kills the leader of etcd, and that of ZooKeeper.
 pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the etcd and ZooKeeper leaders");
-    let seen = join!(meet(context, StrategyId::Etcd), meet(context, StrategyId::Zookeeper));
-    for (lock, seen) in [(StrategyId::Etcd, seen.0), (StrategyId::Zookeeper, seen.1)] {
+    let observed =
+        join!(run_buyers(context, StrategyId::Etcd), run_buyers(context, StrategyId::Zookeeper));
+    for (lock, observed) in [(StrategyId::Etcd, observed.0), (StrategyId::Zookeeper, observed.1)] {
         let claim = format!("`{}` does not oversell", lock.row().name);
-        match seen {
-            Ok(mut seen) => {
-                seen.check(part, claim, seen.recorded.is_exact(1));
-                seen.draw(part);
+        match observed {
+            Ok(mut observed) => {
+                observed.check(part, claim, observed.final_state.is_exact(1));
+                observed.draw(part);
             }
             Err(error) => part.unknown(claim, error),
         }
@@ -42,21 +43,21 @@ pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
 }
 
 /// The leader dies while the first buyer holds the lock.
-async fn meet(context: &Context<'_>, lock: StrategyId) -> Result<Meeting, ScenarioError> {
+async fn run_buyers(context: &Context<'_>, lock: StrategyId) -> Result<TwoBuyerRun, ScenarioError> {
     let backend = lock.row().backend;
-    let (mut nodes, place) = ensemble(backend).await?;
+    let (mut nodes, spec) = ensemble(backend).await?;
     let session = |config: &mut Config| config.zookeeper_session_timeout = SESSION_TIMEOUT;
-    let pair = Pair::open(context, (lock, 1), [&place; 2], &session).await?;
+    let pair = Pair::open(context, (lock, 1), [&spec; 2], &session).await?;
     let first = pair.first(Step::Work).await?;
     let old = leader(&nodes, backend).await?;
     let names = [1, 2, 3].map(|number| format!("{} {number}", <&str>::from(backend)));
     let mut roles = PrimaryTimeline::new(&names.each_ref().map(String::as_str), old);
-    nodes[old].go(How::Kill).await?;
+    nodes[old].take_down(How::Kill).await?;
     roles.end(old);
     roles.mark(old, KILLED);
     roles.begin(leader(&nodes, backend).await?);
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
     let conditions = json!({ "lock": lock.row().name, "killed": "the leader" });
-    pair.sum_up([first, second], roles, conditions).await
+    pair.summarize([first, second], roles, conditions).await
 }

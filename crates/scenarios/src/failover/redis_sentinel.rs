@@ -9,12 +9,12 @@ use tokio::{
 
 use super::{
     Context,
-    buyer_pair::{Pair, TTL, tell},
+    buyer_pair::{Pair, TTL, format_receipt},
     sentinel_deployment::Replicated,
 };
 use crate::{
     Progress, STEP_TIMEOUT, ScenarioError,
-    harness::two_buyers::{First, Meeting},
+    harness::two_buyers::{FirstBuyer, TwoBuyerRun},
 };
 use locklab_cli::Config;
 use locklab_locks::{step::Step, token::OwnerToken};
@@ -27,9 +27,9 @@ use locklab_shop::{
 };
 
 /// The TTL of a lease that must be renewed soon after the failover.
-const SHORT: Duration = Duration::from_secs(9);
+const SHORT_TTL: Duration = Duration::from_secs(9);
 /// How many grants are lost in the failover that rolls back the counter.
-const FORGOTTEN: usize = 3;
+const LOST_GRANTS: usize = 3;
 
 /// What happens while the first buyer holds the lock.
 #[derive(Debug, Clone, Copy)]
@@ -43,34 +43,37 @@ struct Case {
     lost: &'static [usize],
     /// Whether the first buyer works until its lease is lost. If not, it writes as soon as the
     /// second buyer has a response.
-    works_on: bool,
+    keeps_working: bool,
 }
 
 impl Case {
     /// The lock reaches both replicas, and only the primary dies.
     fn of(lock: StrategyId) -> Self {
-        Self { lock, acked: 0, cut: &[], lost: &[], works_on: false }
+        Self { lock, acked: 0, cut: &[], lost: &[], keeps_working: false }
     }
 }
 
 /// Runs both buyers with a failover in between. Also returns the time from the kill to each buyer's
 /// response, in ms.
-async fn meet(context: &Context<'_>, case: Case) -> Result<(Meeting, [f64; 2]), ScenarioError> {
-    let Case { lock, acked, cut, lost, works_on } = case;
+async fn run_buyers(
+    context: &Context<'_>,
+    case: Case,
+) -> Result<(TwoBuyerRun, [f64; 2]), ScenarioError> {
+    let Case { lock, acked, cut, lost, keeps_working } = case;
     let mut redis = Replicated::start().await?;
     let acks = |config: &mut Config| config.redis.redis_replicas_acked = acked;
     let pair = Pair::open(context, (lock, 1), [&redis.url; 2], &acks).await?;
     cut.iter().for_each(|&replica| redis.cut(replica));
-    let ttl = if works_on { SHORT } else { TTL };
-    let first = if works_on {
+    let ttl = if keeps_working { SHORT_TTL } else { TTL };
+    let first = if keeps_working {
         let order = Order { ttl, delay: STEP_TIMEOUT, ..pair.order.clone() };
-        First::come(&pair.labs[0], order, Step::Work, Duration::ZERO).await?
+        FirstBuyer::arrive(&pair.labs[0], order, Step::Work, Duration::ZERO).await?
     } else {
         pair.first(Step::Work).await?
     };
-    if first.has_come {
+    if first.has_arrived {
         let key = format!("{}lock:{}", context.config.redis_prefix, pair.product);
-        redis.until_heard(&key, cut).await?;
+        redis.until_replicated(&key, cut).await?;
     }
     let killed = Instant::now();
     redis.fail_over(lost).await?;
@@ -83,8 +86,8 @@ async fn meet(context: &Context<'_>, case: Case) -> Result<(Meeting, [f64; 2]), 
         "replicas_lost": lost, "ttl_ms": ttl.as_millis() as u64,
         "answered_ms": answered.map(|it| it.as_millis() as u64),
     });
-    let meeting = pair.sum_up([first, second], redis.roles, conditions).await?;
-    Ok((meeting, answered.map(millis)))
+    let two_buyer_run = pair.summarize([first, second], redis.roles, conditions).await?;
+    Ok((two_buyer_run, answered.map(millis)))
 }
 
 /// Runs a case and its control, and draws the case. `what` is the progress message.
@@ -93,44 +96,44 @@ async fn compare(
     part: &mut Part,
     [case, control]: [Case; 2],
     what: &str,
-) -> Result<[Meeting; 2], ScenarioError> {
+) -> Result<[TwoBuyerRun; 2], ScenarioError> {
     let _progress = Progress::spinner(what);
-    let ((mut seen, [first, second]), (control, [_, after])) =
-        try_join!(meet(context, case), meet(context, control))?;
-    seen.draw(part);
+    let ((mut observed, [first, second]), (control, [_, after])) =
+        try_join!(run_buyers(context, case), run_buyers(context, control))?;
+    observed.draw(part);
     part.waited(
         "downtime during failover",
         "the failover caused {} of downtime",
         vec![second, after],
     );
-    if case.works_on {
+    if case.keeps_working {
         part.measure("time to detect the lost lock", "ms", vec![first]);
     }
-    Ok([seen, control])
+    Ok([observed, control])
 }
 
 /// The primary dies before the lock is replicated.
 pub async fn lost(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let heard = Case::of(StrategyId::Safe);
-    let cases = [Case { cut: &[0, 1], ..heard }, heard];
-    let [seen, control] = compare(context, part, cases, "Killing the Redis primary").await?;
+    let replicated = Case::of(StrategyId::Safe);
+    let cases = [Case { cut: &[0, 1], ..replicated }, replicated];
+    let [observed, control] = compare(context, part, cases, "Killing the Redis primary").await?;
     let claim = "the lock was not replicated, so two buyers hold it and oversell";
-    seen.check(part, claim, seen.is_sold_twice());
+    observed.check(part, claim, observed.is_oversold());
     let claim = "control: the lock was replicated, so the second buyer cannot acquire it";
-    control.check(part, claim, control.is_kept_out());
+    control.check(part, claim, control.is_second_blocked());
     Ok(())
 }
 
 /// The lock needs one replica's acknowledgement, and the primary dies before it is replicated.
 pub async fn wait(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let heard = Case { acked: 1, ..Case::of(StrategyId::Safe) };
-    let cases = [Case { cut: &[0, 1], ..heard }, heard];
-    let [seen, control] =
+    let replicated = Case { acked: 1, ..Case::of(StrategyId::Safe) };
+    let cases = [Case { cut: &[0, 1], ..replicated }, replicated];
+    let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary, with WAIT 1").await?;
     let claim = "an unreplicated lock is not granted, so there is no oversell";
-    seen.check(part, claim, seen.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
+    observed.check(part, claim, observed.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
     let claim = "control: a replicated lock is granted, and survives the failover";
-    control.check(part, claim, control.is_kept_out());
+    control.check(part, claim, control.is_second_blocked());
     Ok(())
 }
 
@@ -138,116 +141,121 @@ pub async fn wait(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
 pub async fn wait_lost(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let confirmed = Case { acked: 1, cut: &[1], ..Case::of(StrategyId::Safe) };
     let cases = [Case { lost: &[0], ..confirmed }, Case { lost: &[1], ..confirmed }];
-    let [seen, control] =
+    let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary and one replica").await?;
     let claim = "the replica that acknowledged the lock also fails, so two buyers hold the lock \
         and oversell";
-    seen.check(part, claim, seen.is_sold_twice());
+    observed.check(part, claim, observed.is_oversold());
     let claim =
         "control: the other replica fails instead, so the second buyer cannot acquire the lock";
-    control.check(part, claim, control.is_kept_out());
+    control.check(part, claim, control.is_second_blocked());
     Ok(())
 }
 
 /// The watchdog renews a lock at a new primary that lacks it. The holder learns of the loss, but
 /// not immediately.
 pub async fn watchdog(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let unheard = Case { cut: &[0, 1], ..Case::of(StrategyId::Watchdog) };
-    let cases = [Case { works_on: true, ..unheard }, unheard];
-    let [seen, control] =
+    let unreplicated = Case { cut: &[0, 1], ..Case::of(StrategyId::Watchdog) };
+    let cases = [Case { keeps_working: true, ..unreplicated }, unreplicated];
+    let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary of a `watchdog` lock").await?;
     let claim = "the holder detects the lost lock at its next renewal, and does not write";
-    seen.check(part, claim, seen.is_sold_once([Outcome::Lost, Outcome::Sold]));
+    observed.check(part, claim, observed.is_sold_once([Outcome::Lost, Outcome::Sold]));
     let claim = "control: if the work finishes before the next renewal, the product is oversold";
-    control.check(part, claim, control.is_sold_twice());
+    control.check(part, claim, control.is_oversold());
     Ok(())
 }
 
 /// A grant is lost, which rolls back the fencing token counter.
 pub async fn fenced(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let heard = Case::of(StrategyId::Fenced);
-    let cases = [Case { cut: &[0, 1], ..heard }, heard];
-    let [seen, control] =
+    let replicated = Case::of(StrategyId::Fenced);
+    let cases = [Case { cut: &[0, 1], ..replicated }, replicated];
+    let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary of a `fenced` lock").await?;
-    let [one, other] = seen.receipts.each_ref().map(|it| it.line().fencing_token);
+    let [one, other] = observed.receipts.each_ref().map(|it| it.line().fencing_token);
     let claim = "the failover loses one lock acquisition, so two buyers get the same fencing token \
         and oversell";
-    seen.check(part, claim, seen.is_sold_twice() && one.is_some() && one == other);
+    observed.check(part, claim, observed.is_oversold() && one.is_some() && one == other);
     let claim = "control: the lock was replicated, so the second buyer cannot acquire the lock";
-    control.check(part, claim, control.is_kept_out());
-    behind(context, part).await
+    control.check(part, claim, control.is_second_blocked());
+    token_rollback(context, part).await
 }
 
 /// Several grants are lost, so the counter falls behind the tokens that the store has seen.
-async fn behind(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+async fn token_rollback(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Rolling back the fencing token counter");
-    let (lock, units) = (StrategyId::Fenced, FORGOTTEN as u64 + 1);
+    let (lock, units) = (StrategyId::Fenced, LOST_GRANTS as u64 + 1);
     let mut redis = Replicated::start().await?;
     let pair = Pair::open(context, (lock, units), [&redis.url; 2], &|_| ()).await?;
     (0..2).for_each(|replica| redis.cut(replica));
     let (mut before, mut after) = (Vec::new(), Vec::new());
-    for _ in 0..FORGOTTEN {
+    for _ in 0..LOST_GRANTS {
         let order = Order { id: OwnerToken::random(), ..pair.order.clone() };
         before.push(pair.labs[0].shop().purchase(&order).await);
     }
     redis.fail_over(&[]).await?;
-    for _ in 0..FORGOTTEN {
+    for _ in 0..LOST_GRANTS {
         after.push(pair.second().await?);
     }
-    let recorded = pair.close().await?;
-    let ended = |all: &[Receipt], outcomes: [Outcome; FORGOTTEN]| {
+    let final_state = pair.close().await?;
+    let ended = |all: &[Receipt], outcomes: [Outcome; LOST_GRANTS]| {
         all.iter().map(|receipt| receipt.outcome).eq(outcomes)
     };
     // The last token is reissued, so it is not stale.
-    let is_met = ended(&before, [Outcome::Sold; FORGOTTEN])
+    let is_met = ended(&before, [Outcome::Sold; LOST_GRANTS])
         && ended(&after, [Outcome::Fenced, Outcome::Fenced, Outcome::Sold])
-        && recorded.is_exact(units);
+        && final_state.is_exact(units);
     let claim = format!(
-        "the failover rolls the token counter back by {FORGOTTEN}. The data store rejects valid \
+        "the failover rolls the token counter back by {LOST_GRANTS}. The data store rejects valid \
          lock holders until the counter catches up"
     );
-    let told: Vec<String> = after.iter().map(tell).collect();
+    let descriptions: Vec<String> = after.iter().map(format_receipt).collect();
     part.check(
         claim,
-        format!("the outcomes after the failover were {}. {}", told.join(", "), recorded.numbers()),
+        format!(
+            "the outcomes after the failover were {}. {}",
+            descriptions.join(", "),
+            final_state.numbers()
+        ),
         is_met,
     );
-    recorded.show(part, json!({ "lock": lock.row().name, "grants_forgotten": FORGOTTEN }));
+    final_state.show(part, json!({ "lock": lock.row().name, "grants_forgotten": LOST_GRANTS }));
     Ok(())
 }
 
 /// An atomic sale needs no lock, but is still lost with its primary.
 pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the Redis primary after a sale");
-    let (seen, heard) = try_join!(sell(context, &[0, 1]), sell(context, &[]))?;
+    let (observed, replicated) = try_join!(sell(context, &[0, 1]), sell(context, &[]))?;
     let claim = "the sale was not replicated, so the same unit is confirmed to two buyers. The \
         audit only warns that sales may be missing";
-    let is_met = seen.is_sold_once([Outcome::Sold; 2]) && !seen.recorded.verdict.gaps.is_empty();
-    seen.check(part, claim, is_met);
+    let is_met =
+        observed.is_sold_once([Outcome::Sold; 2]) && !observed.final_state.verdict.gaps.is_empty();
+    observed.check(part, claim, is_met);
     if is_met {
         // The ledger has lost one of the two sales.
         part.did(StrategyId::Atomic.row().name, Some(LockOutcome::SoldTwice));
     }
     let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
-    heard.check(part, claim, heard.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
+    replicated.check(part, claim, replicated.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
     Ok(())
 }
 
 /// The first buyer buys the unit, the primary dies, and the second buyer comes. The sale is not
 /// replicated to `cut`.
-async fn sell(context: &Context<'_>, cut: &[usize]) -> Result<Meeting, ScenarioError> {
+async fn sell(context: &Context<'_>, cut: &[usize]) -> Result<TwoBuyerRun, ScenarioError> {
     let mut redis = Replicated::start().await?;
     let lock = StrategyId::Atomic;
     let pair = Pair::open(context, (lock, 1), [&redis.url; 2], &|_| ()).await?;
     let key = |kind: &str| format!("{}{kind}:{}", context.config.redis_prefix, pair.product);
-    redis.until_heard(&key("ledger"), &[]).await?;
+    redis.until_replicated(&key("ledger"), &[]).await?;
     cut.iter().for_each(|&replica| redis.cut(replica));
     let first = pair.labs[0].shop().purchase(&pair.order).await;
     pair.until_recorded().await?;
     // A replica that has the record also has the earlier sale.
-    redis.until_heard(&key("history"), cut).await?;
+    redis.until_replicated(&key("history"), cut).await?;
     redis.fail_over(&[]).await?;
     let second = pair.second().await?;
     let conditions = json!({ "lock": lock.row().name, "replicas_cut_off": cut });
-    pair.sum_up([first, second], redis.roles, conditions).await
+    pair.summarize([first, second], redis.roles, conditions).await
 }

@@ -12,10 +12,10 @@ use super::{
 use crate::{
     Progress, ScenarioError,
     harness::{
-        faults::proxy::{Passes, Proxy},
-        two_buyers::Meeting,
+        faults::proxy::{LinkMode, Proxy},
+        two_buyers::TwoBuyerRun,
     },
-    partition::testbed::{NODE_TIMEOUT, is_seen, voters},
+    partition::testbed::{NODE_TIMEOUT, is_node_up, voters},
     until,
 };
 use locklab_cli::Config;
@@ -30,27 +30,31 @@ const SECOND: usize = 1;
 /// Runs without a restart delay, then with one that outlasts all leases.
 pub async fn redlock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Failing over one of three Redlock nodes");
-    let (mut seen, guarded) = try_join!(meet(context, Duration::ZERO), meet(context, TTL))?;
-    seen.draw(part);
+    let (mut observed, guarded) =
+        try_join!(run_buyers(context, Duration::ZERO), run_buyers(context, TTL))?;
+    observed.draw(part);
     let claim = "the promoted replica does not have the lock, and grants it again. Two buyers then \
         hold the lock and oversell";
-    seen.check(part, claim, seen.is_sold_twice());
+    observed.check(part, claim, observed.is_oversold());
     let claim = "with a restart delay, the replica grants no locks yet, so the second buyer cannot \
         acquire the lock";
-    guarded.check(part, claim, guarded.is_kept_out());
+    guarded.check(part, claim, guarded.is_second_blocked());
     Ok(())
 }
 
 /// The first buyer has the votes of two nodes out of three, and one of them fails over.
-async fn meet(context: &Context<'_>, restart_delay: Duration) -> Result<Meeting, ScenarioError> {
+async fn run_buyers(
+    context: &Context<'_>,
+    restart_delay: Duration,
+) -> Result<TwoBuyerRun, ScenarioError> {
     let free = RedisSpec::free()?;
     let nodes = try_join!(server::start(), server::start_beside(&free), server::start());
-    let (one, (two, place), three) = nodes?;
-    let replica = Replica::start(&place).await?;
-    replica.link.pass(Passes::Nothing);
-    let (front, away) = try_join!(Proxy::open(place.address), Proxy::open(three.address()))?;
+    let (one, (two, spec), three) = nodes?;
+    let replica = Replica::start(&spec).await?;
+    replica.link.set_mode(LinkMode::Nothing);
+    let (front, away) = try_join!(Proxy::open(spec.address), Proxy::open(three.address()))?;
     // The first buyer does not reach the third node.
-    away.pass(Passes::Nothing);
+    away.set_mode(LinkMode::Nothing);
     let urls = |third: String| [one.url(), front.url(&two), third].join(",");
     let (here, there) = (urls(away.url(&three)), urls(three.url()));
     let configure = |config: &mut Config| {
@@ -64,16 +68,16 @@ async fn meet(context: &Context<'_>, restart_delay: Duration) -> Result<Meeting,
     let first = pair.first(Step::Work).await?;
 
     roles.kill(&[(0, &two)]).await?;
-    until("the node is marked down", async || !is_seen(lab, SECOND)).await?;
+    until("the node is marked down", async || !is_node_up(lab, SECOND)).await?;
     let () = ask(&replica.server, &["REPLICAOF", "NO", "ONE"]).await?;
-    front.lead_to(replica.server.address());
+    front.set_target(replica.server.address());
     roles.begin(1);
     let votes = if restart_delay.is_zero() { 3 } else { 2 };
-    let is_back = async || is_seen(lab, SECOND) && voters(lab) == votes;
+    let is_back = async || is_node_up(lab, SECOND) && voters(lab) == votes;
     until("the promoted replica is reachable", is_back).await?;
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
     let lock = StrategyId::Redlock.row().name;
     let conditions = json!({ "lock": lock, "restart_delay_ms": restart_delay.as_millis() as u64 });
-    pair.sum_up([first, second], roles, conditions).await
+    pair.summarize([first, second], roles, conditions).await
 }

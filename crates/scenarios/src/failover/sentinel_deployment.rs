@@ -8,7 +8,7 @@ use futures_util::future::try_join_all;
 use super::primary_timeline::{CUT_OFF, PrimaryTimeline};
 use crate::{
     AGAIN, ScenarioError,
-    harness::faults::proxy::{Passes, Proxy},
+    harness::faults::proxy::{LinkMode, Proxy},
     poll, until,
 };
 use locklab_embedded::{
@@ -37,7 +37,7 @@ pub struct Replicated {
 }
 
 pub struct Replica {
-    place: RedisSpec,
+    spec: RedisSpec,
     pub server: Embedded,
     /// The proxy on the replication link.
     pub link: Proxy,
@@ -46,11 +46,11 @@ pub struct Replica {
 impl Replica {
     /// Starts a replica, and waits until it has caught up.
     pub async fn start(primary: &RedisSpec) -> Result<Self, ScenarioError> {
-        let (server, place) = server::start_beside(primary).await?;
+        let (server, spec) = server::start_beside(primary).await?;
         let link = Proxy::open(primary.address).await?;
         sentinel::follow(&server, link.address).await?;
         until("the replica has caught up", async || sentinel::has_data(&server).await).await?;
-        Ok(Self { place, server, link })
+        Ok(Self { spec, server, link })
     }
 
     async fn has(&self, key: &str) -> Result<bool, ScenarioError> {
@@ -61,14 +61,14 @@ impl Replica {
 impl Replicated {
     /// Starts all servers, and waits until the Sentinels could replace the primary.
     pub async fn start() -> Result<Self, ScenarioError> {
-        let (primary, place) = server::start_beside(&RedisSpec::free()?).await?;
-        let front = Proxy::open(place.address).await?;
-        let replicas = try_join_all((0..REPLICAS).map(|_| Replica::start(&place))).await?;
-        let watched = RedisSpec { address: front.address, ..place };
+        let (primary, spec) = server::start_beside(&RedisSpec::free()?).await?;
+        let front = Proxy::open(spec.address).await?;
+        let replicas = try_join_all((0..REPLICAS).map(|_| Replica::start(&spec))).await?;
+        let watched = RedisSpec { address: front.address, ..spec };
         let SentinelGroup { servers: sentinels, url } = sentinel::watch(&watched).await?;
         let roles = PrimaryTimeline::new(&["redis 1", "redis 2", "redis 3"], 0);
         let servers = Self { primary, front, replicas, sentinels, url, roles };
-        servers.tell_sentinels("failover-timeout", FAILOVER_MS[0]).await?;
+        servers.configure_sentinels("failover-timeout", FAILOVER_MS[0]).await?;
         let others = (servers.sentinels.len() - 1).to_string();
         poll("the Sentinels have discovered each other and the replicas", async || {
             let all = try_join_all(servers.sentinels.iter().map(sentinel::about)).await?;
@@ -83,33 +83,34 @@ impl Replicated {
     }
 
     /// Changes a setting of all Sentinels.
-    pub async fn tell_sentinels(&self, setting: &str, to: &str) -> Result<(), ScenarioError> {
+    pub async fn configure_sentinels(&self, setting: &str, to: &str) -> Result<(), ScenarioError> {
         try_join_all(self.sentinels.iter().map(|it| sentinel::set(it, setting, to))).await?;
         Ok(())
     }
 
     /// Changes a setting of the first primary.
-    pub async fn tell_primary(&self, setting: &str, to: &str) -> Result<(), ScenarioError> {
+    pub async fn configure_primary(&self, setting: &str, to: &str) -> Result<(), ScenarioError> {
         Ok(ask(&self.primary, &["CONFIG", "SET", setting, to]).await?)
     }
 
     /// Partitions a replica from the primary.
     pub fn cut(&self, replica: usize) {
-        self.replicas[replica].link.pass(Passes::Nothing);
+        self.replicas[replica].link.set_mode(LinkMode::Nothing);
     }
 
     /// Waits until all replicas have a key, except those that were cut off.
     ///
     /// # Errors
     /// A replica that was cut off has the key.
-    pub async fn until_heard(&self, key: &str, cut: &[usize]) -> Result<(), ScenarioError> {
+    pub async fn until_replicated(&self, key: &str, cut: &[usize]) -> Result<(), ScenarioError> {
         for (at, replica) in self.replicas.iter().enumerate() {
             if !cut.contains(&at) {
-                let heard = async || Ok(replica.has(key).await?.then_some(()));
-                poll("the write is replicated", heard).await?;
+                let replicated = async || Ok(replica.has(key).await?.then_some(()));
+                poll("the write is replicated", replicated).await?;
             } else if replica.has(key).await? {
-                let why = format!("the write was replicated before the partition began; {AGAIN}");
-                return Err(ScenarioError::NotMeasured(why));
+                let reason =
+                    format!("the write was replicated before the partition began; {AGAIN}");
+                return Err(ScenarioError::NotMeasured(reason));
             }
         }
         Ok(())
@@ -124,7 +125,7 @@ impl Replicated {
         let next = self.until_replaced(lost).await?;
         for &at in lost {
             let replica = &mut self.replicas[at];
-            replica.server = server::start_at(&replica.place).await?;
+            replica.server = server::start_at(&replica.spec).await?;
             sentinel::follow(&replica.server, next).await?;
         }
         Ok(())
@@ -133,14 +134,14 @@ impl Replicated {
     /// Partitions the primary from its replicas and the Sentinels. Its direct address stays
     /// reachable.
     pub fn cut_off(&mut self) {
-        self.front.pass(Passes::Nothing);
+        self.front.set_mode(LinkMode::Nothing);
         (0..REPLICAS).for_each(|replica| self.cut(replica));
         self.roles.mark(0, CUT_OFF);
     }
 
     /// Waits until a replica other than `lost` is promoted, and returns its address.
     pub async fn until_replaced(&mut self, lost: &[usize]) -> Result<SocketAddr, ScenarioError> {
-        self.tell_sentinels("failover-timeout", FAILOVER_MS[1]).await?;
+        self.configure_sentinels("failover-timeout", FAILOVER_MS[1]).await?;
         let next = poll("a replica is promoted", async || {
             for at in (0..REPLICAS).filter(|at| !lost.contains(at)) {
                 if takes_writes(&self.replicas[at].server).await {

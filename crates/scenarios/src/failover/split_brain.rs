@@ -8,7 +8,7 @@ use tokio::try_join;
 use super::{Context, buyer_pair::Pair, sentinel_deployment::Replicated};
 use crate::{
     Progress, ScenarioError,
-    harness::{faults::proxy::Passes, two_buyers::Meeting},
+    harness::{faults::proxy::LinkMode, two_buyers::TwoBuyerRun},
 };
 use locklab_locks::step::Step;
 use locklab_report::Part;
@@ -33,7 +33,7 @@ enum Guard {
 
 /// The observations of a partitioned primary.
 struct Split {
-    meeting: Meeting,
+    two_buyer_run: TwoBuyerRun,
     /// How long both primaries accepted writes.
     both: Duration,
     /// The time from the partition until the old primary rejected writes, if it did so in time.
@@ -45,19 +45,19 @@ pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     let _progress = Progress::spinner("Partitioning the Redis primary");
     let (mut unguarded, late) = try_join!(cut(context, Guard::None), cut(context, Guard::TooLate))?;
     let guarded = cut(context, Guard::InTime).await?;
-    unguarded.meeting.draw(part);
+    unguarded.two_buyer_run.draw(part);
     part.measure("split-brain duration", "ms", vec![millis(unguarded.both)]);
     let claim = "each primary grants the lock, so two buyers hold it and oversell";
-    unguarded.meeting.check(part, claim, unguarded.meeting.is_sold_twice());
+    unguarded.two_buyer_run.check(part, claim, unguarded.two_buyer_run.is_oversold());
     let name = "time until the isolated primary rejects writes (min-replicas-max-lag 1)";
     part.measure(name, "ms", vec![millis(guarded.refused)]);
     let claim = "with min-replicas-to-write 1, there is no oversell if the old primary starts \
         rejecting writes before a replica is promoted";
-    let is_met = guarded.meeting.is_sold_once([Outcome::Unavailable, Outcome::Sold]);
-    guarded.meeting.check(part, claim, is_met);
+    let is_met = guarded.two_buyer_run.is_sold_once([Outcome::Unavailable, Outcome::Sold]);
+    guarded.two_buyer_run.check(part, claim, is_met);
     let claim = "with min-replicas-to-write 1, the old primary can still grant a lock before it \
         starts rejecting writes. That lock causes an oversell";
-    late.meeting.check(part, claim, late.meeting.is_sold_twice());
+    late.two_buyer_run.check(part, claim, late.two_buyer_run.is_oversold());
     Ok(())
 }
 
@@ -66,11 +66,11 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
     let mut redis = Replicated::start().await?;
     let lag = if guard == Guard::InTime { LAG } else { LAG_DEFAULT };
     if guard != Guard::None {
-        redis.tell_primary("min-replicas-max-lag", &lag.to_string()).await?;
-        redis.tell_primary("min-replicas-to-write", "1").await?;
+        redis.configure_primary("min-replicas-max-lag", &lag.to_string()).await?;
+        redis.configure_primary("min-replicas-to-write", "1").await?;
     }
     if guard == Guard::InTime {
-        redis.tell_sentinels("down-after-milliseconds", DOWN_AFTER_MS).await?;
+        redis.configure_sentinels("down-after-milliseconds", DOWN_AFTER_MS).await?;
     }
     // The partitioned client reaches no Sentinel, so it stays with the old primary.
     let urls = [&*redis.primary.url(), &redis.url];
@@ -100,7 +100,7 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
     let (first, _) = first.end().await?;
     if guard == Guard::None {
         // The Sentinels reach the old primary again, and demote it to a replica.
-        redis.front.pass(Passes::All);
+        redis.front.set_mode(LinkMode::All);
         redis.until_refused().await?;
         both = replaced.elapsed();
     }
@@ -109,6 +109,6 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
         "min_replicas_to_write": u8::from(guard != Guard::None),
         "min_replicas_max_lag_s": lag, "two_primaries_ms": both.as_millis() as u64,
     });
-    let meeting = pair.sum_up([first, second], redis.roles, conditions).await?;
-    Ok(Split { meeting, both, refused })
+    let two_buyer_run = pair.summarize([first, second], redis.roles, conditions).await?;
+    Ok(Split { two_buyer_run, both, refused })
 }

@@ -1,13 +1,13 @@
 //! The expected result of a race, and the check of the actual result against it.
 
 use super::race::{RACES_MAX, Race};
-use crate::{Recorded, ScenarioError};
+use crate::{FinalState, ScenarioError};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Run, RunEntry};
 use locklab_shop::{stock::ledger::Tally, strategy::Expected};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Promise {
+pub enum Guarantee {
     /// No oversell, in every run.
     Exact,
     /// No oversell in any run, as long as no lease expires early.
@@ -16,11 +16,11 @@ pub enum Promise {
     Oversell,
 }
 
-impl Promise {
+impl Guarantee {
     /// What the strategy of a race promises under its conditions.
     pub fn listed(race: &Race) -> Self {
         // Buyers arrive after a lease has expired only if they retry, and not from one FIFO queue.
-        let comes_late = race.patience.policy != RetryPolicy::None && !race.is_in_line();
+        let comes_late = race.patience.policy != RetryPolicy::None && !race.is_fifo_queued();
         let outlasts = race.work > race.ttl && comes_late;
         match race.lock.row().expected {
             Expected::Oversells => Self::Oversell,
@@ -38,7 +38,7 @@ impl Promise {
 
     /// Whether a race is conclusive. It is not if nothing was sold, as after a split Redlock vote,
     /// or if an expected oversell did not occur.
-    pub fn can_be_judged(self, tally: &Tally) -> bool {
+    pub fn is_conclusive(self, tally: &Tally) -> bool {
         match self {
             Self::Exact | Self::ExactWithinTtl => tally.sold > 0,
             Self::Oversell => tally.oversold() > 0,
@@ -57,17 +57,17 @@ impl Promise {
 
 /// Calls `run` with the race number until a race is conclusive, at most [`RACES_MAX`] times.
 /// Returns the number of races, and the purchases and final state of the last.
-pub async fn until_judged(
+pub async fn run_until_conclusive(
     race: &Race,
-    promise: Promise,
-    mut run: impl AsyncFnMut(u32) -> Result<(Vec<RunEntry>, Recorded), ScenarioError>,
-) -> Result<(u32, Vec<RunEntry>, Recorded), ScenarioError> {
+    guarantee: Guarantee,
+    mut run: impl AsyncFnMut(u32) -> Result<(Vec<RunEntry>, FinalState), ScenarioError>,
+) -> Result<(u32, Vec<RunEntry>, FinalState), ScenarioError> {
     let mut races = 1;
     loop {
-        let (entries, recorded) = run(races).await?;
-        let shows = race.has_enough() || promise.can_be_judged(&recorded.tally);
-        if shows || races == RACES_MAX {
-            return Ok((races, entries, recorded));
+        let (entries, final_state) = run(races).await?;
+        let is_conclusive = race.has_stock_for_all() || guarantee.is_conclusive(&final_state.tally);
+        if is_conclusive || races == RACES_MAX {
+            return Ok((races, entries, final_state));
         }
         races += 1;
     }
@@ -75,7 +75,10 @@ pub async fn until_judged(
 
 /// The retry policy that stresses a lock most. With most policies, buyers also arrive after a lease
 /// has expired; in a single process's FIFO queue, they never contend.
-pub fn hardest(policies: impl IntoIterator<Item = RetryPolicy>, processes: u32) -> RetryPolicy {
+pub fn most_demanding_policy(
+    policies: impl IntoIterator<Item = RetryPolicy>,
+    processes: u32,
+) -> RetryPolicy {
     let hardness = |policy: &RetryPolicy| match policy {
         RetryPolicy::Fifo if processes <= 1 => 0,
         RetryPolicy::None => 1,
@@ -84,12 +87,12 @@ pub fn hardest(policies: impl IntoIterator<Item = RetryPolicy>, processes: u32) 
     policies.into_iter().max_by_key(hardness).unwrap_or_default()
 }
 
-fn tell(runs: &[Run]) -> String {
+fn format_runs(runs: &[Run]) -> String {
     let range = |number: fn(&Run) -> i64| {
         let numbers = || runs.iter().map(number);
         match (numbers().min().unwrap_or_default(), numbers().max().unwrap_or_default()) {
-            (least, most) if least == most => most.to_string(),
-            (least, most) => format!("{least} to {most}"),
+            (min, max) if min == max => max.to_string(),
+            (min, max) => format!("{min} to {max}"),
         }
     };
     let count = match runs.len() {
@@ -107,7 +110,7 @@ fn tell(runs: &[Run]) -> String {
         true => format!(". The number of lost updates was {}", range(|run| run.lost_updates)),
         false => String::new(),
     };
-    let found = match runs.iter().filter(|run| run.audit["ok"] != true).count() {
+    let audit = match runs.iter().filter(|run| run.audit["ok"] != true).count() {
         0 => "The audit passed".to_owned(),
         bad if bad == runs.len() => "The audit failed".to_owned(),
         bad => format!("The audit failed in {bad} of the runs"),
@@ -117,60 +120,65 @@ fn tell(runs: &[Run]) -> String {
         _ => String::new(),
     };
     let sales = format!("{count}{sold} {units} sold from a stock of {initial}");
-    format!("{sales}. {oversold}{lost}. {found}{races}")
+    format!("{sales}. {oversold}{lost}. {audit}{races}")
 }
 
-pub fn judge(part: &mut Part, promise: Promise, race: &Race, runs: &[Run]) {
-    let (claim, seen) = (promise.claim(), tell(runs));
+pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
+    let (claim, observed) = (guarantee.claim(), format_runs(runs));
     let is_exact = |run: &Run| run.audit["ok"] == true && !run.oversold;
-    let is_outlived = |run: &Run| run.entries.iter().any(|entry| entry.ttl_violated);
+    let has_ttl_violation = |run: &Run| run.entries.iter().any(|entry| entry.ttl_violated);
     let all_are_exact = runs.iter().all(is_exact);
-    let any_is_caught = runs.iter().any(|run| run.oversold && run.audit["ok"] == false);
-    let apart = race.keeps_apart();
-    match promise {
-        _ if apart.is_some() && all_are_exact => {
-            part.unknown(claim, format!("{seen}. {}", apart.unwrap_or_default()));
+    let any_is_detected = runs.iter().any(|run| run.oversold && run.audit["ok"] == false);
+    let no_contention = race.no_contention_reason();
+    match guarantee {
+        _ if no_contention.is_some() && all_are_exact => {
+            part.unknown(claim, format!("{observed}. {}", no_contention.unwrap_or_default()));
         }
-        Promise::Exact | Promise::ExactWithinTtl if all_are_exact => {
+        Guarantee::Exact | Guarantee::ExactWithinTtl if all_are_exact => {
             if runs.iter().any(|run| run.sold == 0) {
-                part.unknown(claim, format!("{seen}. A run without a sale does not test the lock"));
+                part.unknown(
+                    claim,
+                    format!("{observed}. A run without a sale does not test the lock"),
+                );
             } else {
-                part.check(claim, seen, true);
+                part.check(claim, observed, true);
             }
         }
-        Promise::ExactWithinTtl if runs.iter().all(|run| is_exact(run) || is_outlived(run)) => {
-            let why = "Locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.check(claim, format!("{seen}. {why}"), false);
+        Guarantee::ExactWithinTtl
+            if runs.iter().all(|run| is_exact(run) || has_ttl_violation(run)) =>
+        {
+            let reason = "Locks expired although the work is shorter than the TTL. Raise --ttl";
+            part.check(claim, format!("{observed}. {reason}"), false);
         }
         // The user may have asked for more than the lock promises.
-        Promise::Exact if Promise::listed(race) == Promise::Oversell => {
+        Guarantee::Exact if Guarantee::listed(race) == Guarantee::Oversell => {
             let name = race.lock.row().name;
             let hint = format!("`{name}` is known to oversell under these conditions");
-            part.check(claim, format!("{seen}. {hint}"), false);
+            part.check(claim, format!("{observed}. {hint}"), false);
         }
-        Promise::Exact | Promise::ExactWithinTtl => part.check(claim, seen, false),
-        Promise::Oversell if race.has_enough() => {
+        Guarantee::Exact | Guarantee::ExactWithinTtl => part.check(claim, observed, false),
+        Guarantee::Oversell if race.has_stock_for_all() => {
             part.unknown(
                 claim,
                 "there is a unit for every buyer, so an oversell is impossible. Lower --stock",
             );
         }
-        Promise::Oversell => part.check(claim, seen, any_is_caught),
+        Guarantee::Oversell => part.check(claim, observed, any_is_detected),
     }
     let entries = runs.iter().flat_map(|run| &run.entries);
     let undecided = entries.filter(|entry| !entry.outcome.is_decided());
     let first = undecided.clone().find_map(|entry| entry.error.as_deref());
-    note_undecided(part, undecided.count(), first);
+    record_undecided(part, undecided.count(), first);
 }
 
 /// Adds an inconclusive check if any purchases ended in an error.
-pub fn note_undecided(part: &mut Part, count: usize, first: Option<&str>) {
+pub fn record_undecided(part: &mut Part, count: usize, first: Option<&str>) {
     if count > 0 {
-        let seen = format!(
+        let observed = format!(
             "{count} of the purchases ended in an error. The first error was: {}",
             first.unwrap_or_default()
         );
-        part.unknown("every purchase completes", seen);
+        part.unknown("every purchase completes", observed);
     }
 }
 
@@ -186,51 +194,57 @@ mod tests {
 
     fn race() -> Race {
         let (work, ttl) = (Duration::from_millis(5), Duration::from_secs(5));
-        let (scenario, lock, patience) = ("test", StrategyId::Safe, RetryOptions::default());
-        Race { scenario, lock, units: 1, buyers: 50, processes: 1, work, ttl, patience }
+        let (scenario, lock, retry) = ("test", StrategyId::Safe, RetryOptions::default());
+        Race { scenario, lock, units: 1, buyers: 50, processes: 1, work, ttl, patience: retry }
     }
 
     #[test]
     fn guarantee_depends_on_the_workload() {
         let spread = Race { processes: 2, ..race() };
         let alone = Race { work: Duration::from_secs(6), ..race() };
-        let patience = RetryOptions { policy: RetryPolicy::Fixed, ..RetryOptions::default() };
-        let late = Race { patience, ..alone };
+        let retry = RetryOptions { policy: RetryPolicy::Fixed, ..RetryOptions::default() };
+        let late = Race { patience: retry, ..alone };
         for (name, in_calm, when_spread, when_late) in [
-            ("none", Promise::Oversell, Promise::Oversell, Promise::Oversell),
-            ("mutex", Promise::Exact, Promise::Oversell, Promise::Exact),
-            ("safe", Promise::ExactWithinTtl, Promise::ExactWithinTtl, Promise::Oversell),
-            ("naive", Promise::ExactWithinTtl, Promise::ExactWithinTtl, Promise::Oversell),
-            ("watchdog", Promise::Exact, Promise::Exact, Promise::Exact),
-            ("fenced", Promise::Exact, Promise::Exact, Promise::Exact),
-            ("atomic", Promise::Exact, Promise::Exact, Promise::Exact),
+            ("none", Guarantee::Oversell, Guarantee::Oversell, Guarantee::Oversell),
+            ("mutex", Guarantee::Exact, Guarantee::Oversell, Guarantee::Exact),
+            ("safe", Guarantee::ExactWithinTtl, Guarantee::ExactWithinTtl, Guarantee::Oversell),
+            ("naive", Guarantee::ExactWithinTtl, Guarantee::ExactWithinTtl, Guarantee::Oversell),
+            ("watchdog", Guarantee::Exact, Guarantee::Exact, Guarantee::Exact),
+            ("fenced", Guarantee::Exact, Guarantee::Exact, Guarantee::Exact),
+            ("atomic", Guarantee::Exact, Guarantee::Exact, Guarantee::Exact),
         ] {
             let lock: StrategyId = name.parse().unwrap();
             let promises = [&race(), &spread, &late]
-                .map(|race| Promise::listed(&Race { lock, ..race.clone() }));
+                .map(|race| Guarantee::listed(&Race { lock, ..race.clone() }));
             assert_eq!(promises, [in_calm, when_spread, when_late], "{name}");
         }
         // Without retries, or in a FIFO queue, no buyer arrives after the lease has expired.
-        assert_eq!(Promise::listed(&alone), Promise::ExactWithinTtl);
-        let promise = |processes| Promise::listed(&Race { processes, ..in_line(&late) });
-        assert_eq!((promise(1), promise(2)), (Promise::ExactWithinTtl, Promise::Oversell));
+        assert_eq!(Guarantee::listed(&alone), Guarantee::ExactWithinTtl);
+        let guarantee = |processes| Guarantee::listed(&Race { processes, ..in_line(&late) });
+        assert_eq!((guarantee(1), guarantee(2)), (Guarantee::ExactWithinTtl, Guarantee::Oversell));
     }
 
     /// The same race with `retry=fifo`.
     fn in_line(race: &Race) -> Race {
-        let patience = RetryOptions { policy: RetryPolicy::Fifo, ..RetryOptions::default() };
-        Race { patience, ..race.clone() }
+        let retry = RetryOptions { policy: RetryPolicy::Fifo, ..RetryOptions::default() };
+        Race { patience: retry, ..race.clone() }
     }
 
     #[test]
-    fn the_hardest_test_is_one_in_which_buyers_come_late() {
+    fn most_demanding_policy_has_late_arrivals() {
         assert_eq!(
-            hardest([RetryPolicy::None, RetryPolicy::Jitter, RetryPolicy::Fifo], 1),
+            most_demanding_policy([RetryPolicy::None, RetryPolicy::Jitter, RetryPolicy::Fifo], 1),
             RetryPolicy::Jitter
         );
-        assert_eq!(hardest([RetryPolicy::None, RetryPolicy::Fifo], 1), RetryPolicy::None);
-        assert_eq!(hardest([RetryPolicy::None, RetryPolicy::Fifo], 2), RetryPolicy::Fifo);
-        assert_eq!(hardest([RetryPolicy::Fifo], 1), RetryPolicy::Fifo);
+        assert_eq!(
+            most_demanding_policy([RetryPolicy::None, RetryPolicy::Fifo], 1),
+            RetryPolicy::None
+        );
+        assert_eq!(
+            most_demanding_policy([RetryPolicy::None, RetryPolicy::Fifo], 2),
+            RetryPolicy::Fifo
+        );
+        assert_eq!(most_demanding_policy([RetryPolicy::Fifo], 1), RetryPolicy::Fifo);
     }
 
     fn run(sold: i64, ok: bool) -> Run {
@@ -238,61 +252,61 @@ mod tests {
         Run::new("none", &tally, json!({ "ok": ok }), Vec::new())
     }
 
-    fn met(promise: Promise, race: &Race, runs: &[Run]) -> CheckResult {
+    fn met(guarantee: Guarantee, race: &Race, runs: &[Run]) -> CheckResult {
         let mut part = Part::new("a race");
-        judge(&mut part, promise, race, runs);
+        judge(&mut part, guarantee, race, runs);
         part.checks.iter().map(|check| check.met).max().unwrap()
     }
 
     #[test]
-    fn exact_is_for_every_run_and_oversold_for_one() {
+    fn correctness_needs_every_run_and_oversell_needs_one() {
         let at = race();
-        for promise in [Promise::Exact, Promise::ExactWithinTtl] {
-            let met = |runs: &[Run]| met(promise, &at, runs);
+        for guarantee in [Guarantee::Exact, Guarantee::ExactWithinTtl] {
+            let met = |runs: &[Run]| met(guarantee, &at, runs);
             assert_eq!(met(&[run(1, true), run(1, true)]), CheckResult::Yes);
             assert_eq!(met(&[run(1, true), run(0, true)]), CheckResult::Unknown);
             assert_eq!(met(&[run(2, false), run(0, true)]), CheckResult::No);
             assert_eq!(met(&[run(1, true), run(2, false)]), CheckResult::No);
         }
         assert_eq!(
-            met(Promise::Exact, &at, &[run(1, false)]),
+            met(Guarantee::Exact, &at, &[run(1, false)]),
             CheckResult::No,
             "an update was lost"
         );
         assert_eq!(
-            met(Promise::Exact, &at, &[run(0, true)]),
+            met(Guarantee::Exact, &at, &[run(0, true)]),
             CheckResult::Unknown,
             "nothing was sold"
         );
-        assert_eq!(met(Promise::Oversell, &at, &[run(1, true), run(2, false)]), CheckResult::Yes);
-        assert_eq!(met(Promise::Oversell, &at, &[run(1, true)]), CheckResult::No, "not caught");
+        assert_eq!(met(Guarantee::Oversell, &at, &[run(1, true), run(2, false)]), CheckResult::Yes);
+        assert_eq!(met(Guarantee::Oversell, &at, &[run(1, true)]), CheckResult::No, "not caught");
         assert_eq!(
-            met(Promise::Oversell, &at, &[run(2, true)]),
+            met(Guarantee::Oversell, &at, &[run(2, true)]),
             CheckResult::No,
             "the audit missed it"
         );
         // With a FIFO queue, a lock's defects cannot show.
-        for promise in [Promise::Exact, Promise::ExactWithinTtl, Promise::Oversell] {
-            assert_eq!(met(promise, &in_line(&at), &[run(1, true)]), CheckResult::Unknown);
+        for guarantee in [Guarantee::Exact, Guarantee::ExactWithinTtl, Guarantee::Oversell] {
+            assert_eq!(met(guarantee, &in_line(&at), &[run(1, true)]), CheckResult::Unknown);
         }
-        assert_eq!(met(Promise::Oversell, &in_line(&at), &[run(2, false)]), CheckResult::Yes);
+        assert_eq!(met(Guarantee::Oversell, &in_line(&at), &[run(2, false)]), CheckResult::Yes);
         // Nor can a single buyer show it.
         let alone = Race { buyers: 1, ..race() };
-        assert_eq!(met(Promise::Exact, &alone, &[run(1, true)]), CheckResult::Unknown);
-        assert_eq!(met(Promise::Exact, &alone, &[run(1, false)]), CheckResult::No);
+        assert_eq!(met(Guarantee::Exact, &alone, &[run(1, true)]), CheckResult::Unknown);
+        assert_eq!(met(Guarantee::Exact, &alone, &[run(1, false)]), CheckResult::No);
         let enough = Race { units: 50, ..at };
-        assert_eq!(met(Promise::Oversell, &enough, &[run(1, true)]), CheckResult::Unknown);
+        assert_eq!(met(Guarantee::Oversell, &enough, &[run(1, true)]), CheckResult::Unknown);
     }
 
     #[test]
     fn several_runs_are_reported_as_ranges() {
         let once = "1 unit was sold from a stock of 1. Nothing was oversold. The audit passed";
-        assert_eq!(tell(&[run(1, true)]), once);
+        assert_eq!(format_runs(&[run(1, true)]), once);
         let several = "in each of 3 runs, 0 to 3 units were sold from a stock of 1. The product \
             was oversold by 0 to 2. The audit failed in 1 of the runs";
-        assert_eq!(tell(&[run(1, true), run(3, false), run(0, true)]), several);
+        assert_eq!(format_runs(&[run(1, true), run(3, false), run(0, true)]), several);
         let late = "2 units were sold from a stock of 1. The product was oversold by 1. The audit \
             failed. Locklab ran the race 3 times for this result";
-        assert_eq!(tell(&[Run { races: 3, ..run(2, false) }]), late);
+        assert_eq!(format_runs(&[Run { races: 3, ..run(2, false) }]), late);
     }
 }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::{gone, poll};
+use super::{missing_product, poll};
 use crate::ScenarioError;
 use locklab_lab::Lab;
 use locklab_report::{LockOutcome, Part, Run, RunEntry, Timeline, numbers, timeline::from_history};
@@ -19,7 +19,7 @@ use locklab_shop::{
     strategy::{StrategyId, server::Store},
 };
 
-pub struct Recorded {
+pub struct FinalState {
     pub tally: Tally,
     pub history: Vec<Record>,
     pub verdict: Verdict,
@@ -29,7 +29,7 @@ pub struct Recorded {
     lock: StrategyId,
 }
 
-impl Recorded {
+impl FinalState {
     /// Flushes this lab's records, then reads the store.
     pub async fn of(lab: &Lab, product: &Product, lock: StrategyId) -> Result<Self, ScenarioError> {
         Self::of_all(std::slice::from_ref(lab), product, lock).await
@@ -62,7 +62,7 @@ impl Recorded {
             Some(lab) => lab.shop().evidence(product, store).await?,
             None => None,
         };
-        let evidence = evidence.ok_or_else(|| gone(product))?;
+        let evidence = evidence.ok_or_else(|| missing_product(product))?;
         let verdict = Verdict::over(&evidence);
         let dropped = evidence.recorded.saturating_sub(evidence.history.len() as u64);
         let (tally, history, product) = (evidence.tally, evidence.history, product.clone());
@@ -128,7 +128,7 @@ impl Recorded {
 }
 
 /// How a purchase ended, as the rest of a sentence that begins with its buyer.
-pub fn ending(outcome: Outcome) -> &'static str {
+pub fn describe_outcome(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Sold => "completed its purchase",
         Outcome::SoldOut => "found the product sold out",
@@ -142,7 +142,7 @@ pub fn ending(outcome: Outcome) -> &'static str {
 }
 
 /// Maps each order to its buyer's name.
-pub fn buyers_of(entries: &[RunEntry]) -> impl Fn(&str) -> Option<String> + '_ {
+pub fn buyer_names(entries: &[RunEntry]) -> impl Fn(&str) -> Option<String> + '_ {
     |id| {
         let of_order = entries.iter().find(|entry| entry.order_id == id);
         of_order.map(RunEntry::name)

@@ -4,7 +4,7 @@
 use nix::sys::signal::Signal;
 use tokio::time::{Duration, Instant};
 
-use super::race::{buyer_plan::Plan, worker_pool::BuyerProcesses, worker_process};
+use super::race::{buyer_plan::Plan, worker_pool::WorkerPool, worker_process};
 use crate::{Harness, ScenarioError};
 use locklab_locks::{
     fault::{Action, Fault},
@@ -16,7 +16,7 @@ use locklab_shop::{measure::clock, strategy::StrategyId};
 
 /// The process of a paused lock holder.
 pub struct Holder {
-    processes: BuyerProcesses,
+    processes: WorkerPool,
     /// When the buyer was started, in nanoseconds by the machine's clock. It held no lock before.
     pub began_ns: u64,
 }
@@ -30,10 +30,10 @@ impl Holder {
         length: Duration,
     ) -> Result<Self, ScenarioError> {
         plan.faults.push(Fault { action: Action::Pause(length), step });
-        let mut processes = BuyerProcesses::start(harness, vec![vec![plan]]).await?;
+        let mut processes = WorkerPool::start(harness, vec![vec![plan]]).await?;
         let began_ns = clock::now_ns();
-        processes.go().await?;
-        processes.standing().await?;
+        processes.release().await?;
+        processes.wait_until_paused().await?;
         Ok(Self { processes, began_ns })
     }
 
@@ -47,7 +47,7 @@ impl Holder {
     pub async fn entry(mut self) -> Result<RunEntry, ScenarioError> {
         let entries = self.processes.entries().await?;
         self.processes.end().await?;
-        only(entries, "the holder")
+        single_entry(entries, "the holder")
     }
 
     /// Asks the process to exit, and waits for it.
@@ -57,29 +57,30 @@ impl Holder {
 }
 
 /// The first of these steps that purchases under the strategy have.
-pub fn first_of(strategy: StrategyId, steps: &[Step]) -> Option<Step> {
+pub fn first_supported_step(strategy: StrategyId, steps: &[Step]) -> Option<Step> {
     steps.iter().copied().find(|step| strategy.row().steps.contains(step))
 }
 
 /// Makes one purchase from this process. If it fails because of a server, that is an error.
 pub async fn buy(harness: &Harness, plan: Plan) -> Result<RunEntry, ScenarioError> {
     let (shop, faults) = (harness.lab.shop(), harness.lab.faults());
-    let entry = only(worker_process::buy(shop, faults, plan, Instant::now()).await, "a purchase")?;
+    let entry =
+        single_entry(worker_process::buy(shop, faults, plan, Instant::now()).await, "a purchase")?;
     if entry.outcome.is_decided() {
         return Ok(entry);
     }
-    let why = entry.error.unwrap_or_default();
-    Err(ScenarioError::NotMeasured(format!("a purchase ended in an error: {why}")))
+    let reason = entry.error.unwrap_or_default();
+    Err(ScenarioError::NotMeasured(format!("a purchase ended in an error: {reason}")))
 }
 
-fn only(entries: Vec<RunEntry>, whose: &str) -> Result<RunEntry, ScenarioError> {
+fn single_entry(entries: Vec<RunEntry>, source: &str) -> Result<RunEntry, ScenarioError> {
     let first = entries.into_iter().next();
-    first.ok_or_else(|| ScenarioError::NotMeasured(format!("{whose} returned no result")))
+    first.ok_or_else(|| ScenarioError::NotMeasured(format!("{source} returned no result")))
 }
 
 /// Retry options with a fixed delay of `base` and a timeout of `wait`; no retries if `wait` is
 /// zero.
-pub fn asking(base: Duration, wait: Duration) -> RetryOptions {
+pub fn fixed_retry(base: Duration, wait: Duration) -> RetryOptions {
     let policy = if wait.is_zero() { RetryPolicy::None } else { RetryPolicy::Fixed };
     RetryOptions { policy, base, wait, max_retries: u32::MAX, ..RetryOptions::default() }
 }

@@ -24,16 +24,17 @@ use locklab_report::{CheckResult, Part, Report, Run, html, text::Text};
 const SETUP_MARGIN: Duration = Duration::from_secs(1);
 
 /// Runs a scenario, shows its report, and returns the exit code.
-pub async fn tell(
+pub async fn print_report(
     config: &Config,
     output: &OutputArgs,
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
 ) -> Result<u8, ScenarioError> {
-    tell_as(config, output, scenario, |report, width| text(&report, output.quiet, width)).await
+    print_report_with(config, output, scenario, |report, width| text(&report, output.quiet, width))
+        .await
 }
 
-/// Like [`tell`], with the text that `render` returns for a terminal width.
-pub async fn tell_as(
+/// Like [`print_report`], with the text that `render` returns for a terminal width.
+pub async fn print_report_with(
     config: &Config,
     output: &OutputArgs,
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
@@ -58,11 +59,11 @@ pub async fn tell_as(
     }
     let mut report = report?;
     if config.stop.is_cancelled() {
-        let found = report.answer.take().unwrap_or_default();
-        let told = format!("Stopped early, so the results are partial. {found}");
-        report.answer = Some(told.trim_end().to_owned());
+        let answer = report.answer.take().unwrap_or_default();
+        let notice = format!("Stopped early, so the results are partial. {answer}");
+        report.answer = Some(notice.trim_end().to_owned());
     }
-    Ok(show(report, output, render))
+    Ok(emit(report, output, render))
 }
 
 /// The standard text of a report.
@@ -74,15 +75,15 @@ pub fn text(report: &Report, quiet: bool, width: usize) -> String {
 fn check(output: &OutputArgs) -> Result<(), ScenarioError> {
     let Some(path) = &output.html else { return Ok(()) };
     if fs::metadata(path).is_ok_and(|it| !it.is_file()) {
-        return Err(refused("--html", path, &"not a regular file"));
+        return Err(invalid_path("--html", path, &"not a regular file"));
     }
-    let written = fs::create_dir_all(folder_of(path)).and_then(|()| page_in(path));
-    written.map(drop).map_err(|error| refused("--html", path, &error))
+    let written = fs::create_dir_all(folder_of(path)).and_then(|()| temp_file_beside(path));
+    written.map(drop).map_err(|error| invalid_path("--html", path, &error))
 }
 
-fn refused(flag: &str, path: &Path, why: &dyn Display) -> ScenarioError {
+fn invalid_path(flag: &str, path: &Path, reason: &dyn Display) -> ScenarioError {
     let (path, valid) = (path.display(), "expected a file in a writable directory");
-    ScenarioError::Usage(format!("{flag} {path}: {why}; {valid}"))
+    ScenarioError::Usage(format!("{flag} {path}: {reason}; {valid}"))
 }
 
 fn folder_of(path: &Path) -> &Path {
@@ -90,8 +91,8 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 /// Prints a report, writes its page, and returns the exit code.
-fn show(report: Report, output: &OutputArgs, render: impl FnOnce(Report, usize) -> String) -> u8 {
-    let paged = output.html.as_ref().map_or(Ok(()), |path| {
+fn emit(report: Report, output: &OutputArgs, render: impl FnOnce(Report, usize) -> String) -> u8 {
+    let html_result = output.html.as_ref().map_or(Ok(()), |path| {
         write_page(&report, path).map_err(|error| format!("--html {}: {error}", path.display()))
     });
     let mut code = match report.met() {
@@ -104,8 +105,8 @@ fn show(report: Report, output: &OutputArgs, render: impl FnOnce(Report, usize) 
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
         printed => printed.map_err(|error| format!("cannot write the report: {error}")),
     };
-    for lost in [printed, paged].into_iter().filter_map(Result::err) {
-        writeln!(io::stderr(), "locklab: {lost}").ok();
+    for failure in [printed, html_result].into_iter().filter_map(Result::err) {
+        writeln!(io::stderr(), "locklab: {failure}").ok();
         if code == 0 {
             code = EXIT_NOT_MEASURED;
         }
@@ -158,13 +159,13 @@ fn in_ascii(text: &str) -> String {
 
 /// Writes the page atomically, through a temporary file and a rename.
 fn write_page(report: &Report, path: &Path) -> io::Result<()> {
-    let mut file = page_in(path)?;
+    let mut file = temp_file_beside(path)?;
     file.write_all(html::page(report).as_bytes())?;
     file.persist(path)?;
     Ok(())
 }
 
-fn page_in(path: &Path) -> io::Result<NamedTempFile> {
+fn temp_file_beside(path: &Path) -> io::Result<NamedTempFile> {
     // Temporary files are private by default, but a page should be as readable as other files.
     let permissions = Permissions::from_mode(0o666);
     tempfile::Builder::new()
@@ -177,11 +178,11 @@ fn page_in(path: &Path) -> io::Result<NamedTempFile> {
 /// folder if it is missing.
 pub fn check_output(path: &Path) -> Result<(), ScenarioError> {
     if path.is_dir() || path.file_name().is_none() {
-        return Err(refused("--output", path, &"not a file path"));
+        return Err(invalid_path("--output", path, &"not a file path"));
     }
     let folder = folder_of(path);
     let written = fs::create_dir_all(folder).and_then(|()| tempfile::tempfile_in(folder));
-    written.map(drop).map_err(|error| refused("--output", path, &error))
+    written.map(drop).map_err(|error| invalid_path("--output", path, &error))
 }
 
 /// Writes each run to a file, as the PHP lab did. `path` maps a run and a prefix to its file; the
@@ -190,20 +191,20 @@ pub fn check_output(path: &Path) -> Result<(), ScenarioError> {
 pub fn write_runs(report: &mut Report, path: impl Fn(&Run, String) -> PathBuf) {
     let are_several = report.runs.0.iter().any(|run| run.run > 1);
     let write = |run: &Run| {
-        let which = if are_several { format!("run{}_", run.run) } else { String::new() };
-        let path = path(run, which);
+        let run_prefix = if are_several { format!("run{}_", run.run) } else { String::new() };
+        let path = path(run, run_prefix);
         let json = serde_json::to_vec_pretty(&report.export(run)).map_err(io::Error::from);
         let written = json.and_then(|json| fs::write(&path, json));
         written.map_err(|error| format!("{}: {error}", path.display()))
     };
-    let lost: Vec<String> = report.runs.0.iter().filter_map(|run| write(run).err()).collect();
-    if let Some(first) = lost.first() {
+    let failure: Vec<String> = report.runs.0.iter().filter_map(|run| write(run).err()).collect();
+    if let Some(first) = failure.first() {
         let mut part = Part::new("Output files (--output)");
-        let why = format!(
+        let reason = format!(
             "{} of the files could not be written. The first error was: {first}",
-            lost.len()
+            failure.len()
         );
-        part.unknown("every run is written to its file", why);
+        part.unknown("every run is written to its file", reason);
         report.parts.push(part);
     }
 }

@@ -8,18 +8,18 @@ use locklab_report::Part;
 ///
 /// # Errors
 /// The flags conflict, or no part could run.
-pub async fn show_parts<N: Copy>(
+pub async fn run_parts<N: Copy>(
     config: &Config,
     (names, runs): (&[N], u32),
     title: fn(N) -> &'static str,
-    show: impl AsyncFn(N, &mut Part) -> Result<(), ScenarioError>,
+    run_part: impl AsyncFn(N, &mut Part) -> Result<(), ScenarioError>,
 ) -> Result<Vec<Part>, ScenarioError> {
     let (mut parts, mut errors) = (Vec::new(), Vec::new());
     for &name in names {
         let mut part = Part::new(title(name));
         for run in 1..=runs {
             let (first, pictures) = (part.checks.len(), part.pictures.len());
-            match config.stop.run_until_cancelled(show(name, &mut part)).await {
+            match config.stop.run_until_cancelled(run_part(name, &mut part)).await {
                 Some(Err(error)) if error.exit() == EXIT_USAGE => return Err(error),
                 Some(Err(error)) => {
                     part.unknown("the scenario runs to completion", &error);
@@ -45,8 +45,8 @@ pub async fn show_parts<N: Copy>(
             break;
         }
     }
-    let told: usize = parts.iter().map(|part| part.checks.len()).sum();
-    if told == errors.len()
+    let checks: usize = parts.iter().map(|part| part.checks.len()).sum();
+    if checks == errors.len()
         && let Some(first) = errors.into_iter().next()
     {
         return Err(first);

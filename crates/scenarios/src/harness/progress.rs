@@ -18,7 +18,7 @@ use locklab_cli::wants_ascii;
 use locklab_shop::{product::Product, strategy::StrategyId};
 
 /// How often the spinner moves.
-const TURN: Duration = Duration::from_millis(120);
+const TICK_INTERVAL: Duration = Duration::from_millis(120);
 /// The minimum time between two lines if there is no terminal.
 const LINE_INTERVAL: Duration = Duration::from_secs(2);
 /// What the line shows, without colours. The end of a long message is cut off: a second line would
@@ -51,48 +51,48 @@ pub type ProgressHandle = Arc<Mutex<Doing>>;
 /// Shows the current step until it is dropped. Messages read like "Starting PostgreSQL".
 pub struct Progress {
     bar: ProgressBar,
-    told: Option<ProgressHandle>,
+    shared: Option<ProgressHandle>,
     _lines: Option<AbortOnDropHandle<()>>,
 }
 
 impl Progress {
     /// Progress of something that takes an unknown time.
-    pub fn spinner(what: impl Into<String>) -> Self {
-        Self::show(ProgressBar::new_spinner(), SPINNER, what)
+    pub fn spinner(message: impl Into<String>) -> Self {
+        Self::show(ProgressBar::new_spinner(), SPINNER, message)
     }
 
     /// Progress of `len` steps; [`Self::tick`] counts them.
-    pub fn bar(len: u64, what: impl Into<String>) -> Self {
-        Self::show(ProgressBar::new(len), BAR, what)
+    pub fn bar(len: u64, message: impl Into<String>) -> Self {
+        Self::show(ProgressBar::new(len), BAR, message)
     }
 
     /// Progress that is published to a race's web page instead of a terminal.
-    pub fn told(watched: ProgressHandle) -> Self {
-        Self { bar: ProgressBar::hidden(), told: Some(watched), _lines: None }
+    pub fn shared(progress_handle: ProgressHandle) -> Self {
+        Self { bar: ProgressBar::hidden(), shared: Some(progress_handle), _lines: None }
     }
 
-    fn show(bar: ProgressBar, template: &str, what: impl Into<String>) -> Self {
+    fn show(bar: ProgressBar, template: &str, message: impl Into<String>) -> Self {
         if IS_QUIET.load(Ordering::Relaxed) {
-            return Self { bar: ProgressBar::hidden(), told: None, _lines: None };
+            return Self { bar: ProgressBar::hidden(), shared: None, _lines: None };
         }
         // If the template is not valid, the default is shown.
         if let Ok(style) = ProgressStyle::with_template(template) {
             bar.set_style(style);
         }
-        bar.set_message(what.into());
+        bar.set_message(message.into());
         if !bar.is_hidden() {
-            bar.enable_steady_tick(TURN);
-            return Self { bar, told: None, _lines: None };
+            bar.enable_steady_tick(TICK_INTERVAL);
+            return Self { bar, shared: None, _lines: None };
         }
         let lines = AbortOnDropHandle::new(tokio::spawn(print(bar.clone())));
-        Self { bar, told: None, _lines: Some(lines) }
+        Self { bar, shared: None, _lines: Some(lines) }
     }
 
     /// Changes the message.
-    pub fn say(&self, what: impl Into<String>) {
-        match &self.told {
-            Some(watched) => watched.lock().what = what.into(),
-            None => self.bar.set_message(what.into()),
+    pub fn set_message(&self, message: impl Into<String>) {
+        match &self.shared {
+            Some(progress_handle) => progress_handle.lock().what = message.into(),
+            None => self.bar.set_message(message.into()),
         }
     }
 

@@ -13,9 +13,9 @@ use tokio::{
 
 use self::{
     buyer_plan::{Plan, shuffled, spread},
-    worker_pool::{BuyerProcesses, START},
+    worker_pool::{START_DELAY, WorkerPool},
 };
-use crate::{Harness, Recorded, ScenarioError};
+use crate::{FinalState, Harness, ScenarioError};
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::{RunEntry, counted};
 use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
@@ -42,31 +42,31 @@ pub struct Race {
 
 impl Race {
     /// Whether there is a unit for every buyer, so that an oversell is impossible.
-    pub fn has_enough(&self) -> bool {
+    pub fn has_stock_for_all(&self) -> bool {
         u64::from(self.buyers) <= self.units
     }
 
     /// Whether a single FIFO queue serializes the buyers, regardless of the lock.
-    pub fn is_in_line(&self) -> bool {
+    pub fn is_fifo_queued(&self) -> bool {
         let has_line = self.lock.row().has_lock() && self.patience.policy == RetryPolicy::Fifo;
         has_line && self.processes <= 1
     }
 
     /// Why buyers cannot contend in this race, so that no oversell proves nothing about the lock.
     /// `None` if they can.
-    pub fn keeps_apart(&self) -> Option<&'static str> {
+    pub fn no_contention_reason(&self) -> Option<&'static str> {
         if self.buyers < 2 {
             return Some("A single client has no contention. Raise --concurrency");
         }
-        let why = "With retry=fifo, the clients take turns, so the lock is not tested. Use another \
+        let reason = "With retry=fifo, the clients take turns, so the lock is not tested. Use another \
             --retry, or more --processes";
-        self.is_in_line().then_some(why)
+        self.is_fifo_queued().then_some(reason)
     }
 
     /// What a buyer orders in this race.
     pub fn order(&self, product: &Product) -> Order {
-        let (delay, ttl, patience) = (self.work, self.ttl, self.patience.clone());
-        Order { delay, ttl, patience, ..Order::of(self.lock, product.clone()) }
+        let (delay, ttl, retry) = (self.work, self.ttl, self.patience.clone());
+        Order { delay, ttl, patience: retry, ..Order::of(self.lock, product.clone()) }
     }
 
     /// Runs the race once. Returns all purchases and the final state. The order of the buyers and
@@ -75,17 +75,17 @@ impl Race {
         &self,
         harness: &Harness,
         seed: u64,
-    ) -> Result<(Vec<RunEntry>, Recorded), ScenarioError> {
-        let product = harness.put_on_sale(self.scenario, self.lock, self.units).await?;
+    ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
+        let product = harness.create_product(self.scenario, self.lock, self.units).await?;
         let plans = shuffled(self.buyers, seed, |buyer| Plan::new(buyer, self.order(&product)));
         let entries = run(harness, plans, self.processes).await?;
-        let recorded = Recorded::of(&harness.lab, &product, self.lock).await?;
-        Ok((entries, recorded))
+        let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;
+        Ok((entries, final_state))
     }
 }
 
 /// Describes the load for a title: "5 buyers", or "5 buyers in 2 processes".
-pub fn who(count: u32, processes: u32, [one, many]: [&str; 2]) -> String {
+pub fn describe_clients(count: u32, processes: u32, [one, many]: [&str; 2]) -> String {
     let all = counted(count.into(), one, many);
     // Each process has at least one buyer.
     match processes.min(count) {
@@ -102,7 +102,7 @@ pub async fn run(
     processes: u32,
 ) -> Result<Vec<RunEntry>, ScenarioError> {
     let mut entries = if processes <= 1 {
-        let start = Instant::now() + START;
+        let start = Instant::now() + START_DELAY;
         // Dropping the set aborts the buyers.
         let mut buyers = JoinSet::new();
         for plan in plans {
@@ -116,7 +116,7 @@ pub async fn run(
         }
         entries
     } else {
-        let mut buyer_processes = BuyerProcesses::start(harness, spread(plans, processes)).await?;
+        let mut buyer_processes = WorkerPool::start(harness, spread(plans, processes)).await?;
         let entries = buyer_processes.race().await?;
         buyer_processes.end().await?;
         entries
@@ -131,10 +131,11 @@ mod tests {
 
     #[test]
     fn title_describes_buyers_and_processes() {
-        let who = |buyers, processes| who(buyers, processes, ["buyer", "buyers"]);
-        assert_eq!(who(1, 1), "1 buyer");
-        assert_eq!(who(1, 2), "1 buyer");
-        assert_eq!(who(8, 1), "8 buyers");
-        assert_eq!(who(8, 2), "8 buyers in 2 processes");
+        let describe_clients =
+            |buyers, processes| describe_clients(buyers, processes, ["buyer", "buyers"]);
+        assert_eq!(describe_clients(1, 1), "1 buyer");
+        assert_eq!(describe_clients(1, 2), "1 buyer");
+        assert_eq!(describe_clients(8, 1), "8 buyers");
+        assert_eq!(describe_clients(8, 2), "8 buyers in 2 processes");
     }
 }

@@ -36,10 +36,10 @@ impl Schedule {
     }
 
     /// Adds a check that a delay can leave unmet. Never use it for a safety property.
-    pub fn check(self, part: &mut Part, claim: impl Into<String>, seen: String, is_met: bool) {
+    pub fn check(self, part: &mut Part, claim: impl Into<String>, observed: String, is_met: bool) {
         match self.excuse() {
-            Some(excuse) if !is_met => part.unknown(claim, format!("{seen}. {excuse}")),
-            _ => part.check(claim, seen, is_met),
+            Some(excuse) if !is_met => part.unknown(claim, format!("{observed}. {excuse}")),
+            _ => part.check(claim, observed, is_met),
         }
     }
 }
@@ -55,12 +55,12 @@ pub struct Purchases {
 
 impl Purchases {
     /// Adds a check. No stall excuses a failed audit or a double sale.
-    pub fn check(self, part: &mut Part, claim: impl Into<String>, seen: String, is_met: bool) {
+    pub fn check(self, part: &mut Part, claim: impl Into<String>, observed: String, is_met: bool) {
         // After a failover, the audit can pass although both buyers were sold the unit.
         if self.audit_passed && self.outcomes != [Outcome::Sold; 2] {
-            self.schedule.check(part, claim, seen, is_met);
+            self.schedule.check(part, claim, observed, is_met);
         } else {
-            part.check(claim, seen, is_met);
+            part.check(claim, observed, is_met);
         }
     }
 }

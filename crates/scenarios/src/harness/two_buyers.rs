@@ -10,7 +10,7 @@ use tokio::{
 };
 
 use super::schedule::{Purchases, Schedule};
-use crate::{Recorded, ScenarioError, until};
+use crate::{FinalState, ScenarioError, until};
 use locklab_lab::Lab;
 use locklab_locks::{
     fault::{Action, Fault, FaultMetrics, Faults},
@@ -26,17 +26,17 @@ use locklab_shop::{
 pub const BASE: Duration = Duration::from_millis(20);
 
 /// The first buyer, paused at a step of the purchase or finished before it.
-pub struct First {
+pub struct FirstBuyer {
     /// Whether the buyer reached that step.
-    pub has_come: bool,
+    pub has_arrived: bool,
     purchase: JoinHandle<(Receipt, Instant)>,
     faults: Arc<FaultMetrics>,
 }
 
-impl First {
+impl FirstBuyer {
     /// Starts the buyer, and pauses it at this step for at most `pause`. A zero-length pause still
     /// signals that the step was reached.
-    pub async fn come(
+    pub async fn arrive(
         lab: &Lab,
         order: Order,
         step: Step,
@@ -47,12 +47,12 @@ impl First {
         let pause = Fault { action: Action::Pause(pause), step };
         let order = Order { faults: Faults::new(vec![pause], Arc::clone(&faults)), ..order };
         let purchase = tokio::spawn(async move { (shop.purchase(&order).await, Instant::now()) });
-        let has_come = || pauses.has_changed().unwrap_or_default();
-        until("the first buyer arrives", async || purchase.is_finished() || has_come()).await?;
-        Ok(Self { has_come: has_come(), purchase, faults })
+        let has_arrived = || pauses.has_changed().unwrap_or_default();
+        until("the first buyer arrives", async || purchase.is_finished() || has_arrived()).await?;
+        Ok(Self { has_arrived: has_arrived(), purchase, faults })
     }
 
-    pub fn is_answered(&self) -> bool {
+    pub fn is_finished(&self) -> bool {
         self.purchase.is_finished()
     }
 
@@ -64,13 +64,13 @@ impl First {
 }
 
 /// How both purchases ended, and what was recorded.
-pub struct Meeting {
+pub struct TwoBuyerRun {
     /// The receipt of the buyer who came first, and that of the other one.
     pub receipts: [Receipt; 2],
     /// A description of each buyer's outcome.
-    pub told: [String; 2],
+    pub descriptions: [String; 2],
     /// The final state of the ledger and the history.
-    pub recorded: Recorded,
+    pub final_state: FinalState,
     /// Who held the lock, and when.
     pub timeline: Option<Timeline>,
     /// The conditions of the run.
@@ -78,33 +78,33 @@ pub struct Meeting {
     pub schedule: Schedule,
 }
 
-impl Meeting {
+impl TwoBuyerRun {
     fn ended(&self, answers: [Outcome; 2]) -> bool {
         self.receipts.each_ref().map(|receipt| receipt.outcome) == answers
     }
 
     /// Whether both buyers held the lock at the same time, and both sold the only unit.
-    pub fn is_sold_twice(&self) -> bool {
-        let two_held = self.recorded.verdict.overlaps.grants > 0;
-        self.ended([Outcome::Sold; 2]) && two_held && self.recorded.tally.oversold() == 1
+    pub fn is_oversold(&self) -> bool {
+        let two_held = self.final_state.verdict.overlaps.grants > 0;
+        self.ended([Outcome::Sold; 2]) && two_held && self.final_state.tally.oversold() == 1
     }
 
     /// Whether the ledger has exactly one sale, and the buyers had these outcomes.
     pub fn is_sold_once(&self, answers: [Outcome; 2]) -> bool {
-        self.ended(answers) && self.recorded.is_exact(1)
+        self.ended(answers) && self.final_state.is_exact(1)
     }
 
     /// Whether the first buyer sold the unit, and the second one did not get the lock.
-    pub fn is_kept_out(&self) -> bool {
+    pub fn is_second_blocked(&self) -> bool {
         self.is_sold_once([Outcome::Sold, Outcome::Busy])
     }
 
     /// Adds a check of the result, the lock's outcome and the recorded evidence.
     pub fn check(&self, part: &mut Part, claim: impl Into<String>, is_met: bool) {
-        let [first, second] = &self.told;
-        let numbers = self.recorded.numbers();
+        let [first, second] = &self.descriptions;
+        let numbers = self.final_state.numbers();
         let outcomes = self.receipts.each_ref().map(|receipt| receipt.outcome);
-        let audit_passed = self.recorded.verdict.ok;
+        let audit_passed = self.final_state.verdict.ok;
         Purchases { outcomes, audit_passed, schedule: self.schedule }.check(
             part,
             claim,
@@ -114,7 +114,7 @@ impl Meeting {
             ),
             is_met,
         );
-        self.recorded.show(part, &self.conditions);
+        self.final_state.show(part, &self.conditions);
     }
 
     /// Adds a picture of who held the lock.
@@ -124,7 +124,7 @@ impl Meeting {
 }
 
 /// The outcome of a purchase, with an optional detail in parentheses.
-pub fn tell(receipt: &Receipt, detail: Option<String>) -> String {
+pub fn format_receipt(receipt: &Receipt, detail: Option<String>) -> String {
     let outcome = <&str>::from(receipt.outcome);
     detail.map_or_else(|| outcome.to_owned(), |detail| format!("{outcome} ({detail})"))
 }

@@ -14,7 +14,7 @@ use locklab_lab::Lab;
 use locklab_report::Report;
 
 /// How long a race may take before it is stopped.
-const LONGEST: Duration = Duration::from_secs(60);
+const RACE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a stopped race may take to write its report.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -31,41 +31,43 @@ pub fn carry_out<'a>(
     config: &'a Config,
     command: &'a [String],
     watched: &'a ProgressHandle,
-    server_stops: &'a CancellationToken,
+    shutdown: &'a CancellationToken,
 ) -> LocalBoxFuture<'a, Result<Report, ScenarioError>> {
     Box::pin(async move {
         let quiet = [command, &["--quiet".to_owned()]].concat();
         let scenario = Scenario::parse(&quiet)?;
-        let why = || match server_stops.is_cancelled() {
+        let reason = || match shutdown.is_cancelled() {
             true => "the server is shutting down".to_owned(),
-            false => format!("races are limited to {} s", LONGEST.as_secs()),
+            false => format!("races are limited to {} s", RACE_TIMEOUT.as_secs()),
         };
-        let (mut config, stop) = (config.clone(), server_stops.child_token());
+        let (mut config, stop) = (config.clone(), shutdown.child_token());
         config.stop = stop.clone();
         let context = RunContext { config, host: Some((Arc::clone(lab), watched.clone())) };
-        let shown = show(&context, &scenario);
-        tokio::pin!(shown);
-        let is_late = async {
-            time::timeout(LONGEST, stop.cancelled()).await.ok();
+        let run = run_scenario(&context, &scenario);
+        tokio::pin!(run);
+        let timed_out = async {
+            time::timeout(RACE_TIMEOUT, stop.cancelled()).await.ok();
             stop.cancel();
             time::sleep(REPORT_TIMEOUT).await;
         };
         let mut report = tokio::select! {
-            report = &mut shown => report?,
-            () = is_late => {
-                let why = format!("the race was stopped because {}", why());
-                return Err(ScenarioError::NotMeasured(why));
+            report = &mut run => report?,
+            () = timed_out => {
+                let reason = format!("the race was stopped because {}", reason());
+                return Err(ScenarioError::NotMeasured(reason));
             }
         };
         if stop.is_cancelled() {
-            report.answer =
-                Some(format!("The race was stopped because {}. The results are partial.", why()));
+            report.answer = Some(format!(
+                "The race was stopped because {}. The results are partial.",
+                reason()
+            ));
         }
         Ok(report)
     })
 }
 
-async fn show(context: &RunContext, scenario: &Scenario) -> Result<Report, ScenarioError> {
+async fn run_scenario(context: &RunContext, scenario: &Scenario) -> Result<Report, ScenarioError> {
     match scenario {
         Scenario::Oversell(args) => oversell::run(context, args).await,
         Scenario::Crash(args) => crash::run(context, args).await,

@@ -8,7 +8,7 @@ use crate::{
     Harness, ScenarioError,
     harness::race::{
         buyer_plan::Plan,
-        worker_pool::BuyerProcesses,
+        worker_pool::WorkerPool,
         worker_process::{WorkerCommand, WorkerEvent},
     },
 };
@@ -33,12 +33,12 @@ pub struct Handover {
     /// The time until another leader was elected.
     pub gap: Duration,
     /// What happened to the work of a leader that was stopped; `None` for the others.
-    pub late: Option<Late>,
+    pub late: Option<StaleWrite>,
 }
 
 /// The outcome of a stale leader's write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Late {
+pub enum StaleWrite {
     /// The store accepted the write.
     Accepted,
     /// The store rejected the write, because it has seen a newer fencing token.
@@ -48,7 +48,7 @@ pub enum Late {
 }
 
 pub struct Election {
-    candidates: BuyerProcesses,
+    candidates: WorkerPool,
     /// The plan that every candidate gets.
     plan: Plan,
     /// The faults injected into each candidate, with their times.
@@ -58,7 +58,7 @@ pub struct Election {
 }
 
 /// What is known at the end of an election, apart from the history.
-pub struct Ended {
+pub struct ElectionLog {
     /// When the election began, in nanoseconds by the machine's clock.
     pub from_ns: u64,
     /// When all candidates were asked to resign, in nanoseconds by the machine's clock.
@@ -76,43 +76,46 @@ impl Election {
     ) -> Result<Self, ScenarioError> {
         let (marks, from_ns) = (Vec::new(), clock::now_ns());
         let mut election =
-            Self { candidates: BuyerProcesses::new(harness), plan, marks, leader: 0, from_ns };
+            Self { candidates: WorkerPool::new(harness), plan, marks, leader: 0, from_ns };
         for _ in 0..candidates {
             election.join().await?;
         }
-        let works = |_, _, career| career == Some(LeaderEvent::Done);
+        let works = |_, _, leader_event| leader_event == Some(LeaderEvent::Done);
         election.until("a leader completes a task", works).await?;
         Ok(election)
     }
 
     /// Adds a candidate. When this returns, the candidate is campaigning.
     async fn join(&mut self) -> Result<(), ScenarioError> {
-        let index = self.candidates.hire()?;
+        let index = self.candidates.spawn()?;
         self.marks.push(Vec::new());
-        self.candidates.say(index, &WorkerCommand::Plans(vec![self.plan.clone()])).await?;
-        self.until("a candidate is ready", |by, _, career| by == index && career.is_none()).await?;
-        self.candidates.say(index, &WorkerCommand::Start { at_ns: clock::now_ns() }).await
+        self.candidates.send(index, &WorkerCommand::Plans(vec![self.plan.clone()])).await?;
+        self.until("a candidate is ready", |worker, _, leader_event| {
+            worker == index && leader_event.is_none()
+        })
+        .await?;
+        self.candidates.send(index, &WorkerCommand::Start { at_ns: clock::now_ns() }).await
     }
 
-    /// Waits for a message that `is_it` accepts. It gets the candidate's number, the time and the
+    /// Waits for a message that `predicate` accepts. It gets the candidate's number, the time and the
     /// event, which is `None` for the ready message.
     async fn until(
         &mut self,
         what: &str,
-        mut is_it: impl FnMut(usize, u64, Option<LeaderEvent>) -> bool,
+        mut predicate: impl FnMut(usize, u64, Option<LeaderEvent>) -> bool,
     ) -> Result<(u64, Option<LeaderEvent>), ScenarioError> {
         let leader = &mut self.leader;
-        let see = |by, told| {
-            let (at_ns, career) = match told {
-                WorkerEvent::Career { at_ns, career } => (at_ns, Some(career)),
+        let on_event = |worker, event| {
+            let (at_ns, leader_event) = match event {
+                WorkerEvent::Career { at_ns, career: leader_event } => (at_ns, Some(leader_event)),
                 _ => (0, None),
             };
-            if matches!(career, Some(LeaderEvent::Elected { .. })) {
-                *leader = by;
+            if matches!(leader_event, Some(LeaderEvent::Elected { .. })) {
+                *leader = worker;
             }
-            is_it(by, at_ns, career).then_some((at_ns, career))
+            predicate(worker, at_ns, leader_event).then_some((at_ns, leader_event))
         };
-        self.candidates.until(what, see).await
+        self.candidates.until(what, on_event).await
     }
 
     /// Records a fault injected into a candidate now.
@@ -143,11 +146,11 @@ impl Election {
             }
             LeaderFault::Resign => {
                 let at_ns = self.mark(leader, 'R');
-                self.candidates.dismiss(leader);
+                self.candidates.disconnect(leader);
                 at_ns
             }
         };
-        let gap = self.followed(since_ns).await?;
+        let gap = self.until_successor(since_ns).await?;
         self.join().await?;
         Ok(Handover { fault, gap, late: None })
     }
@@ -157,7 +160,7 @@ impl Election {
         let mut stops = 1;
         loop {
             let (gap, late) = self.stop().await?;
-            if late != Late::Missed || stops == STOPS_MAX {
+            if late != StaleWrite::Missed || stops == STOPS_MAX {
                 return Ok(Handover { fault: LeaderFault::Stop, gap, late: Some(late) });
             }
             stops += 1;
@@ -165,51 +168,52 @@ impl Election {
     }
 
     /// Pauses the leader in the middle of a job, until its successor has completed one.
-    async fn stop(&mut self) -> Result<(Duration, Late), ScenarioError> {
-        let (seen_ns, leader) = (clock::now_ns(), self.leader);
-        let begins = |by, at_ns, career| {
-            by == leader && career == Some(LeaderEvent::Begun) && at_ns > seen_ns
+    async fn stop(&mut self) -> Result<(Duration, StaleWrite), ScenarioError> {
+        let (now_ns, leader) = (clock::now_ns(), self.leader);
+        let begins = |worker, at_ns, leader_event| {
+            worker == leader && leader_event == Some(LeaderEvent::Begun) && at_ns > now_ns
         };
         self.until("the leader starts a task", begins).await?;
         let stopped_ns = self.mark(leader, 'S');
         self.candidates.signal(leader, Signal::SIGSTOP)?;
-        let followed = self.followed(stopped_ns).await;
+        let until_successor = self.until_successor(stopped_ns).await;
         let resumed_ns = self.mark(leader, 'C');
         self.candidates.signal(leader, Signal::SIGCONT)?;
-        let gap = followed?;
-        let is_late = |by, at_ns, career| {
+        let gap = until_successor?;
+        let is_late = |worker, at_ns, leader_event| {
             let ends = matches!(
-                career,
+                leader_event,
                 Some(LeaderEvent::Done | LeaderEvent::Fenced | LeaderEvent::Deposed)
             );
-            by == leader && ends && at_ns > resumed_ns
+            worker == leader && ends && at_ns > resumed_ns
         };
         let late = match self.until("the paused leader resumes", is_late).await? {
-            (_, Some(LeaderEvent::Done)) => Late::Accepted,
-            (_, Some(LeaderEvent::Fenced)) => Late::Fenced,
-            _ => Late::Missed,
+            (_, Some(LeaderEvent::Done)) => StaleWrite::Accepted,
+            (_, Some(LeaderEvent::Fenced)) => StaleWrite::Fenced,
+            _ => StaleWrite::Missed,
         };
         Ok((gap, late))
     }
 
     /// Waits until a leader that was elected after `since_ns` works. Returns the time to its
     /// election.
-    async fn followed(&mut self, since_ns: u64) -> Result<Duration, ScenarioError> {
-        let is_next = |_, at_ns, career| {
-            matches!(career, Some(LeaderEvent::Elected { .. })) && at_ns > since_ns
+    async fn until_successor(&mut self, since_ns: u64) -> Result<Duration, ScenarioError> {
+        let is_next = |_, at_ns, leader_event| {
+            matches!(leader_event, Some(LeaderEvent::Elected { .. })) && at_ns > since_ns
         };
         let (elected_ns, _) = self.until("a new leader is elected", is_next).await?;
         let leader = self.leader;
-        let works = |by, _, career| by == leader && career == Some(LeaderEvent::Done);
+        let works =
+            |worker, _, leader_event| worker == leader && leader_event == Some(LeaderEvent::Done);
         self.until("the new leader completes a task", works).await?;
         Ok(Duration::from_nanos(elected_ns - since_ns))
     }
 
     /// Makes all candidates resign, and waits until their records have reached the store.
-    pub async fn end(self) -> Result<Ended, ScenarioError> {
+    pub async fn end(self) -> Result<ElectionLog, ScenarioError> {
         let until_ns = clock::now_ns();
         let lanes = self.candidates.pids().zip(self.marks).collect();
         self.candidates.end().await?;
-        Ok(Ended { from_ns: self.from_ns, until_ns, lanes })
+        Ok(ElectionLog { from_ns: self.from_ns, until_ns, lanes })
     }
 }

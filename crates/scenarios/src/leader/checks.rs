@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::candidate_processes::{Ended, Handover, Late, LeaderFault};
-use crate::{Recorded, harness::schedule::Schedule};
+use super::candidate_processes::{ElectionLog, Handover, LeaderFault, StaleWrite};
+use crate::{FinalState, harness::schedule::Schedule};
 use locklab_report::{
     Part, Picture, counted,
     timeline::{Lane, Shade, Span, Timeline},
@@ -19,15 +19,15 @@ use locklab_shop::{
 fn check(
     part: &mut Part,
     claim: &str,
-    seen: String,
+    observed: String,
     (is_met, certain): (bool, bool),
     dropped: u64,
 ) {
     if certain || dropped == 0 {
-        part.check(claim, seen, is_met);
+        part.check(claim, observed, is_met);
     } else {
-        let why = format!("The history dropped {dropped} of its records");
-        part.unknown(claim, format!("{seen}. {why}. Increase --work"));
+        let reason = format!("The history dropped {dropped} of its records");
+        part.unknown(claim, format!("{observed}. {reason}. Increase --work"));
     }
 }
 
@@ -35,81 +35,82 @@ pub fn judge(
     part: &mut Part,
     strategy: StrategyId,
     handovers: &[Handover],
-    ended: &Ended,
-    recorded: &Recorded,
+    log: &ElectionLog,
+    final_state: &FinalState,
     schedule: Schedule,
 ) {
-    let Recorded { tally, history, verdict, dropped, .. } = recorded;
+    let FinalState { tally, history, verdict, dropped, .. } = final_state;
     let traces = Traces::new(history);
-    part.did(strategy.row().name, recorded.did());
-    let stops: Vec<Late> = handovers.iter().filter_map(|it| it.late).collect();
+    part.did(strategy.row().name, final_state.did());
+    let stops: Vec<StaleWrite> = handovers.iter().filter_map(|it| it.late).collect();
     let count = |late| stops.iter().filter(|it| **it == late).count();
-    let (grants, beliefs) = (verdict.overlaps.grants, verdict.overlaps.beliefs);
+    let (grants, stale_holders) = (verdict.overlaps.grants, verdict.overlaps.beliefs);
     let claim = "the backend never grants leadership to two processes at once";
     let periods = counted(grants, "period", "periods");
-    let seen = format!("the audit found {periods} in which two leaders had a valid lease");
-    check(part, claim, seen, (grants == 0, grants > 0), *dropped);
-    let (all, missed) = (stops.len(), count(Late::Missed));
+    let observed = format!("the audit found {periods} in which two leaders had a valid lease");
+    check(part, claim, observed, (grants == 0, grants > 0), *dropped);
+    let (all, missed) = (stops.len(), count(StaleWrite::Missed));
     let claim = "a paused leader still acts as the leader after a new leader is elected";
     let pauses = counted(all as u64, "time", "times");
-    let periods = counted(beliefs, "period", "periods");
-    let seen = format!(
+    let periods = counted(stale_holders, "period", "periods");
+    let observed = format!(
         "a leader was paused {pauses}. The audit found {periods} in which two processes acted as \
          the leader"
     );
-    let believe = beliefs >= all as u64;
+    let were_stale = stale_holders >= all as u64;
     if missed > 0 {
-        schedule.check(part, claim, seen, believe);
+        schedule.check(part, claim, observed, were_stale);
     } else {
-        check(part, claim, seen, (believe, believe), *dropped);
+        check(part, claim, observed, (were_stale, were_stale), *dropped);
     }
     if missed > 0 {
-        let why =
+        let reason =
             format!("in {missed} of {all} pauses, the leader was not in the middle of a task");
-        schedule.check(part, "each leader is paused in the middle of a task", why, false);
+        schedule.check(part, "each leader is paused in the middle of a task", reason, false);
     } else if strategy.row().has_fencing_token() {
-        let fenced = count(Late::Fenced);
-        let seen = format!(
+        let fenced = count(StaleWrite::Fenced);
+        let observed = format!(
             "the data store rejected {fenced} of {all} stale writes, with the outcome `fenced`"
         );
         let claim = "a stale leader's write is rejected";
         if verdict.ok {
             // A late signal may pause the leader after its write, which was then not stale.
-            schedule.check(part, claim, seen, fenced == all);
+            schedule.check(part, claim, observed, fenced == all);
         } else {
-            part.check(claim, seen, fenced == all);
+            part.check(claim, observed, fenced == all);
         }
         let (epochs, are_in_order) = epochs(&traces);
         let claim =
             "each new leader gets its own fencing token, which is higher than all earlier tokens";
-        let seen = format!(
+        let observed = format!(
             "the leaders used {}",
             counted(epochs as u64, "fencing token", "fencing tokens")
         );
-        check(part, claim, seen, (are_in_order, !are_in_order), *dropped);
-        let (twice, late) = (verdict.overlaps.effects, verdict.fencing.unwrap_or_default());
+        check(part, claim, observed, (are_in_order, !are_in_order), *dropped);
+        let (duplicate_count, late) =
+            (verdict.overlaps.effects, verdict.fencing.unwrap_or_default());
         let tasks = counted(tally.sold.max(0) as u64, "task", "tasks");
-        let (twice, late) =
-            (counted(twice, "duplicate", "duplicates"), counted(late, "write", "writes"));
-        let seen = format!(
-            "the leaders committed {tasks}, with {twice}. The data store accepted {late} with a \
+        let (duplicate_count, late) =
+            (counted(duplicate_count, "duplicate", "duplicates"), counted(late, "write", "writes"));
+        let observed = format!(
+            "the leaders committed {tasks}, with {duplicate_count}. The data store accepted {late} with a \
              stale fencing token"
         );
         let claim = "no task is committed twice";
-        check(part, claim, seen, (verdict.ok, !verdict.ok), *dropped);
+        check(part, claim, observed, (verdict.ok, !verdict.ok), *dropped);
     } else {
-        let accepted = count(Late::Accepted);
-        let seen = format!("the data store accepted {accepted} of {all} stale writes");
-        schedule.check(part, "a stale leader's write is accepted", seen, accepted == all);
-        let twice = verdict.overlaps.effects;
+        let accepted = count(StaleWrite::Accepted);
+        let observed = format!("the data store accepted {accepted} of {all} stale writes");
+        schedule.check(part, "a stale leader's write is accepted", observed, accepted == all);
+        let duplicate_count = verdict.overlaps.effects;
         let tasks = counted(tally.sold.max(0) as u64, "task", "tasks");
-        let duplicates = counted(twice, "duplicate", "duplicates");
-        let seen = format!("the leaders committed {tasks}, with {duplicates}");
+        let duplicates = counted(duplicate_count, "duplicate", "duplicates");
+        let observed = format!("the leaders committed {tasks}, with {duplicates}");
         let claim = "without fencing tokens, some tasks are committed twice";
         if *dropped == 0 {
-            schedule.check(part, claim, seen, twice > 0);
+            schedule.check(part, claim, observed, duplicate_count > 0);
         } else {
-            check(part, claim, seen, (twice > 0, twice > 0), *dropped);
+            check(part, claim, observed, (duplicate_count > 0, duplicate_count > 0), *dropped);
         }
     }
     for (fault, name) in [
@@ -120,7 +121,7 @@ pub fn judge(
         let gaps = handovers.iter().filter(|it| it.fault == fault);
         part.measure(name, "ms", gaps.map(|it| it.gap.as_secs_f64() * 1e3).collect());
     }
-    part.pictures.push(Picture::Timeline(timeline(ended, &traces)));
+    part.pictures.push(Picture::Timeline(timeline(log, &traces)));
     for line in verdict.evidence.iter().chain(&verdict.gaps) {
         part.evidence.push(serde_json::json!(line));
     }
@@ -143,9 +144,9 @@ fn epochs(traces: &Traces<'_>) -> (usize, bool) {
 }
 
 /// A timeline with a lane for each process: when it was the leader, and when a stale one.
-fn timeline(ended: &Ended, traces: &Traces<'_>) -> Timeline {
+fn timeline(log: &ElectionLog, traces: &Traces<'_>) -> Timeline {
     let leases: Vec<_> = traces.iter().flat_map(Trace::leases).collect();
-    let lanes = ended.lanes.iter().map(|(pid, marks)| {
+    let lanes = log.lanes.iter().map(|(pid, marks)| {
         let prefix = format!("{pid}-");
         let own = leases.iter().filter(|lease| lease.origin.server.starts_with(&prefix));
         // A leader that is killed cannot record its last job.
@@ -170,8 +171,8 @@ fn timeline(ended: &Ended, traces: &Traces<'_>) -> Timeline {
     });
     Timeline {
         title: "Leadership timeline".to_owned(),
-        from_ns: ended.from_ns,
-        until_ns: ended.until_ns,
+        from_ns: log.from_ns,
+        until_ns: log.until_ns,
         legend: vec![(Shade::Granted, "leader"), (Shade::Believed, "stale leader")],
         letters: vec![('K', "killed"), ('S', "paused"), ('C', "resumed"), ('R', "resigned")],
         lanes: lanes.collect(),

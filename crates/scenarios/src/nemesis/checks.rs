@@ -6,7 +6,7 @@ use futures_util::future::join_all;
 use tokio::time::Duration;
 
 use super::{
-    faults::{FaultEffect, LATE, is_control, may_stick},
+    faults::{FaultEffect, LEASE_BASED, is_control, may_stick},
     http_buyer::{Buyer, PurchaseResult},
     reconcile::{Count, Violation},
     workload::{Batch, Workload},
@@ -21,7 +21,7 @@ use locklab_shop::{
 /// How long to wait for a lock that should be free.
 const HELD_MAX: Duration = Duration::from_secs(4);
 /// The maximum number of findings kept per kind and strategy.
-const TOLD_MAX: usize = 1_000;
+const VIOLATIONS_MAX: usize = 1_000;
 
 /// The findings on one strategy.
 #[derive(Default)]
@@ -32,14 +32,14 @@ pub struct Record {
     /// How many ledgers were read, and how many were lost.
     pub ledgers: (u64, u64),
     /// The invariant violations.
-    pub breaches: Vec<(Violation, String)>,
+    pub violations: Vec<(Violation, String)>,
     /// The number of products oversold while no guarantee applied.
     pub excused: u64,
     /// Leaked locks: without a holder, but impossible to acquire.
     pub stuck: Vec<String>,
     /// Why some products could not be audited, such as a timeout. Other products are unaffected,
     /// and the run continues.
-    pub unjudged: Vec<String>,
+    pub unaudited: Vec<String>,
     /// Products that may still change, because some of their purchases have an unknown outcome.
     pub open: Vec<Arc<Batch>>,
 }
@@ -55,10 +55,10 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                 continue;
             }
             // Each client that is buying the product holds a reference.
-            let is_left = async || Arc::strong_count(&batch) == 1;
-            if until("all purchases of the product have finished", is_left).await.is_err() {
-                let why = format!("a purchase of {} did not finish; {AGAIN}", batch.product);
-                record.unjudged.push(why);
+            let is_idle = async || Arc::strong_count(&batch) == 1;
+            if until("all purchases of the product have finished", is_idle).await.is_err() {
+                let reason = format!("a purchase of {} did not finish; {AGAIN}", batch.product);
+                record.unaudited.push(reason);
                 continue;
             }
             let row = products.lock.row();
@@ -66,13 +66,13 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                 // The lock has no holder any more, so acquiring it must succeed.
                 let mut buyer = Buyer::new(workload, number, 0);
                 if buyer.purchase(products, &batch, HELD_MAX).await
-                    == PurchaseResult::Not(Outcome::Busy)
+                    == PurchaseResult::NotSold(Outcome::Busy)
                 {
                     let stuck = format!(
                         "Its `{}` lock was still held after all purchases had ended",
                         row.name
                     );
-                    record.stuck.push(format!("{}. {stuck}", under(&batch)));
+                    record.stuck.push(format!("{}. {stuck}", describe_batch(&batch)));
                 }
             }
             record.judge(workload, &batch, true).await?;
@@ -83,7 +83,7 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
 }
 
 /// Audits products with unknown outcomes again: those purchases may have completed since.
-pub async fn look_again(workload: &Workload, records: &mut [Record]) -> Result<(), ScenarioError> {
+pub async fn reaudit(workload: &Workload, records: &mut [Record]) -> Result<(), ScenarioError> {
     for record in records {
         for batch in std::mem::take(&mut record.open) {
             record.judge(workload, &batch, false).await?;
@@ -101,8 +101,8 @@ impl Record {
     ) -> Result<(), ScenarioError> {
         let (row, effect) = (self.lock.row(), batch.fault.map(FaultEffect::of));
         let audited = match workload.audit(self.lock, &batch.product).await {
-            Err(ScenarioError::NotMeasured(why)) => {
-                self.unjudged.push(why);
+            Err(ScenarioError::NotMeasured(reason)) => {
+                self.unaudited.push(reason);
                 return Ok(());
             }
             audited => audited?,
@@ -121,7 +121,10 @@ impl Record {
                 if !is_rewound && !effect.is_some_and(|effect| effect.loses_ledger(row)) {
                     self.note(
                         Violation::Ledger,
-                        format!("{}. The data store has lost its sales records", under(batch)),
+                        format!(
+                            "{}. The data store has lost its sales records",
+                            describe_batch(batch)
+                        ),
                     );
                 }
             }
@@ -130,14 +133,15 @@ impl Record {
             (None, false) => return Ok(()),
         }
         // A response reported an expired lease, so the guarantee does not apply to this product.
-        let is_void = count.outlived > 0 && (LATE.contains(&row.expected) || may_stick(row));
-        let is_promised =
-            !is_control(row) && !is_void && effect.is_none_or(|effect| effect.spares(row));
-        for (breach, seen) in count.judge(audited.as_ref()) {
-            if breach == Violation::Twice && !is_promised {
+        let is_void = count.outlived > 0 && (LEASE_BASED.contains(&row.expected) || may_stick(row));
+        let is_guaranteed = !is_control(row)
+            && !is_void
+            && effect.is_none_or(|effect| effect.preserves_guarantee(row));
+        for (violation, observed) in count.judge(audited.as_ref()) {
+            if violation == Violation::Oversell && !is_guaranteed {
                 self.excused += u64::from(is_first);
-            } else if is_first || breach != Violation::Told {
-                self.note(breach, format!("{}. {seen}", under(batch)));
+            } else if is_first || violation != Violation::InvalidResponse {
+                self.note(violation, format!("{}. {observed}", describe_batch(batch)));
             }
         }
         if is_first && count.unknown > 0 {
@@ -147,17 +151,17 @@ impl Record {
     }
 
     /// Records a finding. A repeated audit may report the same one again.
-    fn note(&mut self, breach: Violation, seen: String) {
-        let of_kind = self.breaches.iter().filter(|(it, _)| *it == breach).count();
-        let found = (breach, seen);
-        if of_kind < TOLD_MAX && !self.breaches.contains(&found) {
-            self.breaches.push(found);
+    fn note(&mut self, violation: Violation, observed: String) {
+        let of_kind = self.violations.iter().filter(|(it, _)| *it == violation).count();
+        let found = (violation, observed);
+        if of_kind < VIOLATIONS_MAX && !self.violations.contains(&found) {
+            self.violations.push(found);
         }
     }
 }
 
 /// The product, and the fault during which it was on sale.
-fn under(batch: &Batch) -> String {
+fn describe_batch(batch: &Batch) -> String {
     let when = match batch.fault.map(FaultName::name) {
         Some(fault) => format!("during the fault `{fault}`"),
         None => "while no fault was active".to_owned(),
@@ -172,13 +176,13 @@ mod tests {
     #[test]
     fn invalid_responses_do_not_hide_an_oversell() {
         let mut record = Record::default();
-        for number in 0..=TOLD_MAX {
-            record.note(Violation::Told, number.to_string());
+        for number in 0..=VIOLATIONS_MAX {
+            record.note(Violation::InvalidResponse, number.to_string());
         }
         for _ in 0..2 {
-            record.note(Violation::Twice, "a product".to_owned());
+            record.note(Violation::Oversell, "a product".to_owned());
         }
-        let twice = record.breaches.iter().filter(|(it, _)| *it == Violation::Twice);
-        assert_eq!((twice.count(), record.breaches.len()), (1, TOLD_MAX + 1));
+        let twice = record.violations.iter().filter(|(it, _)| *it == Violation::Oversell);
+        assert_eq!((twice.count(), record.violations.len()), (1, VIOLATIONS_MAX + 1));
     }
 }

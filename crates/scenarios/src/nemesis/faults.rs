@@ -4,7 +4,7 @@
 use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use tokio::time::Duration;
 
-use crate::harness::faults::proxy::Passes;
+use crate::harness::faults::proxy::LinkMode;
 use locklab_cli::{FaultName, How};
 use locklab_shop::strategy::{Expected, Strategy, server::Backend};
 
@@ -13,11 +13,11 @@ use locklab_shop::strategy::{Expected, Strategy, server::Backend};
 pub struct FaultEffect {
     /// The kind of server that the fault hits. `None`: Locklab itself, and so every strategy.
     pub server: Option<Backend>,
-    pub act: Act,
+    pub action: FaultAction,
     /// The guarantees that the fault voids for strategies that use the server.
     voids: &'static [Expected],
     /// Whether the store loses its ledger. Then only the responses can be checked.
-    forgets: bool,
+    loses_data: bool,
     /// Whether the store loses its last confirmed sales and keeps serving. No strategy that uses it
     /// guarantees anything then.
     rewinds: bool,
@@ -25,11 +25,11 @@ pub struct FaultEffect {
 
 /// What is done to a server.
 #[derive(Debug, Clone, Copy)]
-pub enum Act {
+pub enum FaultAction {
     /// This many nodes are paused, killed or partitioned, and then recover.
-    Go(usize, How),
+    TakeDown(usize, How),
     /// The proxies of all its nodes switch to this mode.
-    Pass(Passes),
+    Pass(LinkMode),
     /// Redis pauses its clients.
     Pause,
     /// Redis runs one command that blocks it for the whole fault.
@@ -51,74 +51,96 @@ pub enum Act {
 
 /// The faults whose effects a run must observe. They come first, so that short runs include them,
 /// and use slow purchases, so that some are in flight when the fault begins.
-pub const WANTED: [FaultName; 2] = [FaultName::LocklabStop, FaultName::RedisReplies];
+pub const COVERAGE_FAULTS: [FaultName; 2] = [FaultName::LocklabStop, FaultName::RedisReplies];
 /// The guarantees that are void if a write can arrive after its lease has expired.
-pub const LATE: &[Expected] = &[Expected::ExactWithinTtl, Expected::ExactWhileRenewed];
+pub const LEASE_BASED: &[Expected] = &[Expected::ExactWithinTtl, Expected::ExactWhileRenewed];
 /// The guarantees that are void if a write can arrive after the session with its lock has ended.
-const UNHELD: &[Expected] = &[Expected::ExactWhileConnected];
-const LATE_OR_UNHELD: &[Expected] =
+const CONNECTION_BASED: &[Expected] = &[Expected::ExactWhileConnected];
+const LEASE_OR_CONNECTION_BASED: &[Expected] =
     &[Expected::ExactWithinTtl, Expected::ExactWhileRenewed, Expected::ExactWhileConnected];
 
 impl FaultEffect {
     /// What the fault with this name does.
     pub fn of(name: FaultName) -> Self {
-        let effect = |server, act| Self { server, act, voids: &[], forgets: false, rewinds: false };
-        let redis = |act| effect(Some(Backend::Redis), act);
-        let late = |act| Self { voids: LATE, ..redis(act) };
+        let effect =
+            |server, action| Self { server, action, voids: &[], loses_data: false, rewinds: false };
+        let redis = |action| effect(Some(Backend::Redis), action);
+        let late = |action| Self { voids: LEASE_BASED, ..redis(action) };
         // During each of these, a write can outlive the session with its lock.
-        let database = |server, act| Self { voids: UNHELD, ..effect(Some(server), act) };
+        let database =
+            |server, action| Self { voids: CONNECTION_BASED, ..effect(Some(server), action) };
         match name {
-            FaultName::LocklabStop => {
-                Self { voids: LATE_OR_UNHELD, ..effect(None, Act::Go(1, How::Stop)) }
+            FaultName::LocklabStop => Self {
+                voids: LEASE_OR_CONNECTION_BASED,
+                ..effect(None, FaultAction::TakeDown(1, How::Stop))
+            },
+            FaultName::LocklabKill => effect(None, FaultAction::TakeDown(1, How::Kill)),
+            FaultName::LocklabsKill => effect(None, FaultAction::TakeDown(usize::MAX, How::Kill)),
+            FaultName::RedisStop => late(FaultAction::TakeDown(1, How::Stop)),
+            FaultName::RedisCut => late(FaultAction::TakeDown(1, How::Cut)),
+            FaultName::RedisReplies => redis(FaultAction::Pass(LinkMode::Requests)),
+            FaultName::RedisLoss => late(FaultAction::Pass(LinkMode::Lossy)),
+            FaultName::RedisKill => {
+                Self { loses_data: true, ..redis(FaultAction::TakeDown(1, How::Kill)) }
             }
-            FaultName::LocklabKill => effect(None, Act::Go(1, How::Kill)),
-            FaultName::LocklabsKill => effect(None, Act::Go(usize::MAX, How::Kill)),
-            FaultName::RedisStop => late(Act::Go(1, How::Stop)),
-            FaultName::RedisCut => late(Act::Go(1, How::Cut)),
-            FaultName::RedisReplies => redis(Act::Pass(Passes::Requests)),
-            FaultName::RedisLoss => late(Act::Pass(Passes::Lossy)),
-            FaultName::RedisKill => Self { forgets: true, ..redis(Act::Go(1, How::Kill)) },
             FaultName::RedisClients => {
-                redis(Act::Command(&["CLIENT", "KILL", "TYPE", "normal"], &[]))
+                redis(FaultAction::Command(&["CLIENT", "KILL", "TYPE", "normal"], &[]))
             }
-            FaultName::RedisPause => late(Act::Pause),
-            FaultName::RedisSleep => late(Act::Sleep),
-            FaultName::RedisScripts => redis(Act::Command(&["SCRIPT", "FLUSH"], &[])),
+            FaultName::RedisPause => late(FaultAction::Pause),
+            FaultName::RedisSleep => late(FaultAction::Sleep),
+            FaultName::RedisScripts => redis(FaultAction::Command(&["SCRIPT", "FLUSH"], &[])),
             FaultName::RedisFlush => {
-                Self { forgets: true, ..redis(Act::Command(&["FLUSHALL"], &[])) }
+                Self { loses_data: true, ..redis(FaultAction::Command(&["FLUSHALL"], &[])) }
             }
-            FaultName::RedisFull => redis(Act::Command(
+            FaultName::RedisFull => redis(FaultAction::Command(
                 &["CONFIG", "SET", "maxmemory", "1"],
                 &["CONFIG", "SET", "maxmemory", "512mb"],
             )),
             // Nothing listens on port 1, so this replica never finds its primary.
-            FaultName::RedisReplica => {
-                redis(Act::Command(&["REPLICAOF", "127.0.0.1", "1"], &["REPLICAOF", "NO", "ONE"]))
-            }
-            FaultName::RedisRights => redis(Act::Command(
+            FaultName::RedisReplica => redis(FaultAction::Command(
+                &["REPLICAOF", "127.0.0.1", "1"],
+                &["REPLICAOF", "NO", "ONE"],
+            )),
+            FaultName::RedisRights => redis(FaultAction::Command(
                 &["ACL", "SETUSER", "default", "-@write"],
                 &["ACL", "SETUSER", "default", "+@all"],
             )),
-            FaultName::RedisClock => late(Act::StepClock(Duration::from_secs(60))),
-            FaultName::RedisFailover => Self { rewinds: true, ..late(Act::FailOver) },
-            FaultName::RedlockKill => effect(Some(Backend::Redlock), Act::Go(2, How::Kill)),
-            FaultName::RedlockCut => effect(Some(Backend::Redlock), Act::Go(3, How::Cut)),
-            FaultName::EtcdStop => effect(Some(Backend::Etcd), Act::Go(1, How::Stop)),
-            FaultName::EtcdCut => effect(Some(Backend::Etcd), Act::Pass(Passes::Nothing)),
-            FaultName::EtcdLoss => effect(Some(Backend::Etcd), Act::Pass(Passes::Lossy)),
-            FaultName::EtcdFull => effect(Some(Backend::Etcd), Act::Alarm),
-            FaultName::ZookeeperStop => effect(Some(Backend::ZooKeeper), Act::Go(1, How::Stop)),
-            FaultName::ZookeeperCut => effect(Some(Backend::ZooKeeper), Act::Pass(Passes::Nothing)),
-            FaultName::ZookeeperLoss => effect(Some(Backend::ZooKeeper), Act::Pass(Passes::Lossy)),
-            FaultName::PostgresStop => database(Backend::Postgres, Act::Go(1, How::Stop)),
-            FaultName::PostgresCut => database(Backend::Postgres, Act::Go(1, How::Cut)),
-            FaultName::PostgresLoss => database(Backend::Postgres, Act::Pass(Passes::Lossy)),
-            FaultName::PostgresSessions => database(Backend::Postgres, Act::EndSessions),
-            FaultName::PostgresCrash => database(Backend::Postgres, Act::Crash),
-            FaultName::MysqlStop => database(Backend::MySql, Act::Go(1, How::Stop)),
-            FaultName::MysqlCut => database(Backend::MySql, Act::Go(1, How::Cut)),
-            FaultName::MysqlLoss => database(Backend::MySql, Act::Pass(Passes::Lossy)),
-            FaultName::MysqlSessions => database(Backend::MySql, Act::EndSessions),
+            FaultName::RedisClock => late(FaultAction::StepClock(Duration::from_secs(60))),
+            FaultName::RedisFailover => Self { rewinds: true, ..late(FaultAction::FailOver) },
+            FaultName::RedlockKill => {
+                effect(Some(Backend::Redlock), FaultAction::TakeDown(2, How::Kill))
+            }
+            FaultName::RedlockCut => {
+                effect(Some(Backend::Redlock), FaultAction::TakeDown(3, How::Cut))
+            }
+            FaultName::EtcdStop => effect(Some(Backend::Etcd), FaultAction::TakeDown(1, How::Stop)),
+            FaultName::EtcdCut => effect(Some(Backend::Etcd), FaultAction::Pass(LinkMode::Nothing)),
+            FaultName::EtcdLoss => effect(Some(Backend::Etcd), FaultAction::Pass(LinkMode::Lossy)),
+            FaultName::EtcdFull => effect(Some(Backend::Etcd), FaultAction::Alarm),
+            FaultName::ZookeeperStop => {
+                effect(Some(Backend::ZooKeeper), FaultAction::TakeDown(1, How::Stop))
+            }
+            FaultName::ZookeeperCut => {
+                effect(Some(Backend::ZooKeeper), FaultAction::Pass(LinkMode::Nothing))
+            }
+            FaultName::ZookeeperLoss => {
+                effect(Some(Backend::ZooKeeper), FaultAction::Pass(LinkMode::Lossy))
+            }
+            FaultName::PostgresStop => {
+                database(Backend::Postgres, FaultAction::TakeDown(1, How::Stop))
+            }
+            FaultName::PostgresCut => {
+                database(Backend::Postgres, FaultAction::TakeDown(1, How::Cut))
+            }
+            FaultName::PostgresLoss => {
+                database(Backend::Postgres, FaultAction::Pass(LinkMode::Lossy))
+            }
+            FaultName::PostgresSessions => database(Backend::Postgres, FaultAction::EndSessions),
+            FaultName::PostgresCrash => database(Backend::Postgres, FaultAction::Crash),
+            FaultName::MysqlStop => database(Backend::MySql, FaultAction::TakeDown(1, How::Stop)),
+            FaultName::MysqlCut => database(Backend::MySql, FaultAction::TakeDown(1, How::Cut)),
+            FaultName::MysqlLoss => database(Backend::MySql, FaultAction::Pass(LinkMode::Lossy)),
+            FaultName::MysqlSessions => database(Backend::MySql, FaultAction::EndSessions),
         }
     }
 
@@ -129,7 +151,7 @@ impl FaultEffect {
     }
 
     /// Whether a strategy still guarantees no oversell during this fault.
-    pub fn spares(&self, strategy: &Strategy) -> bool {
+    pub fn preserves_guarantee(&self, strategy: &Strategy) -> bool {
         let is_void = may_stick(strategy) || self.voids.contains(&strategy.expected);
         !(self.rewinds_ledger(strategy) || self.hits(strategy) && is_void)
     }
@@ -141,7 +163,7 @@ impl FaultEffect {
 
     /// Whether the ledger of a strategy is lost.
     pub fn loses_ledger(&self, strategy: &Strategy) -> bool {
-        self.forgets && self.server == Some(strategy.store.into())
+        self.loses_data && self.server == Some(strategy.store.into())
     }
 }
 
@@ -157,7 +179,7 @@ pub fn is_control(strategy: &Strategy) -> bool {
 
 /// A fault that was drawn at random.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Drawn {
+pub struct ScheduledFault {
     pub name: FaultName,
     /// A number that selects the first node that is hit.
     pub victim: usize,
@@ -165,20 +187,24 @@ pub struct Drawn {
 }
 
 /// An endless sequence of faults, shuffled by `seed`: each occurs once before any repeats, those of
-/// [`WANTED`] first. Each lasts two to four TTLs.
-pub fn draw(seed: u64, names: Vec<FaultName>, ttl: Duration) -> impl Iterator<Item = Drawn> {
+/// [`COVERAGE_FAULTS`] first. Each lasts two to four TTLs.
+pub fn draw(
+    seed: u64,
+    names: Vec<FaultName>,
+    ttl: Duration,
+) -> impl Iterator<Item = ScheduledFault> {
     let mut rng = SmallRng::seed_from_u64(seed);
     let (mut names, mut next) = (names, 0);
     std::iter::from_fn(move || {
         if next == 0 {
             names.shuffle(&mut rng);
             // This keeps the order in which the others were drawn.
-            names.sort_by_key(|name| !WANTED.contains(name));
+            names.sort_by_key(|name| !COVERAGE_FAULTS.contains(name));
         }
         let name = *names.get(next)?;
         next = (next + 1) % names.len();
         let victim = rng.random_range(0..60);
-        Some(Drawn { name, victim, length: ttl.mul_f64(rng.random_range(2.0..4.0)) })
+        Some(ScheduledFault { name, victim, length: ttl.mul_f64(rng.random_range(2.0..4.0)) })
     })
 }
 
@@ -190,14 +216,17 @@ mod tests {
     #[test]
     fn a_seed_gives_the_same_faults_in_the_same_order() {
         let all: Vec<_> = FaultName::all().collect();
-        let drawn = |seed| {
+        let scheduled = |seed| {
             draw(seed, all.clone(), Duration::from_secs(1)).take(2 * all.len()).collect::<Vec<_>>()
         };
-        assert_eq!(drawn(1), drawn(1));
-        assert_ne!(drawn(1), drawn(2));
-        for round in drawn(1).chunks(all.len()) {
-            let mut names: Vec<_> = round.iter().map(|drawn| drawn.name).collect();
-            assert!(WANTED.iter().all(|name| names[..WANTED.len()].contains(name)), "{names:?}");
+        assert_eq!(scheduled(1), scheduled(1));
+        assert_ne!(scheduled(1), scheduled(2));
+        for round in scheduled(1).chunks(all.len()) {
+            let mut names: Vec<_> = round.iter().map(|scheduled| scheduled.name).collect();
+            assert!(
+                COVERAGE_FAULTS.iter().all(|name| names[..COVERAGE_FAULTS.len()].contains(name)),
+                "{names:?}"
+            );
             names.sort();
             assert_eq!(names, all, "each once in a round");
         }
@@ -212,14 +241,17 @@ mod tests {
             for lock in
                 [StrategyId::Fenced, StrategyId::Etcd, StrategyId::Atomic, StrategyId::Queue]
             {
-                assert!(FaultEffect::of(name).spares(lock.row()), "{name:?}");
+                assert!(FaultEffect::of(name).preserves_guarantee(lock.row()), "{name:?}");
             }
         }
         let stop = FaultEffect::of(FaultName::RedisStop);
-        assert!(!stop.spares(StrategyId::Safe.row()));
-        assert!(stop.spares(StrategyId::PostgresAdvisory.row()), "it uses another server");
+        assert!(!stop.preserves_guarantee(StrategyId::Safe.row()));
+        assert!(
+            stop.preserves_guarantee(StrategyId::PostgresAdvisory.row()),
+            "it uses another server"
+        );
         let failover = FaultEffect::of(FaultName::RedisFailover);
-        assert!(!failover.spares(StrategyId::Atomic.row()));
-        assert!(failover.spares(StrategyId::Layered.row()), "its stock is elsewhere");
+        assert!(!failover.preserves_guarantee(StrategyId::Atomic.row()));
+        assert!(failover.preserves_guarantee(StrategyId::Layered.row()), "its stock is elsewhere");
     }
 }

@@ -11,7 +11,7 @@ use tokio::time::{self, Duration, Instant, Interval};
 use tokio_util::sync::CancellationToken;
 
 use super::{
-    faults::{FaultEffect, WANTED},
+    faults::{COVERAGE_FAULTS, FaultEffect},
     workload::{Batch, StrategyProducts, Workload},
 };
 use locklab_lab::http_client::Connection;
@@ -24,15 +24,15 @@ const WORK: Duration = Duration::from_millis(1);
 /// The work if a fault must hit purchases in flight.
 const LONG_WORK: Duration = Duration::from_millis(400);
 /// The response timeout. A paused server responds late.
-const ANSWER: Duration = Duration::from_secs(6);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(6);
 /// How long a purchase with an idempotency key is retried.
-const PERSISTENCE: Duration = Duration::from_secs(30);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(30);
 /// The backoff after a failed request.
-const REST: Duration = Duration::from_millis(50);
+const RETRY_DELAY: Duration = Duration::from_millis(50);
 /// The fraction of confirmed sales that are replayed to check idempotency.
-const DOUBTED: f64 = 0.1;
+const REPLAY_RATE: f64 = 0.1;
 /// The problem types that a 503 response may have.
-const HONEST: [&str; 3] = ["unavailable", "overload", "draining"];
+const TRANSIENT_PROBLEMS: [&str; 3] = ["unavailable", "overload", "draining"];
 
 /// The outcome of a purchase, as the client sees it.
 #[derive(Debug, PartialEq, Eq)]
@@ -40,13 +40,13 @@ pub enum PurchaseResult {
     /// The purchase is sold, under this order id.
     Sold { sale: String, repeated: bool },
     /// Nothing was sold, for certain.
-    Not(Outcome),
+    NotSold(Outcome),
     /// The product is not on sale.
-    Absent,
+    UnknownProduct,
     /// No server could be reached, so the purchase was not sent.
-    Nobody,
+    NotSent,
     /// The outcome is unknown.
-    Unsure,
+    Unknown,
 }
 
 /// The fields of a response that the client reads.
@@ -80,24 +80,24 @@ impl Buyer {
         Self { workload, strategy_index, rng, connections: HashMap::new() }
     }
 
-    /// Buys in a loop until `enough` is cancelled.
-    pub async fn buy(mut self, mut pace: Option<Interval>, enough: CancellationToken) {
+    /// Buys in a loop until `stop` is cancelled.
+    pub async fn buy(mut self, mut interval: Option<Interval>, stop: CancellationToken) {
         let workload = Arc::clone(&self.workload);
         let products = &workload.strategies[self.strategy_index];
-        while !enough.is_cancelled() {
-            if let Some(pace) = &mut pace {
-                pace.tick().await;
+        while !stop.is_cancelled() {
+            if let Some(interval) = &mut interval {
+                interval.tick().await;
             }
             let batch = products.batch();
-            let told = self.purchase(products, &batch, Duration::from_secs(1)).await;
-            match told {
+            let result = self.purchase(products, &batch, Duration::from_secs(1)).await;
+            match result {
                 PurchaseResult::Sold { .. } => {}
-                PurchaseResult::Not(Outcome::SoldOut) | PurchaseResult::Absent => {
+                PurchaseResult::NotSold(Outcome::SoldOut) | PurchaseResult::UnknownProduct => {
                     let renewed = workload.renew(products, &batch, batch.fault);
                     // This fails only for an invalid product name, which the client can ignore.
-                    enough.run_until_cancelled(renewed).await;
+                    stop.run_until_cancelled(renewed).await;
                 }
-                _ => time::sleep(REST).await,
+                _ => time::sleep(RETRY_DELAY).await,
             }
         }
     }
@@ -110,8 +110,8 @@ impl Buyer {
         wait: Duration,
     ) -> PurchaseResult {
         let retry = RetryPolicy::VARIANTS.choose(&mut self.rng).copied().unwrap_or_default().name();
-        let is_wanted = batch.fault.is_some_and(|fault| WANTED.contains(&fault));
-        let work = if is_wanted { LONG_WORK } else { WORK };
+        let is_coverage_fault = batch.fault.is_some_and(|fault| COVERAGE_FAULTS.contains(&fault));
+        let work = if is_coverage_fault { LONG_WORK } else { WORK };
         let path = format!(
             "/purchase?product={}&lock={}&ttl={}ms&retry={retry}&base=2ms&cap=50ms&wait={}ms\
              &max_retries=1000&delay={}ms",
@@ -122,78 +122,84 @@ impl Buyer {
             work.as_millis()
         );
         let (key, began) = (self.rng.random_bool(0.5).then(OwnerToken::random), Instant::now());
-        let mut told = self.ask(batch, &path, key.as_ref()).await;
-        let mut was_unsure = told == PurchaseResult::Unsure;
+        let mut result = self.send(batch, &path, key.as_ref()).await;
+        let mut was_unknown = result == PurchaseResult::Unknown;
         while key.is_some()
-            && matches!(told, PurchaseResult::Unsure | PurchaseResult::Nobody)
-            && began.elapsed() < PERSISTENCE
+            && matches!(result, PurchaseResult::Unknown | PurchaseResult::NotSent)
+            && began.elapsed() < RETRY_TIMEOUT
         {
-            time::sleep(REST).await;
-            told = match self.ask(batch, &path, key.as_ref()).await {
+            time::sleep(RETRY_DELAY).await;
+            result = match self.send(batch, &path, key.as_ref()).await {
                 // An earlier attempt may still have sold it.
-                PurchaseResult::Nobody if was_unsure => PurchaseResult::Unsure,
-                told => told,
+                PurchaseResult::NotSent if was_unknown => PurchaseResult::Unknown,
+                result => result,
             };
-            was_unsure |= told == PurchaseResult::Unsure;
+            was_unknown |= result == PurchaseResult::Unknown;
         }
-        if let PurchaseResult::Sold { sale, .. } = &told
+        if let PurchaseResult::Sold { sale, .. } = &result
             && key.is_some()
-            && self.rng.random_bool(DOUBTED)
+            && self.rng.random_bool(REPLAY_RATE)
         {
-            let again = self.ask(batch, &path, key.as_ref()).await;
+            let again = self.send(batch, &path, key.as_ref()).await;
             let effect = batch.fault.map(FaultEffect::of);
-            let is_forgotten =
-                effect.is_some_and(|effect| effect.loses_ledger(products.lock.row()));
+            let is_lost = effect.is_some_and(|effect| effect.loses_ledger(products.lock.row()));
             let is_rewound =
                 effect.is_some_and(|effect| effect.rewinds_ledger(products.lock.row()));
             let is_same = match &again {
                 _ if is_rewound => true,
                 PurchaseResult::Sold { sale: again, repeated } => again == sale && *repeated,
-                PurchaseResult::Not(_) => is_forgotten,
+                PurchaseResult::NotSold(_) => is_lost,
                 _ => true,
             };
             if !is_same {
-                let wrong = format!("the retry of a confirmed sale returned {}", again.name());
-                batch.count.lock().wrong(wrong);
+                let message = format!("the retry of a confirmed sale returned {}", again.name());
+                batch.count.lock().record_invalid(message);
             }
         }
         let mut count = batch.count.lock();
         count.all += 1;
-        match &told {
+        match &result {
             PurchaseResult::Sold { sale, repeated } => {
-                count.unheard += u64::from(was_unsure && *repeated);
+                count.unheard += u64::from(was_unknown && *repeated);
                 count.sell(sale.clone());
                 drop(count);
-                products.note_sale(began);
+                products.record_sale(began);
             }
-            PurchaseResult::Unsure => count.unknown += 1,
+            PurchaseResult::Unknown => count.unknown += 1,
             // An earlier attempt with an unknown outcome may have sold before the store lost the
             // product.
-            PurchaseResult::Absent => count.unknown += u64::from(was_unsure),
-            PurchaseResult::Not(outcome) => count.fenced += u64::from(*outcome == Outcome::Fenced),
-            PurchaseResult::Nobody => {}
+            PurchaseResult::UnknownProduct => count.unknown += u64::from(was_unknown),
+            PurchaseResult::NotSold(outcome) => {
+                count.fenced += u64::from(*outcome == Outcome::Fenced)
+            }
+            PurchaseResult::NotSent => {}
         }
-        told
+        result
     }
 
     /// Sends a purchase to one of the servers. With a `key`, it may be sent several times.
-    async fn ask(&mut self, batch: &Batch, path: &str, key: Option<&OwnerToken>) -> PurchaseResult {
+    async fn send(
+        &mut self,
+        batch: &Batch,
+        path: &str,
+        key: Option<&OwnerToken>,
+    ) -> PurchaseResult {
         let server = self.workload.server(self.rng.random_range(0..60));
         let mut request = Request::builder().method(Method::POST).uri(path);
         request = request.header(header::HOST, server.to_string());
         if let Some(key) = key {
             request = request.header("idempotency-key", key.as_str());
         }
-        let Ok(request) = request.body(Bytes::new()) else { return PurchaseResult::Nobody };
+        let Ok(request) = request.body(Bytes::new()) else { return PurchaseResult::NotSent };
         let mut connection = match self.connections.remove(&server) {
             Some(connection) => connection,
-            None => match time::timeout(ANSWER, Connection::open(server)).await {
+            None => match time::timeout(RESPONSE_TIMEOUT, Connection::open(server)).await {
                 Ok(Ok(connection)) => connection,
-                _ => return PurchaseResult::Nobody,
+                _ => return PurchaseResult::NotSent,
             },
         };
-        let Ok(Ok(reply)) = time::timeout(ANSWER, connection.send(request)).await else {
-            return PurchaseResult::Unsure;
+        let Ok(Ok(reply)) = time::timeout(RESPONSE_TIMEOUT, connection.send(request)).await else {
+            return PurchaseResult::Unknown;
         };
         // Drops connections to servers that were killed: they come back at another address.
         self.connections.retain(|at, _| self.workload.servers.read().contains(at));
@@ -203,34 +209,35 @@ impl Buyer {
         let mut count = batch.count.lock();
         if head.status == StatusCode::OK {
             let Ok(reply) = serde_json::from_slice::<Reply>(&body) else {
-                count.wrong("a 200 response with an invalid body".to_owned());
-                return PurchaseResult::Unsure;
+                count.record_invalid("a 200 response with an invalid body".to_owned());
+                return PurchaseResult::Unknown;
             };
             let is_late = reply.outcome == Outcome::Lost || reply.ttl_violated == Some(true);
             count.outlived += u64::from(is_late);
             return match (reply.outcome, reply.order_id) {
                 (Outcome::Sold, Some(sale)) => PurchaseResult::Sold { sale, repeated },
                 (Outcome::Sold, None) => {
-                    count.wrong("a sale without an order ID".to_owned());
-                    PurchaseResult::Unsure
+                    count.record_invalid("a sale without an order ID".to_owned());
+                    PurchaseResult::Unknown
                 }
-                (outcome, _) => PurchaseResult::Not(outcome),
+                (outcome, _) => PurchaseResult::NotSold(outcome),
             };
         }
         let problem: Problem = serde_json::from_slice(&body).unwrap_or_default();
         let kind = problem.r#type.rsplit(':').next().unwrap_or_default();
         match head.status {
-            StatusCode::NOT_FOUND if kind == "unknown-product" => PurchaseResult::Absent,
-            StatusCode::TOO_MANY_REQUESTS => PurchaseResult::Not(Outcome::Busy),
-            StatusCode::CONFLICT if kind == "idempotency-key-in-use" => PurchaseResult::Unsure,
+            StatusCode::NOT_FOUND if kind == "unknown-product" => PurchaseResult::UnknownProduct,
+            StatusCode::TOO_MANY_REQUESTS => PurchaseResult::NotSold(Outcome::Busy),
+            StatusCode::CONFLICT if kind == "idempotency-key-in-use" => PurchaseResult::Unknown,
             StatusCode::SERVICE_UNAVAILABLE
-                if HONEST.contains(&kind) && head.headers.contains_key(header::RETRY_AFTER) =>
+                if TRANSIENT_PROBLEMS.contains(&kind)
+                    && head.headers.contains_key(header::RETRY_AFTER) =>
             {
-                PurchaseResult::Unsure
+                PurchaseResult::Unknown
             }
             status => {
-                count.wrong(format!("{status}: {}", problem.detail));
-                PurchaseResult::Unsure
+                count.record_invalid(format!("{status}: {}", problem.detail));
+                PurchaseResult::Unknown
             }
         }
     }
@@ -241,9 +248,9 @@ impl PurchaseResult {
         match self {
             Self::Sold { repeated: true, .. } => "a different sale",
             Self::Sold { .. } => "a duplicate sale",
-            Self::Not(outcome) => outcome.into(),
-            Self::Absent => "unknown-product",
-            Self::Nobody | Self::Unsure => "no result",
+            Self::NotSold(outcome) => outcome.into(),
+            Self::UnknownProduct => "unknown-product",
+            Self::NotSent | Self::Unknown => "no result",
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::{
     AGAIN, ScenarioError,
     harness::faults::{
         faulty_server::Node,
-        proxy::{Passes, Proxy},
+        proxy::{LinkMode, Proxy},
     },
     poll, until,
 };
@@ -39,11 +39,11 @@ impl Standby {
     pub async fn start(primary: &Node) -> Result<Self, ScenarioError> {
         let no_proxy =
             || ScenarioError::NotMeasured(format!("Redis is not behind a proxy; {AGAIN}"));
-        let (front, place) = primary.front().ok_or_else(no_proxy)?;
-        let link = Proxy::open(place.address).await?;
-        let (replica, _) = server::start_beside(&place).await?;
+        let (front, spec) = primary.front().ok_or_else(no_proxy)?;
+        let link = Proxy::open(spec.address).await?;
+        let (replica, _) = server::start_beside(&spec).await?;
         sentinel::follow(&replica, link.address).await?;
-        let watched = server::RedisSpec { address: front, ..place };
+        let watched = server::RedisSpec { address: front, ..spec };
         let SentinelGroup { servers: sentinels, url } = sentinel::watch(&watched).await?;
         for it in &sentinels {
             sentinel::set(it, "down-after-milliseconds", NEVER_MS).await?;
@@ -52,8 +52,8 @@ impl Standby {
         Ok(Self { replica, link, sentinels, url })
     }
 
-    /// Promotes the replica, without the last sales, and fails back at `ends`.
-    pub async fn take_over(&self, primary: &Node, ends: Instant) -> Result<(), ScenarioError> {
+    /// Promotes the replica, without the last sales, and fails back at `deadline`.
+    pub async fn take_over(&self, primary: &Node, deadline: Instant) -> Result<(), ScenarioError> {
         let first = primary.server()?;
         if let Some((front, _)) = primary.front() {
             // As a replica, it must announce the address that clients use.
@@ -61,11 +61,11 @@ impl Standby {
             ask::<()>(first, &["CONFIG", "SET", "replica-announce-port", &port]).await?;
         }
         self.follow(&self.replica, self.link.address).await?;
-        self.link.pass(Passes::Nothing);
+        self.link.set_mode(LinkMode::Nothing);
         time::sleep(LAG).await;
         self.fail_over_to(&self.replica).await?;
-        self.link.pass(Passes::All);
-        time::sleep_until(ends).await;
+        self.link.set_mode(LinkMode::All);
+        time::sleep_until(deadline).await;
         self.follow(first, self.replica.address()).await?;
         self.fail_over_to(first).await?;
         self.follow(&self.replica, self.link.address).await

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use locklab_report::counted;
 
 /// The maximum number of distinct invalid responses that are counted separately.
-const WRONGS_MAX: usize = 20;
+const INVALID_RESPONSES_MAX: usize = 20;
 
 /// The client-side totals for a product.
 #[derive(Debug, Clone, Default, Serialize)]
@@ -34,7 +34,7 @@ pub struct Count {
 
 /// The `/audit` response for a product.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct Audited {
+pub struct AuditReply {
     pub ok: bool,
     /// The remaining stock.
     pub stock: i64,
@@ -54,9 +54,9 @@ pub enum Violation {
     /// `/audit` passes although the numbers do not add up.
     Audit,
     /// A client got an invalid response.
-    Told,
+    InvalidResponse,
     /// An oversell or a lost update.
-    Twice,
+    Oversell,
 }
 
 impl Count {
@@ -64,15 +64,16 @@ impl Count {
     pub fn sell(&mut self, sale: String) {
         self.sold += 1;
         if !self.sales.insert(sale) {
-            self.wrong("one order ID returned to two clients".to_owned());
+            self.record_invalid("one order ID returned to two clients".to_owned());
         }
     }
 
     /// Counts an invalid response. If there are too many kinds, further ones are counted together.
-    pub fn wrong(&mut self, told: String) {
-        let is_kept = self.wrongs.len() < WRONGS_MAX || self.wrongs.contains_key(&told);
-        let told = if is_kept { told } else { "other invalid responses".to_owned() };
-        *self.wrongs.entry(told).or_default() += 1;
+    pub fn record_invalid(&mut self, message: String) {
+        let is_kept =
+            self.wrongs.len() < INVALID_RESPONSES_MAX || self.wrongs.contains_key(&message);
+        let message = if is_kept { message } else { "other invalid responses".to_owned() };
+        *self.wrongs.entry(message).or_default() += 1;
     }
 
     /// Adds the numbers of another product.
@@ -88,42 +89,44 @@ impl Count {
 
     /// Returns all violations with their evidence. If the ledger is lost, confirmed sales are
     /// compared with the initial stock.
-    pub fn judge(&self, audited: Option<&Audited>) -> Vec<(Violation, String)> {
-        let mut found: Vec<(Violation, String)> = self
+    pub fn judge(&self, audited: Option<&AuditReply>) -> Vec<(Violation, String)> {
+        let mut findings: Vec<(Violation, String)> = self
             .wrongs
             .iter()
             .map(|(it, times)| {
                 let responses = counted(*times, "invalid response", "invalid responses");
-                (Violation::Told, format!("Clients got {responses}: {it}"))
+                (Violation::InvalidResponse, format!("Clients got {responses}: {it}"))
             })
             .collect();
         let Self { units, sold, unknown, .. } = *self;
         let unsure = counted(unknown, "purchase", "purchases");
-        let told = format!(
+        let message = format!(
             "Responses confirmed the sale of {sold} of {units} units. {unsure} had an unknown \
              outcome"
         );
         let mut is_exact = sold <= units;
-        if let Some(Audited { ok, stock, initial, sold: ledger, evidence }) = audited {
-            let seen = format!("{told}. The data store has {ledger} sold and {stock} in stock");
+        if let Some(AuditReply { ok, stock, initial, sold: ledger, evidence }) = audited {
+            let observed =
+                format!("{message}. The data store has {ledger} sold and {stock} in stock");
             if !(sold..=sold + unknown).contains(&(*ledger).max(0).unsigned_abs()) {
-                found.push((Violation::Ledger, seen.clone()));
+                findings.push((Violation::Ledger, observed.clone()));
             }
             let adds_up = ledger <= initial && stock + ledger == *initial;
             is_exact &= adds_up;
             if *ok && !is_exact {
-                found.push((Violation::Audit, format!("{seen}. Yet /audit passed")));
+                findings.push((Violation::Audit, format!("{observed}. Yet /audit passed")));
             }
             if !ok {
-                let why = evidence.first().cloned().unwrap_or_default();
-                found.push((Violation::Twice, format!("{seen}. /audit reported: {why}")));
-                return found;
+                let reason = evidence.first().cloned().unwrap_or_default();
+                findings
+                    .push((Violation::Oversell, format!("{observed}. /audit reported: {reason}")));
+                return findings;
             }
         }
         if !is_exact {
-            found.push((Violation::Twice, told));
+            findings.push((Violation::Oversell, message));
         }
-        found
+        findings
     }
 }
 
@@ -137,43 +140,51 @@ mod tests {
         count
     }
 
-    fn audited(sold: i64, stock: i64, ok: bool) -> Audited {
-        Audited { ok, stock, initial: 10, sold, evidence: Vec::new() }
+    fn audited(sold: i64, stock: i64, ok: bool) -> AuditReply {
+        AuditReply { ok, stock, initial: 10, sold, evidence: Vec::new() }
     }
 
-    fn breaches(count: &Count, audited: Option<&Audited>) -> Vec<Violation> {
-        count.judge(audited).into_iter().map(|(breach, _)| breach).collect()
+    fn violations(count: &Count, audited: Option<&AuditReply>) -> Vec<Violation> {
+        count.judge(audited).into_iter().map(|(violation, _)| violation).collect()
     }
 
     #[test]
     fn unknown_outcomes_may_be_sold_or_not() {
         for ledger in 7..=9 {
-            assert_eq!(breaches(&count(7, 2), Some(&audited(ledger, 10 - ledger, true))), []);
+            assert_eq!(violations(&count(7, 2), Some(&audited(ledger, 10 - ledger, true))), []);
         }
-        assert_eq!(breaches(&count(10, 0), None), []);
+        assert_eq!(violations(&count(10, 0), None), []);
     }
 
     /// The control: each kind of finding is planted, and found.
     #[test]
     fn injected_violations_are_detected() {
-        let found =
-            |count: &Count, ledger, stock, ok| breaches(count, Some(&audited(ledger, stock, ok)));
-        assert_eq!(found(&count(7, 2), 6, 4, true), [Violation::Ledger], "a sale was forgotten");
+        let findings =
+            |count: &Count, ledger, stock, ok| violations(count, Some(&audited(ledger, stock, ok)));
+        assert_eq!(findings(&count(7, 2), 6, 4, true), [Violation::Ledger], "a sale was forgotten");
         assert_eq!(
-            found(&count(7, 2), 10, 0, true),
+            findings(&count(7, 2), 10, 0, true),
             [Violation::Ledger],
             "one that nobody asked for"
         );
-        assert_eq!(found(&count(7, 0), 7, 4, false), [Violation::Twice], "an update was lost");
-        assert_eq!(found(&count(11, 0), 11, 0, false), [Violation::Twice], "sold twice");
         assert_eq!(
-            found(&count(7, 0), 7, 4, true),
-            [Violation::Audit, Violation::Twice],
+            findings(&count(7, 0), 7, 4, false),
+            [Violation::Oversell],
+            "an update was lost"
+        );
+        assert_eq!(findings(&count(11, 0), 11, 0, false), [Violation::Oversell], "sold twice");
+        assert_eq!(
+            findings(&count(7, 0), 7, 4, true),
+            [Violation::Audit, Violation::Oversell],
             "a blind one"
         );
-        assert_eq!(breaches(&count(11, 0), None), [Violation::Twice], "with no ledger left");
+        assert_eq!(violations(&count(11, 0), None), [Violation::Oversell], "with no ledger left");
         let mut two = count(7, 0);
         two.sell("3".to_owned());
-        assert_eq!(found(&two, 8, 2, true), [Violation::Told], "one sale for two buyers");
+        assert_eq!(
+            findings(&two, 8, 2, true),
+            [Violation::InvalidResponse],
+            "one sale for two buyers"
+        );
     }
 }

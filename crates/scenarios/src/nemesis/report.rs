@@ -8,7 +8,7 @@ use tokio::time::Duration;
 use super::{
     Phase,
     checks::Record,
-    faults::{FaultEffect, WANTED, is_control, may_stick},
+    faults::{COVERAGE_FAULTS, FaultEffect, is_control, may_stick},
     reconcile::{Count, Violation},
     workload::Workload,
 };
@@ -20,10 +20,10 @@ use locklab_report::{
 use locklab_shop::strategy::{Strategy, server::Store};
 
 /// The reason given if the run ended before any product was audited.
-const NOTHING: &str = "no product was audited. Increase --for";
+const NOT_AUDITED: &str = "no product was audited. Increase --for";
 
 /// Adds all results to a part. `faults` are those that could have been injected.
-pub fn tell(
+pub fn write_report(
     part: &mut Part,
     workload: &Workload,
     records: &[Record],
@@ -34,8 +34,8 @@ pub fn tell(
     records.iter().for_each(|record| all.add(&record.count));
     check_all(part, records, &all);
     check_recoveries(part, records, phases);
-    records.iter().for_each(|record| check_promise(part, record));
-    check_sometimes(part, records, phases, faults, &all);
+    records.iter().for_each(|record| check_guarantee(part, record));
+    check_coverage(part, records, phases, faults, &all);
     part.measure("purchases", "total", vec![all.all as f64]);
     let columns =
         ["strategy", "purchases", "confirmed", "unknown", "expired", "fenced", "ledgers", "lost"];
@@ -49,9 +49,9 @@ pub fn tell(
             (record.lock.row().name, it.map(|it| it.as_secs_f64() * 1e3))
         };
         json!({
-            "fault": phase.drawn.name.name(),
-            "victim": phase.drawn.victim,
-            "length_ms": phase.drawn.length.as_millis(),
+            "fault": phase.scheduled.name.name(),
+            "victim": phase.scheduled.victim,
+            "length_ms": phase.scheduled.length.as_millis(),
             "from_ns": phase.span.from_ns,
             "until_ns": phase.span.until_ns,
             "recovery_ms":
@@ -62,7 +62,7 @@ pub fn tell(
         json!({
             "lock": record.lock.row().name,
             "told": record.count,
-            "breaches": record.breaches.iter().map(|(_, seen)| seen).collect::<Vec<_>>(),
+            "breaches": record.violations.iter().map(|(_, observed)| observed).collect::<Vec<_>>(),
             "sold_twice_where_not_promised": record.excused,
         })
     }));
@@ -72,12 +72,12 @@ pub fn tell(
 fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     let ledgers: u64 = records.iter().map(|record| record.ledgers.0).sum();
     let Count { all: purchases, sold, unknown, .. } = all;
-    let mut check = |breach, claim: &str, well: String, looked_at: u64| {
-        let found = found(records, &breach);
-        match (&found[..], looked_at) {
-            ([], 0) => part.unknown(claim, NOTHING),
-            ([], _) => part.check(claim, well, true),
-            _ => part.check(claim, first(&found), false),
+    let mut check = |violation, claim: &str, success: String, checked: u64| {
+        let violations_of = violations_of(records, &violation);
+        match (&violations_of[..], checked) {
+            ([], 0) => part.unknown(claim, NOT_AUDITED),
+            ([], _) => part.check(claim, success, true),
+            _ => part.check(claim, first(&violations_of), false),
         }
     };
     let claim = "the data store recorded every confirmed sale. Any other recorded sale belongs to \
@@ -85,11 +85,11 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     let products = counted(ledgers, "product", "products");
     let sales = counted(*sold, "sale", "sales");
     let unsure = counted(*unknown, "purchase", "purchases");
-    let seen = format!(
+    let observed = format!(
         "responses confirmed {sales}, and {unsure} had an unknown outcome. Locklab audited \
          {products}"
     );
-    check(Violation::Ledger, claim, seen, ledgers);
+    check(Violation::Ledger, claim, observed, ledgers);
     let claim = "/audit passes only if the sales and the stock add up";
     check(
         Violation::Audit,
@@ -98,16 +98,17 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
         ledgers,
     );
     let claim = "every response is valid, and the only server error is 503";
-    let seen = format!("the clients attempted {}", counted(*purchases, "purchase", "purchases"));
-    check(Violation::Told, claim, seen, *purchases);
-    let unjudged: Vec<&String> = records.iter().flat_map(|record| &record.unjudged).collect();
-    if !unjudged.is_empty() {
-        part.unknown("every product is audited", first(&unjudged));
+    let observed =
+        format!("the clients attempted {}", counted(*purchases, "purchase", "purchases"));
+    check(Violation::InvalidResponse, claim, observed, *purchases);
+    let unaudited: Vec<&String> = records.iter().flat_map(|record| &record.unaudited).collect();
+    if !unaudited.is_empty() {
+        part.unknown("every product is audited", first(&unaudited));
     }
     let stuck: Vec<&String> = records.iter().flat_map(|record| &record.stuck).collect();
     let claim = "no lock is leaked";
     match (&stuck[..], *purchases) {
-        ([], 0) => part.unknown(claim, NOTHING),
+        ([], 0) => part.unknown(claim, NOT_AUDITED),
         ([], _) => part.check(
             claim,
             "the test found no lock that stayed held after its purchases ended",
@@ -118,49 +119,50 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
 }
 
 /// The evidence for each violation of this kind.
-fn found<'a>(records: &'a [Record], breach: &Violation) -> Vec<&'a String> {
-    let all = records.iter().flat_map(|record| &record.breaches);
-    all.filter(|(it, _)| it == breach).map(|(_, seen)| seen).collect()
+fn violations_of<'a>(records: &'a [Record], violation: &Violation) -> Vec<&'a String> {
+    let all = records.iter().flat_map(|record| &record.violations);
+    all.filter(|(it, _)| it == violation).map(|(_, observed)| observed).collect()
 }
 
 /// The number of findings, and the first of them. There is at least one.
-fn first(found: &[impl Display]) -> String {
-    match found.len() {
-        1 => found[0].to_string(),
-        all => format!("{}. This is the first of {all} findings", found[0]),
+fn first(violations_of: &[impl Display]) -> String {
+    match violations_of.len() {
+        1 => violations_of[0].to_string(),
+        all => format!("{}. This is the first of {all} findings", violations_of[0]),
     }
 }
 
 fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
-    let mut away = Vec::new();
+    let mut unrecovered = Vec::new();
     for phase in phases {
-        let name = phase.drawn.name.name();
+        let name = phase.scheduled.name.name();
         for (record, recovery) in records.iter().zip(&phase.recoveries) {
             let row = record.lock.row();
             if recovery.is_none() && !may_stick(row) {
-                away.push(format!("`{}` did not recover from the fault `{name}`", row.name));
+                unrecovered.push(format!("`{}` did not recover from the fault `{name}`", row.name));
             }
         }
-        if !phase.is_well {
-            away.push(format!("a Locklab instance did not become ready after the fault `{name}`"));
+        if !phase.is_healthy {
+            unrecovered
+                .push(format!("a Locklab instance did not become ready after the fault `{name}`"));
         }
     }
     let claim = "every strategy recovers after every fault";
-    match (phases, &away[..]) {
+    match (phases, &unrecovered[..]) {
         ([], _) => part.unknown(claim, "no fault was injected. Increase --for"),
         (_, []) => {
             let faults = counted(phases.len() as u64, "fault", "faults");
             part.check(claim, format!("the test injected {faults}"), true);
         }
-        _ => part.check(claim, first(&away), false),
+        _ => part.check(claim, first(&unrecovered), false),
     }
 }
 
-fn check_promise(part: &mut Part, record: &Record) {
+fn check_guarantee(part: &mut Part, record: &Record) {
     let Record { lock, excused, ledgers: (ledgers, _), count, .. } = record;
     let (name, sold, excused) = (lock.row().name, count.sold, *excused);
-    let twice = found(std::slice::from_ref(record), &Violation::Twice);
-    let is_wrong = excused > 0 || !twice.is_empty();
+    let oversells = violations_of(std::slice::from_ref(record), &Violation::Oversell);
+    let is_wrong = excused > 0 || !oversells.is_empty();
     part.did(
         name,
         match sold {
@@ -173,11 +175,11 @@ fn check_promise(part: &mut Part, record: &Record) {
     if is_control(lock.row()) {
         let oversold = counted(excused, "product was", "products were");
         let audited = counted(*ledgers, "product", "products");
-        let seen = format!("{oversold} oversold. Locklab audited {audited}");
+        let observed = format!("{oversold} oversold. Locklab audited {audited}");
         let claim = format!("control: `{name}` oversells, and the audit detects it");
         return match ledgers {
             0 if excused == 0 => part.unknown(claim, "no product was audited"),
-            _ => part.check(claim, seen, excused > 0),
+            _ => part.check(claim, observed, excused > 0),
         };
     }
     let claim = format!("`{name}` does not oversell while its guarantee applies");
@@ -189,16 +191,16 @@ fn check_promise(part: &mut Part, record: &Record) {
         }
     };
     let units = counted(sold, "unit was", "units were");
-    match (&twice[..], sold) {
+    match (&oversells[..], sold) {
         ([], 0) => part.unknown(claim, "nothing was sold"),
         ([], _) => part.check(claim, format!("{units} sold{beyond}"), true),
-        _ => part.check(claim, first(&twice), false),
+        _ => part.check(claim, first(&oversells), false),
     }
 }
 
 /// Coverage checks: unless these events occurred, the run proves nothing about them. Skips those
 /// that the selected faults and strategies cannot cause.
-fn check_sometimes(
+fn check_coverage(
     part: &mut Part,
     records: &[Record],
     phases: &[Phase],
@@ -209,15 +211,15 @@ fn check_sometimes(
         if !faults.contains(&fault) || !records.iter().any(|it| concerns(it.lock.row())) {
             return;
         }
-        let has_come = phases.iter().any(|phase| phase.drawn.name == fault);
+        let was_injected = phases.iter().any(|phase| phase.scheduled.name == fault);
         match count {
-            0 if has_come => {
+            0 if was_injected => {
                 part.unknown(claim, "this did not happen during the run. Increase --for");
             }
             0 => {
                 let name = fault.name();
-                let why = format!("the fault `{name}` was never injected. Increase --for");
-                part.unknown(claim, why);
+                let reason = format!("the fault `{name}` was never injected. Increase --for");
+                part.unknown(claim, reason);
             }
             _ => {
                 let times = counted(count, "time", "times");
@@ -225,7 +227,7 @@ fn check_sometimes(
             }
         }
     };
-    let [stop, replies] = WANTED;
+    let [stop, replies] = COVERAGE_FAULTS;
     let claim = "at least one lock expired mid-work";
     check(stop, |row| row.has_lock() && !is_control(row), claim, all.outlived);
     let claim =
@@ -234,16 +236,16 @@ fn check_sometimes(
 }
 
 fn row(record: &Record) -> Vec<String> {
-    let Record { lock, count, ledgers: (compared, gone), .. } = record;
+    let Record { lock, count, ledgers: (compared, lost), .. } = record;
     let Count { all, sold, unknown, outlived, fenced, .. } = count;
-    let numbers = [all, sold, unknown, outlived, fenced, compared, gone].map(u64::to_string);
+    let numbers = [all, sold, unknown, outlived, fenced, compared, lost].map(u64::to_string);
     iter::once(lock.row().name.to_owned()).chain(numbers).collect()
 }
 
 /// A table of each strategy's recovery time per fault. A repeated fault shows its maximum.
 fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
     let locks: Vec<&Strategy> = records.iter().map(|record| record.lock.row()).collect();
-    let mut names: Vec<FaultName> = phases.iter().map(|phase| phase.drawn.name).collect();
+    let mut names: Vec<FaultName> = phases.iter().map(|phase| phase.scheduled.name).collect();
     names.sort();
     names.dedup();
     let rows = names.iter().map(|&name| {
@@ -251,7 +253,7 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
             if !FaultEffect::of(name).hits(lock) {
                 return String::new();
             }
-            let of_name = phases.iter().filter(|phase| phase.drawn.name == name);
+            let of_name = phases.iter().filter(|phase| phase.scheduled.name == name);
             let longest = of_name.map(|phase| phase.recoveries[number].unwrap_or(Duration::MAX));
             match longest.max() {
                 None | Some(Duration::MAX) => "never".to_owned(),
@@ -291,7 +293,7 @@ fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::nemesis::faults::Drawn;
+    use crate::nemesis::faults::ScheduledFault;
     use locklab_report::CheckResult;
     use locklab_shop::strategy::StrategyId;
 
@@ -311,7 +313,7 @@ mod tests {
         let met = |ledgers, excused| {
             let mut part = Part::new("a run");
             let (lock, ledgers) = (StrategyId::None, (ledgers, 0));
-            check_promise(&mut part, &Record { lock, ledgers, excused, ..Record::default() });
+            check_guarantee(&mut part, &Record { lock, ledgers, excused, ..Record::default() });
             part.checks[0].met
         };
         assert_eq!(met(0, 0), CheckResult::Unknown, "it was stopped before anything was judged");
@@ -321,17 +323,17 @@ mod tests {
 
     #[test]
     fn missing_coverage_is_inconclusive() {
-        let met = |lock, faults: &[FaultName], came: &[FaultName], unheard| {
+        let met = |lock, faults: &[FaultName], injected: &[FaultName], unheard| {
             let phase = |&name: &FaultName| Phase {
-                drawn: Drawn { name, victim: 0, length: Duration::ZERO },
+                scheduled: ScheduledFault { name, victim: 0, length: Duration::ZERO },
                 span: Span { from_ns: 0, until_ns: 0, shade: Shade::Overlap },
                 recoveries: Vec::new(),
-                is_well: true,
+                is_healthy: true,
             };
-            let phases: Vec<Phase> = came.iter().map(phase).collect();
+            let phases: Vec<Phase> = injected.iter().map(phase).collect();
             let (mut part, all) = (Part::new("a run"), Count { unheard, ..Count::default() });
             let records = [Record { lock, ..Record::default() }];
-            check_sometimes(&mut part, &records, &phases, faults, &all);
+            check_coverage(&mut part, &records, &phases, faults, &all);
             part.checks.pop().map(|check| (check.met, check.seen.contains("never injected")))
         };
         let (atomic, replies) = (StrategyId::Atomic, [FaultName::RedisReplies]);

@@ -11,7 +11,7 @@ use strum::VariantArray;
 use tokio::time::{self, Duration, Instant};
 
 use super::{
-    faults::{Act, Drawn, FaultEffect},
+    faults::{FaultAction, FaultEffect, ScheduledFault},
     http_buyer::TTL,
     lagging_replica::Standby,
     workload::Workload,
@@ -20,7 +20,7 @@ use crate::{
     ScenarioError,
     harness::faults::{
         faulty_server::{Node, ensemble},
-        proxy::Passes,
+        proxy::LinkMode,
     },
     partition::testbed::{NODE_TIMEOUT, NODES},
     poll,
@@ -46,7 +46,7 @@ pub const LOCKLABS: usize = 2;
 /// The ZooKeeper session timeout.
 const SESSION: Duration = Duration::from_secs(2);
 /// The interval of an action that is repeated during a fault.
-const AGAIN: Duration = Duration::from_millis(250);
+const REPEAT_INTERVAL: Duration = Duration::from_millis(250);
 /// The reason for skipping a fault whose backend is not running.
 const UNUSED: &str = "no selected strategy uses the backend that this fault targets. Add such a \
     strategy with --lock";
@@ -78,11 +78,11 @@ impl Testbed {
         };
         let backends = Backend::VARIANTS.iter().copied().filter(is_needed);
         let started = join_all(backends.map(async |backend| (backend, start(backend).await))).await;
-        let (mut nodes, mut places, mut absent) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut nodes, mut urls, mut absent) = (Vec::new(), Vec::new(), Vec::new());
         for (backend, started) in started {
             match started {
-                Ok((servers, place)) => {
-                    places.push((backend, place));
+                Ok((servers, url)) => {
+                    urls.push((backend, url));
                     nodes.push((backend, servers));
                 }
                 Err(error) if backend == Backend::Redis => return Err(error),
@@ -92,11 +92,11 @@ impl Testbed {
         let lacks = |lock: &StrategyId| absent.iter().any(|(it, _)| used_by(lock).contains(it));
         let locks: Vec<StrategyId> = locks.iter().copied().filter(|lock| !lacks(lock)).collect();
         if locks.is_empty() {
-            let reasons: Vec<String> = absent.into_iter().map(|(_, why)| why).collect();
+            let reasons: Vec<String> = absent.into_iter().map(|(_, reason)| reason).collect();
             return Err(ScenarioError::NotMeasured(reasons.join("; ")));
         }
         let workload = Arc::new(Workload::new(&locks)?);
-        let mut config = config.with_servers(&places);
+        let mut config = config.with_servers(&urls);
         config.redlock_timeout = NODE_TIMEOUT;
         config.redlock_restart_delay = 2 * TTL;
         config.zookeeper_session_timeout = SESSION;
@@ -152,23 +152,23 @@ impl Testbed {
     }
 
     /// Why a fault cannot be injected here, and whether that is a setup error.
-    pub fn reason_against(&self, name: FaultName) -> Option<(&'static str, bool)> {
+    pub fn unavailable_reason(&self, name: FaultName) -> Option<(&'static str, bool)> {
         let effect = FaultEffect::of(name);
         let server = effect.server?;
         let Some((_, nodes)) = self.nodes.iter().find(|(it, _)| *it == server) else {
             return Some((UNUSED, false));
         };
         let has_clock = nodes.iter().any(|node| node.clock.is_some());
-        (matches!(effect.act, Act::StepClock(_)) && !has_clock)
+        (matches!(effect.action, FaultAction::StepClock(_)) && !has_clock)
             .then_some((fake_clock::MISSING, true))
     }
 
     /// Injects a fault, and heals it when its time is up.
-    pub async fn suffer(&mut self, drawn: &Drawn) -> Result<(), ScenarioError> {
-        let Drawn { name, victim, length } = *drawn;
-        let (effect, ends) = (FaultEffect::of(name), Instant::now() + length);
+    pub async fn inject(&mut self, scheduled: &ScheduledFault) -> Result<(), ScenarioError> {
+        let ScheduledFault { name, victim, length } = *scheduled;
+        let (effect, deadline) = (FaultEffect::of(name), Instant::now() + length);
         let Some(backend) = effect.server else {
-            return self.lose_locklabs(effect.act, victim, ends).await;
+            return self.take_down_instances(effect.action, victim, deadline).await;
         };
         let Some((_, nodes)) = self.nodes.iter_mut().find(|(it, _)| *it == backend) else {
             return Err(ScenarioError::NotMeasured(format!(
@@ -176,66 +176,67 @@ impl Testbed {
                 name.name()
             )));
         };
-        match effect.act {
-            Act::Go(most, how) => {
-                for at in victims(victim, most, nodes.len()) {
-                    nodes[at].go(how).await?;
+        match effect.action {
+            FaultAction::TakeDown(max, how) => {
+                for at in victims(victim, max, nodes.len()) {
+                    nodes[at].take_down(how).await?;
                 }
             }
-            Act::Pass(passes) => {
-                try_join_all(nodes.iter().map(|node| node.pass(passes))).await?;
+            FaultAction::Pass(passes) => {
+                try_join_all(nodes.iter().map(|node| node.set_mode(passes))).await?;
             }
-            Act::Pause => {
+            FaultAction::Pause => {
                 let ms = length.as_millis().to_string();
                 command::<()>(nodes[0].server()?, &["CLIENT", "PAUSE", &ms, "ALL"]).await?;
             }
-            Act::Sleep => {
+            FaultAction::Sleep => {
                 let seconds = length.as_secs_f64().to_string();
                 command::<()>(nodes[0].server()?, &["DEBUG", "SLEEP", &seconds]).await?;
             }
-            Act::Command(words, []) => {
-                again(ends, async || command::<()>(nodes[0].server()?, words).await).await?;
+            FaultAction::Command(args, []) => {
+                repeat_until(deadline, async || command::<()>(nodes[0].server()?, args).await)
+                    .await?;
             }
-            Act::Command(first, _) => command::<()>(nodes[0].server()?, first).await?,
-            Act::EndSessions => {
+            FaultAction::Command(first, _) => command::<()>(nodes[0].server()?, first).await?,
+            FaultAction::EndSessions => {
                 let server = nodes[0].server()?;
-                again(ends, async || match backend {
+                repeat_until(deadline, async || match backend {
                     Backend::Postgres => postgres::end_sessions(server).await,
                     _ => mysql::end_sessions(server).await,
                 })
                 .await?;
             }
-            Act::Crash => postgres::crash(nodes[0].server()?)?,
+            FaultAction::Crash => postgres::crash(nodes[0].server()?)?,
             #[cfg(feature = "etcd")]
-            Act::Alarm => locklab_embedded::etcd::alarm(nodes[0].server()?, true).await?,
+            FaultAction::Alarm => locklab_embedded::etcd::alarm(nodes[0].server()?, true).await?,
             // Without etcd, the function has returned already.
             #[cfg(not(feature = "etcd"))]
-            Act::Alarm => {}
-            Act::StepClock(by) => nodes
+            FaultAction::Alarm => {}
+            FaultAction::StepClock(by) => nodes
                 .iter_mut()
                 .filter_map(|node| node.clock.as_mut())
                 .try_for_each(|clock| clock.step(by))?,
-            Act::FailOver => {
+            FaultAction::FailOver => {
                 if let Some(standby) = &self.standby {
-                    standby.take_over(&nodes[0], ends).await?;
+                    standby.take_over(&nodes[0], deadline).await?;
                 }
             }
         }
-        time::sleep_until(ends).await;
-        match effect.act {
-            Act::Go(most, how) => {
-                for at in victims(victim, most, nodes.len()) {
-                    nodes[at].come_back(how).await?;
+        time::sleep_until(deadline).await;
+        match effect.action {
+            FaultAction::TakeDown(max, how) => {
+                for at in victims(victim, max, nodes.len()) {
+                    nodes[at].recover(how).await?;
                 }
             }
-            Act::Pass(_) => {
-                try_join_all(nodes.iter().map(|node| node.pass(Passes::All))).await?;
+            FaultAction::Pass(_) => {
+                try_join_all(nodes.iter().map(|node| node.set_mode(LinkMode::All))).await?;
             }
-            Act::Command(_, last) if !last.is_empty() => {
+            FaultAction::Command(_, last) if !last.is_empty() => {
                 command::<()>(nodes[0].server()?, last).await?;
             }
             #[cfg(feature = "etcd")]
-            Act::Alarm => locklab_embedded::etcd::alarm(nodes[0].server()?, false).await?,
+            FaultAction::Alarm => locklab_embedded::etcd::alarm(nodes[0].server()?, false).await?,
             // These end by themselves, or stay as they are.
             _ => {}
         }
@@ -243,22 +244,22 @@ impl Testbed {
     }
 
     /// Pauses and resumes Locklab instances, or kills and replaces them.
-    async fn lose_locklabs(
+    async fn take_down_instances(
         &mut self,
-        act: Act,
+        action: FaultAction,
         victim: usize,
-        ends: Instant,
+        deadline: Instant,
     ) -> Result<(), ScenarioError> {
-        let (most, signal) = match act {
-            Act::Go(most, How::Stop) => (most, Signal::SIGSTOP),
-            Act::Go(most, _) => (most, Signal::SIGKILL),
+        let (max, signal) = match action {
+            FaultAction::TakeDown(max, How::Stop) => (max, Signal::SIGSTOP),
+            FaultAction::TakeDown(max, _) => (max, Signal::SIGKILL),
             _ => return Ok(()),
         };
-        for at in victims(victim, most, LOCKLABS) {
+        for at in victims(victim, max, LOCKLABS) {
             self.locklabs[at].signal(signal).map_err(io::Error::from)?;
         }
-        time::sleep_until(ends).await;
-        for at in victims(victim, most, LOCKLABS) {
+        time::sleep_until(deadline).await;
+        for at in victims(victim, max, LOCKLABS) {
             if signal == Signal::SIGSTOP {
                 self.locklabs[at].signal(Signal::SIGCONT).map_err(io::Error::from)?;
             } else {
@@ -270,7 +271,7 @@ impl Testbed {
     }
 
     /// Waits until every Locklab instance is ready. Returns false on timeout.
-    pub async fn is_well(&self) -> bool {
+    pub async fn is_healthy(&self) -> bool {
         let ready = self.locklabs.iter().map(|server| async {
             poll("the instance is ready", async || {
                 Ok(http_client::check(server.address()).await.ok())
@@ -285,16 +286,19 @@ impl Testbed {
     }
 }
 
-/// The indices of the `most` affected servers out of `count`, starting at a random `first`.
-fn victims(first: usize, most: usize, count: usize) -> impl Iterator<Item = usize> {
-    (0..most.min(count)).map(move |next| (first + next) % count)
+/// The indices of the `max` affected servers out of `count`, starting at a random `first`.
+fn victims(first: usize, max: usize, count: usize) -> impl Iterator<Item = usize> {
+    (0..max.min(count)).map(move |next| (first + next) % count)
 }
 
-/// Repeats an action until `ends`.
-async fn again(ends: Instant, what: impl AsyncFn() -> io::Result<()>) -> Result<(), ScenarioError> {
-    while Instant::now() < ends {
-        what().await?;
-        time::sleep(AGAIN).await;
+/// Repeats an action until `deadline`.
+async fn repeat_until(
+    deadline: Instant,
+    action: impl AsyncFn() -> io::Result<()>,
+) -> Result<(), ScenarioError> {
+    while Instant::now() < deadline {
+        action().await?;
+        time::sleep(REPEAT_INTERVAL).await;
     }
     Ok(())
 }
@@ -304,8 +308,8 @@ async fn start(backend: Backend) -> Result<(Vec<Node>, String), ScenarioError> {
     let nodes = match backend {
         Backend::Redis => {
             // One of the faults is DEBUG SLEEP.
-            let place = RedisSpec { allows_debug: true, ..RedisSpec::free()? };
-            vec![Node::start_at(place, None, Clock::new().ok()).await?]
+            let url = RedisSpec { allows_debug: true, ..RedisSpec::free()? };
+            vec![Node::start_at(url, None, Clock::new().ok()).await?]
         }
         Backend::Redlock => try_join_all((0..NODES).map(|_| Node::start(None, None))).await?,
         Backend::Etcd | Backend::ZooKeeper => return ensemble(backend).await,
@@ -313,6 +317,6 @@ async fn start(backend: Backend) -> Result<(Vec<Node>, String), ScenarioError> {
         Backend::MySql => vec![Node::of(mysql::start().await?).await?],
     };
     let urls: Vec<&str> = nodes.iter().map(|node| node.url.as_str()).collect();
-    let place = urls.join(",");
-    Ok((nodes, place))
+    let url = urls.join(",");
+    Ok((nodes, url))
 }

@@ -16,7 +16,7 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use super::reconcile::{Audited, Count};
+use super::reconcile::{AuditReply, Count};
 use crate::{ScenarioError, harness::product};
 use locklab_cli::FaultName;
 use locklab_lab::http_client::ask;
@@ -29,10 +29,10 @@ const UNITS: u64 = 50;
 /// are fewer ledgers to read when audits fall behind.
 const TIMES_MAX: usize = 8;
 /// The timeout of a request that is not a purchase.
-const QUESTION: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 /// The audit concurrency. Each of the two instances reads one history at a time, so further
 /// requests would time out in its queue.
-const LEDGERS_AT_ONCE: usize = 2;
+const CONCURRENT_AUDITS: usize = 2;
 /// Sales that are at most this far apart are drawn as one span, in nanoseconds.
 const STRETCH_NS: u64 = 250_000_000;
 
@@ -43,7 +43,7 @@ pub struct Workload {
     pub strategies: Vec<StrategyProducts>,
     ledgers: Semaphore,
     /// The number of audit requests, for round-robin over the instances.
-    asked: AtomicUsize,
+    next_server: AtomicUsize,
 }
 
 /// The products of one strategy, one after the other.
@@ -53,7 +53,7 @@ pub struct StrategyProducts {
     /// Earlier products that await their audit.
     pub past: Mutex<Vec<Arc<Batch>>>,
     /// Held while the next product is put on sale, so that only one client does that.
-    turn: tokio::sync::Mutex<()>,
+    renewal_lock: tokio::sync::Mutex<()>,
     /// The times during which something was sold.
     pub sales: Mutex<Vec<Span>>,
     /// When the last fault ended, and the time until the first sale that began after it.
@@ -86,7 +86,7 @@ impl StrategyProducts {
             lock,
             batch: RwLock::new(Batch::new(lock, None, UNITS)?),
             past: Mutex::default(),
-            turn: tokio::sync::Mutex::default(),
+            renewal_lock: tokio::sync::Mutex::default(),
             sales: Mutex::default(),
             healed: Mutex::default(),
         })
@@ -97,7 +97,7 @@ impl StrategyProducts {
     }
 
     /// Notes a sale to a purchase that began at this time.
-    pub fn note_sale(&self, began: Instant) {
+    pub fn record_sale(&self, began: Instant) {
         if let Some((healed, recovery @ None)) = &mut *self.healed.lock()
             && began >= *healed
         {
@@ -116,8 +116,8 @@ impl Workload {
     pub fn new(locks: &[StrategyId]) -> Result<Self, ScenarioError> {
         let strategies =
             locks.iter().map(|&lock| StrategyProducts::new(lock)).collect::<Result<_, _>>()?;
-        let (ledgers, asked) = (Semaphore::new(LEDGERS_AT_ONCE), AtomicUsize::new(0));
-        Ok(Self { servers: RwLock::default(), strategies, ledgers, asked })
+        let (ledgers, next_server) = (Semaphore::new(CONCURRENT_AUDITS), AtomicUsize::new(0));
+        Ok(Self { servers: RwLock::default(), strategies, ledgers, next_server })
     }
 
     pub fn server(&self, number: usize) -> SocketAddr {
@@ -132,7 +132,7 @@ impl Workload {
         old: &Arc<Batch>,
         fault: Option<FaultName>,
     ) -> Result<bool, ScenarioError> {
-        let _turn = products.turn.lock().await;
+        let _guard = products.renewal_lock.lock().await;
         if !Arc::ptr_eq(old, &products.batch.read()) {
             return Ok(false);
         }
@@ -144,7 +144,7 @@ impl Workload {
             let next = Batch::new(products.lock, fault, units)?;
             let path = format!("/reset?product={}&stock={units}&lock={lock}", next.product);
             let reset = ask(self.server(number), Method::POST, &path);
-            if let Ok(Ok((StatusCode::OK, _))) = time::timeout(QUESTION, reset).await {
+            if let Ok(Ok((StatusCode::OK, _))) = time::timeout(REQUEST_TIMEOUT, reset).await {
                 break next;
             }
             number += 1;
@@ -160,14 +160,14 @@ impl Workload {
         &self,
         lock: StrategyId,
         product: &str,
-    ) -> Result<Option<Audited>, ScenarioError> {
+    ) -> Result<Option<AuditReply>, ScenarioError> {
         let path = format!("/audit/{product}?lock={}", lock.row().name);
-        let _turn = self.ledgers.acquire().await;
-        let first = self.asked.fetch_add(1, Ordering::Relaxed);
+        let _guard = self.ledgers.acquire().await;
+        let first = self.next_server.fetch_add(1, Ordering::Relaxed);
         let mut last = String::new();
         for number in 0..20 {
-            let asked = ask(self.server(first.wrapping_add(number)), Method::GET, &path);
-            match time::timeout(QUESTION, asked).await {
+            let request = ask(self.server(first.wrapping_add(number)), Method::GET, &path);
+            match time::timeout(REQUEST_TIMEOUT, request).await {
                 Ok(Ok((StatusCode::OK, body))) => {
                     let audited = serde_json::from_slice(&body).map_err(std::io::Error::other)?;
                     return Ok(Some(audited));

@@ -6,13 +6,13 @@ use tokio::time::Duration;
 
 use super::Context;
 use crate::{
-    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
+    AGAIN, FinalState, Progress, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::{
-        faults::{faulty_server::Node, proxy::Passes},
-        holder_process::asking,
-        two_buyers::{self, BASE, First, Meeting},
+        faults::{faulty_server::Node, proxy::LinkMode},
+        holder_process::fixed_retry,
+        two_buyers::{self, BASE, FirstBuyer, TwoBuyerRun},
     },
-    note_versions, until,
+    record_versions, until,
 };
 use locklab_lab::Lab;
 use locklab_locks::step::Step;
@@ -27,7 +27,10 @@ use locklab_shop::{
 const TTL: Duration = Duration::from_secs(1);
 
 /// Shows that the delayed write is accepted, rejected, or never arrives, depending on the lock.
-pub async fn ghost(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
+pub async fn run_delayed_write(
+    context: &Context<'_>,
+    part: &mut Part,
+) -> Result<(), ScenarioError> {
     let safe = "control: with `safe`, the stale write is accepted and oversells";
     let watchdog = "control: with `watchdog`, the stale write is accepted and oversells";
     let fenced = "with `fenced`, the stale write is rejected, so there is no oversell";
@@ -41,10 +44,10 @@ pub async fn ghost(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     ] {
         let _progress =
             Progress::spinner(format!("Delaying the `{}` holder's write", lock.row().name));
-        let mut seen = meet(context, lock, gives_up).await?;
-        seen.check(part, claim, seen.recorded.tally.sold == sold);
+        let mut observed = run_buyers(context, lock, gives_up).await?;
+        observed.check(part, claim, observed.final_state.tally.sold == sold);
         if lock == StrategyId::Watchdog && !gives_up {
-            seen.draw(part);
+            observed.draw(part);
         }
     }
     Ok(())
@@ -52,11 +55,11 @@ pub async fn ghost(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
 
 /// Two buyers want the same unit, and a partition delays the first one's write. If it `gives_up`,
 /// the partition heals only after it has closed its connection.
-async fn meet(
+async fn run_buyers(
     context: &Context<'_>,
     lock: StrategyId,
     gives_up: bool,
-) -> Result<Meeting, ScenarioError> {
+) -> Result<TwoBuyerRun, ScenarioError> {
     let (stock, product) = (Node::start(None, None).await?, Product::default());
     let mut labs = Vec::new();
     for url in [stock.url.clone(), stock.server()?.url()] {
@@ -67,37 +70,38 @@ async fn meet(
         }
         labs.push(Lab::open(&config).await?);
     }
-    note_versions(&labs[0], context.servers).await;
+    record_versions(&labs[0], context.servers).await;
     labs[1].shop().reset(&product, 1, Some(lock)).await?;
     let monitor = StallMonitor::start();
     // The first buyer has checked its lease, and pauses until the partition begins.
     let order = Order { ttl: TTL, ..Order::of(lock, product.clone()) };
-    let first = First::come(&labs[0], order, Step::Write, STEP_TIMEOUT).await?;
-    if !first.has_come {
-        let why = format!("the first buyer did not reach its write; {AGAIN}");
-        return Err(ScenarioError::NotMeasured(why));
+    let first = FirstBuyer::arrive(&labs[0], order, Step::Write, STEP_TIMEOUT).await?;
+    if !first.has_arrived {
+        let reason = format!("the first buyer did not reach its write; {AGAIN}");
+        return Err(ScenarioError::NotMeasured(reason));
     }
-    stock.pass(Passes::Nothing).await?;
+    stock.set_mode(LinkMode::Nothing).await?;
     labs[0].faults().end_pauses();
-    let order = Order { patience: asking(BASE, STEP_TIMEOUT), ..Order::of(lock, product.clone()) };
+    let order =
+        Order { patience: fixed_retry(BASE, STEP_TIMEOUT), ..Order::of(lock, product.clone()) };
     let second = labs[1].shop().purchase(&order).await;
     let redis = &labs[0].backends().redis;
     if !gives_up {
-        stock.pass(Passes::All).await?;
+        stock.set_mode(LinkMode::All).await?;
     }
     let (first, _) = first.end().await?;
     if gives_up {
         until("the connection times out", async || !redis.health().is_up()).await?;
-        stock.pass(Passes::All).await?;
+        stock.set_mode(LinkMode::All).await?;
     }
     until("Redis is reachable again", async || redis.health().is_up()).await?;
-    let recorded = Recorded::of_all(&labs, &product, lock).await?;
+    let final_state = FinalState::of_all(&labs, &product, lock).await?;
     for lab in labs {
         lab.close().await;
     }
-    let (receipts, timeline) = ([first, second], recorded.timeline(|_| None));
-    let told = receipts.each_ref().map(|receipt| two_buyers::tell(receipt, None));
+    let (receipts, timeline) = ([first, second], final_state.timeline(|_| None));
+    let descriptions = receipts.each_ref().map(|receipt| two_buyers::format_receipt(receipt, None));
     let conditions = json!({ "lock": lock.row().name, "given_up": gives_up });
     let schedule = monitor.schedule(TTL);
-    Ok(Meeting { receipts, told, recorded, timeline, conditions, schedule })
+    Ok(TwoBuyerRun { receipts, descriptions, final_state, timeline, conditions, schedule })
 }

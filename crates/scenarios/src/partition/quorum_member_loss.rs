@@ -13,9 +13,9 @@ use super::{
     workload::{Attempt, Clients, sold},
 };
 use crate::{
-    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
+    AGAIN, FinalState, Progress, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::faults::faulty_server::{Node, SERVERS, ensemble, leader},
-    note_versions, poll, until,
+    poll, record_versions, until,
 };
 use locklab_cli::How;
 use locklab_lab::Lab;
@@ -64,14 +64,14 @@ struct Ensemble {
 }
 
 /// Injects each of the requested kinds of failure.
-pub async fn away(
+pub async fn unavailable(
     context: &Context<'_>,
     lock: StrategyId,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let told = json!({ "cut_by": "a proxy before each server: they still reach each other" });
-    if !part.evidence.contains(&told) {
-        part.evidence.push(told);
+    let evidence = json!({ "cut_by": "a proxy before each server: they still reach each other" });
+    if !part.evidence.contains(&evidence) {
+        part.evidence.push(evidence);
     }
     for how in &context.args.hows {
         // Killed servers stay down, so the leader is killed in a new ensemble.
@@ -81,8 +81,8 @@ pub async fn away(
         };
         for round in rounds {
             let mut ensemble = Ensemble::open(context, lock).await?;
-            for who in *round {
-                ensemble.lose(context, *who, *how, part).await?;
+            for target in *round {
+                ensemble.lose(context, *target, *how, part).await?;
             }
             ensemble.lab.close().await;
         }
@@ -94,12 +94,12 @@ impl Ensemble {
     async fn open(context: &Context<'_>, lock: StrategyId) -> Result<Self, ScenarioError> {
         let (name, backend) = (lock.row().name, lock.row().backend);
         let _progress = Progress::spinner(format!("Starting {SERVERS} servers for `{name}`"));
-        let (servers, place) = ensemble(backend).await?;
+        let (servers, spec) = ensemble(backend).await?;
         // The lab starts the Redis of the stock.
-        let mut config = context.config.with_servers(&[(backend, place)]).keeping(HISTORY);
+        let mut config = context.config.with_servers(&[(backend, spec)]).keeping(HISTORY);
         config.stock = 0;
         let lab = Lab::open(&config).await?;
-        note_versions(&lab, context.servers).await;
+        record_versions(&lab, context.servers).await;
         let ensemble = Self { servers, lab, lock };
         ensemble.until_available().await?;
         Ok(ensemble)
@@ -112,10 +112,10 @@ impl Ensemble {
     }
 
     /// The indices of the targeted servers, among those still alive.
-    async fn find(&self, who: Target, how: How) -> Result<Vec<usize>, ScenarioError> {
+    async fn find(&self, target: Target, how: How) -> Result<Vec<usize>, ScenarioError> {
         let is_living = |at: &usize| self.servers[*at].server().is_ok();
         let mut living: Vec<usize> = (0..SERVERS).filter(is_living).collect();
-        let found = match who {
+        let found = match target {
             Target::Majority => {
                 if how != How::Cut {
                     // The remaining server has no quorum.
@@ -139,12 +139,12 @@ impl Ensemble {
     async fn lose(
         &mut self,
         context: &Context<'_>,
-        who: Target,
+        target: Target,
         how: How,
         part: &mut Part,
     ) -> Result<(), ScenarioError> {
         let (args, lock, product) = (context.args, self.lock, Product::default());
-        let what = format!("{} is {}", who.label(how), state(how));
+        let what = format!("{} is {}", target.label(how), state(how));
         let _progress =
             Progress::spinner(format!("Selling with `{}` while {what}", lock.row().name));
         self.until_available().await?;
@@ -152,62 +152,63 @@ impl Ensemble {
         // Servers that have just recovered may still have to elect a leader.
         let reset = async || Ok(shop.reset(&product, args.purchases, Some(lock)).await.ok());
         poll("the product can be reset", reset).await?;
-        let patience = || RetryOptions {
+        let retry = || RetryOptions {
             policy: RetryPolicy::Notify,
             wait: STEP_TIMEOUT,
             ..RetryOptions::default()
         };
         let monitor = StallMonitor::start();
-        let mut clients = Clients::send(&[shop], args, lock, patience).await?;
-        let gone = self.find(who, how).await?;
-        for &at in &gone {
-            self.servers[at].go(how).await?;
+        let mut clients = Clients::send(&[shop], args, lock, retry).await?;
+        let victims = self.find(target, how).await?;
+        for &at in &victims {
+            self.servers[at].take_down(how).await?;
         }
-        let broken = clients.fault_injected();
-        if who == Target::Majority {
-            let tried = clients.tried_since(broken).await?;
+        let failed_at = clients.fault_injected();
+        if target == Target::Majority {
+            let attempts = clients.attempts_since(failed_at).await?;
             let claim = format!("control: when {what}, nothing is sold");
-            part.check(claim, outcomes(&tried), sold(&tried).count() == 0);
+            part.check(claim, outcomes(&attempts), sold(&attempts).count() == 0);
             if how == How::Kill {
                 return Ok(());
             }
         } else {
-            let mut tried = clients.leave().await?;
-            tried.retain(|it| it.ended >= broken);
+            let mut attempts = clients.until_sold_out().await?;
+            attempts.retain(|it| it.ended >= failed_at);
             // A ZooKeeper session must first reconnect to another server. Purchases fail until
             // then.
             let may_fail = lock == StrategyId::Zookeeper;
             let claim = if may_fail { "purchases continue" } else { "no purchase fails" };
-            let is_well = |it: &Attempt| {
+            let is_ok = |it: &Attempt| {
                 may_fail || matches!(it.outcome, Outcome::Sold | Outcome::SoldOut | Outcome::Busy)
             };
-            let is_met = tried.iter().all(is_well) && sold(&tried).count() > 0;
+            let is_met = attempts.iter().all(is_ok) && sold(&attempts).count() > 0;
             let claim = format!("when {what}, {claim}");
             // No lock outlives its lease, so a TTL shorter than the election leaves no margin.
             let is_outlived = |it: &Attempt| {
                 it.outcome == Outcome::Lost && it.ended.duration_since(it.began) >= args.ttl
             };
-            let has_outlived = tried.iter().any(is_outlived);
-            if has_outlived && tried.iter().all(|it| is_well(it) || is_outlived(it)) {
-                let why = "the election took longer than the TTL; increase --ttl";
-                part.unknown(claim, why);
+            let has_outlived = attempts.iter().any(is_outlived);
+            if has_outlived && attempts.iter().all(|it| is_ok(it) || is_outlived(it)) {
+                let reason = "the election took longer than the TTL; increase --ttl";
+                part.unknown(claim, reason);
             } else {
-                monitor.schedule(ELECTION_MARGIN).check(part, claim, outcomes(&tried), is_met);
+                monitor.schedule(ELECTION_MARGIN).check(part, claim, outcomes(&attempts), is_met);
             }
-            let first = sold(&tried).filter(|it| it.began >= broken).map(|it| it.ended).min();
-            let ms = first.map(|first| millis(first.duration_since(broken)));
+            let first = sold(&attempts).filter(|it| it.began >= failed_at).map(|it| it.ended).min();
+            let ms = first.map(|first| millis(first.duration_since(failed_at)));
             part.measure(format!("time to next sale when {what}"), "ms", ms.into_iter().collect());
         }
-        for &at in &gone {
-            self.servers[at].come_back(how).await?;
+        for &at in &victims {
+            self.servers[at].recover(how).await?;
         }
         // The remaining stock could not be sold without a quorum.
-        clients.leave().await?;
-        let recorded = Recorded::of(&self.lab, &product, lock).await?;
+        clients.until_sold_out().await?;
+        let final_state = FinalState::of(&self.lab, &product, lock).await?;
         let claim = format!("when {what}, every unit is sold exactly once");
-        part.check(claim, recorded.numbers(), recorded.is_exact(args.purchases));
-        let conditions = json!({ "away": gone.len(), "who": who.name(how), "how": past(how) });
-        recorded.show(part, conditions);
+        part.check(claim, final_state.numbers(), final_state.is_exact(args.purchases));
+        let conditions =
+            json!({ "away": victims.len(), "who": target.name(how), "how": past(how) });
+        final_state.show(part, conditions);
         Ok(())
     }
 }

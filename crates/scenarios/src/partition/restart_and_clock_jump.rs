@@ -8,13 +8,13 @@ use tokio::time::{Duration, Instant};
 
 use super::{
     Context, fenced,
-    testbed::{NODE_TIMEOUT, Testbed, Wanted},
+    testbed::{NODE_TIMEOUT, Testbed, TestbedOptions},
 };
 use crate::{
-    AGAIN, Progress, Recorded, ScenarioError, StallMonitor,
+    AGAIN, FinalState, Progress, ScenarioError, StallMonitor,
     harness::{
-        holder_process::asking,
-        two_buyers::{self, BASE, First, Meeting},
+        holder_process::fixed_retry,
+        two_buyers::{self, BASE, FirstBuyer, TwoBuyerRun},
     },
 };
 use locklab_cli::How;
@@ -31,7 +31,7 @@ use locklab_shop::{
 const CUT: [usize; 2] = [3, 4];
 const THIRD: usize = 2;
 /// How much further than the TTL clocks are stepped.
-const BEYOND: Duration = Duration::from_secs(5);
+const CLOCK_STEP_MARGIN: Duration = Duration::from_secs(5);
 /// How long the second buyer retries a held lock.
 const SECOND_WAIT: Duration = Duration::from_secs(1);
 
@@ -54,20 +54,21 @@ pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
         let ms = delay.as_millis() as u64;
         let _progress =
             Progress::spinner(format!("Restarting a Redlock node (restart delay {ms} ms)"));
-        let mut testbed =
-            context.testbed(Wanted { restart_delay: delay, ..context.wanted() }, part).await?;
+        let mut testbed = context
+            .testbed(TestbedOptions { restart_delay: delay, ..context.options() }, part)
+            .await?;
         let conditions = json!({ "restart_delay_ms": ms });
         let (lock, fault) = (StrategyId::Redlock, Fault::NodeCrashes);
-        let mut seen = meet(context, &mut testbed, lock, fault, conditions).await?;
+        let mut observed = run_buyers(context, &mut testbed, lock, fault, conditions).await?;
         if is_control {
             let claim = "control: without a restart delay, two buyers hold the lock and oversell";
-            seen.check(part, claim, seen.is_sold_twice());
-            seen.draw(part);
+            observed.check(part, claim, observed.is_oversold());
+            observed.draw(part);
         } else {
             let claim = format!(
                 "with a restart delay of {ms} ms, the second buyer cannot acquire the lock"
             );
-            seen.check(part, claim, seen.is_kept_out());
+            observed.check(part, claim, observed.is_second_blocked());
         }
         testbed.close().await;
     }
@@ -76,7 +77,8 @@ pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
 
 /// The clock of a node is stepped by more than the TTL, so that its key expires too early.
 pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let (lock, step_ms) = (StrategyId::Redlock, (context.args.ttl + BEYOND).as_millis() as u64);
+    let (lock, step_ms) =
+        (StrategyId::Redlock, (context.args.ttl + CLOCK_STEP_MARGIN).as_millis() as u64);
     let stepped_claim = format!(
         "when one node's clock jumps by {step_ms} ms, two buyers hold the lock and oversell"
     );
@@ -87,8 +89,8 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
             "`{name}` does not oversell when the clock jumps on the Redis that stores the stock"
         )
     };
-    let wanted = Wanted { clocks: true, all: true, ..context.wanted() };
-    let mut testbed = match context.testbed(wanted, part).await {
+    let requested = TestbedOptions { clocks: true, all: true, ..context.options() };
+    let mut testbed = match context.testbed(requested, part).await {
         Ok(testbed) => testbed,
         // Without libfaketime, no clock can be stepped.
         Err(ScenarioError::System(error)) if error.kind() == io::ErrorKind::NotFound => {
@@ -102,23 +104,25 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     };
     let progress = Progress::spinner("Running the control without a clock jump");
     let conditions = json!({ "step_ms": 0 });
-    let control = meet(context, &mut testbed, lock, Fault::Nothing, conditions).await?;
-    progress.say("Advancing a Redlock node's clock");
+    let control = run_buyers(context, &mut testbed, lock, Fault::Nothing, conditions).await?;
+    progress.set_message("Advancing a Redlock node's clock");
     let conditions = json!({ "step_ms": step_ms });
-    let mut seen = meet(context, &mut testbed, lock, Fault::NodeSteps, conditions).await?;
-    seen.check(part, stepped_claim, seen.is_sold_twice());
-    seen.draw(part);
-    control.check(part, control_claim, control.is_kept_out());
+    let mut observed =
+        run_buyers(context, &mut testbed, lock, Fault::NodeSteps, conditions).await?;
+    observed.check(part, stepped_claim, observed.is_oversold());
+    observed.draw(part);
+    control.check(part, control_claim, control.is_second_blocked());
     for lock in fenced() {
         let (name, claim) = (lock.row().name, fenced_claim(lock));
         if let Some(reason) = testbed.labs[0].backends().unavailable_reason(lock.row()) {
             part.unknown(claim, reason);
             continue;
         }
-        progress.say(format!("Advancing the Redis clock while `{name}` is held"));
+        progress.set_message(format!("Advancing the Redis clock while `{name}` is held"));
         let conditions = json!({ "step_ms": step_ms, "lock": name });
-        let seen = meet(context, &mut testbed, lock, Fault::StockSteps, conditions).await?;
-        seen.check(part, claim, seen.recorded.is_exact(1));
+        let observed =
+            run_buyers(context, &mut testbed, lock, Fault::StockSteps, conditions).await?;
+        observed.check(part, claim, observed.final_state.is_exact(1));
     }
     testbed.close().await;
     Ok(())
@@ -126,79 +130,79 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
 
 /// Two buyers want the same unit, from two labs. Two nodes are partitioned for the first buyer, and
 /// reachable for the second.
-async fn meet(
+async fn run_buyers(
     context: &Context<'_>,
     testbed: &mut Testbed,
     lock: StrategyId,
     fault: Fault,
     conditions: Value,
-) -> Result<Meeting, ScenarioError> {
+) -> Result<TwoBuyerRun, ScenarioError> {
     let (ttl, product) = (context.args.ttl, Product::default());
-    testbed.until_back().await?;
+    testbed.until_all_up().await?;
     testbed.labs[0].shop().reset(&product, 1, Some(lock)).await?;
     let has_nodes = fault != Fault::StockSteps;
     if has_nodes {
         // Wait until the nodes are marked down, so that they are sent nothing that could arrive
         // later.
         for node in CUT {
-            testbed.nodes[node].go(How::Cut).await?;
+            testbed.nodes[node].take_down(How::Cut).await?;
         }
         for node in CUT {
-            testbed.until_seen(node, false).await?;
+            testbed.until_node_state(node, false).await?;
         }
     }
     let monitor = StallMonitor::start();
     // The first buyer pauses until the second has finished, but not beyond its lease.
     let work = ttl * 4 / 5;
     let order = || Order { ttl, ..Order::of(lock, product.clone()) };
-    let first = First::come(&testbed.labs[0], order(), Step::Work, work).await?;
-    if !first.has_come {
-        let why = format!("the first buyer did not acquire the lock; {AGAIN}");
-        return Err(ScenarioError::NotMeasured(why));
+    let first = FirstBuyer::arrive(&testbed.labs[0], order(), Step::Work, work).await?;
+    if !first.has_arrived {
+        let reason = format!("the first buyer did not acquire the lock; {AGAIN}");
+        return Err(ScenarioError::NotMeasured(reason));
     }
-    let ends = Instant::now() + work;
+    let deadline = Instant::now() + work;
     match fault {
         Fault::Nothing => {}
         Fault::NodeCrashes => {
-            testbed.nodes[THIRD].go(How::Kill).await?;
-            testbed.nodes[THIRD].come_back(How::Kill).await?;
+            testbed.nodes[THIRD].take_down(How::Kill).await?;
+            testbed.nodes[THIRD].recover(How::Kill).await?;
         }
         Fault::NodeSteps => step(testbed.nodes[THIRD].clock.as_mut(), ttl)?,
         Fault::StockSteps => step(testbed.stock.clock.as_mut(), ttl)?,
     }
     if has_nodes {
         for node in CUT {
-            testbed.nodes[node].come_back(How::Cut).await?;
+            testbed.nodes[node].recover(How::Cut).await?;
         }
         for node in [THIRD].into_iter().chain(CUT) {
-            testbed.until_seen(node, true).await?;
+            testbed.until_node_state(node, true).await?;
         }
     }
     // The second buyer must give up before the first one writes.
-    let wait = ends.saturating_duration_since(Instant::now()).saturating_sub(ttl / 10);
-    if wait.is_zero() || first.is_answered() {
-        let why = "the first buyer finished before the second started; increase --ttl";
-        return Err(ScenarioError::NotMeasured(why.to_owned()));
+    let wait = deadline.saturating_duration_since(Instant::now()).saturating_sub(ttl / 10);
+    if wait.is_zero() || first.is_finished() {
+        let reason = "the first buyer finished before the second started; increase --ttl";
+        return Err(ScenarioError::NotMeasured(reason.to_owned()));
     }
-    let second = Order { patience: asking(BASE, wait.min(SECOND_WAIT)), ..order() };
+    let second = Order { patience: fixed_retry(BASE, wait.min(SECOND_WAIT)), ..order() };
     let second = testbed.labs[1].shop().purchase(&second).await;
     let (first, _) = first.end().await?;
-    let recorded = Recorded::of_all(&testbed.labs, &product, lock).await?;
-    let (receipts, timeline) = ([first, second], recorded.timeline(|_| None));
-    let told = receipts.each_ref().map(tell);
+    let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
+    let (receipts, timeline) = ([first, second], final_state.timeline(|_| None));
+    let descriptions = receipts.each_ref().map(format_receipt);
     let schedule = monitor.schedule((ttl - work).min(NODE_TIMEOUT));
-    Ok(Meeting { receipts, told, recorded, timeline, conditions, schedule })
+    Ok(TwoBuyerRun { receipts, descriptions, final_state, timeline, conditions, schedule })
 }
 
 /// Describes a purchase's outcome and the votes for its lock.
-fn tell(receipt: &Receipt) -> String {
+fn format_receipt(receipt: &Receipt) -> String {
     let votes = receipt.votes.map(|Votes { granted, refused, failed }| {
         format!("votes: {granted} granted, {refused} rejected, {failed} failed")
     });
-    two_buyers::tell(receipt, votes)
+    two_buyers::format_receipt(receipt, votes)
 }
 
 /// Steps a clock by more than this TTL, so that all leases expire.
 fn step(clock: Option<&mut Clock>, ttl: Duration) -> io::Result<()> {
-    clock.ok_or(io::ErrorKind::NotFound)?.step(ttl + BEYOND)
+    clock.ok_or(io::ErrorKind::NotFound)?.step(ttl + CLOCK_STEP_MARGIN)
 }

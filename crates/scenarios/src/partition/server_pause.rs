@@ -10,10 +10,10 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{self, Duration};
 
-use super::{Context, fenced, testbed::Wanted};
+use super::{Context, fenced, testbed::TestbedOptions};
 use crate::{
-    AGAIN, Progress, Recorded, STEP_TIMEOUT, ScenarioError, StallMonitor,
-    harness::{holder_process::asking, schedule::Purchases},
+    AGAIN, FinalState, Progress, STEP_TIMEOUT, ScenarioError, StallMonitor,
+    harness::{holder_process::fixed_retry, schedule::Purchases},
     poll,
 };
 use locklab_embedded::{Embedded, locklab};
@@ -33,7 +33,7 @@ const BASE: Duration = Duration::from_millis(50);
 
 /// Shows that the writes of a paused server are accepted or rejected, depending on the lock.
 pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let testbed = context.open(Wanted { all: true, ..context.wanted() }).await?;
+    let testbed = context.open(TestbedOptions { all: true, ..context.options() }).await?;
     let mut locks = Vec::new();
     for lock in [StrategyId::Safe, StrategyId::Redlock].into_iter().chain(fenced()) {
         match testbed.labs[0].backends().unavailable_reason(lock.row()) {
@@ -59,8 +59,8 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     until_paused(&stale, locks.len()).await?;
     stale.signal(Signal::SIGSTOP).map_err(io::Error::from)?;
     let sales = locks.iter().map(async |&lock| {
-        let (ttl, patience) = (context.args.ttl, asking(BASE, STEP_TIMEOUT));
-        fresh.purchase(&Order { ttl, patience, ..Order::of(lock, product(lock)) }).await
+        let (ttl, retry) = (context.args.ttl, fixed_retry(BASE, STEP_TIMEOUT));
+        fresh.purchase(&Order { ttl, patience: retry, ..Order::of(lock, product(lock)) }).await
     });
     let sales = join_all(sales).await;
     stale.signal(Signal::SIGCONT).map_err(io::Error::from)?;
@@ -76,25 +76,25 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         // An audit request makes the server flush its records.
         let audit = format!("/audit/{product}?lock={name}");
         ask(stale.address(), Method::GET, &audit).await.map_err(io::Error::other)?;
-        let recorded = Recorded::of_all(&testbed.labs, &product, lock).await?;
+        let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
         let outcomes = [Outcome::deserialize(&reply["outcome"]).unwrap_or_default(), sale.outcome];
         let is_as_expected = match outcomes {
-            [Outcome::Fenced, Outcome::Sold] => is_fenced(lock) && recorded.is_exact(1),
-            [Outcome::Sold, Outcome::Sold] => !is_fenced(lock) && recorded.tally.oversold() == 1,
+            [Outcome::Fenced, Outcome::Sold] => is_fenced(lock) && final_state.is_exact(1),
+            [Outcome::Sold, Outcome::Sold] => !is_fenced(lock) && final_state.tally.oversold() == 1,
             _ => false,
         };
-        let ([late, other], numbers) = (outcomes.map(<&str>::from), recorded.numbers());
-        let seen = format!(
+        let ([late, other], numbers) = (outcomes.map(<&str>::from), final_state.numbers());
+        let observed = format!(
             "the paused buyer's outcome was {late}. The other buyer's outcome was {other}. \
              {numbers}"
         );
-        let purchases = Purchases { outcomes, audit_passed: recorded.verdict.ok, schedule };
-        purchases.check(part, claim(lock), seen, is_as_expected);
+        let purchases = Purchases { outcomes, audit_passed: final_state.verdict.ok, schedule };
+        purchases.check(part, claim(lock), observed, is_as_expected);
         if lock == StrategyId::Redlock {
-            part.pictures.extend(recorded.timeline(|_| None).map(Picture::Timeline));
+            part.pictures.extend(final_state.timeline(|_| None).map(Picture::Timeline));
         }
         let conditions = json!({ "lock": name, "reply": reply, "status": status.as_u16() });
-        recorded.show(part, conditions);
+        final_state.show(part, conditions);
     }
     stale.stop().await;
     testbed.close().await;

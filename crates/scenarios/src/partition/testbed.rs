@@ -23,7 +23,7 @@ pub const HISTORY: u32 = 10_000;
 
 /// What kind of servers a part needs.
 #[derive(Debug, Clone, Copy)]
-pub struct Wanted {
+pub struct TestbedOptions {
     /// How long a restarted node, which has lost its locks, does not vote.
     pub restart_delay: Duration,
     /// Whether the clocks of the stock's Redis and of the third node can be stepped.
@@ -46,11 +46,15 @@ pub struct Testbed {
 
 impl Testbed {
     /// Starts all servers, and waits until they are ready. Nodes are cut off `via` this.
-    pub async fn open(config: &Config, via: Via, wanted: Wanted) -> Result<Self, ScenarioError> {
-        let stock = Node::start(None, wanted.clocks.then(Clock::new).transpose()?).await?;
+    pub async fn open(
+        config: &Config,
+        via: Via,
+        options: TestbedOptions,
+    ) -> Result<Self, ScenarioError> {
+        let stock = Node::start(None, options.clocks.then(Clock::new).transpose()?).await?;
         let (links, without_namespaces) = links(via).await?;
         let nodes = links.into_iter().enumerate().map(|(index, link)| async move {
-            let clock = (wanted.clocks && index == 2).then(Clock::new).transpose()?;
+            let clock = (options.clocks && index == 2).then(Clock::new).transpose()?;
             Node::start(link, clock).await
         });
         let nodes = try_join_all(nodes).await?;
@@ -59,11 +63,11 @@ impl Testbed {
             vec![(Backend::Redis, stock.server()?.url()), (Backend::Redlock, urls.join(","))];
         let mut config = config.clone();
         config.redlock_timeout = NODE_TIMEOUT;
-        config.redlock_restart_delay = wanted.restart_delay;
+        config.redlock_restart_delay = options.restart_delay;
         config.redlock_new = true;
         config.history = HISTORY;
         config.stock = 0;
-        let embed = if wanted.all { vec![Embed::All] } else { Vec::new() };
+        let embed = if options.all { vec![Embed::All] } else { Vec::new() };
         let first = config.with_servers(&servers).embedding(embed);
         let first = Lab::open(&first).await?;
         let is_new =
@@ -74,20 +78,20 @@ impl Testbed {
         let labs = vec![first, Lab::open(&config).await?];
         let environment = config.environment();
         let testbed = Self { nodes, stock, labs, environment, without_namespaces };
-        testbed.until_back().await?;
+        testbed.until_all_up().await?;
         Ok(testbed)
     }
 
     /// Waits until every lab sees that a node is up, or, if `up` is false, that it is not.
-    pub async fn until_seen(&self, node: usize, up: bool) -> Result<(), ScenarioError> {
+    pub async fn until_node_state(&self, node: usize, up: bool) -> Result<(), ScenarioError> {
         let what = format!("node {} is marked {}", node + 1, if up { "up" } else { "down" });
-        until(&what, async || self.labs.iter().all(|lab| is_seen(lab, node) == up)).await
+        until(&what, async || self.labs.iter().all(|lab| is_node_up(lab, node) == up)).await
     }
 
     /// Waits until every lab sees all nodes, and all of them vote.
-    pub async fn until_back(&self) -> Result<(), ScenarioError> {
+    pub async fn until_all_up(&self) -> Result<(), ScenarioError> {
         for node in 0..NODES {
-            self.until_seen(node, true).await?;
+            self.until_node_state(node, true).await?;
         }
         until("all nodes vote", async || self.labs.iter().all(|lab| voters(lab) == NODES)).await
     }
@@ -104,7 +108,7 @@ pub fn voters(lab: &Lab) -> usize {
 }
 
 /// Whether a lab sees that a node is up.
-pub fn is_seen(lab: &Lab, node: usize) -> bool {
+pub fn is_node_up(lab: &Lab, node: usize) -> bool {
     let nodes = lab.backends().redlock.as_ref().ok();
     let node = nodes.and_then(|nodes| nodes.clients().get(node));
     node.is_some_and(|node| node.health().is_up())

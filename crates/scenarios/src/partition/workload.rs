@@ -23,7 +23,7 @@ use locklab_shop::{
 /// The work per purchase: long enough for faults to hit purchases in flight.
 const WORK: Duration = Duration::from_millis(10);
 /// How many purchases are observed when each of them must fail.
-const WATCHED: usize = 20;
+const OBSERVED_ATTEMPTS: usize = 20;
 /// The backoff after a failed purchase, so that buyers do not flood a server that is down.
 const PAUSE: Duration = Duration::from_millis(20);
 
@@ -55,7 +55,7 @@ impl Clients {
         shops: &[Arc<Shop>],
         args: &PartitionArgs,
         lock: StrategyId,
-        patience: fn() -> RetryOptions,
+        retry: fn() -> RetryOptions,
     ) -> Result<Self, ScenarioError> {
         let (sender, attempts) = watch::channel(Vec::new());
         let (mut buyers, ttl) = (JoinSet::new(), args.ttl);
@@ -67,7 +67,7 @@ impl Clients {
                 loop {
                     let permit = early_units.acquire().await.ok();
                     let order = Order::of(lock, Product::default());
-                    let order = Order { delay: WORK, ttl, patience: patience(), ..order };
+                    let order = Order { delay: WORK, ttl, patience: retry(), ..order };
                     let began = Instant::now();
                     let Receipt { outcome, votes, failure, .. } = shop.purchase(&order).await;
                     let (ended, failure) = (Instant::now(), failure.map(|it| it.to_string()));
@@ -98,48 +98,51 @@ impl Clients {
         now
     }
 
-    /// Waits until `see` returns a value for the completed purchases.
+    /// Waits until `probe` returns a value for the completed purchases.
     pub async fn until<T>(
         &mut self,
         what: &str,
-        see: impl Fn(&[Attempt]) -> Option<T>,
+        probe: impl Fn(&[Attempt]) -> Option<T>,
     ) -> Result<T, ScenarioError> {
-        let mut seen = None;
-        let is_seen = self.attempts.wait_for(|attempts| {
-            seen = see(attempts);
-            seen.is_some()
+        let mut found = None;
+        let wait = self.attempts.wait_for(|attempts| {
+            found = probe(attempts);
+            found.is_some()
         });
-        time::timeout(STEP_TIMEOUT, is_seen).await.ok();
-        seen.ok_or_else(|| self.in_vain(what))
+        time::timeout(STEP_TIMEOUT, wait).await.ok();
+        found.ok_or_else(|| self.timeout_error(what))
     }
 
-    /// Waits for [`WATCHED`] completed purchases that began after `broken`, and returns them.
-    pub async fn tried_since(&mut self, broken: Instant) -> Result<Vec<Attempt>, ScenarioError> {
-        let tried = |all: &[Attempt]| {
-            let since: Vec<_> = all.iter().filter(|it| it.began >= broken).cloned().collect();
-            (since.len() >= WATCHED).then_some(since)
+    /// Waits for [`OBSERVED_ATTEMPTS`] completed purchases that began after `failed_at`, and returns them.
+    pub async fn attempts_since(
+        &mut self,
+        failed_at: Instant,
+    ) -> Result<Vec<Attempt>, ScenarioError> {
+        let attempts = |all: &[Attempt]| {
+            let since: Vec<_> = all.iter().filter(|it| it.began >= failed_at).cloned().collect();
+            (since.len() >= OBSERVED_ATTEMPTS).then_some(since)
         };
-        self.until("enough purchases have completed", tried).await
+        self.until("enough purchases have completed", attempts).await
     }
 
     /// Waits until the product is sold out, and returns all purchases. Many units take long, so
     /// only the time without a sale is limited.
-    pub async fn leave(&mut self) -> Result<Vec<Attempt>, ScenarioError> {
+    pub async fn until_sold_out(&mut self) -> Result<Vec<Attempt>, ScenarioError> {
         let mut count = 0;
         loop {
             let more = self.attempts.wait_for(|all| sold(all).count() > count);
             let more = time::timeout(STEP_TIMEOUT, more).await;
-            match more.map(|seen| seen.map(|all| sold(&all).count())) {
+            match more.map(|found| found.map(|all| sold(&all).count())) {
                 Ok(Ok(now)) => count = now,
                 // All buyers have finished.
                 Ok(Err(_)) => return Ok(self.attempts.borrow().clone()),
-                Err(_) => return Err(self.in_vain("the product is sold out")),
+                Err(_) => return Err(self.timeout_error("the product is sold out")),
             }
         }
     }
 
     /// The timeout error.
-    fn in_vain(&self, what: &str) -> ScenarioError {
+    fn timeout_error(&self, what: &str) -> ScenarioError {
         let attempts = self.attempts.borrow();
         let last = attempts
             .last()
@@ -174,9 +177,9 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn units_are_waited_for_while_some_are_sold() {
-        let slow = clients(&[40; 5]).leave().await;
+        let slow = clients(&[40; 5]).until_sold_out().await;
         assert_eq!(slow.unwrap().len(), 5);
-        let stuck = clients(&[1, 70]).leave().await;
+        let stuck = clients(&[1, 70]).until_sold_out().await;
         assert!(stuck.unwrap_err().to_string().contains("1 purchases"));
     }
 }

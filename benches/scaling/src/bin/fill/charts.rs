@@ -110,10 +110,10 @@ fn strategies(page: &str) -> Option<String> {
         }
         for (index, Row { name, .. }) in tables[0].iter().enumerate() {
             let row = table.iter().find(|row| row.name == *name)?;
-            let [median, least, most] = row.throughput.map(|value| x(value.log10()));
+            let [median, min, max] = row.throughput.map(|value| x(value.log10()));
             let (dot, ink) = if row.is_unsafe { (CARD, FAINT) } else { (colour, INK) };
             let y = middle(index);
-            svg += &line((least, y), (most, y), colour, 2.0);
+            svg += &line((min, y), (max, y), colour, 2.0);
             svg += &format!(
                 "<circle cx=\"{median:.1}\" cy=\"{y}\" r=\"3.5\" fill=\"{dot}\" \
                  stroke=\"{colour}\"/>"

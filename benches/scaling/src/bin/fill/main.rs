@@ -45,9 +45,10 @@ fn headline(readme: &str, page: &str) -> (String, usize) {
         // Each word keeps the space or line break after it.
         let mut words: Vec<String> =
             paragraph.split_inclusive(char::is_whitespace).map(str::to_owned).collect();
-        let places: Vec<usize> = (0..words.len()).filter(|at| words[*at].trim() != "").collect();
-        for (index, &at) in places.iter().enumerate() {
-            let next = places[index + 1..].iter().map(|at| words[*at].trim());
+        let marked_blocks: Vec<usize> =
+            (0..words.len()).filter(|at| words[*at].trim() != "").collect();
+        for (index, &at) in marked_blocks.iter().enumerate() {
+            let next = marked_blocks[index + 1..].iter().map(|at| words[*at].trim());
             let mut next = next.filter(|word| *word != "purchases/s");
             let name = next.next().filter(|word| *word == "under").and_then(|_| next.next());
             let row =
@@ -77,12 +78,19 @@ mod tests {
 
     #[test]
     fn the_page_has_a_place_for_everything() {
-        let places = blocks(PAGE);
+        let marked_blocks = blocks(PAGE);
         let written = MEASURES.lines().filter_map(|line| line.trim().strip_prefix("place "));
         for name in written {
-            assert!(places.iter().any(|(place, _)| *place == name), "there is no place for {name}");
+            assert!(
+                marked_blocks.iter().any(|(place, _)| *place == name),
+                "there is no place for {name}"
+            );
         }
-        assert_eq!(page::fill(PAGE, &places).unwrap(), PAGE, "what is read is what was written");
+        assert_eq!(
+            page::fill(PAGE, &marked_blocks).unwrap(),
+            PAGE,
+            "what is read is what was written"
+        );
     }
 
     #[test]

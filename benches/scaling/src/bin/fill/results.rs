@@ -18,10 +18,10 @@ pub struct Row<'a> {
 
 /// The placeholders of a text.
 pub fn blocks(text: &str) -> Vec<Block<'_>> {
-    places(text).map(|(name, table)| (name, format!("{table}\n"))).collect()
+    marked_blocks(text).map(|(name, table)| (name, format!("{table}\n"))).collect()
 }
 
-fn places(text: &str) -> impl Iterator<Item = (&str, &str)> {
+fn marked_blocks(text: &str) -> impl Iterator<Item = (&str, &str)> {
     text.split(MARK).skip(1).filter_map(|place| {
         let (name, rest) = place.split_once(" -->")?;
         Some((name, rest.split_once(END)?.0.trim()))
@@ -30,18 +30,19 @@ fn places(text: &str) -> impl Iterator<Item = (&str, &str)> {
 
 /// The rows of the table in a placeholder. Empty if it was not measured.
 pub fn rows<'a>(page: &'a str, place: &str) -> Vec<Row<'a>> {
-    let table = places(page).find(|(name, _)| *name == place).map_or("", |(_, table)| table);
+    let table = marked_blocks(page).find(|(name, _)| *name == place).map_or("", |(_, table)| table);
     let mut lines = table.lines().map(|line| line.split('|').map(str::trim).collect::<Vec<_>>());
-    let column = lines.next().and_then(|heads| heads.iter().position(|it| *it == "purchases/s"));
+    let column =
+        lines.next().and_then(|columns| columns.iter().position(|it| *it == "purchases/s"));
     let rows = lines.filter_map(|cells| {
         let (printed, range) = cells.get(column?)?.strip_suffix(')')?.split_once(" (")?;
-        let (least, most) = range.split_once('–')?;
+        let (min, max) = range.split_once('–')?;
         Some(Row {
             name: cells.get(1)?.split('`').nth(1)?,
             is_unsafe: cells.get(1)?.ends_with('†'),
             parameter: number(cells.get(2)?),
             printed,
-            throughput: [number(printed)?, number(least)?, number(most)?],
+            throughput: [number(printed)?, number(min)?, number(max)?],
         })
     });
     rows.collect()

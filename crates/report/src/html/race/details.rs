@@ -3,10 +3,10 @@
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::Raced;
+use super::StrategyRace;
 use crate::{
     Part, Picture, Run, RunEntry,
-    html::{card, checks, measured, moments, prose, side_by_side},
+    html::{card, checks, measured, moments, prose, render_table},
     sentence::{capitalized, sentence},
     summary::{Summary, short},
     timeline::narrative::noun_phrase,
@@ -14,10 +14,10 @@ use crate::{
 use locklab_shop::strategy::StrategyId;
 
 /// How many findings are shown. The others are collapsed.
-const TOLD: usize = 3;
+const FINDINGS_SHOWN: usize = 3;
 
 /// Renders the details of one strategy's race. Only served pages link to other pages.
-pub fn draw(raced: &Raced<'_>, is_served: bool) -> Markup {
+pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Markup {
     let (part, run) = (raced.part, raced.run);
     html! {
         section {
@@ -30,7 +30,7 @@ pub fn draw(raced: &Raced<'_>, is_served: bool) -> Markup {
             @for picture in &part.pictures {
                 @if !matches!(picture, Picture::Timeline(_)) { (card(picture)) }
             }
-            @for table in &part.tables { (side_by_side(table)) }
+            @for table in &part.tables { (render_table(table)) }
             (measured(part.figures.iter().filter(|figure| figure.unit != "ms")))
             @if !part.checks.is_empty() {
                 h3 { "Expected and observed results" }
@@ -43,11 +43,12 @@ pub fn draw(raced: &Raced<'_>, is_served: bool) -> Markup {
 /// The audited evidence of each product in a run's last race.
 pub fn recorded<'a>(part: &'a Part, run: Option<&Run>) -> Vec<&'a Value> {
     let race = |evidence: &Value| ["run", "race"].map(|it| evidence["conditions"][it].as_u64());
-    let wanted = run.map(|run| u64::from(run.run));
-    let is_of_run = |it: &&Value| race(it)[0].is_none_or(|of| wanted.is_none_or(|run| run == of));
+    let run_number = run.map(|run| u64::from(run.run));
+    let is_of_run =
+        |it: &&Value| race(it)[0].is_none_or(|of| run_number.is_none_or(|run| run == of));
     let last = part.evidence.iter().rev().find(is_of_run).map(race);
-    let judged = part.evidence.iter().filter(|evidence| evidence["audit"].is_object());
-    judged.filter(|evidence| Some(race(evidence)) == last).collect()
+    let audited = part.evidence.iter().filter(|evidence| evidence["audit"].is_object());
+    audited.filter(|evidence| Some(race(evidence)) == last).collect()
 }
 
 /// Lists the ledger's totals, if any were recorded.
@@ -99,13 +100,13 @@ fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
         lines.map(|line| by_name(line, &names)).collect()
     };
     let (findings, gaps) = (lines("evidence"), lines("gaps"));
-    let (told, more) = findings.split_at(findings.len().min(TOLD));
+    let (shown, more) = findings.split_at(findings.len().min(FINDINGS_SHOWN));
     let has_gaps = !gaps.is_empty();
     html! {
         @if !recorded.is_empty() {
             h3 { "Audit findings" }
             ul.evidence {
-                @for line in told { li { (sentence(line)) } }
+                @for line in shown { li { (sentence(line)) } }
                 @for line in gaps { li { "The evidence is incomplete. " (sentence(&line)) } }
                 @if findings.is_empty() && has_gaps {
                     li { "The recorded sales show no inconsistency." }
@@ -134,17 +135,17 @@ fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
 /// Replaces the orders in a finding, such as `order 3f2a9c01… (server a, lock=safe)`, by the
 /// names of their buyers.
 fn by_name(finding: &str, names: &[(String, String)]) -> String {
-    let mut pieces = finding.split("order ");
-    let mut told = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        let named = piece.split_once('…').and_then(|(short, rest)| {
+    let mut fragments = finding.split("order ");
+    let mut text = fragments.next().unwrap_or_default().to_owned();
+    for fragment in fragments {
+        let named = fragment.split_once('…').and_then(|(short, rest)| {
             let (_, name) = names.iter().find(|(id, _)| id.starts_with(short))?;
             let (_, rest) = rest.split_once(')')?;
             Some(format!("{}{rest}", noun_phrase(name)))
         });
-        told += &named.unwrap_or_else(|| format!("order {piece}"));
+        text += &named.unwrap_or_else(|| format!("order {fragment}"));
     }
-    told
+    text
 }
 
 fn figures(part: &Part, run: Option<&Run>) -> Markup {
@@ -193,22 +194,22 @@ mod tests {
         let names = [("3f2a9c01aa".to_owned(), "buyer 7".to_owned())];
         let finding = "beliefs overlap: order 3f2a9c01… (server a-1, safe) believed to be alone \
                        from 1 ms, and order 00000000… (server b, safe) from 2 ms";
-        let told = "beliefs overlap: buyer 7 believed to be alone from 1 ms, and order 00000000… \
+        let text = "beliefs overlap: buyer 7 believed to be alone from 1 ms, and order 00000000… \
                     (server b, safe) from 2 ms";
-        assert_eq!(by_name(finding, &names), told);
+        assert_eq!(by_name(finding, &names), text);
         assert_eq!(by_name("oversold: 2 units sold of 1", &names), "oversold: 2 units sold of 1");
     }
 
     #[test]
     fn sales_that_no_order_explains_are_not_accounted_for() {
-        let told = |gaps: &[&str]| {
+        let text = |gaps: &[&str]| {
             let mut part = Part::new("safe: a race");
             let audit = json!({ "evidence": [], "gaps": gaps });
             part.evidence.push(json!({ "product_id": "a", "audit": audit }));
             evidence(&part, None, true).into_string()
         };
-        assert!(told(&[]).contains("Every sale is accounted for."));
-        let unexplained = told(&["2 units sold that no order of this history explains"]);
+        assert!(text(&[]).contains("Every sale is accounted for."));
+        let unexplained = text(&["2 units sold that no order of this history explains"]);
         assert!(!unexplained.contains("accounted for"), "{unexplained}");
     }
 }

@@ -1,6 +1,6 @@
 //! Explains a race's outcome in a sentence or two, from the events that its timeline recorded.
 
-use super::Raced;
+use super::StrategyRace;
 use crate::{
     LockOutcome,
     timeline::{EXPIRY, KILLED, PAUSED, Shade},
@@ -12,7 +12,7 @@ use locklab_shop::strategy::{Family, StrategyId};
 /// so their timelines do not show the cause.
 const EXPLAINED: [&str; 4] = ["oversell", "crash", "pause", "deadlock"];
 
-pub fn of(raced: &Raced<'_>, outcome: LockOutcome) -> &'static str {
+pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
     let cause = match outcome {
         _ if !EXPLAINED.contains(&raced.scenario) => None,
         LockOutcome::SoldTwice | LockOutcome::LostUpdates => failure(raced),
@@ -36,7 +36,7 @@ pub fn of(raced: &Raced<'_>, outcome: LockOutcome) -> &'static str {
     })
 }
 
-fn failure(raced: &Raced<'_>) -> Option<&'static str> {
+fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
     let row = raced.strategy.row();
     Some(match raced.strategy {
         StrategyId::None => {
@@ -63,7 +63,7 @@ fn failure(raced: &Raced<'_>) -> Option<&'static str> {
     })
 }
 
-fn success(raced: &Raced<'_>) -> &'static str {
+fn success(raced: &StrategyRace<'_>) -> &'static str {
     let row = raced.strategy.row();
     let is_shared = row.has_lock() && raced.strategy != StrategyId::Mutex;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
@@ -113,7 +113,7 @@ fn success(raced: &Raced<'_>) -> &'static str {
 }
 
 /// Whether the timeline has a mark with this letter.
-fn has(raced: &Raced<'_>, letter: char) -> bool {
+fn has(raced: &StrategyRace<'_>, letter: char) -> bool {
     let lanes = raced.timelines.iter().flat_map(|timeline| &timeline.lanes);
     lanes.flat_map(|lane| &lane.marks).any(|mark| mark.letter == letter)
 }

@@ -47,12 +47,12 @@ impl Labels {
     /// Draws a label for the event at `x`, in the first of these positions that is free.
     pub fn place(
         &mut self,
-        words: &str,
+        caption: &str,
         font: &Font,
         x: i32,
         positions: &[Position],
     ) -> Option<Markup> {
-        let wide = width(words, font.size * if font.weight == "normal" { 1.0 } else { 1.1 });
+        let wide = width(caption, font.size * if font.weight == "normal" { 1.0 } else { 1.1 });
         positions.iter().find_map(|position| {
             let (row, x, anchor, from) = match position {
                 Position::Right => (0, x + BESIDE, "start", x + BESIDE),
@@ -66,7 +66,7 @@ impl Labels {
             let fits = self.bounds.start <= from && until <= self.bounds.end;
             (fits && !self.taken[row].iter().any(collides)).then(|| {
                 self.taken[row].push(from..until);
-                text(words, (x, self.middle - RAISED * row as i32), anchor, font)
+                text(caption, (x, self.middle - RAISED * row as i32), anchor, font)
             })
         })
     }

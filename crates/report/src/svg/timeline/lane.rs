@@ -110,9 +110,9 @@ fn draw_pauses(layout: &Layout<'_>, pauses: &[(u64, u64)], middle: i32) -> (Mark
     let label = |pause @ (from_ns, until_ns): &(u64, u64)| {
         let (from, until) = ends(pause);
         let full = format!("paused for {}", duration(until_ns - from_ns));
-        let fits = |words: &&str| width(words, font.size) <= until - from;
+        let fits = |caption: &&str| width(caption, font.size) <= until - from;
         let label = match [full.as_str(), "paused"].into_iter().find(fits) {
-            Some(words) => Some(text(words, (i32::midpoint(from, until), y), "middle", &font)),
+            Some(caption) => Some(text(caption, (i32::midpoint(from, until), y), "middle", &font)),
             None => labels.place("← paused", &font, until - 8, &[Right]),
         };
         html! { g data-after-ns=(layout.after_ns(*from_ns)) { (label.unwrap_or_default()) } }
@@ -210,7 +210,8 @@ fn label(layout: &Layout<'_>, letter: char, x: i32, labels: &mut Labels) -> Opti
     }
     if letter.is_ascii_digit() {
         let mut texts = [format!("reads stock {letter}"), format!("reads {letter}")].into_iter();
-        return texts.find_map(|words| labels.place(&words, &LABEL, x, &[AboveRight, AboveLeft]));
+        return texts
+            .find_map(|caption| labels.place(&caption, &LABEL, x, &[AboveRight, AboveLeft]));
     }
     let (_, meaning) = layout.timeline.letters.iter().find(|(it, _)| *it == letter)?;
     let font = Font { colour: mark::colour(letter), weight: "600", ..LABEL };

@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 
 use crate::{
-    svg::shapes::{BOLD, FAINT, Font, GROUND, INK, Point, RED, dot, line, text},
+    svg::shapes::{BACKGROUND, BOLD, FAINT, Font, INK, Point, RED, dot, line, text},
     timeline::{EXPIRY, KILLED, REFUSED, SOLD, TOO_MUCH, WAITING},
 };
 
@@ -27,7 +27,7 @@ pub fn symbol(letter: char, (x, y): Point) -> Markup {
         WAITING => return waiting((x - 8, x + 8), y),
         EXPIRY => {
             let ends = [(x, y - 9), (x, y + 9)];
-            return html! { (line(&ends, GROUND, 5, None)) (line(&ends, AMBER, 2, None)) };
+            return html! { (line(&ends, BACKGROUND, 5, None)) (line(&ends, AMBER, 2, None)) };
         }
         SOLD => Some("m-3 0l2 2.5 4-5"),
         TOO_MUCH => Some("m0-3.5v3.5m0 3v.5"),
@@ -37,15 +37,15 @@ pub fn symbol(letter: char, (x, y): Point) -> Markup {
     };
     html! {
         // A ring in the background colour separates the circle from the bar behind it.
-        (dot((x, y), RADIUS + 2, GROUND))
+        (dot((x, y), RADIUS + 2, BACKGROUND))
         (dot((x, y), RADIUS, colour(letter)))
         @match glyph {
             Some(glyph) => {
-                path d={ "M" (x) " " (y) (glyph) } fill="none" stroke=(GROUND) stroke-width="1.8"
+                path d={ "M" (x) " " (y) (glyph) } fill="none" stroke=(BACKGROUND) stroke-width="1.8"
                     stroke-linecap="round" stroke-linejoin="round" {}
             }
             None => {
-                @let font = Font { size: 9.5, colour: GROUND, ..BOLD };
+                @let font = Font { size: 9.5, colour: BACKGROUND, ..BOLD };
                 (text(&letter.to_string(), (x, y), "middle", &font))
             }
         }

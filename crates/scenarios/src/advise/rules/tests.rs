@@ -20,14 +20,15 @@ fn decide(case: &Case) -> Decision {
 
 /// The names of the strategies that fit, in order: those without a lock service, and the locks.
 fn fitting(case: &Case) -> (Vec<&'static str>, Vec<&'static str>) {
-    let fits = rulings(&decide(case)).into_iter().filter(|(_, it)| it.is_ok()).map(|(id, _)| id);
+    let fits =
+        assessments(&decide(case)).into_iter().filter(|(_, it)| it.is_ok()).map(|(id, _)| id);
     let (locks, others): (Vec<_>, Vec<_>) = fits.partition(|id| is_lock(*id));
     let names = |ids: Vec<StrategyId>| ids.into_iter().map(|id| id.row().name).collect();
     (names(others), names(locks))
 }
 
-fn ruling_on(case: &Case, name: &str) -> Ruling {
-    rulings(&decide(case)).into_iter().find(|(id, _)| id.row().name == name).unwrap().1
+fn ruling_on(case: &Case, name: &str) -> Fit {
+    assessments(&decide(case)).into_iter().find(|(id, _)| id.row().name == name).unwrap().1
 }
 
 #[track_caller]
@@ -81,8 +82,8 @@ fn rulings_agree_with_the_advice() {
         // Advice to move the stock, or to add a backend, is about another case.
         let is_moved = !case.is_job() && row.store != case.store();
         if !is_moved && case.has(row.backend) {
-            let (first, ruling) = rulings(&decision).remove(0);
-            assert!(first == strategy && ruling.is_ok(), "{}: {case:?}", row.name);
+            let (first, assessment) = assessments(&decision).remove(0);
+            assert!(first == strategy && assessment.is_ok(), "{}: {case:?}", row.name);
         }
     }
 }

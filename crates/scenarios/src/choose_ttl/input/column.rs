@@ -49,7 +49,11 @@ pub(super) struct Column {
 impl Column {
     /// Keeps the cells of one metric of a file that has a row per metric and time, as k6 writes
     /// it. `metrics` has the name of each cell's metric.
-    pub fn keep_metric(&mut self, metrics: &[String], wanted: Option<&str>) -> Result<(), String> {
+    pub fn keep_metric(
+        &mut self,
+        metrics: &[String],
+        requested: Option<&str>,
+    ) -> Result<(), String> {
         let rank = |name: &str| match heading::rank(name) {
             _ if name == K6_DEFAULT => Rank::Duration,
             Rank::Duration => Rank::Unknown,
@@ -65,7 +69,7 @@ impl Column {
         }
         let candidates: Vec<_> =
             names.into_iter().map(|name| Candidate { name, rank: rank(name) }).collect();
-        let name = candidates[heading::select(&candidates, wanted, "metric")?].name;
+        let name = candidates[heading::select(&candidates, requested, "metric")?].name;
         let mut metrics = metrics.iter();
         self.cells.retain(|_| {
             let is_kept = metrics.next().is_some_and(|metric| metric == name);

@@ -138,7 +138,7 @@ pub(super) struct Candidate<'a> {
 /// messages call the candidates.
 pub(super) fn select(
     candidates: &[Candidate<'_>],
-    wanted: Option<&str>,
+    requested: Option<&str>,
     noun: &str,
 ) -> Result<usize, String> {
     let filter = |keep: &dyn Fn(&Candidate<'_>) -> bool| -> Vec<usize> {
@@ -152,12 +152,12 @@ pub(super) fn select(
         let names: Vec<String> = indexes.iter().take(20).map(name).collect();
         names.join(", ") + if indexes.len() > 20 { ", …" } else { "" }
     };
-    let found = match wanted.map(str::trim) {
-        Some(wanted) => {
-            let numbered = wanted.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+    let found = match requested.map(str::trim) {
+        Some(requested) => {
+            let numbered = requested.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
             let matches = [
-                filter(&|it| it.name == wanted),
-                filter(&|it| it.name.to_lowercase() == wanted.to_lowercase()),
+                filter(&|it| it.name == requested),
+                filter(&|it| it.name.to_lowercase() == requested.to_lowercase()),
                 numbered.into_iter().filter(|index| *index < candidates.len()).collect(),
             ];
             matches.into_iter().find(|found| !found.is_empty()).unwrap_or_default()
@@ -169,10 +169,10 @@ pub(super) fn select(
         }
     };
     let all = || list(&filter(&|_| true));
-    let problem = match (&found[..], wanted) {
+    let problem = match (&found[..], requested) {
         ([index], _) => return Ok(*index),
-        ([], Some(wanted)) => {
-            format!("the file has no {noun} {}. The {noun}s are: {}", quote(wanted), all())
+        ([], Some(requested)) => {
+            format!("the file has no {noun} {}. The {noun}s are: {}", quote(requested), all())
         }
         ([], None) => format!("no {noun} seems to contain hold times. The {noun}s are: {}", all()),
         (several, _) => format!("several {noun}s could contain the hold times: {}", list(several)),

@@ -42,19 +42,19 @@ fn objects(text: &str) -> impl Iterator<Item = Result<(usize, Object), String>> 
     })
 }
 
-pub(super) fn read(text: &str, wanted: Option<&str>) -> Result<Column, String> {
+pub(super) fn read(text: &str, requested: Option<&str>) -> Result<Column, String> {
     let (_, first) = objects(text).next().transpose()?.unwrap_or_default();
     let has = |members: [&str; 3]| members.iter().all(|member| first.contains_key(*member));
     let mut column = Column { decimal_mark: DecimalMark::Point, ..Column::default() };
     if has(["metric", "type", "data"]) {
-        k6(text, wanted, &mut column)?;
+        k6(text, requested, &mut column)?;
     } else if has(["order_id", "type", "at_ns"]) {
-        if wanted.is_some() {
+        if requested.is_some() {
             return Err("--column does not apply to a file from /history. Omit --column".to_owned());
         }
         history(text, &mut column)?;
     } else {
-        members(text, wanted, &mut column)?;
+        members(text, requested, &mut column)?;
     }
     Ok(column)
 }
@@ -67,7 +67,7 @@ fn text_of(value: Option<&Value>) -> String {
     }
 }
 
-fn k6(text: &str, wanted: Option<&str>, column: &mut Column) -> Result<(), String> {
+fn k6(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(), String> {
     let mut metrics = Vec::new();
     for object in objects(text) {
         let (line, object) = object?;
@@ -87,7 +87,7 @@ fn k6(text: &str, wanted: Option<&str>, column: &mut Column) -> Result<(), Strin
             }
         }
     }
-    column.keep_metric(&metrics, wanted)
+    column.keep_metric(&metrics, requested)
 }
 
 /// A hold lasts from the grant to the end of the release, like `hold_ms` of a purchase.
@@ -131,7 +131,7 @@ fn history(text: &str, column: &mut Column) -> Result<(), String> {
     Ok(())
 }
 
-fn members(text: &str, wanted: Option<&str>, column: &mut Column) -> Result<(), String> {
+fn members(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(), String> {
     let mut numeric = BTreeMap::<String, bool>::new();
     for object in objects(text).take(SAMPLE_ROWS) {
         for (name, value) in object?.1 {
@@ -145,7 +145,7 @@ fn members(text: &str, wanted: Option<&str>, column: &mut Column) -> Result<(), 
     };
     let candidates = numeric.iter().map(|(name, it)| Candidate { name, rank: rank(name, *it) });
     let candidates: Vec<_> = candidates.collect();
-    let name = candidates[heading::select(&candidates, wanted, "JSON field")?].name;
+    let name = candidates[heading::select(&candidates, requested, "JSON field")?].name;
     for object in objects(text) {
         let (line, object) = object?;
         column.cells.push(Cell { line, text: text_of(object.get(name)) });

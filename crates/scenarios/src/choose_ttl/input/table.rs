@@ -21,9 +21,9 @@ const STATISTICS: [&str; 14] = [
     "stddev", "p90", "p95", "p99",
 ];
 
-pub(super) fn read(text: &str, wanted: Option<&str>) -> Result<Column, String> {
+pub(super) fn read(text: &str, requested: Option<&str>) -> Result<Column, String> {
     let declared = rows::declared_delimiter(text);
-    let by_number = wanted.is_some_and(|wanted| wanted.parse::<usize>().is_ok());
+    let by_number = requested.is_some_and(|requested| requested.parse::<usize>().is_ok());
     let delimiter = declared.map_or_else(|| rows::detect_delimiter(text, by_number), Ok)?;
     let mut sample = rows::sample(text, delimiter);
     sample.retain(|row| declared.is_none() || row.line > 1);
@@ -32,13 +32,13 @@ pub(super) fn read(text: &str, wanted: Option<&str>) -> Result<Column, String> {
     let value = layout.position("metric_value").or_else(|| layout.position("value"));
     let (metric, index) = match metric.zip(value) {
         Some((metric, value)) => (Some(metric), value),
-        None if wanted.is_none() && layout.position("metric_value").is_some() => {
+        None if requested.is_none() && layout.position("metric_value").is_some() => {
             return Err("the file has no metric_name column, so its metric_value column may mix \
                         several metrics. Export the file again with the metric_name column. If \
                         all values are hold times, pass `--column metric_value` instead"
                 .to_owned());
         }
-        None => (None, layout.select(wanted)?),
+        None => (None, layout.select(requested)?),
     };
     let mut column = layout.column(index)?;
     let units = layout.unit_column(index);
@@ -68,7 +68,10 @@ pub(super) fn read(text: &str, wanted: Option<&str>) -> Result<Column, String> {
         column.skipped.add("summary");
     }
     if metric.is_some() {
-        column.keep_metric(&metrics, wanted.filter(|wanted| *wanted != layout.name(index)))?;
+        column.keep_metric(
+            &metrics,
+            requested.filter(|requested| *requested != layout.name(index)),
+        )?;
     }
     Ok(column)
 }
@@ -151,7 +154,7 @@ impl<'a> Layout<'a> {
             .find(|index| self.name(*index).replace([' ', '-'], "_").eq_ignore_ascii_case(name))
     }
 
-    fn select(&self, wanted: Option<&str>) -> Result<usize, String> {
+    fn select(&self, requested: Option<&str>) -> Result<usize, String> {
         // JMeter's `Latency` is the time to the first byte.
         let jmeter = self.position("timeStamp").and(self.position("label"));
         let jmeter = jmeter.and(self.position("elapsed"));
@@ -166,12 +169,12 @@ impl<'a> Layout<'a> {
         {
             candidates.pop();
         }
-        let index = heading::select(&candidates, wanted, "column");
+        let index = heading::select(&candidates, requested, "column");
         let line = self.heading.map_or(self.first_data_line, |heading| heading.line);
         let index = index.map_err(|problem| format!("line {}: {problem}", line.max(1)))?;
         let numbers = self.body.iter().map(|row| row.cell(index).parse::<usize>().ok());
         let counts_from = |first| numbers.clone().eq((first..).map(Some).take(self.body.len()));
-        let is_guess = wanted.is_none() && candidates[index].rank == Rank::Unknown;
+        let is_guess = requested.is_none() && candidates[index].rank == Rank::Unknown;
         if is_guess && candidates.len() > 1 && self.body.len() > 1 && (0..2).any(counts_from) {
             let problem = "the only numeric column seems to contain row numbers. Select the \
                            column of hold times with --column";

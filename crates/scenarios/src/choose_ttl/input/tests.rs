@@ -57,8 +57,8 @@ const EQUIVALENT: &[&str] = &[
 #[test]
 fn equivalent_files_give_the_same_hold_times_in_every_encoding() {
     for text in EQUIVALENT {
-        for ending in ["\n", "\r\n", "\r"] {
-            let plain = text.replace('\n', ending);
+        for describe_outcome in ["\n", "\r\n", "\r"] {
+            let plain = text.replace('\n', describe_outcome);
             let mut files = Vec::new();
             for text in [format!("\u{feff}{plain}"), plain.clone()] {
                 files.push(text.encode_utf16().flat_map(u16::to_le_bytes).collect());

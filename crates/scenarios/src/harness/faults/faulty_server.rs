@@ -8,7 +8,7 @@ use tokio::time;
 
 use super::{
     netns::Namespace,
-    proxy::{Passes, Proxy},
+    proxy::{LinkMode, Proxy},
 };
 use crate::{STEP_TIMEOUT, ScenarioError, poll};
 use locklab_cli::How;
@@ -25,7 +25,7 @@ pub struct Node {
     link: Link,
     pub url: String,
     /// How to restart the server after a kill; `None` if it stays down.
-    place: Option<server::RedisSpec>,
+    spec: Option<server::RedisSpec>,
     server: Option<Embedded>,
     /// The clock of the server, if it can be stepped.
     pub clock: Option<Clock>,
@@ -37,11 +37,11 @@ pub async fn ensemble(backend: Backend) -> Result<(Vec<Node>, String), ScenarioE
     let (servers, login) = start(backend).await?;
     let nodes = try_join_all(servers.into_iter().map(Node::of)).await?;
     let urls = nodes.iter().map(|node| node.url.as_str()).collect::<Vec<_>>().join(",");
-    let place = match backend {
+    let url = match backend {
         Backend::ZooKeeper => format!("{login}@{}", urls.replace("zookeeper://", "")),
         _ => urls.replace("http://", &format!("http://{login}@")),
     };
-    Ok((nodes, place))
+    Ok((nodes, url))
 }
 
 /// Starts the servers of [`ensemble`], and returns them with their `user:password`.
@@ -61,10 +61,10 @@ async fn start(backend: Backend) -> Result<(Vec<Embedded>, String), ScenarioErro
         }
         _ => {
             let name = <&str>::from(backend);
-            let why = format!(
+            let reason = format!(
                 "this needs {SERVERS} {name} servers, but this build has no {name} support"
             );
-            Err(ScenarioError::NotMeasured(why))
+            Err(ScenarioError::NotMeasured(reason))
         }
     }
 }
@@ -90,49 +90,49 @@ impl Node {
         namespace: Option<Namespace>,
         clock: Option<Clock>,
     ) -> Result<Self, ScenarioError> {
-        let place = match &namespace {
+        let spec = match &namespace {
             Some(namespace) => server::RedisSpec::at(
                 SocketAddr::from((namespace.address, PORT)),
                 namespace.through(),
             ),
             None => server::RedisSpec::free()?,
         };
-        Self::start_at(place, namespace, clock).await
+        Self::start_at(spec, namespace, clock).await
     }
 
     /// Starts a Redis with this spec in the namespace, or on a free port if there is none.
     pub async fn start_at(
-        mut place: server::RedisSpec,
+        mut spec: server::RedisSpec,
         namespace: Option<Namespace>,
         clock: Option<Clock>,
     ) -> Result<Self, ScenarioError> {
-        place.through.extend(clock.iter().flat_map(Clock::through));
+        spec.through.extend(clock.iter().flat_map(Clock::through));
         let node = match namespace {
             Some(namespace) => {
-                let server = server::start_at(&place).await?;
+                let server = server::start_at(&spec).await?;
                 let (url, link) = (server.url(), Link::Namespace(namespace));
-                Self { link, url, place: None, server: Some(server), clock: None }
+                Self { link, url, spec: None, server: Some(server), clock: None }
             }
             None => {
-                let (server, its) = server::start_beside(&place).await?;
-                place = its;
+                let (server, bound_spec) = server::start_beside(&spec).await?;
+                spec = bound_spec;
                 Self::of(server).await?
             }
         };
-        Ok(Self { place: Some(place), clock, ..node })
+        Ok(Self { spec: Some(spec), clock, ..node })
     }
 
     /// Puts a server behind a proxy. If it is killed, it stays down.
     pub async fn of(server: Embedded) -> io::Result<Self> {
         let proxy = Proxy::open(server.address()).await?;
         let (url, link) = (proxy.url(&server), Link::Proxy(proxy));
-        Ok(Self { link, url, place: None, server: Some(server), clock: None })
+        Ok(Self { link, url, spec: None, server: Some(server), clock: None })
     }
 
     /// The proxy address that clients use, and the spec of the server behind it.
     pub fn front(&self) -> Option<(SocketAddr, server::RedisSpec)> {
-        match (&self.link, &self.place) {
-            (Link::Proxy(proxy), Some(place)) => Some((proxy.address, place.clone())),
+        match (&self.link, &self.spec) {
+            (Link::Proxy(proxy), Some(spec)) => Some((proxy.address, spec.clone())),
             _ => None,
         }
     }
@@ -161,7 +161,7 @@ impl Node {
         }
     }
 
-    pub async fn go(&mut self, how: How) -> io::Result<()> {
+    pub async fn take_down(&mut self, how: How) -> io::Result<()> {
         match how {
             How::Stop => self.signal(Signal::SIGSTOP),
             How::Kill => {
@@ -171,17 +171,17 @@ impl Node {
                 }
                 Ok(())
             }
-            How::Cut => self.pass(Passes::Nothing).await,
+            How::Cut => self.set_mode(LinkMode::Nothing).await,
         }
     }
 
     /// Heals this kind of fault.
-    pub async fn come_back(&mut self, how: How) -> Result<(), ScenarioError> {
-        match (how, &self.place) {
+    pub async fn recover(&mut self, how: How) -> Result<(), ScenarioError> {
+        match (how, &self.spec) {
             (How::Stop, _) => self.signal(Signal::SIGCONT)?,
-            (How::Kill, Some(place)) => self.server = Some(server::start_at(place).await?),
+            (How::Kill, Some(spec)) => self.server = Some(server::start_at(spec).await?),
             (How::Kill, None) => {}
-            (How::Cut, _) => self.pass(Passes::All).await?,
+            (How::Cut, _) => self.set_mode(LinkMode::All).await?,
         }
         Ok(())
     }
@@ -191,11 +191,11 @@ impl Node {
     }
 
     /// Chooses what the network lets through. With a namespace, that is everything or nothing.
-    pub async fn pass(&self, passes: Passes) -> io::Result<()> {
+    pub async fn set_mode(&self, mode: LinkMode) -> io::Result<()> {
         match &self.link {
-            Link::Namespace(namespace) => namespace.connect(passes == Passes::All).await,
+            Link::Namespace(namespace) => namespace.connect(mode == LinkMode::All).await,
             Link::Proxy(proxy) => {
-                proxy.pass(passes);
+                proxy.set_mode(mode);
                 Ok(())
             }
         }

@@ -15,20 +15,20 @@ use tokio::{
 use locklab_embedded::clean_env;
 
 /// The first of the addresses that RFC 2544 reserves for testing networks.
-const FIRST: u32 = u32::from_be_bytes([198, 18, 0, 0]);
+const BASE_ADDRESS: u32 = u32::from_be_bytes([198, 18, 0, 0]);
 /// The number of /30 subnets in that range. In each, the second address is the host's, and the
 /// third is the server's.
 const NETWORKS: u32 = 1 << 15;
 /// How long one command may take.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(5);
 /// The name of the device in the namespace.
-const INSIDE: &str = "node";
+const PEER_DEVICE: &str = "node";
 
 /// A namespace with one address, which only this machine can reach.
 #[derive(Debug)]
 pub struct Namespace {
     /// The shell that keeps the namespace alive. It is killed on drop.
-    keeper: Child,
+    anchor: Child,
     /// The address of the server in the namespace.
     pub address: Ipv4Addr,
 }
@@ -36,7 +36,7 @@ pub struct Namespace {
 impl Namespace {
     /// Creates a namespace and connects it. This needs root.
     pub async fn open() -> io::Result<Self> {
-        let mut keeper = Command::from(clean_env::command("unshare"))
+        let mut anchor = Command::from(clean_env::command("unshare"))
             .args(["--net", "sh", "-c", "echo; read -r _"])
             // Ctrl-C in a terminal only reaches this process, which ends the shell later.
             .process_group(0)
@@ -45,18 +45,18 @@ impl Namespace {
             .stderr(Stdio::null())
             .kill_on_drop(true)
             .spawn()
-            .map_err(|error| named("unshare", &error))?;
-        let stdout = keeper.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
+            .map_err(|error| with_program("unshare", &error))?;
+        let stdout = anchor.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
         let (mut line, mut stdout) = (String::new(), BufReader::new(stdout));
         if time::timeout(COMMAND_TIMEOUT, stdout.read_line(&mut line)).await?? == 0 {
             return Err(io::Error::other("unshare --net is not permitted: it requires root"));
         }
-        let pid = keeper.id().ok_or(io::ErrorKind::NotFound)?.to_string();
+        let pid = anchor.id().ok_or(io::ErrorKind::NotFound)?.to_string();
         // Device names are unique, so the name reserves the subnet.
         let mut network = rand::random_range(0..NETWORKS);
         let device = loop {
             let device = format!("locklab{network}");
-            let pair = ["link", "add", &device, "type", "veth", "peer", "name", INSIDE];
+            let pair = ["link", "add", &device, "type", "veth", "peer", "name", PEER_DEVICE];
             match run("ip", &[&pair[..], &["netns", &pid]].concat()).await {
                 Ok(()) => break device,
                 Err(error) if error.to_string().contains("exists") => {
@@ -65,12 +65,12 @@ impl Namespace {
                 Err(error) => return Err(error),
             }
         };
-        let first = FIRST + 4 * network;
-        let (ours, address) = (Ipv4Addr::from(first + 1), Ipv4Addr::from(first + 2));
-        let namespace = Self { keeper, address };
-        run("ip", &["address", "add", &format!("{ours}/30"), "dev", &device]).await?;
+        let first = BASE_ADDRESS + 4 * network;
+        let (host_address, address) = (Ipv4Addr::from(first + 1), Ipv4Addr::from(first + 2));
+        let namespace = Self { anchor, address };
+        run("ip", &["address", "add", &format!("{host_address}/30"), "dev", &device]).await?;
         run("ip", &["link", "set", "dev", &device, "up"]).await?;
-        namespace.ip(&["address", "add", &format!("{address}/30"), "dev", INSIDE]).await?;
+        namespace.ip(&["address", "add", &format!("{address}/30"), "dev", PEER_DEVICE]).await?;
         namespace.ip(&["link", "set", "dev", "lo", "up"]).await?;
         namespace.connect(true).await?;
         Ok(namespace)
@@ -80,13 +80,13 @@ impl Namespace {
     /// either direction is lost, and connections hang.
     pub async fn connect(&self, up: bool) -> io::Result<()> {
         let state = if up { "up" } else { "down" };
-        self.ip(&["link", "set", "dev", INSIDE, state]).await
+        self.ip(&["link", "set", "dev", PEER_DEVICE, state]).await
     }
 
     /// The command prefix that runs a program in the namespace.
     pub fn through(&self) -> Vec<String> {
         // If the shell has ended, this is 0, which no process has: then the command fails.
-        let pid = self.keeper.id().unwrap_or_default();
+        let pid = self.anchor.id().unwrap_or_default();
         vec!["nsenter".to_owned(), format!("--net=/proc/{pid}/ns/net")]
     }
 
@@ -103,14 +103,14 @@ async fn run(program: &str, arguments: &[&str]) -> io::Result<()> {
     let mut command = Command::from(clean_env::command(program));
     command.args(arguments).stdin(Stdio::null()).kill_on_drop(true);
     let output = time::timeout(COMMAND_TIMEOUT, command.output()).await?;
-    let output = output.map_err(|error| named(program, &error))?;
+    let output = output.map_err(|error| with_program(program, &error))?;
     if output.status.success() {
         return Ok(());
     }
-    let said = String::from_utf8_lossy(&output.stderr);
-    Err(io::Error::other(format!("{program} {}: {}", arguments.join(" "), said.trim())))
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    Err(io::Error::other(format!("{program} {}: {}", arguments.join(" "), stderr.trim())))
 }
 
-fn named(program: &str, error: &io::Error) -> io::Error {
+fn with_program(program: &str, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("{program}: {error}"))
 }

@@ -18,13 +18,13 @@ use tokio_util::task::AbortOnDropHandle;
 use locklab_embedded::Embedded;
 
 /// The delay of lost data: the minimum TCP retransmission timeout of Linux.
-const AGAIN: Duration = Duration::from_millis(200);
-/// The fraction of the data that is lost under [`Passes::Lossy`].
-const LOST: f64 = 0.2;
+const RETRANSMIT_DELAY: Duration = Duration::from_millis(200);
+/// The fraction of the data that is lost under [`LinkMode::Lossy`].
+const LOSS_RATE: f64 = 0.2;
 
 /// What a proxy lets through.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Passes {
+pub enum LinkMode {
     All,
     /// Requests only. The client does not learn what happened.
     Requests,
@@ -38,7 +38,7 @@ pub enum Passes {
 pub struct Proxy {
     /// The address on which the proxy listens.
     pub address: SocketAddr,
-    passes: watch::Sender<Passes>,
+    passes: watch::Sender<LinkMode>,
     target: watch::Sender<SocketAddr>,
     _task: AbortOnDropHandle<()>,
 }
@@ -48,11 +48,11 @@ impl Proxy {
     pub async fn open(target: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let address = listener.local_addr()?;
-        let (passes, passing) = watch::channel(Passes::All);
-        let (target, leads_to) = watch::channel(target);
+        let (passes, modes) = watch::channel(LinkMode::All);
+        let (target, targets) = watch::channel(target);
         let task = AbortOnDropHandle::new(tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
-                tokio::spawn(join(client, *leads_to.borrow(), passing.clone()));
+                tokio::spawn(proxy_connection(client, *targets.borrow(), modes.clone()));
             }
         }));
         Ok(Self { address, passes, target, _task: task })
@@ -69,18 +69,22 @@ impl Proxy {
     }
 
     /// Routes new connections to another server. Existing ones are unaffected.
-    pub fn lead_to(&self, target: SocketAddr) {
+    pub fn set_target(&self, target: SocketAddr) {
         self.target.send_replace(target);
     }
 
-    pub fn pass(&self, passes: Passes) {
+    pub fn set_mode(&self, passes: LinkMode) {
         self.passes.send_replace(passes);
     }
 }
 
 /// Connects a client to the server, until one of them disconnects.
-async fn join(client: TcpStream, target: SocketAddr, mut passing: watch::Receiver<Passes>) {
-    if passing.wait_for(|passes| *passes != Passes::Nothing).await.is_err() {
+async fn proxy_connection(
+    client: TcpStream,
+    target: SocketAddr,
+    mut modes: watch::Receiver<LinkMode>,
+) {
+    if modes.wait_for(|passes| *passes != LinkMode::Nothing).await.is_err() {
         return;
     }
     let Ok(server) = TcpStream::connect(target).await else { return };
@@ -89,33 +93,34 @@ async fn join(client: TcpStream, target: SocketAddr, mut passing: watch::Receive
     server.set_nodelay(true).ok();
     let ((from_client, to_client), (from_server, to_server)) =
         (client.into_split(), server.into_split());
-    let (requests, replies) = (passing.clone(), passing);
-    let are_heard = |passes: &Passes| *passes != Passes::Nothing;
-    let are_told = |passes: &Passes| !matches!(passes, Passes::Nothing | Passes::Requests);
+    let (requests, replies) = (modes.clone(), modes);
+    let forwards_requests = |passes: &LinkMode| *passes != LinkMode::Nothing;
+    let forwards_replies =
+        |passes: &LinkMode| !matches!(passes, LinkMode::Nothing | LinkMode::Requests);
     tokio::select! {
-        () = pass(from_client, to_server, requests, are_heard) => {}
-        () = pass(from_server, to_client, replies, are_told) => {}
+        () = set_mode(from_client, to_server, requests, forwards_requests) => {}
+        () = set_mode(from_server, to_client, replies, forwards_replies) => {}
     }
 }
 
-async fn pass(
+async fn set_mode(
     mut from: OwnedReadHalf,
     mut to: OwnedWriteHalf,
-    mut passing: watch::Receiver<Passes>,
-    passes: impl Fn(&Passes) -> bool,
+    mut modes: watch::Receiver<LinkMode>,
+    passes: impl Fn(&LinkMode) -> bool,
 ) {
     let mut chunk = vec![0; 16 * 1024];
     while let Ok(length @ 1..) = from.read(&mut chunk).await {
-        if !passes(&passing.borrow()) {
-            let is_open = passing.wait_for(&passes).await.is_ok();
+        if !passes(&modes.borrow()) {
+            let is_open = modes.wait_for(&passes).await.is_ok();
             // An error means that the sender has reset the connection in the meantime.
             if !is_open || !matches!(from.as_ref().take_error(), Ok(None)) {
                 return;
             }
         }
-        let is_lossy = *passing.borrow() == Passes::Lossy;
-        if is_lossy && rand::random_bool(LOST) {
-            time::sleep(AGAIN).await;
+        let is_lossy = *modes.borrow() == LinkMode::Lossy;
+        if is_lossy && rand::random_bool(LOSS_RATE) {
+            time::sleep(RETRANSMIT_DELAY).await;
         }
         if to.write_all(&chunk[..length]).await.is_err() {
             return;

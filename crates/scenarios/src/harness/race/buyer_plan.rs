@@ -33,8 +33,8 @@ impl Plan {
 
     /// The longest time that the plan may take, apart from delays by others.
     pub fn longest(&self) -> Duration {
-        let Order { delay, patience, .. } = &self.order;
-        self.after + self.until.unwrap_or_default() + patience.wait + *delay
+        let Order { delay, patience: retry, .. } = &self.order;
+        self.after + self.until.unwrap_or_default() + retry.wait + *delay
     }
 }
 
@@ -52,13 +52,13 @@ pub fn shuffled(buyers: u32, seed: u64, plan: impl Fn(u32) -> Plan) -> Vec<Plan>
 
 /// Distributes plans evenly over processes. Processes without a plan are left out.
 pub fn spread(plans: Vec<Plan>, processes: u32) -> Vec<Vec<Plan>> {
-    let mut hands = vec![Vec::new(); processes.max(1) as usize];
-    let count = hands.len();
+    let mut assignments = vec![Vec::new(); processes.max(1) as usize];
+    let count = assignments.len();
     for (index, plan) in plans.into_iter().enumerate() {
-        hands[index % count].push(plan);
+        assignments[index % count].push(plan);
     }
-    hands.retain(|hand| !hand.is_empty());
-    hands
+    assignments.retain(|assignment| !assignment.is_empty());
+    assignments
 }
 
 #[cfg(test)]
@@ -72,9 +72,11 @@ mod tests {
 
     #[test]
     fn every_plan_goes_to_one_process() {
-        let hands = spread((0..5).map(plan).collect(), 3);
-        let buyers: Vec<Vec<u32>> =
-            hands.iter().map(|hand| hand.iter().map(|plan| plan.buyer).collect()).collect();
+        let assignments = spread((0..5).map(plan).collect(), 3);
+        let buyers: Vec<Vec<u32>> = assignments
+            .iter()
+            .map(|assignment| assignment.iter().map(|plan| plan.buyer).collect())
+            .collect();
         assert_eq!(buyers, [vec![0, 3], vec![1, 4], vec![2]]);
         assert_eq!(spread((0..2).map(plan).collect(), 9).len(), 2, "none has nothing to do");
     }

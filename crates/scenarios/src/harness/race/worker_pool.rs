@@ -25,170 +25,181 @@ use locklab_shop::measure::{clock, proc};
 /// The message timeout: several times what the slowest lock needs to become free.
 const MESSAGE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The error if a worker exits early. Its own standard error has the cause.
-const GONE: &str = "a worker process exited early";
+const WORKER_EXITED: &str = "a worker process exited early";
 /// The start delay, which lets the start message reach all workers.
-pub const START: Duration = Duration::from_millis(20);
+pub const START_DELAY: Duration = Duration::from_millis(20);
 
 /// The worker processes, and their messages.
-pub struct BuyerProcesses {
+pub struct WorkerPool {
     environment: Vec<(&'static str, String)>,
-    members: Vec<Member>,
+    workers: Vec<Worker>,
     /// The message timeout for the current plans.
-    patience: Duration,
+    event_timeout: Duration,
     /// The number of buyers that have not finished.
-    out: usize,
+    pending: usize,
     sender: mpsc::Sender<(usize, Option<WorkerEvent>)>,
-    told: mpsc::Receiver<(usize, Option<WorkerEvent>)>,
+    events: mpsc::Receiver<(usize, Option<WorkerEvent>)>,
 }
 
-struct Member {
+struct Worker {
     child: Child,
     pid: Pid,
     /// Whether the worker was killed or asked to exit.
-    is_dismissed: bool,
+    is_exit_expected: bool,
 }
 
-impl BuyerProcesses {
+impl WorkerPool {
     /// Creates an empty set of processes.
     pub fn new(harness: &Harness) -> Self {
-        let (sender, told) = mpsc::channel(1_024);
+        let (sender, events) = mpsc::channel(1_024);
         Self {
             // For a duplicate name the last value wins, which is that of an embedded server.
             environment: [&harness.config.environment()[..], &harness.lab.reach[..]].concat(),
-            members: Vec::new(),
-            patience: MESSAGE_TIMEOUT,
-            out: 0,
+            workers: Vec::new(),
+            event_timeout: MESSAGE_TIMEOUT,
+            pending: 0,
             sender,
-            told,
+            events,
         }
     }
 
     /// Starts a process for each list of plans, and waits until all are ready.
-    pub async fn start(harness: &Harness, hands: Vec<Vec<Plan>>) -> Result<Self, ScenarioError> {
+    pub async fn start(
+        harness: &Harness,
+        assignments: Vec<Vec<Plan>>,
+    ) -> Result<Self, ScenarioError> {
         let mut processes = Self::new(harness);
-        for _ in &hands {
-            processes.hire()?;
+        for _ in &assignments {
+            processes.spawn()?;
         }
-        processes.deal(hands).await?;
+        processes.assign(assignments).await?;
         Ok(processes)
     }
 
     /// Starts another process, and returns its number.
-    pub fn hire(&mut self) -> Result<usize, ScenarioError> {
+    pub fn spawn(&mut self) -> Result<usize, ScenarioError> {
         let mut command = Command::from(locklab_cli::again(&self.environment)?);
         command.arg("buyers");
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         // Ctrl-C in a terminal only reaches this process. Workers exit when their input closes.
         command.process_group(0).kill_on_drop(true);
         let mut child = command.spawn()?;
-        let gone = || io::Error::from(io::ErrorKind::BrokenPipe);
-        let stdout = child.stdout.take().ok_or_else(gone)?;
-        let pid = child.id().and_then(|pid| i32::try_from(pid).ok()).ok_or_else(gone)?;
-        let (index, sender) = (self.members.len(), self.sender.clone());
+        let broken_pipe = || io::Error::from(io::ErrorKind::BrokenPipe);
+        let stdout = child.stdout.take().ok_or_else(broken_pipe)?;
+        let pid = child.id().and_then(|pid| i32::try_from(pid).ok()).ok_or_else(broken_pipe)?;
+        let (index, sender) = (self.workers.len(), self.sender.clone());
         tokio::spawn(async move {
             let mut lines = BufReader::new(stdout).lines();
             while let Ok(Some(line)) = lines.next_line().await {
-                let Ok(told) = serde_json::from_str(&line) else { continue };
-                if sender.send((index, Some(told))).await.is_err() {
+                let Ok(event) = serde_json::from_str(&line) else { continue };
+                if sender.send((index, Some(event))).await.is_err() {
                     return;
                 }
             }
             sender.send((index, None)).await.ok();
         });
-        self.members.push(Member { child, pid: Pid::from_raw(pid), is_dismissed: false });
+        self.workers.push(Worker { child, pid: Pid::from_raw(pid), is_exit_expected: false });
         Ok(index)
     }
 
     /// Gives each process its plans, and waits until all are ready.
-    pub async fn deal(&mut self, hands: Vec<Vec<Plan>>) -> Result<(), ScenarioError> {
-        let longest = hands.iter().flatten().map(Plan::longest).max();
-        self.patience = MESSAGE_TIMEOUT + longest.unwrap_or_default();
-        let mut unready = hands.len();
-        for (index, plans) in hands.into_iter().enumerate() {
-            self.out += plans.len();
-            self.say(index, &WorkerCommand::Plans(plans)).await?;
+    pub async fn assign(&mut self, assignments: Vec<Vec<Plan>>) -> Result<(), ScenarioError> {
+        let longest = assignments.iter().flatten().map(Plan::longest).max();
+        self.event_timeout = MESSAGE_TIMEOUT + longest.unwrap_or_default();
+        let mut unready = assignments.len();
+        for (index, plans) in assignments.into_iter().enumerate() {
+            self.pending += plans.len();
+            self.send(index, &WorkerCommand::Plans(plans)).await?;
         }
-        let are_ready = |_, told| {
-            unready -= usize::from(matches!(told, WorkerEvent::Ready));
+        let are_ready = |_, event| {
+            unready -= usize::from(matches!(event, WorkerEvent::Ready));
             (unready == 0).then_some(())
         };
         self.until("all worker processes are ready", are_ready).await
     }
 
     /// Makes all buyers start at the same instant.
-    pub async fn go(&mut self) -> Result<(), ScenarioError> {
-        let at_ns = clock::now_ns() + START.as_nanos() as u64;
-        for index in 0..self.members.len() {
-            self.say(index, &WorkerCommand::Start { at_ns }).await?;
+    pub async fn release(&mut self) -> Result<(), ScenarioError> {
+        let at_ns = clock::now_ns() + START_DELAY.as_nanos() as u64;
+        for index in 0..self.workers.len() {
+            self.send(index, &WorkerCommand::Start { at_ns }).await?;
         }
         Ok(())
     }
 
     /// Makes all buyers start at the same instant, and waits for their purchases.
     pub async fn race(&mut self) -> Result<Vec<RunEntry>, ScenarioError> {
-        self.go().await?;
+        self.release().await?;
         self.entries().await
     }
 
     /// Sends a message to a process, in one line.
-    pub async fn say(&mut self, index: usize, what: &WorkerCommand) -> Result<(), ScenarioError> {
-        let mut line = serde_json::to_vec(what).map_err(io::Error::from)?;
+    pub async fn send(
+        &mut self,
+        index: usize,
+        command: &WorkerCommand,
+    ) -> Result<(), ScenarioError> {
+        let mut line = serde_json::to_vec(command).map_err(io::Error::from)?;
         line.push(b'\n');
-        if let Some(stdin) = &mut self.members[index].child.stdin {
+        if let Some(stdin) = &mut self.workers[index].child.stdin {
             stdin.write_all(&line).await?;
         }
         Ok(())
     }
 
-    /// Waits for a message for which `see` returns a value.
+    /// Waits for a message for which `on_event` returns a value.
     pub async fn until<S>(
         &mut self,
         what: &str,
-        mut see: impl FnMut(usize, WorkerEvent) -> Option<S>,
+        mut on_event: impl FnMut(usize, WorkerEvent) -> Option<S>,
     ) -> Result<S, ScenarioError> {
-        let Self { told, members, patience, .. } = self;
-        let seen = async {
+        let Self { events, workers, event_timeout, .. } = self;
+        let result = async {
             loop {
-                match told.recv().await {
-                    Some((by, Some(told))) => {
-                        if let Some(seen) = see(by, told) {
-                            return Ok(seen);
+                match events.recv().await {
+                    Some((worker, Some(event))) => {
+                        if let Some(result) = on_event(worker, event) {
+                            return Ok(result);
                         }
                     }
-                    Some((by, None)) if members[by].is_dismissed => {}
-                    _ => return Err(GONE.to_owned()),
+                    Some((worker, None)) if workers[worker].is_exit_expected => {}
+                    _ => return Err(WORKER_EXITED.to_owned()),
                 }
             }
         };
-        let seen = time::timeout(*patience, seen).await.unwrap_or_else(|_| {
-            Err(format!("timed out after {} s waiting until {what}; {AGAIN}", patience.as_secs()))
+        let result = time::timeout(*event_timeout, result).await.unwrap_or_else(|_| {
+            Err(format!(
+                "timed out after {} s waiting until {what}; {AGAIN}",
+                event_timeout.as_secs()
+            ))
         });
-        seen.map_err(ScenarioError::NotMeasured)
+        result.map_err(ScenarioError::NotMeasured)
     }
 
     /// Waits until a buyer is paused by an injected fault.
-    pub async fn standing(&mut self) -> Result<(), ScenarioError> {
-        let see = |_, told| match told {
+    pub async fn wait_until_paused(&mut self) -> Result<(), ScenarioError> {
+        let on_event = |_, event| match event {
             WorkerEvent::Standing => Some(Ok(())),
             WorkerEvent::Ended(entries) => Some(Err(entries)),
             WorkerEvent::Ready | WorkerEvent::Career { .. } => None,
         };
-        self.until("the holder is paused", see).await?.map_err(|entries| {
-            let ended: &str = entries.last().map_or("nothing", |entry| entry.outcome.into());
-            let why = format!("the holder finished before it could be paused (outcome: {ended})");
-            ScenarioError::NotMeasured(why)
+        self.until("the holder is paused", on_event).await?.map_err(|entries| {
+            let outcome: &str = entries.last().map_or("nothing", |entry| entry.outcome.into());
+            let reason =
+                format!("the holder finished before it could be paused (outcome: {outcome})");
+            ScenarioError::NotMeasured(reason)
         })
     }
 
     /// Waits until every buyer has finished, and returns all purchases.
     pub async fn entries(&mut self) -> Result<Vec<RunEntry>, ScenarioError> {
-        let (mut entries, mut out) = (Vec::new(), std::mem::take(&mut self.out));
-        let have_ended = |_, told| {
-            if let WorkerEvent::Ended(of_one) = told {
-                entries.extend(of_one);
-                out -= 1;
+        let (mut entries, mut pending) = (Vec::new(), std::mem::take(&mut self.pending));
+        let have_ended = |_, event| {
+            if let WorkerEvent::Ended(worker_entries) = event {
+                entries.extend(worker_entries);
+                pending -= 1;
             }
-            (out == 0).then_some(())
+            (pending == 0).then_some(())
         };
         self.until("all purchases finish", have_ended).await?;
         Ok(entries)
@@ -196,7 +207,7 @@ impl BuyerProcesses {
 
     /// The ids of the processes, by their numbers.
     pub fn pids(&self) -> impl Iterator<Item = Pid> {
-        self.members.iter().map(|member| member.pid)
+        self.workers.iter().map(|worker| worker.pid)
     }
 
     /// The workers' CPU time so far; `None` if unavailable.
@@ -206,29 +217,29 @@ impl BuyerProcesses {
 
     /// Sends a signal to a process. One that is killed sends no more messages.
     pub fn signal(&mut self, index: usize, signal: Signal) -> Result<(), ScenarioError> {
-        let member = &mut self.members[index];
-        member.is_dismissed |= signal == Signal::SIGKILL;
-        signal::kill(member.pid, signal).map_err(io::Error::from)?;
+        let worker = &mut self.workers[index];
+        worker.is_exit_expected |= signal == Signal::SIGKILL;
+        signal::kill(worker.pid, signal).map_err(io::Error::from)?;
         Ok(())
     }
 
     /// Tells a process to exit, and resumes it if it is stopped.
-    pub fn dismiss(&mut self, index: usize) {
-        let member = &mut self.members[index];
-        member.is_dismissed = true;
-        drop(member.child.stdin.take());
+    pub fn disconnect(&mut self, index: usize) {
+        let worker = &mut self.workers[index];
+        worker.is_exit_expected = true;
+        drop(worker.child.stdin.take());
         // An error means that it has already exited.
-        signal::kill(member.pid, Signal::SIGCONT).ok();
+        signal::kill(worker.pid, Signal::SIGCONT).ok();
     }
 
     /// Asks all workers to exit, and waits until they have flushed their records.
     pub async fn end(mut self) -> Result<(), ScenarioError> {
-        (0..self.members.len()).for_each(|index| self.dismiss(index));
+        (0..self.workers.len()).for_each(|index| self.disconnect(index));
         // Drain the workers' output, or they could not exit.
-        let drain = tokio::spawn(async move { while self.told.recv().await.is_some() {} });
-        for Member { mut child, pid, .. } in self.members {
-            let ended = time::timeout(MESSAGE_TIMEOUT, child.wait()).await;
-            ended.map_err(|_| {
+        let drain = tokio::spawn(async move { while self.events.recv().await.is_some() {} });
+        for Worker { mut child, pid, .. } in self.workers {
+            let outcome = time::timeout(MESSAGE_TIMEOUT, child.wait()).await;
+            outcome.map_err(|_| {
                 ScenarioError::NotMeasured(format!("process {pid} did not exit; {AGAIN}"))
             })??;
         }

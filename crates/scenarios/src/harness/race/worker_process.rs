@@ -33,7 +33,7 @@ use locklab_shop::{
 
 /// The backoff after a failed purchase. An in-process lock or a server that is down may fail
 /// immediately, which would cause a busy loop.
-const REST: Duration = Duration::from_millis(1);
+const RETRY_DELAY: Duration = Duration::from_millis(1);
 
 /// A message to a worker process.
 #[derive(Debug, Serialize, Deserialize)]
@@ -67,31 +67,31 @@ pub enum WorkerEvent {
 /// Runs plans until standard input closes.
 pub async fn run(config: &Config) -> Result<(), ScenarioError> {
     let lab = Lab::open(config).await?;
-    let (sender, mut said) = mpsc::channel(2);
+    let (sender, mut command) = mpsc::channel(2);
     // A dedicated thread reads the input, so that a blocked read cannot prevent an exit.
     thread::spawn(move || {
         for line in io::stdin().lock().lines().map_while(Result::ok) {
-            let Ok(said) = serde_json::from_str::<WorkerCommand>(&line) else { return };
-            if sender.blocking_send(said).is_err() {
+            let Ok(command) = serde_json::from_str::<WorkerCommand>(&line) else { return };
+            if sender.blocking_send(command).is_err() {
                 return;
             }
         }
     });
     let (mut plans, mut buyers, mut leaders) = (Vec::new(), JoinSet::new(), JoinSet::new());
-    let gone = CancellationToken::new();
+    let cancel = CancellationToken::new();
     let (mut pauses, shop) = (lab.faults().pauses(), Arc::clone(lab.shop()));
     tokio::spawn(async move {
         while pauses.changed().await.is_ok() {
             // The process may be killed now, so its records are sent to the store first.
             shop.flush().await;
-            tell(&WorkerEvent::Standing);
+            send_event(&WorkerEvent::Standing);
         }
     });
-    while let Some(said) = said.recv().await {
-        match said {
-            WorkerCommand::Plans(those) => {
-                plans = those;
-                tell(&WorkerEvent::Ready);
+    while let Some(command) = command.recv().await {
+        match command {
+            WorkerCommand::Plans(assigned) => {
+                plans = assigned;
+                send_event(&WorkerEvent::Ready);
             }
             WorkerCommand::Start { at_ns } => {
                 let start =
@@ -99,19 +99,19 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
                 for mut plan in std::mem::take(&mut plans) {
                     let (shop, metrics) = (Arc::clone(lab.shop()), Arc::clone(lab.faults()));
                     if plan.leads {
-                        plan.order.patience.gone = gone.clone();
+                        plan.order.patience.gone = cancel.clone();
                         leaders.spawn(async move { lead(&shop, &plan.order).await });
                         continue;
                     }
                     buyers.spawn(async move {
-                        tell(&WorkerEvent::Ended(buy(&shop, &metrics, plan, start).await));
+                        send_event(&WorkerEvent::Ended(buy(&shop, &metrics, plan, start).await));
                     });
                 }
             }
         }
     }
     // Standard input has ended. Leaders resign.
-    gone.cancel();
+    cancel.cancel();
     let led: Result<(), BackendError> = leaders.join_all().await.into_iter().collect();
     buyers.shutdown().await;
     lab.close().await;
@@ -119,10 +119,10 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
 }
 
 /// Writes a message to standard output, in one line, at once.
-fn tell(what: &WorkerEvent) {
+fn send_event(event: &WorkerEvent) {
     let mut out = io::stdout().lock();
     // If the parent has closed the output, standard input closes too.
-    if let Ok(line) = serde_json::to_string(what) {
+    if let Ok(line) = serde_json::to_string(event) {
         writeln!(out, "{line}").and_then(|()| out.flush()).ok();
     }
 }
@@ -130,8 +130,8 @@ fn tell(what: &WorkerEvent) {
 /// Campaigns and leads in a loop, until the order is cancelled.
 async fn lead(shop: &Shop, order: &Order) -> Result<(), BackendError> {
     let Some(manager) = shop.leader_lock(order.strategy) else { return Ok(()) };
-    let tell = |career| tell(&WorkerEvent::Career { at_ns: clock::now_ns(), career });
-    shop.lead(&manager, order, tell).await
+    let send_event = |career| send_event(&WorkerEvent::Career { at_ns: clock::now_ns(), career });
+    shop.lead(&manager, order, send_event).await
 }
 
 /// Runs the plan of a buyer, from `start` on.
@@ -142,7 +142,7 @@ pub async fn buy(
     start: Instant,
 ) -> Vec<RunEntry> {
     let Plan { buyer, mut order, faults, after, until, .. } = plan;
-    let ends = start + until.unwrap_or_default();
+    let deadline = start + until.unwrap_or_default();
     let mut entries = Vec::new();
     time::sleep_until(start + after).await;
     loop {
@@ -150,11 +150,11 @@ pub async fn buy(
         let began_ns = clock::now_ns();
         let receipt = shop.purchase(&order).await;
         entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));
-        if Instant::now() >= ends || receipt.outcome == Outcome::SoldOut {
+        if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
             return entries;
         }
         if receipt.outcome != Outcome::Sold {
-            time::sleep(REST).await;
+            time::sleep(RETRY_DELAY).await;
         }
         order.id = OwnerToken::random();
         order.patience.seed = order.patience.seed.wrapping_add(1);
