@@ -10,7 +10,7 @@ mod mistakes;
 use std::fs;
 
 use crate::support::{
-    binary::{self, refused, text},
+    binary::{self, text, usage_error},
     check_command::{
         LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, by_trial, handwritten, report, run, scope,
     },
@@ -104,7 +104,7 @@ fn invalid_flags_name_what_is_valid() {
         (&["check", "--ttl", "2", "--", "true"], "from 500 ms to 60 s, such as 5s"),
         (&["check", "--jobs", "0", "--", "true"], "a whole number from 1 to 64"),
     ] {
-        let error = refused(flags);
+        let error = usage_error(flags);
         assert!(on_one_line(error.as_bytes()).contains(valid), "{flags:?}: {error}");
     }
 }

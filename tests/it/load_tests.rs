@@ -30,7 +30,7 @@ use stub_servers::{Purchase, Stub};
 async fn overlapping(server: &Server, purchases: u32, script: &str, variables: &[&str]) -> Run {
     let gate = Gate::before(server).await;
     let run = Running::start(&gate.url, script, variables);
-    run.reaches(gate.opens_for(purchases)).await.ended().await
+    run.reaches(gate.opens_for(purchases)).await.wait().await
 }
 
 #[tokio::test]
@@ -39,12 +39,14 @@ async fn smoke_buys_once_under_every_strategy() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
     for strategy in STRATEGIES {
-        server.offers(strategy.name).await;
+        server.wait_until_available(strategy.name).await;
     }
-    let run = k6(&server.url, "smoke-test.js", &["TTL=30s"]).await.ended_with(0);
+    let run = k6(&server.url, "smoke-test.js", &["TTL=30s"]).await.assert_exit_code(0);
     assert!(run.column("lock").into_iter().eq(STRATEGIES.iter().map(|strategy| strategy.name)));
     assert!(run.column("purchases").iter().all(|purchases| **purchases == 1), "{}", run.text);
-    k6(&server.url, "smoke-test.js", &["LOCKS=safe", "STOCK=0"]).await.crosses("checks{lock:safe}");
+    k6(&server.url, "smoke-test.js", &["LOCKS=safe", "STOCK=0"])
+        .await
+        .assert_crossed("checks{lock:safe}");
 }
 
 #[tokio::test]
@@ -53,14 +55,14 @@ async fn oversell_passes_with_a_lock() {
     let server = Server::start(&[]);
     let run = k6(&server.url, "oversell-test.js", &["STOCK=5", "DELAY=5ms", "TTL=60s"]).await;
     let verdict = format!("PASS: {} of 5 sold, none oversold\n", run.report["ledger"]["sold"]);
-    let run = run.ended_with(0).begins_with(&verdict);
+    let run = run.assert_exit_code(0).assert_verdict(&verdict);
     // Fifty samples are too few for p99, which k6 would interpolate.
     let latency = &run.report["latency_ms"];
     assert!(latency["p99"].is_null() && latency["max"].is_number(), "{latency}");
     let link = run.report["products_url"].as_str().unwrap().to_owned();
     let page = server.get(link.strip_prefix(&server.url).unwrap()).await;
     assert!(page.text.contains("no oversell"), "{}", page.text);
-    run.says(&link);
+    run.assert_output(&link);
 }
 
 #[tokio::test]
@@ -68,7 +70,7 @@ async fn oversell_fails_without_a_lock() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let run = overlapping(&server, 5, "oversell-test.js", &["LOCK=none", "VUS=5"]).await;
-    run.crosses("units_oversold").begins_with("FAIL: 4 oversold\n");
+    run.assert_crossed("units_oversold").assert_verdict("FAIL: 4 oversold\n");
 }
 
 /// The first holder is held until its lease has expired and the second has read the stock.
@@ -80,9 +82,9 @@ async fn ttl_violation_needs_fencing() {
     let race = async |locks| {
         overlapping(&server, 2, "ttl-violation-test.js", &[locks, "VUS=2", "DELAY=400ms"]).await
     };
-    let run = race("LOCKS=fenced").await.ended_with(0);
+    let run = race("LOCKS=fenced").await.assert_exit_code(0);
     assert!(run.column("ttl_violations")[0].as_u64() > Some(0), "{}", run.text);
-    race("LOCKS=safe").await.crosses("units_oversold{lock:safe}");
+    race("LOCKS=safe").await.assert_crossed("units_oversold{lock:safe}");
 }
 
 #[tokio::test]
@@ -92,13 +94,13 @@ async fn deadlock_needs_locks_in_order() {
     // The purchases carry a fault, which needs the admin token as resets do.
     let server = Server::start(&["--admin-token", "sesame"]);
     let sorted = ["ADMIN_TOKEN=sesame", "PAIRS=2", "TTL=60s"];
-    k6(&server.url, "deadlock-test.js", &sorted).await.ended_with(0);
+    k6(&server.url, "deadlock-test.js", &sorted).await.assert_exit_code(0);
 
-    let mut answer = answer();
-    answer["wait_ms"] = json!(2000);
-    let stub = Stub::start(&answer).await;
+    let mut response = answer();
+    response["wait_ms"] = json!(2000);
+    let stub = Stub::start(&response).await;
     let given = ["PAIRS=1", "TTL=2s", "ORDER=given"];
-    k6(&stub.url, "deadlock-test.js", &given).await.crosses_only(&["deadlocks"]);
+    k6(&stub.url, "deadlock-test.js", &given).await.assert_crossed_only(&["deadlocks"]);
     let carts = stub.purchases();
     assert!(carts.len() == 2 && carts.iter().all(|it| it["order"] == "given"), "{carts:?}");
     assert_eq!(carts[0]["items"], json!([carts[1]["items"][1], carts[1]["items"][0]]));
@@ -106,7 +108,7 @@ async fn deadlock_needs_locks_in_order() {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn crash_blocks_until_the_ttl_or_for_ever() {
+async fn crash_blocks_until_the_ttl_or_forever() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let expiring = ["TTL=4s", "SLACK=45s", "RATE=3", "VUS=30"];
@@ -116,9 +118,9 @@ async fn crash_blocks_until_the_ttl_or_for_ever() {
         k6(&server.url, "crash-test.js", &expiring),
         k6(&server.url, "crash-test.js", &stuck)
     );
-    let run = safe.ended_with(0);
+    let run = safe.assert_exit_code(0);
     assert!(run.report["recovery_ms_max"].as_f64() > Some(0.0), "{}", run.text);
-    let stuck = stuck.crosses("recoveries").says("crash-test: 1 crash at between-");
+    let stuck = stuck.assert_crossed("recoveries").assert_output("crash-test: 1 crash at between-");
     assert_eq!(stuck.report["ledger"]["audits_ok"], 1, "{}", stuck.text);
 }
 
@@ -136,8 +138,12 @@ async fn high_load_passes_with_a_lock_and_fails_on_lost_updates() {
         k6(&stub.url, "high-load-test.js", &tight)
     );
     let verdict = format!("PASS: {} purchases/s", run.report["reached_rate"]);
-    run.ended_with(0).begins_with(&verdict).says(", p50 ").says(" ms, p95 ").says(" ms, p99 ");
-    control.crosses_only(&[
+    run.assert_exit_code(0)
+        .assert_verdict(&verdict)
+        .assert_output(", p50 ")
+        .assert_output(" ms, p95 ")
+        .assert_output(" ms, p99 ");
+    control.assert_crossed_only(&[
         "audits_ok",
         "dropped_iterations",
         "lost_updates",
@@ -157,13 +163,13 @@ async fn rejected_requests_are_excluded_from_latency() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--max-in-flight", "1"]);
     let load = ["DURATION=4s", "RATE=20", "VUS=90", "PRODUCTS=1", "DELAY=300ms"];
-    let run = k6(&server.url, "high-load-test.js", &load).await.ended_with(THRESHOLD_CROSSED);
+    let run = k6(&server.url, "high-load-test.js", &load).await.assert_exit_code(THRESHOLD_CROSSED);
     assert!(run.report["outcomes"]["shed"].as_u64() > Some(10), "{}", run.text);
     assert!(run.report["latency_ms"]["p50"].as_f64() >= Some(300.0), "{}", run.text);
     // Thresholds judge what the summary shows.
-    let judged = run.report["thresholds"].as_array().unwrap().iter();
-    let judged = judged.filter(|it| it["metric"] == "purchase_latency");
-    let values: Vec<Option<f64>> = judged.map(|it| it["value"].as_f64()).collect();
+    let thresholds = run.report["thresholds"].as_array().unwrap().iter();
+    let thresholds = thresholds.filter(|it| it["metric"] == "purchase_latency");
+    let values: Vec<Option<f64>> = thresholds.map(|it| it["value"].as_f64()).collect();
     assert!(values.len() == 2 && values.iter().all(|it| *it >= Some(300.0)), "{values:?}");
 }
 
@@ -176,7 +182,7 @@ async fn breakpoint_counts_only_purchases_that_got_the_lock() {
     let ramp = ["MAX_RATE=40", "DURATION=4s", "VUS=90", "SLOW_MS=60000"];
     let hot = [&ramp[..], &["PRODUCTS=1", "DELAY=500ms", "TTL=60s"]].concat();
     let run = k6(&server.url, "breakpoint-test.js", &hot).await;
-    let run = run.ended_with(0).says("limited by the `safe` lock");
+    let run = run.assert_exit_code(0).assert_output("limited by the `safe` lock");
     assert_eq!(run.report["broke"], false, "{}", run.text);
     let rate = |member: &str| run.report[member].as_f64().unwrap();
     let sold = run.report["outcomes"]["sold"].as_f64().unwrap();
@@ -198,9 +204,9 @@ async fn spike_passes_with_a_lock_and_judges_each_phase() {
         k6(&server.url, "spike-test.js", &generous),
         k6(&stub.url, "spike-test.js", &tight)
     );
-    let run = run.ended_with(0);
+    let run = run.assert_exit_code(0);
     assert!(run.column("purchases").iter().all(|it| it.as_u64() > Some(0)), "{}", run.text);
-    control.crosses_only(&[
+    control.assert_crossed_only(&[
         "audits_ok",
         "checks{phase:after}",
         "checks{phase:before}",
@@ -218,7 +224,7 @@ async fn spike_passes_with_a_lock_and_judges_each_phase() {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn soak_watches_the_server() {
+async fn soak_monitors_the_server() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let mut leaking = oversold();
@@ -233,15 +239,15 @@ async fn soak_watches_the_server() {
         k6(&server.url, "soak-test.js", &generous),
         k6(&stub.url, "soak-test.js", &tight)
     );
-    let run = run.ended_with(0);
-    for fact in ["memory_bytes", "open_fds"] {
-        assert!(run.report[fact].as_f64() > Some(0.0), "{fact}: {}", run.text);
+    let run = run.assert_exit_code(0);
+    for member in ["memory_bytes", "open_fds"] {
+        assert!(run.report[member].as_f64() > Some(0.0), "{member}: {}", run.text);
     }
-    for fact in ["memory_growth_bytes", "open_fds_growth"] {
-        assert!(run.report[fact].is_number(), "{fact}: {}", run.text);
+    for member in ["memory_growth_bytes", "open_fds_growth"] {
+        assert!(run.report[member].is_number(), "{member}: {}", run.text);
     }
-    let control = control.crosses("lost_updates");
-    control.crosses("server_memory_growth_bytes").crosses("server_open_fds_growth");
+    let control = control.assert_crossed("lost_updates");
+    control.assert_crossed("server_memory_growth_bytes").assert_crossed("server_open_fds_growth");
 }
 
 /// A run fails if the server goes down after its setup.
@@ -260,7 +266,7 @@ async fn an_outage_crosses_thresholds() {
         ("soak-test.js", &["DURATION=1m", "RATE=2"], &["http_req_failed"]),
     ] {
         let stub = Stub::with_purchases(&answer(), |_| Purchase::Outage).await;
-        let run = k6(&stub.url, script, variables).await.ended_with(ABORTED);
+        let run = k6(&stub.url, script, variables).await.assert_exit_code(ABORTED);
         for threshold in expected {
             assert!(run.crossed().contains(threshold), "{script}, {threshold}: {}", run.text);
         }

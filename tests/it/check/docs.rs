@@ -4,7 +4,7 @@ use std::{env, fs, process::Command};
 
 use crate::support::{
     binary::text,
-    check_command::{MISTAKES, PYTHON, ROOT, SHORT_PATIENCE, example, having, results},
+    check_command::{MISTAKES, PYTHON, ROOT, SHORT_PATIENCE, example, results, with_verdicts},
 };
 
 const LIMITS: &str = "lost-reply,slow,blip,cut,pause,late-write,restart,failover";
@@ -29,10 +29,10 @@ fn version(registry: &str, package: &str) -> String {
 async fn measure(worker: &[String], trials: &str) -> String {
     let results = results(trials, &[], worker).await;
     let cell = |verdicts: &[&str], otherwise: &str| {
-        let found = having(&results, verdicts);
-        let found = trials.split(',').filter(|trial| found.iter().any(|it| it == trial));
-        let found: Vec<String> = found.map(|trial| format!("`{trial}`")).collect();
-        if found.is_empty() { otherwise.to_owned() } else { found.join(", ") }
+        let matching = with_verdicts(&results, verdicts);
+        let matching = trials.split(',').filter(|trial| matching.iter().any(|it| it == trial));
+        let matching: Vec<String> = matching.map(|trial| format!("`{trial}`")).collect();
+        if matching.is_empty() { otherwise.to_owned() } else { matching.join(", ") }
     };
     // Rounded up, because a TTL is read a moment after it was set.
     let blocked = results["crash"]["blocks_for_ms"].as_u64();
@@ -90,7 +90,7 @@ async fn exhaustive_the_table_of_libraries_is_current() {
 async fn laravel_without_seconds_never_expires() {
     let worker = ["php", &format!("{ROOT}/tests/check/laravel.php"), "0"].map(str::to_owned);
     let results = results("crash", &[SHORT_PATIENCE], &worker).await;
-    assert_eq!(having(&results, &["fail"]), ["crash"], "{results:#?}");
+    assert_eq!(with_verdicts(&results, &["fail"]), ["crash"], "{results:#?}");
 }
 
 /// These libraries keep helper keys, refuse by error, count holders, or set no TTL.
@@ -106,7 +106,7 @@ async fn exhaustive_libraries_with_unusual_protocols_can_be_checked() {
         let worker =
             [PYTHON, &format!("{ROOT}/tests/check/libraries.py"), library].map(str::to_owned);
         let results = results("race,crash,late-release", &["--budget=30"], &worker).await;
-        assert_eq!(having(&results, &["fail"]), mistakes, "{library}: {results:#?}");
+        assert_eq!(with_verdicts(&results, &["fail"]), mistakes, "{library}: {results:#?}");
     }
 }
 

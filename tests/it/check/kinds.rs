@@ -2,8 +2,8 @@
 
 use crate::support::{
     check_command::{
-        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, having,
-        report,
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, report,
+        with_verdicts,
     },
     redis_server::Redis,
 };
@@ -12,7 +12,7 @@ use crate::support::{
 async fn search(lock: &str, flags: &[&str]) -> (i32, Vec<String>, String) {
     let flags = [&["--only", MISTAKES, SHORT_PATIENCE], flags].concat();
     let (code, report) = report(&flags, &handwritten(lock, LONG_TTL_MS)).await;
-    (code, having(&by_trial(&report), &["fail"]), format!("{report:#}"))
+    (code, with_verdicts(&by_trial(&report), &["fail"]), format!("{report:#}"))
 }
 
 #[tokio::test]

@@ -14,7 +14,8 @@ use locklab_locks::{
 
 use crate::support::{
     check_command::{
-        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, by_trial, handwritten, having, report, results,
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, by_trial, handwritten, report, results,
+        with_verdicts,
     },
     timeouts::BACKEND_TIMEOUT,
 };
@@ -100,7 +101,7 @@ async fn exhaustive_locklabs_own_strategies() {
     ] {
         let trials = format!("{MISTAKES},slow,late-write");
         let results = results(&trials, &[SHORT_PATIENCE], &worker(strategy)).await;
-        assert_eq!(having(&results, &["fail"]), mistakes, "{strategy}: {results:#?}");
+        assert_eq!(with_verdicts(&results, &["fail"]), mistakes, "{strategy}: {results:#?}");
         assert_eq!(results["slow"]["verdict"], slow, "{strategy}: {results:#?}");
         assert_eq!(results["late-write"]["verdict"], late_write, "{strategy}: {results:#?}");
     }

@@ -26,7 +26,7 @@ async fn assert_refused(worker: &[String], reason: &str) {
 }
 
 #[tokio::test]
-async fn a_worker_that_cannot_be_checked_is_told_why() {
+async fn uncheckable_worker_is_rejected_with_a_reason() {
     for (lock, reason) in [
         ("no_lock", "uses another Redis"),
         ("never_writes", "did not call $LOCKLAB/write"),

@@ -4,8 +4,8 @@
 use crate::support::{
     binary::list,
     check_command::{
-        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, having,
-        report, results,
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, report,
+        results, with_verdicts,
     },
 };
 
@@ -13,7 +13,7 @@ use crate::support::{
 async fn assert_fails(flags: &[&str], worker: &[String], trial: &str, fix: &str) {
     let (code, report) = report(flags, worker).await;
     assert_eq!(
-        (code, having(&by_trial(&report), &["fail"])),
+        (code, with_verdicts(&by_trial(&report), &["fail"])),
         (1, vec![trial.to_owned()]),
         "{report:#}"
     );
@@ -118,7 +118,7 @@ async fn an_expiry_in_the_value_needs_the_ttl_flag_and_passes() {
     assert!(code == 2 && report.to_string().contains("pass --ttl"), "{report:#}");
     let results =
         results("crash,handover", &["--ttl=4s", "--budget=10", SHORT_PATIENCE], &worker).await;
-    assert_eq!(having(&results, &["pass"]).len(), 4, "{results:#?}");
+    assert_eq!(with_verdicts(&results, &["pass"]).len(), 4, "{results:#?}");
 }
 
 #[tokio::test]

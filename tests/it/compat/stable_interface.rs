@@ -31,12 +31,12 @@ fn flags() -> impl Iterator<Item = String> {
 fn interface() -> Vec<String> {
     let description = serde_json::to_value(http::description()).unwrap();
     let object = |value: &Value| value.as_object().cloned().unwrap_or_default();
-    let mut found = Vec::new();
+    let mut entries = Vec::new();
     for (path, item) in object(&description["paths"]) {
         for (method, operation) in object(&item) {
-            found.push(format!("route {method} {path}"));
+            entries.push(format!("route {method} {path}"));
             for parameter in operation["parameters"].as_array().unwrap_or(&Vec::new()) {
-                found.push(format!("parameter {method} {path} {}", parameter["name"]));
+                entries.push(format!("parameter {method} {path} {}", parameter["name"]));
             }
         }
     }
@@ -44,9 +44,9 @@ fn interface() -> Vec<String> {
         // Some are made of several parts.
         let parts = schema["allOf"].as_array().cloned().unwrap_or_else(|| vec![schema]);
         let members = parts.iter().flat_map(|part| object(&part["properties"]));
-        found.extend(members.map(|(member, _)| format!("member {name} {member}")));
+        entries.extend(members.map(|(member, _)| format!("member {name} {member}")));
     }
-    found
+    entries
 }
 
 #[test]
@@ -64,8 +64,8 @@ fn public_interface_stays_backward_compatible() {
     let now: BTreeSet<String> = now.map(|line| line.trim_end().to_owned()).collect();
     let file = fs::read_to_string(PATH).unwrap_or_default();
     let promised: BTreeSet<String> = file.lines().map(str::to_owned).collect();
-    let lost: Vec<&String> = promised.difference(&now).collect();
-    assert!(lost.is_empty(), "programs that rely on these would break: {lost:#?}");
+    let removed: Vec<&String> = promised.difference(&now).collect();
+    assert!(removed.is_empty(), "programs that rely on these would break: {removed:#?}");
     if now != promised {
         let lines: Vec<String> = now.into_iter().collect();
         fs::write(PATH, lines.join("\n") + "\n").unwrap();

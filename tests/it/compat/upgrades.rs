@@ -16,7 +16,7 @@ use crate::support::{
 /// Who has typed a flag that does nothing hears of it, and the command goes on.
 #[test]
 fn ignored_flag_warns_and_does_not_fail() {
-    for (arguments, told) in [
+    for (arguments, warning) in [
         (&["crash", "--work=1s"][..], "--work has no effect without --ttl-edge"),
         (&["nemesis", "--redis-url=redis://127.0.0.1:1"], "--redis-url has no effect"),
         (&["--postgres-url=postgres://127.0.0.1:1/d", "failover"], "--postgres-url has no effect"),
@@ -29,10 +29,10 @@ fn ignored_flag_warns_and_does_not_fail() {
     ] {
         // Without a server, it ends soon.
         let output = command(arguments).env("PATH", "/nowhere").output().unwrap();
-        let said = text(&output.stderr);
-        assert_eq!(output.status.code(), Some(2), "{arguments:?}: {said}");
-        assert!(said.contains(told), "{arguments:?}: {said}");
-        assert_eq!(said.contains("no effect"), !told.is_empty(), "{arguments:?}: {said}");
+        let stderr = text(&output.stderr);
+        assert_eq!(output.status.code(), Some(2), "{arguments:?}: {stderr}");
+        assert!(stderr.contains(warning), "{arguments:?}: {stderr}");
+        assert_eq!(stderr.contains("no effect"), !warning.is_empty(), "{arguments:?}: {stderr}");
     }
 }
 
@@ -55,19 +55,19 @@ fn renamed_flag_keeps_its_old_name() {
 #[tokio::test]
 async fn product_does_not_expire_by_default() {
     let (redis, server) = Redis::with_server(&[]).await;
-    let left = async |key: &str| redis.send::<i64>(&["PTTL", key]).await;
+    let pttl = async |key: &str| redis.send::<i64>(&["PTTL", key]).await;
     server.reset("p", 5).await;
     server.post("/reset?product=brief&stock=5&keep=2m").await.with_status(200);
     for product in ["p", "brief"] {
-        server.post(&format!("/purchase?product={product}&lock=safe")).await.ended("sold");
+        server.post(&format!("/purchase?product={product}&lock=safe")).await.assert_outcome("sold");
     }
     until("both are recorded", async || {
-        left("history:p").await != -2 && left("history:brief").await != -2
+        pttl("history:p").await != -2 && pttl("history:brief").await != -2
     })
     .await;
     for key in ["inventory", "ledger", "history", "recorded"] {
-        assert_eq!(left(&format!("{key}:p")).await, -1, "{key}");
-        let brief = left(&format!("{key}:brief")).await;
+        assert_eq!(pttl(&format!("{key}:p")).await, -1, "{key}");
+        let brief = pttl(&format!("{key}:brief")).await;
         assert!((1..=120_000).contains(&brief), "{key}: {brief}");
     }
 }
@@ -102,14 +102,14 @@ async fn data_of_an_earlier_version_loads_intact() {
             "{history}"
         );
         // A client that had no answer asks again.
-        let again = format!("/purchase?product={product}&lock={lock}&quantity=2");
-        let again = server.request(Method::POST, &again);
-        let again = again.header("Idempotency-Key", format!("key-{lock}"));
-        let answer = server.exchange(again).await;
-        assert_eq!(answer.header("idempotency-replayed"), "true");
-        assert_eq!(answer.json["order_id"], order_id);
+        let replay = format!("/purchase?product={product}&lock={lock}&quantity=2");
+        let replay = server.request(Method::POST, &replay);
+        let replay = replay.header("Idempotency-Key", format!("key-{lock}"));
+        let stored = server.exchange(replay).await;
+        assert_eq!(stored.header("idempotency-replayed"), "true");
+        assert_eq!(stored.json["order_id"], order_id);
         let next = server.post(&format!("/purchase?product={product}&lock={lock}")).await;
-        assert_eq!(next.ended("sold").json["stock_after"], 14);
+        assert_eq!(next.assert_outcome("sold").json["stock_after"], 14);
     }
 }
 
@@ -129,9 +129,9 @@ async fn a_ticket_of_an_earlier_version_is_served() {
     let (seconds, _): (i64, i64) = redis.send(&["TIME"]).await;
     let entry = format!("{} {ticket}", (seconds + 600) * 1_000);
     redis.send::<()>(&["RPUSH", "queue:p", &entry]).await;
-    server.post("/purchase?product=p&lock=queue&wait=60s").await.ended("sold");
-    let answer: String = redis.send(&["GET", &format!("answer:{generation}:{id}")]).await;
-    assert!(answer.contains("\"sold\""), "{answer}");
+    server.post("/purchase?product=p&lock=queue&wait=60s").await.assert_outcome("sold");
+    let stored: String = redis.send(&["GET", &format!("answer:{generation}:{id}")]).await;
+    assert!(stored.contains("\"sold\""), "{stored}");
     assert_eq!(server.audit("p").await["sold"], 2);
 }
 
@@ -153,12 +153,12 @@ async fn redlock_nodes_with_the_old_marker_vote_at_once() {
         let delay = ["--redlock-restart-delay", delay];
         nodes[0].server(&[&["--redlock-urls", &urls.join(",")][..], &delay].concat())
     };
-    let reason = start("1h").reason_against("redlock").await;
+    let reason = start("1h").unavailable_reason("redlock").await;
     assert!(reason.contains("may have lost its locks"), "the control: {reason}");
     for node in &nodes {
         node.send::<()>(&["SET", VOTER_KEY, "1"]).await;
     }
-    assert_eq!(start("1s").reason_against("redlock").await, "");
+    assert_eq!(start("1s").unavailable_reason("redlock").await, "");
 }
 
 /// A Redis user who has what most strategies need can use these; only `optimistic` needs `BLPOP`.
@@ -171,9 +171,12 @@ async fn missing_acl_command_disables_only_its_strategy() {
         Server::start(&["--redis-url", &redis.url().replace("redis://", "redis://lean:PASSWORD@")]);
     server.reset("p", 5).await;
     for lock in ["safe", "atomic"] {
-        server.post(&format!("/purchase?product=p&lock={lock}&retry=notify")).await.ended("sold");
+        server
+            .post(&format!("/purchase?product=p&lock={lock}&retry=notify"))
+            .await
+            .assert_outcome("sold");
     }
-    let reason = server.reason_against("optimistic").await;
+    let reason = server.unavailable_reason("optimistic").await;
     assert!(reason.contains("'blpop'") && reason.contains("ACL SETUSER"), "{reason}");
 }
 
@@ -182,8 +185,9 @@ async fn missing_acl_command_disables_only_its_strategy() {
 async fn probes_accept_any_host_header() {
     let server = Server::start(&[]);
     for (path, status) in [("/metrics", 200), ("/livez", 200), ("/readyz", 200), ("/live", 403)] {
-        let asked = server.request(Method::GET, path).header(header::HOST, "host.docker.internal");
-        assert_eq!(server.exchange(asked).await.status, status, "{path}");
+        let request =
+            server.request(Method::GET, path).header(header::HOST, "host.docker.internal");
+        assert_eq!(server.exchange(request).await.status, status, "{path}");
     }
 }
 
@@ -191,7 +195,7 @@ async fn probes_accept_any_host_header() {
 #[tokio::test]
 async fn content_negotiation_prefers_json() {
     let server = Server::start(&[]);
-    for (accepted, given) in [
+    for (accepted, accept) in [
         ("*/*", "application/json"),
         ("text/html, application/json", "application/json"),
         ("application/json, text/html;q=0.1", "application/json"),
@@ -199,8 +203,8 @@ async fn content_negotiation_prefers_json() {
         ("application/json;q=0.5, text/html", "text/html; charset=utf-8"),
         ("text/html,application/xhtml+xml,*/*;q=0.8", "text/html; charset=utf-8"),
     ] {
-        let asked = server.request(Method::GET, "/strategies").header(header::ACCEPT, accepted);
-        assert_eq!(server.exchange(asked).await.header("content-type"), given, "{accepted}");
+        let request = server.request(Method::GET, "/strategies").header(header::ACCEPT, accepted);
+        assert_eq!(server.exchange(request).await.header("content-type"), accept, "{accepted}");
     }
 }
 
@@ -213,11 +217,11 @@ async fn postgres_password_is_found_where_psql_finds_it() {
     let url = reqwest::Url::parse(&postgres.url()).unwrap();
     let user = url.username();
     let password = url.password().unwrap();
-    let (place, database) = (url.host_str().unwrap(), url.path().trim_start_matches('/'));
-    let bare = format!("postgres://{place}:{}", url.port().unwrap());
+    let (host, database) = (url.host_str().unwrap(), url.path().trim_start_matches('/'));
+    let base_url = format!("postgres://{host}:{}", url.port().unwrap());
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("pgpass");
-    std::fs::write(&file, format!("{place}:*:*:{user}:{password}\n")).unwrap();
+    std::fs::write(&file, format!("{host}:*:*:{user}:{password}\n")).unwrap();
     std::process::Command::new("chmod").args(["600", file.to_str().unwrap()]).status().unwrap();
     let file = file.to_str().unwrap();
     for (name, value) in [("PGPASSWORD", password), ("PGPASSFILE", file)] {
@@ -229,7 +233,7 @@ async fn postgres_password_is_found_where_psql_finds_it() {
             "--redis-url",
             &redis.url(),
         ];
-        let mut oversell = command(&[&scenario[..], &["--postgres-url", &bare]].concat());
+        let mut oversell = command(&[&scenario[..], &["--postgres-url", &base_url]].concat());
         oversell.envs([("PGUSER", user), ("PGDATABASE", database), (name, value)]);
         let output = measured(oversell).await;
         assert!(output.status.success(), "{name}: {}", text(&output.stderr));
@@ -254,7 +258,7 @@ async fn a_server_is_not_ready_before_its_redis_answers() {
         assert!(!ready().await);
     }
     redis.wake();
-    server.ready().await;
+    server.wait_until_ready().await;
 }
 
 /// A collation is for the tables of others: ours have their own.
@@ -263,16 +267,16 @@ async fn a_url_may_name_a_collation() {
     let (redis, mysql) = tokio::join!(Redis::start(), MySql::shared());
     let url = format!("{}?collation=utf8mb4_bin", mysql.url);
     let server = redis.server(&["--mysql-url", &url]);
-    server.offers("mysql-row").await;
+    server.wait_until_available("mysql-row").await;
     server.post("/reset?product=p&stock=5&lock=mysql-row").await.with_status(200);
-    server.post("/purchase?product=p&lock=mysql-row").await.ended("sold");
+    server.post("/purchase?product=p&lock=mysql-row").await.assert_outcome("sold");
 }
 
 /// A browser sends the cookies of every program that was ever opened at this address.
 #[tokio::test]
 async fn unrelated_cookies_are_accepted() {
     let server = Server::start(&[]);
-    let asked = server.request(Method::GET, "/livez");
-    let asked = asked.header(header::COOKIE, format!("other={}", "x".repeat(17_000)));
-    assert_eq!(server.exchange(asked).await.status, 200);
+    let request = server.request(Method::GET, "/livez");
+    let request = request.header(header::COOKIE, format!("other={}", "x".repeat(17_000)));
+    assert_eq!(server.exchange(request).await.status, 200);
 }

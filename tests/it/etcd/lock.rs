@@ -22,10 +22,10 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     binary::command,
     cpu_budget::{Share, reserve},
-    etcd_server::{Etcd, client_at, client_behind},
+    etcd_server::{Etcd, client_at, client_via_proxy},
     lock_harness::claim,
     locklab_server::{Reply, assert_sold, count, until},
     proxy::{Port, Proxy},
@@ -34,25 +34,25 @@ use crate::support::{
 };
 
 /// A cluster of three, which can lose one.
-async fn cluster() -> Farm {
-    Farm { etcd: Etcd::start(3).await, ..Farm::bare(Redis::start().await) }
+async fn cluster() -> Backends {
+    Backends { etcd: Etcd::start(3).await, ..Backends::redis_only(Redis::start().await) }
 }
 
 /// An etcd, a proxy before it, and the lock that reaches it by that way.
 async fn behind_proxy() -> (Etcd, Proxy, EtcdLock) {
-    let etcd = Etcd::lent().await;
+    let etcd = Etcd::pooled().await;
     let proxy = Proxy::start(&etcd.endpoints()).await;
-    let lock = EtcdLock::new(&client_behind(&proxy).await);
+    let lock = EtcdLock::new(&client_via_proxy(&proxy).await);
     (etcd, proxy, lock)
 }
 
 /// Others stand in line before us, and a key of theirs is respected wherever it comes in.
 #[tokio::test]
 async fn earlier_waiters_are_served_first() {
-    let farm = Farm::with_etcd().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_etcd().await;
+    let server = backends.server(&[]);
     server.reset("p", 1).await;
-    let mut etcd = farm.etcd.connect().await;
+    let mut etcd = backends.etcd.connect().await;
     for key in ["locklab/p/holder", "locklab/p/waiter"] {
         etcd.put(key, "", None).await.unwrap();
     }
@@ -66,25 +66,25 @@ async fn earlier_waiters_are_served_first() {
     etcd.put("locklab/pp/holder", "", None).await.unwrap();
     server.reset("p", 1).await;
     assert_eq!(server.post(buy).await.outcome(), "sold");
-    assert_eq!(farm.etcd.keys("pp").await.len(), 1, "and a reset leaves it alone");
-    until("nobody leaves a lease behind", async || farm.etcd.leases().await == 0).await;
+    assert_eq!(backends.etcd.keys("pp").await.len(), 1, "and a reset leaves it alone");
+    until("nobody leaves a lease behind", async || backends.etcd.leases().await == 0).await;
 }
 
 /// A private etcd counts anew with each start, while the Redis of the stock remembers the highest
 /// fencing token. Whoever starts it is told what to do, and so is every buyer until it is done.
 #[tokio::test]
 async fn restarted_embedded_etcd_needs_a_reset() {
-    let farm = Farm::with_etcd().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_etcd().await;
+    let server = backends.server(&[]);
     server.reset("p", 1).await;
-    let () = farm.redis.send(&["HSET", "ledger:p", "bar", "4000000000"]).await;
+    let () = backends.redis.send(&["HSET", "ledger:p", "bar", "4000000000"]).await;
     let buy = "/purchase?product=p&lock=etcd&ttl=60s";
-    let reply = server.post(buy).await.ended("fenced");
+    let reply = server.post(buy).await.assert_outcome("fenced");
     assert!(reply.text.contains("reset the product"), "{}", reply.text);
     server.reset("p", 1).await;
-    server.post(buy).await.ended("sold");
+    server.post(buy).await.assert_outcome("sold");
 
-    let url = farm.redis.url();
+    let url = backends.redis.url();
     let flags = ["--listen", "127.0.0.1:0", "--embed", "etcd", "--redis-url", &url];
     let mut locklab = Command::from(command(&flags));
     locklab.stdout(Stdio::piped()).stderr(Stdio::null()).kill_on_drop(true);
@@ -103,21 +103,21 @@ async fn restarted_embedded_etcd_needs_a_reset() {
 #[ignore = "slow"]
 async fn member_failure_fails_no_purchase() {
     let _cpu = reserve(Share::Core).await;
-    let farm = cluster().await;
+    let backends = cluster().await;
     // A command waits for the election of a leader, which can take several rounds.
-    let server = farm.server(&["--etcd-timeout", "20s"]);
+    let server = backends.server(&["--etcd-timeout", "20s"]);
     server.reset("p", 100).await;
     // A lease that ends while a leader is elected would be another matter.
     let buy = "/purchase?product=p&lock=etcd&ttl=60s";
     for member in 0..3 {
-        farm.etcd.signal(member, Signal::SIGSTOP);
-        server.post(buy).await.ended("sold");
-        farm.etcd.signal(member, Signal::SIGCONT);
-        server.post(buy).await.ended("sold");
+        backends.etcd.signal(member, Signal::SIGSTOP);
+        server.post(buy).await.assert_outcome("sold");
+        backends.etcd.signal(member, Signal::SIGCONT);
+        server.post(buy).await.assert_outcome("sold");
     }
-    let leader = farm.etcd.leader().await;
-    farm.etcd.signal(leader, Signal::SIGKILL);
-    server.post(buy).await.ended("sold");
+    let leader = backends.etcd.leader().await;
+    backends.etcd.signal(leader, Signal::SIGKILL);
+    server.post(buy).await.assert_outcome("sold");
     assert_sold(&server.audit("p").await, 7);
 }
 
@@ -127,29 +127,29 @@ async fn member_failure_fails_no_purchase() {
 #[ignore = "slow"]
 async fn tolerates_a_minority_of_members_down() {
     let _cpu = reserve(Share::Core).await;
-    let farm = cluster().await;
-    let server = farm.server(&["--etcd-timeout", SHORT_TIMEOUT]);
+    let backends = cluster().await;
+    let server = backends.server(&["--etcd-timeout", SHORT_TIMEOUT]);
     server.reset("p", 100).await;
     let buy = "/purchase?product=p&lock=etcd&retry=fixed";
     let sells = async || server.post(buy).await.outcome() == "sold";
     until("all of them sell", sells).await;
     // The one that is used.
-    farm.etcd.signal(0, Signal::SIGKILL);
+    backends.etcd.signal(0, Signal::SIGKILL);
     until("the others sell", sells).await;
-    server.offers("etcd").await;
+    server.wait_until_available("etcd").await;
 
-    farm.etcd.signal(1, Signal::SIGSTOP);
-    server.refuses("etcd").await;
-    server.post(buy).await.with_status(503).ended("unavailable");
+    backends.etcd.signal(1, Signal::SIGSTOP);
+    server.wait_until_unavailable("etcd").await;
+    server.post(buy).await.with_status(503).assert_outcome("unavailable");
     assert_eq!(server.get("/readyz").await.status, 200, "the stock is there");
     let sold = server.audit("p").await["sold"].clone();
     let replies = server.race(10, "product=p&lock=etcd").await;
     assert_eq!(count(&replies, "unavailable"), 10);
     assert_eq!(server.audit("p").await["sold"], sold);
 
-    farm.etcd.signal(1, Signal::SIGCONT);
+    backends.etcd.signal(1, Signal::SIGCONT);
     until("they sell again", sells).await;
-    until("nobody holds it", async || farm.etcd.keys("p").await.is_empty()).await;
+    until("nobody holds it", async || backends.etcd.keys("p").await.is_empty()).await;
     assert_eq!(server.audit("p").await["ok"], true);
 }
 
@@ -157,14 +157,14 @@ async fn tolerates_a_minority_of_members_down() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn crashed_holders_lock_expires_with_its_lease() {
-    let farm = Farm::with_etcd().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_etcd().await;
+    let server = backends.server(&[]);
     server.reset("p", 1).await;
     let buy = "/purchase?product=p&lock=etcd&retry=fixed&max_retries=1000&wait=60s";
-    server.post(&format!("{buy}&ttl=2s&fault=crash@after-acquire")).await.ended("error");
+    server.post(&format!("{buy}&ttl=2s&fault=crash@after-acquire")).await.assert_outcome("error");
     assert_eq!(server.orphans("etcd", "crash").await, 1.0);
-    until("the lease has expired", async || farm.etcd.keys("p").await.is_empty()).await;
-    server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
+    until("the lease has expired", async || backends.etcd.keys("p").await.is_empty()).await;
+    server.post(&format!("{buy}&ttl=60s")).await.assert_outcome("sold");
 }
 
 /// A release whose answer is lost is sent again, and then finds no key: whether the lease had ended
@@ -189,12 +189,12 @@ async fn release_without_a_reply_has_unknown_outcome() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn half_open_connection_is_replaced() {
-    let etcd = Etcd::lent().await;
+    let etcd = Etcd::pooled().await;
     let lost = Proxy::start(&etcd.endpoints()).await;
     let balancer = Proxy::start(&lost.address).await;
-    let client = client_behind(&balancer).await;
+    let client = client_via_proxy(&balancer).await;
     until("the member answers", async || client.health().is_up()).await;
-    balancer.lead_to(&etcd.endpoints());
+    balancer.set_upstream(&etcd.endpoints());
     // Every command contains that.
     lost.hold_at("");
     until("the client reconnects", async || balancer.clients() > lost.clients()).await;
@@ -209,31 +209,31 @@ async fn half_open_connection_is_replaced() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn waiter_keeps_its_position_as_predecessors_leave() {
-    const STRANGERS: usize = 50;
-    let farm = Farm::with_etcd().await;
-    let server = farm.server(&[]);
+    const FOREIGN_KEYS: usize = 50;
+    let backends = Backends::with_etcd().await;
+    let server = backends.server(&[]);
     server.reset("p", 1).await;
-    let mut etcd = farm.etcd.connect().await;
-    let key = |stranger: usize| format!("locklab/p/stranger-{stranger}");
-    for stranger in 0..STRANGERS {
-        etcd.put(key(stranger), "", None).await.unwrap();
+    let mut etcd = backends.etcd.connect().await;
+    let key = |index: usize| format!("locklab/p/stranger-{index}");
+    for index in 0..FOREIGN_KEYS {
+        etcd.put(key(index), "", None).await.unwrap();
     }
     let buy = "/purchase?product=p&lock=etcd&retry=notify&max_retries=0&ttl=9s&wait=60s";
     let waiter = server.begin(buy);
-    until("it waits", async || farm.etcd.keys("p").await.len() == STRANGERS + 1).await;
-    let mut left = STRANGERS;
+    until("it waits", async || backends.etcd.keys("p").await.len() == FOREIGN_KEYS + 1).await;
+    let mut remaining = FOREIGN_KEYS;
     // That is due three times while a lease lasts.
-    while server.asked("etcd", "renew", "ok").await < 4.0 {
-        left -= 1;
-        assert!(left > 0, "nobody keeps the lease alive while predecessors leave");
+    while server.backend_requests("etcd", "renew", "ok").await < 4.0 {
+        remaining -= 1;
+        assert!(remaining > 0, "nobody keeps the lease alive while predecessors leave");
         // The newest of them is the one that is waited for.
-        etcd.delete(key(left), None).await.unwrap();
+        etcd.delete(key(remaining), None).await.unwrap();
         sleep(Duration::from_millis(500)).await;
     }
-    for stranger in 0..left {
-        etcd.delete(key(stranger), None).await.unwrap();
+    for index in 0..remaining {
+        etcd.delete(key(index), None).await.unwrap();
     }
-    Reply::to(waiter).await.ended("sold");
+    Reply::to(waiter).await.assert_outcome("sold");
 }
 
 /// The predecessor leaves after it was seen, and before anybody watches it: the watch tells of that
@@ -245,23 +245,23 @@ async fn a_predecessor_that_left_before_the_watch_is_not_waited_for() {
     join_all([false, true].map(async |is_compacted| {
         let (etcd, proxy, lock) = behind_proxy().await;
         let claim = claim(&Product::default());
-        let mut ours = etcd.connect().await;
-        ours.put("locklab/default/stranger", "", None).await.unwrap();
+        let mut direct = etcd.connect().await;
+        direct.put("locklab/default/stranger", "", None).await.unwrap();
         // Only who watches the key names it.
         proxy.hold_at("stranger");
-        let leave = async {
+        let delete = async {
             proxy.held().await;
-            let left = ours.delete("locklab/default/stranger", None).await.unwrap();
+            let remaining = direct.delete("locklab/default/stranger", None).await.unwrap();
             if is_compacted {
-                let revision = left.header().unwrap().revision();
-                let wholly = CompactionOptions::new().with_physical();
-                ours.compact(revision, Some(wholly)).await.unwrap();
+                let revision = remaining.header().unwrap().revision();
+                let physical = CompactionOptions::new().with_physical();
+                direct.compact(revision, Some(physical)).await.unwrap();
             }
             proxy.pass();
         };
-        let (gone, until) = (CancellationToken::new(), Instant::now() + Duration::from_secs(120));
-        let limit = WaitLimit { until, gone: &gone };
-        let (attempt, ()) = tokio::join!(lock.queue(&claim, limit), leave);
+        let (cancel, until) = (CancellationToken::new(), Instant::now() + Duration::from_secs(120));
+        let limit = WaitLimit { until, gone: &cancel };
+        let (attempt, ()) = tokio::join!(lock.queue(&claim, limit), delete);
         assert!(matches!(attempt, Ok(Attempt::Granted(_))), "{is_compacted}: {attempt:?}");
     }))
     .await;
@@ -273,19 +273,19 @@ async fn a_predecessor_that_left_before_the_watch_is_not_waited_for() {
 async fn lease_expiry_before_key_creation_is_not_an_outage() {
     let (etcd, proxy, lock) = behind_proxy().await;
     let claim = claim(&Product::default());
-    let mut ours = etcd.connect().await;
+    let mut direct = etcd.connect().await;
     // Nothing names the product before its key is created.
     proxy.hold_at("locklab/default/");
     let end = async {
         proxy.held().await;
-        let granted = ours.leases().await.unwrap();
+        let granted = direct.leases().await.unwrap();
         for lease in granted.leases() {
-            ours.lease_revoke(lease.id()).await.unwrap();
+            direct.lease_revoke(lease.id()).await.unwrap();
         }
         proxy.pass();
     };
-    let (gone, until) = (CancellationToken::new(), Instant::now() + Duration::from_secs(60));
-    let limit = WaitLimit { until, gone: &gone };
+    let (cancel, until) = (CancellationToken::new(), Instant::now() + Duration::from_secs(60));
+    let limit = WaitLimit { until, gone: &cancel };
     let (attempt, ()) = tokio::join!(lock.queue(&claim, limit), end);
     assert!(matches!(attempt, Ok(Attempt::Busy)), "{attempt:?}");
 }
@@ -295,18 +295,18 @@ async fn lease_expiry_before_key_creation_is_not_an_outage() {
 #[tokio::test]
 async fn waiters_share_one_watch_stream() {
     const WAITERS: usize = 50;
-    let etcd = Etcd::lent().await;
-    let (client, mut ours) = (etcd.client(&Exporter::default()).await, etcd.connect().await);
+    let etcd = Etcd::pooled().await;
+    let (client, mut direct) = (etcd.client(&Exporter::default()).await, etcd.connect().await);
     client.health().until(true).await;
-    let put = ours.put("locklab/p/stranger", "", None).await.unwrap();
+    let put = direct.put("locklab/p/stranger", "", None).await.unwrap();
     let revision = put.header().unwrap().revision();
     let before = etcd.calls("Watch").await;
     let wait = || client.until_deleted("locklab/p/stranger", revision);
     let all = join_all((0..WAITERS).map(|_| wait()));
-    let leave = async {
-        ours.delete("locklab/p/stranger", None).await.unwrap();
+    let delete = async {
+        direct.delete("locklab/p/stranger", None).await.unwrap();
     };
-    tokio::join!(all, leave);
+    tokio::join!(all, delete);
     let streams = etcd.calls("Watch").await - before;
     // A stream that fails is replaced.
     assert!((1.0..WAITERS as f64).contains(&streams), "{streams} streams for {WAITERS} waiters");
@@ -317,34 +317,34 @@ async fn waiters_share_one_watch_stream() {
 #[tokio::test]
 async fn waiters_get_only_their_own_watch_events() {
     const WAITERS: usize = 40;
-    let (etcd, port) = (Etcd::lent().await, Port::take());
+    let (etcd, port) = (Etcd::pooled().await, Port::take());
     let address = format!("127.0.0.1:{}", port.number());
     let members = etcd.endpoints().replace("http://", "");
     let mut proxy = Command::new("etcd");
     proxy.args(["grpc-proxy", "start", "--endpoints", &members, "--listen-addr", &address]);
     let proxy = proxy.stdout(Stdio::null()).stderr(Stdio::null()).kill_on_drop(true).spawn();
     let _proxy = proxy.unwrap();
-    let mut ours = etcd.connect().await;
+    let mut direct = etcd.connect().await;
     for round in 0..4 {
         let client = client_at(&address).await;
         client.health().until(true).await;
         let key = |waiter: usize| format!("locklab/{round}/{waiter}");
         let mut revision = 0;
         for waiter in 0..WAITERS {
-            let put = ours.put(key(waiter), "", None).await.unwrap();
+            let put = direct.put(key(waiter), "", None).await.unwrap();
             revision = put.header().unwrap().revision();
         }
-        let (client, is_told) = (&client, AtomicUsize::new(0));
+        let (client, woken) = (&client, AtomicUsize::new(0));
         let waits = (0..WAITERS).map(async |waiter| {
             client.until_deleted(&key(waiter), revision).await;
             assert!(waiter % 2 == 0, "waiter {waiter} was told of a key that is there");
-            is_told.fetch_add(1, Ordering::Relaxed);
+            woken.fetch_add(1, Ordering::Relaxed);
         });
         let delete = async {
             for waiter in (0..WAITERS).step_by(2) {
-                ours.delete(key(waiter), None).await.unwrap();
+                direct.delete(key(waiter), None).await.unwrap();
             }
-            let all = async || is_told.load(Ordering::Relaxed) == WAITERS / 2;
+            let all = async || woken.load(Ordering::Relaxed) == WAITERS / 2;
             until("those are told whose key is gone", all).await;
         };
         tokio::select! {
@@ -359,6 +359,6 @@ async fn waiters_get_only_their_own_watch_events() {
 async fn embedded_etcd_logs_only_errors() {
     let etcd = locklab_embedded::etcd::start(1).await.unwrap().remove(0);
     etcd.signal(Signal::SIGTERM).unwrap();
-    let said = etcd.ended().await;
-    assert!(!said.contains("terminated"), "{said}");
+    let log = etcd.ended().await;
+    assert!(!log.contains("terminated"), "{log}");
 }

@@ -10,40 +10,40 @@ use parking_lot::Mutex;
 use tempfile::TempDir;
 
 use crate::support::{
-    certificates::{Authority, Signed, troubles_are_named},
+    certificates::{Authority, Certificate, assert_certificate_errors_are_reported},
     locklab_server::Server,
     proxy::{Port, Proxy, listen},
     timeouts::SHORT_TIMEOUT,
 };
 
 /// An etcd of one member that takes only clients with a certificate; killed when dropped.
-struct Secured {
+struct TlsServer {
     process: Child,
     _data: TempDir,
     _peer: Port,
 }
 
-impl Secured {
-    fn start(authority: &Authority, shown: &Signed, address: SocketAddr) -> Self {
-        let (data, kept) = (TempDir::new().unwrap(), Port::take());
-        let peer = format!("http://127.0.0.1:{}", kept.number());
+impl TlsServer {
+    fn start(authority: &Authority, certificate: &Certificate, address: SocketAddr) -> Self {
+        let (data, reserved) = (TempDir::new().unwrap(), Port::take());
+        let peer = format!("http://127.0.0.1:{}", reserved.number());
         let client = format!("https://{address}");
         let process = Command::new("etcd")
             .args(["--data-dir", &data.path().display().to_string(), "--name", "secured"])
             .args(["--listen-client-urls", &client, "--advertise-client-urls", &client])
             .args(["--listen-peer-urls", &peer, "--initial-advertise-peer-urls", &peer])
             .args(["--initial-cluster", &format!("secured={peer}")])
-            .args(["--cert-file", &shown.cert, "--key-file", &shown.key])
+            .args(["--cert-file", &certificate.cert, "--key-file", &certificate.key])
             .args(["--trusted-ca-file", &authority.ca(), "--client-cert-auth"])
             .stdout(Stdio::null())
             .stderr(Stdio::null())
             .spawn()
             .unwrap();
-        Self { process, _data: data, _peer: kept }
+        Self { process, _data: data, _peer: reserved }
     }
 }
 
-impl Drop for Secured {
+impl Drop for TlsServer {
     fn drop(&mut self) {
         self.process.kill().ok();
         self.process.wait().ok();
@@ -53,39 +53,39 @@ impl Drop for Secured {
 #[tokio::test]
 #[ignore = "slow"]
 async fn etcd_with_tls() {
-    let ours = Authority::new();
-    let (shown, client) = (ours.sign("localhost"), ours.sign("shop"));
-    let copy = |signed: &Signed| {
-        fs::copy(&signed.cert, &shown.cert).unwrap();
-        fs::copy(&signed.key, &shown.key).unwrap();
+    let authority = Authority::new();
+    let (certificate, client) = (authority.sign("localhost"), authority.sign("shop"));
+    let copy = |signed: &Certificate| {
+        fs::copy(&signed.cert, &certificate.cert).unwrap();
+        fs::copy(&signed.key, &certificate.key).unwrap();
     };
-    copy(&ours.sign("127.0.0.1"));
-    let kept = Port::take();
-    let address = SocketAddr::from(([127, 0, 0, 1], kept.number()));
-    let etcd = Mutex::new(Some(Secured::start(&ours, &shown, address)));
+    copy(&authority.sign("127.0.0.1"));
+    let reserved = Port::take();
+    let address = SocketAddr::from(([127, 0, 0, 1], reserved.number()));
+    let etcd = Mutex::new(Some(TlsServer::start(&authority, &certificate, address)));
     let url = format!("https://{address}");
-    let known = [
-        ["--etcd-tls-ca", &ours.ca()],
+    let tls_flags = [
+        ["--etcd-tls-ca", &authority.ca()],
         ["--etcd-tls-cert", &client.cert],
         ["--etcd-tls-key", &client.key],
         ["--etcd-endpoints", &url],
     ];
-    let server = Server::start(&known.concat());
-    server.offers("etcd").await;
+    let server = Server::start(&tls_flags.concat());
+    server.wait_until_available("etcd").await;
     // Connections outlive the certificate that they were made with.
-    let show = async |signed: &Signed| {
+    let show = async |signed: &Certificate| {
         copy(signed);
         drop(etcd.lock().take());
-        *etcd.lock() = Some(Secured::start(&ours, &shown, address));
+        *etcd.lock() = Some(TlsServer::start(&authority, &certificate, address));
     };
-    troubles_are_named(&server, "etcd", &ours, show).await;
-    for (url, what) in [
+    assert_certificate_errors_are_reported(&server, "etcd", &authority, show).await;
+    for (url, reason) in [
         (url.clone(), "requires a client certificate"),
         (url.replace("https:", "http:"), "the server requires TLS"),
     ] {
-        let flags = ["--etcd-tls-ca", &ours.ca(), "--etcd-endpoints", &url];
+        let flags = ["--etcd-tls-ca", &authority.ca(), "--etcd-endpoints", &url];
         let server = Server::start(&flags);
-        server.says_against("etcd", what).await;
+        server.wait_for_reason("etcd", reason).await;
     }
 }
 
@@ -93,15 +93,15 @@ async fn etcd_with_tls() {
 /// of TLS. That is given up, and the next connection leads to a member.
 #[tokio::test]
 async fn unanswered_tls_handshake_times_out() {
-    let (ours, kept) = (Authority::new(), Port::take());
-    let (shown, client) = (ours.sign("127.0.0.1"), ours.sign("shop"));
-    let address = SocketAddr::from(([127, 0, 0, 1], kept.number()));
-    let _etcd = Secured::start(&ours, &shown, address);
-    let nobody = listen().await;
-    let balancer = Proxy::start(&nobody.local_addr().unwrap().to_string()).await;
+    let (authority, reserved) = (Authority::new(), Port::take());
+    let (certificate, client) = (authority.sign("127.0.0.1"), authority.sign("shop"));
+    let address = SocketAddr::from(([127, 0, 0, 1], reserved.number()));
+    let _etcd = TlsServer::start(&authority, &certificate, address);
+    let silent_listener = listen().await;
+    let balancer = Proxy::start(&silent_listener.local_addr().unwrap().to_string()).await;
     let url = format!("https://{}", balancer.address);
     let flags = [
-        ["--etcd-tls-ca", &ours.ca()],
+        ["--etcd-tls-ca", &authority.ca()],
         ["--etcd-tls-cert", &client.cert],
         ["--etcd-tls-key", &client.key],
         ["--etcd-timeout", SHORT_TIMEOUT],
@@ -109,6 +109,6 @@ async fn unanswered_tls_handshake_times_out() {
     ];
     // It has tried to connect when it has started.
     let server = Server::start(&flags.concat());
-    balancer.lead_to(&address.to_string());
-    server.offers("etcd").await;
+    balancer.set_upstream(&address.to_string());
+    server.wait_until_available("etcd").await;
 }

@@ -11,7 +11,7 @@ use tempfile::NamedTempFile;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     etcd_server::Etcd,
     locklab_server::{Reply, Server, until},
     redis_server::Redis,
@@ -24,9 +24,10 @@ const RENEWED_BUY: &str = "/purchase?product=p&lock=etcd&ttl=12s";
 const PASSWORD: &str = "p@ss:w/rd";
 
 /// An etcd with a user who may do nothing, and a connection of its owner.
-async fn with_users() -> (Farm, Client) {
-    let farm = Farm { etcd: Etcd::start(1).await, ..Farm::bare(Redis::start().await) };
-    let mut etcd = farm.etcd.connect().await;
+async fn with_users() -> (Backends, Client) {
+    let backends =
+        Backends { etcd: Etcd::start(1).await, ..Backends::redis_only(Redis::start().await) };
+    let mut etcd = backends.etcd.connect().await;
     for (user, password, role) in [("root", "owner", "root"), ("shop", PASSWORD, "locks")] {
         etcd.role_add(role).await.unwrap();
         etcd.user_add(user, password, None).await.unwrap();
@@ -34,23 +35,24 @@ async fn with_users() -> (Farm, Client) {
     }
     etcd.auth_enable().await.unwrap();
     let options = ConnectOptions::new().with_user("root", "owner").with_auto_token_refresh(true);
-    let owner = Client::connect([farm.etcd.endpoints()], Some(options)).await.unwrap();
-    (farm, owner)
+    let owner = Client::connect([backends.etcd.endpoints()], Some(options)).await.unwrap();
+    (backends, owner)
 }
 
-fn server(farm: &Farm, user: &str, arguments: &[&str]) -> Server {
-    let members = farm.etcd.endpoints().replace("http://", &format!("http://{user}"));
-    farm.redis.server(&[&["--etcd-endpoints", &members], arguments].concat())
+fn server(backends: &Backends, user: &str, arguments: &[&str]) -> Server {
+    let members = backends.etcd.endpoints().replace("http://", &format!("http://{user}"));
+    backends.redis.server(&[&["--etcd-endpoints", &members], arguments].concat())
 }
 
 /// Waits for a reason, with which purchases are refused, too.
-async fn until_said(server: &Server, words: &[&str]) {
-    let is_said = async || {
-        let reason = server.reason_against("etcd").await;
+async fn wait_for_reason(server: &Server, words: &[&str]) {
+    let is_reported = async || {
+        let reason = server.unavailable_reason("etcd").await;
         words.iter().all(|words| reason.contains(words))
     };
-    until(&format!("the reason says {words:?}"), is_said).await;
-    let reply = server.post("/purchase?lock=etcd").await.with_status(503).ended("unavailable");
+    until(&format!("the reason says {words:?}"), is_reported).await;
+    let reply =
+        server.post("/purchase?lock=etcd").await.with_status(503).assert_outcome("unavailable");
     assert!(!reply.header("retry-after").is_empty());
     assert!(reply.text.contains(words[0]), "{}", reply.text);
 }
@@ -66,20 +68,20 @@ async fn until_renewed(server: &Server) {
 /// again and again for a password that is wrong.
 #[tokio::test]
 async fn authentication_failure_is_reported() {
-    let (farm, _owner) = with_users().await;
-    let nobody = server(&farm, "", &[]);
-    until_said(&nobody, &["user name is empty", "http://user:password@host:port"]).await;
-    assert_eq!(nobody.get("/readyz").await.status, 200, "the stock is there");
-    drop(nobody);
+    let (backends, _owner) = with_users().await;
+    let anonymous = server(&backends, "", &[]);
+    wait_for_reason(&anonymous, &["user name is empty", "http://user:password@host:port"]).await;
+    assert_eq!(anonymous.get("/readyz").await.status, 200, "the stock is there");
+    drop(anonymous);
 
-    let (before, began) = (farm.etcd.calls("Authenticate").await, Instant::now());
-    let mistaken = server(&farm, "shop:hunter2@", &[]);
-    until_said(&mistaken, &["authentication failed, invalid user ID or password"]).await;
+    let (before, start) = (backends.etcd.calls("Authenticate").await, Instant::now());
+    let wrong_password = server(&backends, "shop:hunter2@", &[]);
+    wait_for_reason(&wrong_password, &["authentication failed, invalid user ID or password"]).await;
     time::sleep(Duration::from_secs(2)).await;
-    let tried = farm.etcd.calls("Authenticate").await - before;
+    let attempts = backends.etcd.calls("Authenticate").await - before;
     // The pauses between them grow. Without, there would be ten a second.
-    let most = 2.0 + began.elapsed().as_secs_f64();
-    assert!((1.0..=most).contains(&tried), "{tried} logins with a wrong password");
+    let max = 2.0 + start.elapsed().as_secs_f64();
+    assert!((1.0..=max).contains(&attempts), "{attempts} logins with a wrong password");
 }
 
 /// The permission that docs/servers.md names is enough, and less is not. Tokens that are revoked
@@ -87,21 +89,21 @@ async fn authentication_failure_is_reported() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn documented_permissions_are_minimal_and_sufficient() {
-    let (farm, mut owner) = with_users().await;
+    let (backends, mut owner) = with_users().await;
     let file = NamedTempFile::new().unwrap();
     fs::write(file.path(), format!("shop:{PASSWORD}\n")).unwrap();
     let path = file.path().display().to_string();
-    let server = server(&farm, "", &["--etcd-user-file", &path]);
+    let server = server(&backends, "", &["--etcd-user-file", &path]);
     let grant = "etcdctl role grant-permission ROLE --prefix=true readwrite locklab/";
-    until_said(&server, &["permission denied", grant]).await;
+    wait_for_reason(&server, &["permission denied", grant]).await;
     let permit = async |owner: &mut Client, kind| {
         let permission = Permission::new(kind, "locklab/").with_prefix();
         owner.role_grant_permission("locks", permission).await.unwrap();
     };
     permit(&mut owner, PermissionType::Read).await;
-    until_said(&server, &["permission denied", grant]).await;
+    wait_for_reason(&server, &["permission denied", grant]).await;
     permit(&mut owner, PermissionType::Readwrite).await;
-    server.offers("etcd").await;
+    server.wait_until_available("etcd").await;
 
     server.reset("p", 100).await;
     assert_eq!(server.post(BUY).await.outcome(), "sold");
@@ -109,12 +111,12 @@ async fn documented_permissions_are_minimal_and_sufficient() {
     // holder.
     let holder = server.hold(RENEWED_BUY, "work").await;
     let waiter = server.begin(&format!("{BUY}&retry=notify&wait=60s"));
-    server.has_waiters("etcd", 1).await;
+    server.wait_for_waiters("etcd", 1).await;
     until_renewed(&server).await;
-    holder.resume().await.ended("sold");
-    Reply::to(waiter).await.ended("sold");
+    holder.resume().await.assert_outcome("sold");
+    Reply::to(waiter).await.assert_outcome("sold");
     let holder = server.hold(BUY, "work").await;
-    server.post(BUY).await.ended("busy");
+    server.post(BUY).await.assert_outcome("busy");
     server.reset("p", 100).await;
     assert_eq!(server.post(BUY).await.outcome(), "sold", "a reset forgets the holder");
     holder.resume().await;
@@ -122,16 +124,16 @@ async fn documented_permissions_are_minimal_and_sufficient() {
     for _ in 0..3 {
         // That ends every token of the user.
         owner.user_change_password("shop", PASSWORD).await.unwrap();
-        server.post(BUY).await.ended("sold");
+        server.post(BUY).await.assert_outcome("sold");
     }
     owner.user_change_password("shop", "another").await.unwrap();
-    until_said(&server, &["authentication failed"]).await;
+    wait_for_reason(&server, &["authentication failed"]).await;
     fs::write(file.path(), "shop:another").unwrap();
-    server.sells(BUY).await;
+    server.wait_for_sale(BUY).await;
 
     let options = RoleRevokePermissionOptions::new().with_prefix();
     owner.role_revoke_permission("locks", "locklab/", Some(options)).await.unwrap();
-    until_said(&server, &["permission denied", grant]).await;
+    wait_for_reason(&server, &["permission denied", grant]).await;
 }
 
 /// Without space, etcd grants no lease: nobody sells, and everybody is told what to do. Whoever
@@ -139,31 +141,32 @@ async fn documented_permissions_are_minimal_and_sufficient() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn exceeded_space_quota_is_reported() {
-    let farm = Farm { etcd: Etcd::start(1).await, ..Farm::bare(Redis::start().await) };
-    let server = server(&farm, "", &[]);
+    let backends =
+        Backends { etcd: Etcd::start(1).await, ..Backends::redis_only(Redis::start().await) };
+    let server = server(&backends, "", &[]);
     server.reset("p", 9).await;
-    let mut etcd = farm.etcd.connect().await;
+    let mut etcd = backends.etcd.connect().await;
     let mut alarm = AlarmOptions::new();
     alarm.with_member(etcd.member_list().await.unwrap().members()[0].id());
     let holder = server.hold(RENEWED_BUY, "work").await;
     etcd.alarm(AlarmAction::Activate, AlarmType::Nospace, Some(alarm.clone())).await.unwrap();
     // Another product: a purchase that finds the lock taken requests no lease.
     server.post("/purchase?lock=etcd").await;
-    until_said(&server, &["database space exceeded", "etcdctl alarm disarm"]).await;
+    wait_for_reason(&server, &["database space exceeded", "etcdctl alarm disarm"]).await;
     until_renewed(&server).await;
-    holder.resume().await.ended("sold");
-    until("it was given back", async || farm.etcd.keys("p").await.is_empty()).await;
+    holder.resume().await.assert_outcome("sold");
+    until("it was given back", async || backends.etcd.keys("p").await.is_empty()).await;
     etcd.alarm(AlarmAction::Deactivate, AlarmType::Nospace, Some(alarm)).await.unwrap();
-    server.sells(BUY).await;
-    server.offers("etcd").await;
+    server.wait_for_sale(BUY).await;
+    server.wait_until_available("etcd").await;
 }
 
 /// Two etcds that know nothing of each other are named as if they were members of one cluster. Both
 /// would grant the same lock, so nobody is sold anything.
 #[tokio::test]
 async fn endpoints_of_different_clusters_are_rejected() {
-    let (redis, one, other) = (Redis::start().await, Etcd::lent().await, Etcd::lent().await);
+    let (redis, one, other) = (Redis::start().await, Etcd::pooled().await, Etcd::pooled().await);
     let members = [one.endpoints(), other.endpoints()].join(",");
     let server = redis.server(&["--etcd-endpoints", &members]);
-    until_said(&server, &["List only members of one cluster"]).await;
+    wait_for_reason(&server, &["List only members of one cluster"]).await;
 }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tokio::{io::AsyncWriteExt, net::TcpStream};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Server, until},
 };
 
@@ -91,9 +91,9 @@ async fn strict_maps_outcomes_to_statuses() {
     server.reset("p", 1).await;
     let buy = "/purchase?product=p&lock=safe&ttl=60s&strict=true";
     let holder = server.hold(buy, "work").await;
-    server.post(buy).await.ended("busy").with_status(423);
-    holder.resume().await.ended("sold").with_status(200);
-    server.post(buy).await.ended("sold_out").with_status(409);
+    server.post(buy).await.assert_outcome("busy").with_status(423);
+    holder.resume().await.assert_outcome("sold").with_status(200);
+    server.post(buy).await.assert_outcome("sold_out").with_status(409);
 }
 
 /// A body on GET would be ignored by half of the world's proxies: it is refused. Without any
@@ -109,7 +109,7 @@ async fn get_takes_no_body_and_head_buys_nothing() {
     }
     let stock = server.get("/stock/default").await.json;
     assert_eq!((&stock["initial"], &stock["sold"]), (&json!(100), &json!(0)));
-    assert_eq!(server.get("/purchase").await.ended("sold").json["lock"], "safe");
+    assert_eq!(server.get("/purchase").await.assert_outcome("sold").json["lock"], "safe");
     assert_eq!(server.get("/reset").await.json["stock"], 1);
 }
 
@@ -135,12 +135,12 @@ async fn unknown_routes_methods_and_products() {
 /// meant, and is not shown one by chance.
 #[tokio::test]
 async fn product_in_two_stores_requires_a_strategy() {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
     server.reset("p", 5).await;
     let stores = [("atomic", "redis"), ("postgres-atomic", "postgres")];
     for (lock, _) in stores {
-        server.post(&format!("/purchase?product=p&lock={lock}")).await.ended("sold");
+        server.post(&format!("/purchase?product=p&lock={lock}")).await.assert_outcome("sold");
     }
     for route in ["stock", "audit", "history"] {
         let reply = server.get(&format!("/{route}/p")).await.with_status(400);
@@ -159,28 +159,28 @@ async fn product_in_two_stores_requires_a_strategy() {
 #[tokio::test]
 async fn unconfigured_backend_is_not_retryable() {
     let server = Server::start(&[]);
-    let of_stores = ["/reset", "/stock/default", "/audit/default", "/history/default"];
+    let store_routes = ["/reset", "/stock/default", "/audit/default", "/history/default"];
     for (lock, flag, paths) in [
-        ("postgres-atomic", "--postgres-url", &of_stores[..]),
+        ("postgres-atomic", "--postgres-url", &store_routes[..]),
         ("redlock", "--redlock-urls", &[]),
         ("etcd", "--etcd-endpoints", &[]),
         ("zookeeper", "--zookeeper-hosts", &[]),
     ] {
-        server.post(&format!("/purchase?lock={lock}")).await.ended("unavailable");
+        server.post(&format!("/purchase?lock={lock}")).await.assert_outcome("unavailable");
         for path in paths.iter().chain(&["/purchase"]) {
             let reply = server.get(&format!("{path}?lock={lock}")).await.with_status(503);
             assert!(reply.text.contains(flag), "{path}: {}", reply.text);
             assert_eq!(reply.header("retry-after"), "", "{path}: it would not help");
         }
     }
-    server.post("/purchase").await.ended("sold");
+    server.post("/purchase").await.assert_outcome("sold");
 }
 
 #[tokio::test]
 async fn status_endpoints_describe_the_server() {
     let server = Server::start(&[]);
     assert_eq!(server.get("/livez").await.json["status"], "alive");
-    server.ready().await;
+    server.wait_until_ready().await;
     let ready = server.get("/readyz").await;
     let redis = json!({"name": "redis", "up": true, "circuit": "closed", "fullness": 0.0});
     assert_eq!(ready.json, json!({"status": "ready", "backends": [redis]}));
@@ -231,8 +231,8 @@ async fn client_that_never_reads_is_disconnected() {
     let server = Server::start(&[]);
     let address = server.url.trim_start_matches("http://").to_owned();
     let mut stream = TcpStream::connect(&address).await.unwrap();
-    let ask = format!("GET /openapi.json HTTP/1.1\r\nhost: {address}\r\n\r\n");
-    stream.write_all(ask.repeat(1_000).as_bytes()).await.unwrap();
+    let request = format!("GET /openapi.json HTTP/1.1\r\nhost: {address}\r\n\r\n");
+    stream.write_all(request.repeat(1_000).as_bytes()).await.unwrap();
     until("the connection is closed", async || {
         // It has to be written to, for nothing of it is read.
         let written = stream.try_write(b"\r\n");
@@ -247,11 +247,11 @@ async fn client_that_never_reads_is_disconnected() {
 async fn response_reports_assumed_units() {
     let server = Server::start(&[]);
     let reply = server.get("/purchase?delay=100&ttl=2000&wait=1.5").await;
-    let understood = json!({ "delay": "100us", "ttl": "2000ms", "wait": "1.5ms" });
-    assert_eq!(reply.json["understood"], understood);
+    let parsed = json!({ "delay": "100us", "ttl": "2000ms", "wait": "1.5ms" });
+    assert_eq!(reply.json["understood"], parsed);
     let reply = server.get("/purchase?delay=1ms&ttl=2s").await;
     assert!(reply.json.get("understood").is_none(), "{}", reply.text);
     // And so it is done: 100 ms of work. As many ms would be more than a purchase may take.
-    let reply = server.get("/purchase?delay=100000").await.ended("sold");
+    let reply = server.get("/purchase?delay=100000").await.assert_outcome("sold");
     assert!(reply.json["hold_ms"].as_f64().unwrap() >= 100.0, "{}", reply.text);
 }

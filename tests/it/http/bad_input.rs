@@ -73,9 +73,9 @@ async fn bad_input_is_rejected_and_changes_nothing() {
         assert!(!reply.json["valid"].is_null(), "{path} says what is valid: {}", reply.text);
     }
     let mistyped = [("/purchase?lock=saef", "safe"), ("/reset?stok=1", "stock")];
-    for (path, meant) in mistyped {
+    for (path, suggestion) in mistyped {
         let detail = server.get(path).await.json["detail"].to_string();
-        assert!(detail.contains("did you mean") && detail.contains(meant), "{path}: {detail}");
+        assert!(detail.contains("did you mean") && detail.contains(suggestion), "{path}: {detail}");
     }
     let bad_bodies = [
         json!({"quantity": 0}),
@@ -144,11 +144,11 @@ async fn bad_bodies_are_rejected_and_change_nothing() {
         let reply = send(body, json_type).await.with_status(400);
         assert!(reply.json["detail"].as_str().unwrap().contains("JSON object"), "{}", reply.text);
     }
-    for (parameter, twice) in [
+    for (parameter, duplicate) in [
         ("quantity", "{\"quantity\":1,\"quantity\":2}"),
         ("items", "{\"items\":[{\"product\":\"default\"}],\"items\":[{\"product\":\"another\"}]}"),
     ] {
-        let reply = send(twice, json_type).await.with_status(400);
+        let reply = send(duplicate, json_type).await.with_status(400);
         assert_eq!(reply.json["parameter"], parameter, "{}", reply.text);
     }
     for content_type in [Some("text/plain"), Some("application/x-www-form-urlencoded"), None] {
@@ -160,6 +160,6 @@ async fn bad_bodies_are_rejected_and_change_nothing() {
         assert_eq!(send(&large, json_type).await.status, StatusCode::PAYLOAD_TOO_LARGE);
     }
     // A charset does no harm.
-    send("{\"quantity\":1}", Some("Application/JSON; charset=utf-8")).await.ended("sold");
+    send("{\"quantity\":1}", Some("Application/JSON; charset=utf-8")).await.assert_outcome("sold");
     assert_eq!(server.get("/stock/default").await.json["sold"], 1);
 }

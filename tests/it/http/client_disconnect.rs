@@ -11,7 +11,7 @@ use crate::support::{
     locklab_server::{Server, assert_sold, until},
     proxy::Proxy,
     raw_client::Client,
-    redis_server::{Redis, at_redis},
+    redis_server::{Redis, redis_strategies},
     timeouts::MEDIUM_TIMEOUT,
 };
 
@@ -22,19 +22,19 @@ const COMMANDS_MAX: usize = 50;
 const HOLD_TIMEOUT: &str = "60s";
 
 fn locks() -> impl Iterator<Item = &'static Strategy> {
-    at_redis().filter(|it| it.family == Family::Lock)
+    redis_strategies().filter(|it| it.family == Family::Lock)
 }
 
 /// The locks that keep anybody out.
-fn real_locks() -> impl Iterator<Item = &'static Strategy> {
+fn exclusive_locks() -> impl Iterator<Item = &'static Strategy> {
     locks().filter(|it| it.expected != Expected::Oversells)
 }
 
 /// No lock is left, the next buyer is served, and every unit is accounted for.
-async fn assert_unharmed(redis: &Redis, server: &Server, lock: &str, product: &str) {
+async fn assert_consistent(redis: &Redis, server: &Server, lock: &str, product: &str) {
     until("no lock is left", async || !redis.is_locked(product).await).await;
     let sold = server.audit(product).await["sold"].as_i64().unwrap();
-    server.post(&format!("/purchase?product={product}&lock={lock}")).await.ended("sold");
+    server.post(&format!("/purchase?product={product}&lock={lock}")).await.assert_outcome("sold");
     assert!(!redis.is_locked(product).await, "{product}");
     assert_sold(&server.audit(product).await, sold + 1);
 }
@@ -46,26 +46,26 @@ async fn assert_unharmed(redis: &Redis, server: &Server, lock: &str, product: &s
 async fn disconnect_at_any_step_leaks_no_lock() {
     let (redis, server) = Redis::with_server(&[]).await;
     let steps = locks().flat_map(|lock| lock.steps.iter().map(|step| (lock.name, step.name())));
-    let at = |(lock, step)| (lock, step, format!("{lock}-{step}"));
-    let places: Vec<(&str, &str, String)> = steps.map(at).collect();
-    for (_, _, product) in &places {
+    let case = |(lock, step)| (lock, step, format!("{lock}-{step}"));
+    let cases: Vec<(&str, &str, String)> = steps.map(case).collect();
+    for (_, _, product) in &cases {
         server.reset(product, 2).await;
     }
-    let mut ghosts = Vec::new();
-    for (lock, step, product) in &places {
+    let mut clients = Vec::new();
+    for (lock, step, product) in &cases {
         let fault = hold_at(step);
         let path = format!("/purchase?product={product}&lock={lock}&ttl=600s&{fault}");
-        ghosts.push(Client::send(&server, &path).await);
+        clients.push(Client::send(&server, &path).await);
     }
-    let many = u32::try_from(ghosts.len()).unwrap();
-    server.stands_still(many).await;
-    join_all(ghosts.into_iter().map(Client::hang_up)).await;
-    assert_eq!(server.in_flight().await, f64::from(many), "each goes on without its client");
+    let count = u32::try_from(clients.len()).unwrap();
+    server.wait_for_paused(count).await;
+    join_all(clients.into_iter().map(Client::disconnect)).await;
+    assert_eq!(server.in_flight().await, f64::from(count), "each goes on without its client");
     server.end_pauses();
-    server.idle().await;
-    for (lock, _, product) in &places {
+    server.wait_until_idle().await;
+    for (lock, _, product) in &cases {
         assert_eq!(server.audit(product).await["sold"], 1, "{product}");
-        assert_unharmed(&redis, &server, lock, product).await;
+        assert_consistent(&redis, &server, lock, product).await;
     }
 }
 
@@ -85,20 +85,20 @@ async fn disconnect_between_retries_stores_no_result() {
     // Whatever is written to the stock, the sale fails.
     let () = redis.send(&["INCRBY", "inventory:p", "0"]).await;
     proxy.pass();
-    server.idle().await;
+    server.wait_until_idle().await;
     assert_eq!(server.audit("p").await["sold"], 0, "another was faster");
-    buy(&server, query, "key").await.ended("sold");
+    buy(&server, query, "key").await.assert_outcome("sold");
 }
 
 /// A lock of the registry, and a server that reaches Redis through a proxy.
-struct Delayed {
+struct ProxiedLock {
     lock: &'static Strategy,
     redis: Redis,
     proxy: Proxy,
     server: Server,
 }
 
-impl Delayed {
+impl ProxiedLock {
     async fn start(lock: &'static Strategy, command_timeout: &str) -> Self {
         // The history is recorded when the purchase is over: those commands are none of its own.
         let flags = ["--command-timeout", command_timeout, "--history", "0"];
@@ -106,7 +106,7 @@ impl Delayed {
         let proxy = Proxy::start(&redis.url()).await;
         // Other locks are tested concurrently, so this must not block.
         let server =
-            Server::begin_to_serve(&[&["--redis-url", &proxy.url()], &flags[..]].concat()).await;
+            Server::start_async(&[&["--redis-url", &proxy.url()], &flags[..]].concat()).await;
         Self { lock, redis, proxy, server }
     }
 
@@ -118,8 +118,8 @@ impl Delayed {
         self.server.post(&self.buy(product)).await.json["outcome"] == "busy"
     }
 
-    async fn is_unharmed(&self, product: &str) {
-        assert_unharmed(&self.redis, &self.server, self.lock.name, product).await;
+    async fn assert_consistent_state(&self, product: &str) {
+        assert_consistent(&self.redis, &self.server, self.lock.name, product).await;
     }
 
     /// Sends a purchase for each command that one sends, lets it come to that command, and gives it
@@ -132,10 +132,10 @@ impl Delayed {
             let product = format!("p{sent}.");
             self.server.reset(&product, 2).await;
             self.proxy.hold_after(sent, &product);
-            let mut ghost = Client::send(&self.server, &self.buy(&product)).await;
+            let mut client = Client::send(&self.server, &self.buy(&product)).await;
             tokio::select! {
-                () = self.proxy.held() => held(&product, ghost).await,
-                () = ghost.served() => return sent,
+                () = self.proxy.held() => held(&product, client).await,
+                () = client.assert_ok() => return sent,
             }
         }
         panic!("{} sends more than {COMMANDS_MAX} commands", self.lock.name);
@@ -145,21 +145,21 @@ impl Delayed {
 /// While any one of its commands is delayed in the network, which then delivers it.
 #[tokio::test(flavor = "multi_thread")]
 async fn disconnect_during_a_delayed_command_leaks_no_lock() {
-    let each = locks().map(async |lock| {
-        let it = Delayed::start(lock, HOLD_TIMEOUT).await;
-        let hang_up = async |product: &str, ghost: Client| {
-            ghost.hang_up().await;
+    let tasks = locks().map(async |lock| {
+        let it = ProxiedLock::start(lock, HOLD_TIMEOUT).await;
+        let disconnect = async |product: &str, client: Client| {
+            client.disconnect().await;
             assert_eq!(it.server.in_flight().await, 1.0, "{product} goes on");
             it.proxy.drain().await;
-            it.server.idle().await;
+            it.server.wait_until_idle().await;
             assert_eq!(it.server.audit(product).await["sold"], 1, "{product}");
-            it.is_unharmed(product).await;
+            it.assert_consistent_state(product).await;
         };
-        let sent = it.at_every_command(hang_up).await;
+        let sent = it.at_every_command(disconnect).await;
         // To know the reset, to read and to write; and most locks send commands of their own.
         assert!(sent >= 3, "{} sent {sent} commands", lock.name);
     });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 /// While any one of its commands is delayed beyond its timeout, and is delivered after that: what
@@ -167,16 +167,16 @@ async fn disconnect_during_a_delayed_command_leaks_no_lock() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
 async fn disconnect_during_a_timed_out_command_leaks_no_lock() {
-    let each = real_locks().filter(|it| it.expected != Expected::OversellsOrSticks);
-    let each = each.map(async |lock| {
-        let it = Delayed::start(lock, MEDIUM_TIMEOUT).await;
-        let other = Server::begin_to_serve(&["--redis-url", &it.redis.url()]).await;
+    let tasks = exclusive_locks().filter(|it| it.expected != Expected::OversellsOrSticks);
+    let tasks = tasks.map(async |lock| {
+        let it = ProxiedLock::start(lock, MEDIUM_TIMEOUT).await;
+        let other = Server::start_async(&["--redis-url", &it.redis.url()]).await;
         let name = lock.name;
-        let (mut writes, mut gone) = (0.0, 0);
-        let hang_up = async |product: &str, ghost: Client| {
+        let (mut writes, mut disconnects) = (0.0, 0);
+        let disconnect = async |product: &str, client: Client| {
             // The timeout has the same effect if its reply comes before the disconnect.
-            gone += usize::from(ghost.leave().await.is_empty());
-            it.server.idle().await;
+            disconnects += usize::from(client.half_close().await.is_empty());
+            it.server.wait_until_idle().await;
             if it.server.orphans(name, "write_unknown").await > writes {
                 writes += 1.0;
                 it.proxy.pass();
@@ -189,13 +189,13 @@ async fn disconnect_during_a_timed_out_command_leaks_no_lock() {
             let succeeds = async |path: &str| it.server.get(path).await.status.is_success();
             let is_connected = async || succeeds("/stock/first").await && succeeds("/readyz").await;
             until("Redis is reached again", is_connected).await;
-            it.is_unharmed(product).await;
+            it.assert_consistent_state(product).await;
         };
-        it.at_every_command(hang_up).await;
+        it.at_every_command(disconnect).await;
         assert_eq!(writes, 1.0, "{name}: one of the commands is the write");
-        assert!(gone > 0, "{name}: all were answered before they hung up");
+        assert!(disconnects > 0, "{name}: all were answered before they hung up");
     });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 /// The control: a buyer under `naive` whose second command is lost has gone, and the lock that its
@@ -207,10 +207,10 @@ async fn naive_leaks_when_its_second_command_is_lost() {
     let other = redis.server(&[]);
     other.reset("p", 1).await;
     proxy.hold_at("PEXPIRE");
-    let ghost = Client::send(&server, "/purchase?product=p&lock=naive&ttl=1s").await;
+    let client = Client::send(&server, "/purchase?product=p&lock=naive&ttl=1s").await;
     proxy.held().await;
-    ghost.leave().await;
-    server.idle().await;
+    client.half_close().await;
+    server.wait_until_idle().await;
     assert_eq!(server.orphans("naive", "unknown").await, 1.0);
     let ttl: i64 = redis.send(&["TTL", "lock:p"]).await;
     assert_eq!(ttl, -1, "naive was not caught leaking");
@@ -222,7 +222,7 @@ async fn naive_leaks_when_its_second_command_is_lost() {
 #[tokio::test]
 async fn disconnect_while_waiting_cancels_the_purchase() {
     let (redis, server) = Redis::with_server(&[]).await;
-    for name in real_locks().map(|lock| lock.name) {
+    for name in exclusive_locks().map(|lock| lock.name) {
         server.reset(name, 2).await;
         let buy = format!("/purchase?product={name}&lock={name}&ttl=600s");
         // Holds the lock until a reset forgets it.
@@ -230,13 +230,13 @@ async fn disconnect_while_waiting_cancels_the_purchase() {
         let attempts = async |outcome: &str| server.lock_total(name, "attempts", outcome).await;
         until("the lock is held", async || attempts("acquired").await == 1.0).await;
         let wait = "retry=fixed&base=100ms&max_retries=1000&wait=60s";
-        let ghost = Client::send(&server, &format!("{buy}&{wait}")).await;
+        let client = Client::send(&server, &format!("{buy}&{wait}")).await;
         until("it has come back", async || attempts("contended").await >= 3.0).await;
-        ghost.hang_up().await;
-        server.has_waiters(name, 0).await;
+        client.disconnect().await;
+        server.wait_for_waiters(name, 0).await;
         server.reset(name, 2).await;
         assert_eq!(server.audit(name).await["sold"], 0, "{name}");
-        assert_unharmed(&redis, &server, name, name).await;
+        assert_consistent(&redis, &server, name, name).await;
     }
 }
 
@@ -244,8 +244,8 @@ async fn disconnect_while_waiting_cancels_the_purchase() {
 /// buy, and leaves nothing behind.
 #[tokio::test(flavor = "multi_thread")]
 async fn disconnect_during_a_delayed_attempt_leaks_no_lock() {
-    let each = real_locks().map(async |lock| {
-        let it = Delayed::start(lock, HOLD_TIMEOUT).await;
+    let tasks = exclusive_locks().map(async |lock| {
+        let it = ProxiedLock::start(lock, HOLD_TIMEOUT).await;
         // Two or three commands are a try, so that this comes to the third.
         for sent in 0..6 {
             let product = format!("p{sent}.");
@@ -259,17 +259,17 @@ async fn disconnect_during_a_delayed_attempt_leaks_no_lock() {
             it.proxy.hold_after(sent, &product);
             let wait = "retry=fixed&base=5ms&max_retries=9";
             let path = format!("{}&{wait}", it.buy(&product));
-            let ghost = Client::send(&it.server, &path).await;
+            let client = Client::send(&it.server, &path).await;
             it.proxy.held().await;
-            ghost.hang_up().await;
+            client.disconnect().await;
             let () = it.redis.send(&["DEL", &key]).await;
             it.proxy.drain().await;
-            it.server.idle().await;
-            it.is_unharmed(&product).await;
+            it.server.wait_until_idle().await;
+            it.assert_consistent_state(&product).await;
         }
         Some(lock.name)
     });
-    let waited: Vec<_> = join_all(each).await.into_iter().flatten().collect();
+    let waited: Vec<_> = join_all(tasks).await.into_iter().flatten().collect();
     for name in ["naive", "safe", "watchdog", "fenced"] {
         assert!(waited.contains(&name), "{name} waited for nobody");
     }
@@ -280,10 +280,10 @@ async fn disconnect_during_a_delayed_attempt_leaks_no_lock() {
 #[tokio::test]
 async fn reset_completes_after_a_disconnect() {
     let server = Server::start(&[]);
-    for moment in 0..20 {
+    for round in 0..20 {
         server.reset("p", 1).await;
         let client = Client::send(&server, "/reset?product=p&stock=9").await;
-        time::sleep(Duration::from_micros(500 * moment)).await;
+        time::sleep(Duration::from_micros(500 * round)).await;
         drop(client);
         let buy = async || server.post("/purchase?product=p&delay=0").await.outcome() == "sold";
         until("it is on sale", buy).await;
@@ -304,9 +304,9 @@ async fn queued_reset_is_cancelled_by_a_disconnect() {
     let others = join_all((0..50).map(|_| Client::send(&server, "/reset?product=p&stock=9"))).await;
     // Each connection is a task. Some others may have ended since.
     until("they have come", async || tasks().await > before + 40.0).await;
-    join_all(others.into_iter().map(Client::hang_up)).await;
+    join_all(others.into_iter().map(Client::disconnect)).await;
     until("none of them is left", async || tasks().await < before + 10.0).await;
     proxy.pass();
-    first.served().await;
+    first.assert_ok().await;
     assert_eq!(server.get("/stock/p").await.json["initial"], 2);
 }

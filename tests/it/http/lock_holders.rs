@@ -5,7 +5,7 @@ use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::{Value, json};
 
 use crate::support::{
-    foreign_holder::{held, redis_py, seen},
+    foreign_holder::{held, list_locks, redis_py},
     held_purchase::hold_at,
     locklab_server::{Reply, Server, until},
     redis_server::Redis,
@@ -24,14 +24,21 @@ async fn every_held_lock_is_listed() {
         let extensions = if strategy.extends_leases { 9 } else { 0 };
         let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&extensions={extensions}");
         let purchase = server.hold(&buy, "work").await;
-        let seen = held(&server, lock).await;
-        assert_eq!((&seen["holder"], &seen["lock"]), (&json!("order"), &json!(lock)), "{seen}");
-        assert!(seen["strategies"].as_array().unwrap().contains(&json!(lock)), "{seen}");
-        assert!(seen["token"].as_str().unwrap().len() < 24, "a token is not told whole: {seen}");
-        let has_ttl = seen["ends"] == "ttl";
-        assert_eq!(has_ttl, seen["left_ms"].as_u64().is_some_and(|it| it > 0), "{seen}");
-        assert!(seen["held_ms"].is_u64() && seen["order_id"].is_string(), "{seen}");
-        purchase.resume().await.ended("sold");
+        let listing = held(&server, lock).await;
+        assert_eq!(
+            (&listing["holder"], &listing["lock"]),
+            (&json!("order"), &json!(lock)),
+            "{listing}"
+        );
+        assert!(listing["strategies"].as_array().unwrap().contains(&json!(lock)), "{listing}");
+        assert!(
+            listing["token"].as_str().unwrap().len() < 24,
+            "a token is not told whole: {listing}"
+        );
+        let has_ttl = listing["ends"] == "ttl";
+        assert_eq!(has_ttl, listing["left_ms"].as_u64().is_some_and(|it| it > 0), "{listing}");
+        assert!(listing["held_ms"].is_u64() && listing["order_id"].is_string(), "{listing}");
+        purchase.resume().await.assert_outcome("sold");
         until("it is free", async || held(&server, lock).await == Value::Null).await;
     }
 }
@@ -42,7 +49,7 @@ async fn a_lock_of_redis_py_is_foreign() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 1).await;
     let client = redis_py(&redis.url(), "lock:p").await;
-    let all = seen(&server, "/locks").await;
+    let all = list_locks(&server, "/locks").await;
     let lock = &all["locks"][0];
     assert_eq!((&lock["product_id"], &lock["holder"]), (&json!("p"), &json!("foreign")), "{all}");
     assert_eq!((&lock["order_id"], &lock["held_ms"]), (&Value::Null, &Value::Null), "{all}");
@@ -64,14 +71,14 @@ async fn orphaned_locks_are_listed() {
     let stuck = "/purchase?product=r&lock=naive&fault=crash@between-setnx-and-expire";
     assert_eq!(server.post(stuck).await.status, StatusCode::INTERNAL_SERVER_ERROR);
     let () = redis.send(&["HSET", "lock:q", "holder", "1"]).await;
-    let locks = seen(&server, "/locks").await;
-    let told = |place: usize| {
-        let lock = &locks["locks"][place];
+    let locks = list_locks(&server, "/locks").await;
+    let summary = |index: usize| {
+        let lock = &locks["locks"][index];
         [&lock["product_id"], &lock["holder"], &lock["ends"]].map(|it| it.as_str().unwrap())
     };
-    assert_eq!(told(0), ["p", "left_behind", "ttl"], "{locks}");
-    assert_eq!(told(1), ["q", "foreign", "never"], "{locks}");
-    assert_eq!(told(2), ["r", "left_behind", "never"], "{locks}");
+    assert_eq!(summary(0), ["p", "left_behind", "ttl"], "{locks}");
+    assert_eq!(summary(1), ["q", "foreign", "never"], "{locks}");
+    assert_eq!(summary(2), ["r", "left_behind", "never"], "{locks}");
 }
 
 /// A lock service that does not answer is named, and the others are heard.
@@ -80,10 +87,10 @@ async fn unresponsive_lock_service_is_reported() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 1).await;
     redis.hang();
-    let unseen = server.get("/locks").await.json;
+    let listing = server.get("/locks").await.json;
     redis.wake();
-    assert_eq!(unseen["locks"], json!([]), "{unseen}");
-    assert!(unseen["unseen"][0]["strategies"].to_string().contains("\"safe\""), "{unseen}");
+    assert_eq!(listing["locks"], json!([]), "{listing}");
+    assert!(listing["unseen"][0]["strategies"].to_string().contains("\"safe\""), "{listing}");
 }
 
 /// Waits until an order has the lock of a product, and gives its id.
@@ -108,8 +115,8 @@ async fn admin_can_revoke_a_lease() {
     let buy = "/purchase?product=p&lock=safe&ttl=60s";
     // A fault needs the admin token too.
     let first = tokio::spawn(admin(&format!("{buy}&{}", hold_at("work"))).send());
-    server.stands_still(1).await;
-    let all = seen(&server, "/locks").await;
+    server.wait_for_paused(1).await;
+    let all = list_locks(&server, "/locks").await;
     assert_eq!(all["locks"][0]["product_id"], "p", "it is listed before its first sale");
     let end = format!("/locks?product=p&order_id={}", holder(&server, "p").await);
     assert_eq!(server.post(&end).await.status, StatusCode::UNAUTHORIZED);
@@ -133,18 +140,18 @@ async fn revoked_lease_is_not_handed_over() {
     let (_redis, [server, other_server]) = Redis::with_two_servers().await;
     server.reset("p", 9).await;
     let buy = "/purchase?product=p&lock=safe&ttl=60s";
-    let in_line = format!("{buy}&retry=fifo&wait=60s");
-    let first = server.hold(&in_line, "work").await;
-    let next = server.begin(&in_line);
-    server.has_waiters("safe", 1).await;
+    let fifo_query = format!("{buy}&retry=fifo&wait=60s");
+    let first = server.hold(&fifo_query, "work").await;
+    let next = server.begin(&fifo_query);
+    server.wait_for_waiters("safe", 1).await;
     let end = format!("/locks?product=p&order_id={}", holder(&server, "p").await);
     assert_eq!(server.post(&end).await.json["status"], "ended");
     let other = other_server.hold(buy, "work").await;
     first.resume().await;
     let contended = async || server.lock_total("safe", "attempts", "contended").await;
     until("the next in line finds the lock taken", async || contended().await > 0.0).await;
-    other.resume().await.ended("sold");
-    Reply::to(next).await.ended("sold");
+    other.resume().await.assert_outcome("sold");
+    Reply::to(next).await.assert_outcome("sold");
     assert_eq!(server.metric("locklab_lock_hand_overs_total{lock=\"safe\"}").await, 0.0);
     let audit = server.audit("p").await;
     assert_eq!(audit["overlaps"]["grants"], 0, "{audit}");

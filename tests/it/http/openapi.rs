@@ -66,13 +66,13 @@ async fn accepted_parameters_match_the_openapi_document() {
         (Method::GET, "/history"),
     ] {
         let described = Contract::get().parameters(&method, path);
-        let nonsense = server.request(method, &format!("{path}?nonsense=1"));
-        let refused = server.exchange(nonsense).await.with_status(400);
-        assert_eq!(refused.json["valid"], json!(described), "{path}");
+        let unknown_parameter = server.request(method, &format!("{path}?nonsense=1"));
+        let rejected = server.exchange(unknown_parameter).await.with_status(400);
+        assert_eq!(rejected.json["valid"], json!(described), "{path}");
     }
     for path in ["/purchase", "/reset"] {
-        let refused = server.post_json(path, &json!({"nonsense": 1})).await;
-        assert_eq!(refused.json["valid"], json!(Contract::get().parameters(&Method::POST, path)));
+        let rejected = server.post_json(path, &json!({"nonsense": 1})).await;
+        assert_eq!(rejected.json["valid"], json!(Contract::get().parameters(&Method::POST, path)));
     }
 }
 
@@ -140,12 +140,12 @@ fn lenient() -> Value {
 }
 
 /// Parameters that are given instead of others, which no description can say.
-const INSTEAD: [&str; 3] = ["items", "lock_strategy", "product_id"];
+const ALIASES: [&str; 3] = ["items", "lock_strategy", "product_id"];
 
 /// The description, without what makes a purchase take long, or be refused as given twice.
-fn brisk() -> Value {
+fn fast_description() -> Value {
     let mut description = Contract::get().description.clone();
-    let brisk = |name: &str| match name {
+    let fast = |name: &str| match name {
         "delay" | "wait" | "base" | "cap" => {
             Some(json!({"type": "string", "pattern": "^[0-9]{1,2}ms$"}))
         }
@@ -159,9 +159,9 @@ fn brisk() -> Value {
         for operation in item.as_object_mut().unwrap().values_mut() {
             let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut);
             let Some(parameters) = parameters else { continue };
-            parameters.retain(|it| !INSTEAD.contains(&it["name"].as_str().unwrap()));
+            parameters.retain(|it| !ALIASES.contains(&it["name"].as_str().unwrap()));
             for parameter in parameters {
-                if let Some(schema) = brisk(parameter["name"].as_str().unwrap()) {
+                if let Some(schema) = fast(parameter["name"].as_str().unwrap()) {
                     parameter["schema"] = schema;
                 }
             }
@@ -170,9 +170,9 @@ fn brisk() -> Value {
     for body in ["PurchaseParameters", "ResetParameters"] {
         let schema = &mut description["components"]["schemas"][body]["properties"];
         let members = schema.as_object_mut().unwrap();
-        members.retain(|name, _| !INSTEAD.contains(&name.as_str()));
+        members.retain(|name, _| !ALIASES.contains(&name.as_str()));
         for (name, member) in members {
-            *member = brisk(name).unwrap_or_else(|| member.take());
+            *member = fast(name).unwrap_or_else(|| member.take());
         }
     }
     description
@@ -196,7 +196,7 @@ async fn exhaustive_fuzzed_requests_match_the_openapi_document() {
 async fn fuzz(extent: &[&str]) {
     let _cpu = reserve(Share::Core).await;
     let (server, folder) = (Server::start(&[]), TempDir::new().unwrap());
-    let schemathesis = async |name: &str, description: &Value, more: &[&str]| {
+    let schemathesis = async |name: &str, description: &Value, extra: &[&str]| {
         let folder = folder.path().join(name);
         fs::create_dir(&folder).unwrap();
         fs::write(folder.join("openapi.json"), description.to_string()).unwrap();
@@ -208,23 +208,23 @@ async fn fuzz(extent: &[&str]) {
         command.args(["--request-timeout=100", "--no-color"]);
         // Its answer has no end.
         command.arg("--exclude-path=/events");
-        let output = command.args(more).output().await;
+        let output = command.args(extra).output().await;
         let output = output.expect("the tests need schemathesis; `make test` installs it");
         let text = String::from_utf8_lossy(&output.stdout);
         assert!(output.status.success(), "{name}: {text}");
     };
     let described = "status_code_conformance,content_type_conformance,response_schema_conformance,\
                      response_headers_conformance";
-    let refused = format!(
+    let rejected = format!(
         "--checks={described},negative_data_rejection,unsupported_method,allow_header_conformance"
     );
-    let (allowed, brisk) = (format!("--checks={described}"), brisk());
-    let (refused, allowed) = ([refused.as_str()], ["--mode=positive", &allowed]);
+    let (allowed, fast) = (format!("--checks={described}"), fast_description());
+    let (rejected, allowed) = ([rejected.as_str()], ["--mode=positive", &allowed]);
     // The other runs may contain no valid purchase.
     let some = ["--include-path=/purchase", "--phases=fuzzing", "--max-examples=20"];
-    schemathesis("purchases", &brisk, &[&allowed[..], &some].concat()).await;
-    schemathesis("any", &lenient(), &[&refused, extent].concat()).await;
-    schemathesis("allowed", &brisk, &[&allowed, extent].concat()).await;
+    schemathesis("purchases", &fast, &[&allowed[..], &some].concat()).await;
+    schemathesis("any", &lenient(), &[&rejected, extent].concat()).await;
+    schemathesis("allowed", &fast, &[&allowed, extent].concat()).await;
     let metrics = server.get("/metrics").await.text;
     let sum = |part: &str| -> f64 {
         let series = metrics.lines().filter(|line| line.contains(part) && !line.starts_with('#'));

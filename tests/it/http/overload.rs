@@ -18,9 +18,9 @@ use crate::support::{
 };
 
 /// A server that may have so few files open that some hundred clients are too many.
-fn cramped() -> Server {
+fn server_with_few_files() -> Server {
     let limit = ["--nofile=400:400", env!("CARGO_BIN_EXE_locklab")];
-    Server::run(command_of("prlimit", &limit)).unheard()
+    Server::run(command_of("prlimit", &limit)).discard_log()
 }
 
 /// Who may start no threads is told so at once, and by which limit.
@@ -37,10 +37,10 @@ fn thread_limit_is_reported_at_startup() {
         // Root has no such limit, and nobody else runs as this user.
         command.args(["setpriv", "--reuid=54321", "--regid=54321", "--clear-groups"]);
     }
-    let said = command.arg(&program).arg("man").output().unwrap();
-    let told = String::from_utf8(said.stderr).unwrap();
-    assert!(!said.status.success() && told.contains("ulimit -u"), "{told}");
-    assert_eq!(told.lines().count(), 1, "{told}");
+    let output = command.arg(&program).arg("man").output().unwrap();
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert!(!output.status.success() && stderr.contains("ulimit -u"), "{stderr}");
+    assert_eq!(stderr.lines().count(), 1, "{stderr}");
 }
 
 async fn connect(server: &Server) -> TcpStream {
@@ -56,20 +56,20 @@ async fn send(server: &Server, query: &str) -> TcpStream {
 }
 
 /// What is answered on a new connection.
-async fn ask(server: &Server, path: &str) -> StatusCode {
+async fn status_of(server: &Server, path: &str) -> StatusCode {
     let reply = reqwest::get(format!("{}{path}", server.url)).await;
     reply.unwrap_or_else(|error| panic!("{path}: {error:?}")).status()
 }
 
 #[tokio::test]
 async fn idle_connections_are_evicted_at_the_limit() {
-    let server = cramped();
+    let server = server_with_few_files();
     let mut idle = Vec::new();
     for _ in 0..500 {
         idle.push(connect(&server).await);
     }
-    assert_eq!(ask(&server, "/livez").await, StatusCode::OK);
-    assert_eq!(ask(&server, "/purchase").await, StatusCode::OK);
+    assert_eq!(status_of(&server, "/livez").await, StatusCode::OK);
+    assert_eq!(status_of(&server, "/purchase").await, StatusCode::OK);
     assert_eq!(idle[0].read(&mut [0]).await.unwrap_or(0), 0, "the first had to go");
     let last = idle.last_mut().unwrap();
     last.write_all(b"GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n").await.unwrap();
@@ -80,15 +80,15 @@ async fn idle_connections_are_evicted_at_the_limit() {
 /// server is.
 #[tokio::test]
 async fn probes_are_answered_at_the_connection_limit() {
-    let server = cramped();
+    let server = server_with_few_files();
     let mut busy = Vec::new();
     until("all are busy", async || {
         busy.extend(join_all((0..50).map(|_| send(&server, "lock=none&delay=60s"))).await);
-        ask(&server, "/strategies").await == StatusCode::SERVICE_UNAVAILABLE
+        status_of(&server, "/strategies").await == StatusCode::SERVICE_UNAVAILABLE
     })
     .await;
-    assert_eq!(ask(&server, "/livez").await, StatusCode::OK);
-    until("it is ready", async || ask(&server, "/readyz").await == StatusCode::OK).await;
+    assert_eq!(status_of(&server, "/livez").await, StatusCode::OK);
+    until("it is ready", async || status_of(&server, "/readyz").await == StatusCode::OK).await;
 }
 
 #[tokio::test]
@@ -98,8 +98,8 @@ async fn silent_connection_is_closed_early() {
     let (mut silent, mut slow) = (connect(&server).await, connect(&server).await);
     slow.write_all(b"GET /li").await.unwrap();
     until("both are left", async || {
-        let left = [&mut silent, &mut slow].map(|stream| stream.try_read(&mut [0]));
-        left.into_iter().all(|read| read.is_ok_and(|read| read == 0))
+        let remaining = [&mut silent, &mut slow].map(|stream| stream.try_read(&mut [0]));
+        remaining.into_iter().all(|read| read.is_ok_and(|read| read == 0))
     })
     .await;
 }
@@ -134,19 +134,19 @@ async fn abandoned_purchases_are_shed_first() {
     let [free] = free[..] else { panic!("{free:?}: no more than has to") };
     assert_ne!(free, "a", "somebody waits for it");
     assert_eq!(server.audit(free).await["sold"], 0);
-    let again = server.post(&format!("/purchase?product={free}&lock=safe")).await;
-    assert_eq!(again.outcome(), "sold");
+    let retry = server.post(&format!("/purchase?product={free}&lock=safe")).await;
+    assert_eq!(retry.outcome(), "sold");
     assert_eq!(server.audit(free).await["overlaps"]["grants"], 0, "the lease had ended");
-    let forsaken = "locklab_requests_shed_total{reason=\"forsaken\"}";
-    assert_eq!(server.metric(forsaken).await, 1.0);
+    let abandoned = "locklab_requests_shed_total{reason=\"forsaken\"}";
+    assert_eq!(server.metric(abandoned).await, 1.0);
 }
 
 #[tokio::test]
 async fn one_client_cannot_take_all_purchase_permits() {
     let server = Server::start(&["--max-in-flight", "8"]);
     let _busy = join_all((0..7).map(|_| send(&server, "lock=none&delay=60s"))).await;
-    server.has_in_flight(7).await;
-    assert_eq!(ask(&server, "/purchase").await, StatusCode::SERVICE_UNAVAILABLE);
+    server.wait_for_in_flight(7).await;
+    assert_eq!(status_of(&server, "/purchase").await, StatusCode::SERVICE_UNAVAILABLE);
     let other = Client::builder().local_address(Some(Ipv4Addr::new(127, 0, 0, 2).into()));
     let other = other.build().unwrap().get(format!("{}/purchase", server.url)).send().await;
     assert_eq!(other.unwrap().status(), StatusCode::OK);
@@ -157,17 +157,17 @@ async fn one_client_cannot_take_all_purchase_permits() {
 async fn one_client_cannot_take_all_viewer_permits() {
     let server = Server::start(&[]);
     let url = format!("{}/events", server.url);
-    let look = |client: &Client| client.get(&url).send();
+    let get = |client: &Client| client.get(&url).send();
     let [one, other] = [1, 2].map(|last| {
         let address = Ipv4Addr::new(127, 0, 0, last);
         Client::builder().local_address(Some(address.into())).build().unwrap()
     });
     // An eighth is left of 256.
-    let viewers = join_all((0..225).map(|_| look(&one))).await;
+    let viewers = join_all((0..225).map(|_| get(&one))).await;
     let statuses = viewers.iter().map(|viewer| viewer.as_ref().unwrap().status());
-    let refused = statuses.filter(|status| *status == StatusCode::SERVICE_UNAVAILABLE);
-    assert_eq!(refused.count(), 1);
-    assert_eq!(look(&other).await.unwrap().status(), StatusCode::OK);
+    let rejected = statuses.filter(|status| *status == StatusCode::SERVICE_UNAVAILABLE);
+    assert_eq!(rejected.count(), 1);
+    assert_eq!(get(&other).await.unwrap().status(), StatusCode::OK);
 }
 
 /// What was recorded is read by one after the other, and not in the way of those who buy.
@@ -181,10 +181,10 @@ async fn history_reads_do_not_block_purchases() {
     let readers = join_all((0..8).map(|_| server.get("/audit/p")));
     let buyer = async {
         proxy.held().await;
-        server.post("/purchase?product=p&lock=safe").await.ended("sold");
-        let refused = "http_server_request_duration_seconds_count{http_request_method=\"GET\",\
+        server.post("/purchase?product=p&lock=safe").await.assert_outcome("sold");
+        let rejected = "http_server_request_duration_seconds_count{http_request_method=\"GET\",\
                        http_route=\"/audit/{product}\",http_response_status_code=\"503\"}";
-        until("those who wait are refused", async || server.metric(refused).await == 7.0).await;
+        until("those who wait are refused", async || server.metric(rejected).await == 7.0).await;
         proxy.pass();
     };
     let (replies, ()) = tokio::join!(readers, buyer);

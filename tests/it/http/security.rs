@@ -21,8 +21,8 @@ const PAGE: &str = r#"<!doctype html><title>Cats</title>
 </script>"#;
 
 async fn browse(url: String) -> (String, String) {
-    let look = move || chromium(&url, &["--dump-dom", "--virtual-time-budget=5000"]);
-    task::spawn_blocking(look).await.unwrap()
+    let load = move || chromium(&url, &["--dump-dom", "--virtual-time-budget=5000"]);
+    task::spawn_blocking(load).await.unwrap()
 }
 
 /// A page on another port of the same host can neither buy nor reset; who types the URL can.
@@ -32,9 +32,9 @@ async fn cross_site_requests_change_nothing() {
     let server = Server::start(&[]);
     server.reset("p", 10).await;
     let address = server.url.replace("http://", "");
-    let there = site(PAGE.replace("SERVER", &address)).await;
-    browse(format!("http://{there}/")).await;
-    let refused = async |method: &str, route: &str| {
+    let other_site = site(PAGE.replace("SERVER", &address)).await;
+    browse(format!("http://{other_site}/")).await;
+    let rejected = async |method: &str, route: &str| {
         let labels = format!(
             "http_request_method=\"{method}\",http_route=\"{route}\",\
              http_response_status_code=\"403\""
@@ -43,16 +43,16 @@ async fn cross_site_requests_change_nothing() {
         server.metric(&series).await
     };
     until("all of them were refused", async || {
-        let (bought, reset) = (refused("GET", "/purchase").await, refused("GET", "/reset").await);
-        let posted = (refused("POST", "/purchase").await, refused("POST", "/reset").await);
+        let (bought, reset) = (rejected("GET", "/purchase").await, rejected("GET", "/reset").await);
+        let posted = (rejected("POST", "/purchase").await, rejected("POST", "/reset").await);
         (bought, reset, posted) == (2.0, 1.0, (1.0, 1.0))
     })
     .await;
     let stock = server.get("/stock/p").await.json;
     assert_eq!((&stock["initial"], &stock["sold"]), (&10.into(), &0.into()));
 
-    let (shown, _) = browse(format!("http://{address}/purchase?product=p")).await;
-    assert!(shown.contains("\"outcome\":\"sold\""), "{shown}");
+    let (dom, _) = browse(format!("http://{address}/purchase?product=p")).await;
+    assert!(dom.contains("\"outcome\":\"sold\""), "{dom}");
     assert_eq!(server.get("/stock/p").await.json["sold"], 1);
 }
 

@@ -43,13 +43,17 @@ async fn typos_and_guesses_get_a_suggestion_before_the_list() {
         ("/reset?qty=1".to_owned(), 400, "stock", "keep"),
         ("/purchase?retry=backoff".to_owned(), 400, "exponential", "decorrelated"),
     ];
-    cases.extend(values.map(|(it, meant)| (format!("/purchase?lock={it}"), 400, meant, "layered")));
-    cases.extend(parameters.map(|(it, meant)| (format!("/purchase?{it}=1"), 400, meant, "strict")));
-    cases.extend(routes.map(|(it, meant)| (it.to_owned(), 404, meant, "/metrics")));
-    for (path, status, meant, listed) in cases {
+    cases.extend(
+        values.map(|(it, suggestion)| (format!("/purchase?lock={it}"), 400, suggestion, "layered")),
+    );
+    cases.extend(
+        parameters.map(|(it, suggestion)| (format!("/purchase?{it}=1"), 400, suggestion, "strict")),
+    );
+    cases.extend(routes.map(|(it, suggestion)| (it.to_owned(), 404, suggestion, "/metrics")));
+    for (path, status, suggestion, listed) in cases {
         let reply = server.get(&path).await.with_status(status);
         let detail = reply.json["detail"].as_str().unwrap();
-        assert!(detail.ends_with(&format!("; did you mean {meant:?}?")), "{path}: {detail}");
+        assert!(detail.ends_with(&format!("; did you mean {suggestion:?}?")), "{path}: {detail}");
         assert!(reply.json["valid"].as_array().unwrap().contains(&json!(listed)), "{path}");
         assert_eq!(reply.text.matches(listed).count(), 1, "{path}: {}", reply.text);
         assert!(reply.text.find("did you mean") < reply.text.find(listed), "{}", reply.text);
@@ -68,6 +72,6 @@ async fn the_error_page_has_the_suggestion_and_the_list() {
     let request = server.request(reqwest::Method::GET, "/purchase?lock=redis");
     let page = server.exchange(request.header("accept", "text/html")).await.text;
     let parts = ["did you mean &quot;safe&quot;?", "layered"];
-    let places = parts.map(|it| page.find(it).unwrap_or_else(|| panic!("{it}: {page}")));
-    assert!(places.is_sorted(), "{page}");
+    let positions = parts.map(|it| page.find(it).unwrap_or_else(|| panic!("{it}: {page}")));
+    assert!(positions.is_sorted(), "{page}");
 }

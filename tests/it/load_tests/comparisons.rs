@@ -29,13 +29,13 @@ async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
         k6(&server.url, "strategy-comparison-test.js", &locks),
         k6(&server.url, "retry-comparison-test.js", &policies)
     );
-    let locks = locks.ended_with(0).begins_with("PASS: every strategy met its guarantee");
+    let locks = locks.assert_exit_code(0).assert_verdict("PASS: every strategy met its guarantee");
     assert_eq!(locks.column("lock"), ["none", "mutex", "atomic"]);
     assert!(locks.column("purchases").iter().all(|it| it.as_u64() > Some(0)), "{}", locks.text);
     let ranking = locks.text.lines().find(|line| line.starts_with("Winner: ")).unwrap();
     assert!(ranking.contains("`mutex`") && ranking.contains("`atomic`"), "{ranking}");
 
-    let policies = policies.ended_with(0).says("\nWinner: `fifo` (");
+    let policies = policies.assert_exit_code(0).assert_output("\nWinner: `fifo` (");
     assert_eq!(policies.report["winner"], "fifo");
     assert_eq!(policies.column("retry"), ["none", "fifo"]);
     let fairness = policies.column("fairness");
@@ -52,7 +52,7 @@ async fn strategy_comparison_checks_guarantees() {
     let stub = Stub::start(&oversold()).await;
     let short = ["LOCKS=safe", "RATE=3", "DURATION=1s", "WAIT=4s"];
     let run = k6(&stub.url, "strategy-comparison-test.js", &short).await;
-    run.crosses_only(&["promise_kept{lock:safe}"]);
+    run.assert_crossed_only(&["promise_kept{lock:safe}"]);
 }
 
 /// A comparison would abort at a guarantee that the scripts do not know.
@@ -72,7 +72,7 @@ async fn scripts_know_every_guarantee() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("guarantees.js");
     fs::write(&path, script).unwrap();
-    let run = k6(&server.url, path.to_str().unwrap(), &[]).await.ended_with(0);
+    let run = k6(&server.url, path.to_str().unwrap(), &[]).await.assert_exit_code(0);
     for strategy in STRATEGIES {
         let line = format!("<{}> {}", strategy.name, strategy.name != "none");
         assert!(run.text.contains(&line), "{line}: {}", run.text);
@@ -83,7 +83,10 @@ async fn scripts_know_every_guarantee() {
 async fn retry_comparison_tries_every_policy() {
     let _cpu = reserve(Share::Core).await;
     let options = inspect("retry-comparison-test.js").await;
-    let turns = options["scenarios"].as_object().unwrap().keys();
-    let turns: BTreeSet<&str> = turns.map(String::as_str).collect();
-    assert_eq!(turns, RetryPolicy::VARIANTS.iter().map(|policy| policy.name()).collect());
+    let default_candidates = options["scenarios"].as_object().unwrap().keys();
+    let default_candidates: BTreeSet<&str> = default_candidates.map(String::as_str).collect();
+    assert_eq!(
+        default_candidates,
+        RetryPolicy::VARIANTS.iter().map(|policy| policy.name()).collect()
+    );
 }

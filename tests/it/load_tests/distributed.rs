@@ -31,17 +31,20 @@ async fn clients_on_two_machines_contend() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let common = ["PRODUCT=sale", "LOCK=none"];
-    k6(&server.url, "setup.js", &common).await.ended_with(0).says("on sale, 1 in stock");
+    k6(&server.url, "setup.js", &common)
+        .await
+        .assert_exit_code(0)
+        .assert_output("on sale, 1 in stock");
     let gate = Gate::before(&server).await;
     let clients = [&common[..], &["VUS=5"]].concat();
     let (runs, ()) = tokio::join!(both(&gate.url, "oversell-test.js", &clients), gate.opens_for(5));
     for (run, share) in runs.into_iter().zip([3, 2]) {
-        let run = run.ended_with(0).says("verdict.js");
+        let run = run.assert_exit_code(0).assert_output("verdict.js");
         assert_eq!(run.report["purchases"], share, "{}", run.text);
         assert_eq!(run.report["outcomes"]["sold"], share, "{}", run.text);
         assert_eq!(run.report["ledger"], Value::Null, "{}", run.text);
     }
-    let verdict = k6(&server.url, "verdict.js", &common).await.crosses("units_oversold");
+    let verdict = k6(&server.url, "verdict.js", &common).await.assert_crossed("units_oversold");
     assert_eq!(verdict.report["ledger"]["sold"], 5, "{}", verdict.text);
 }
 
@@ -53,7 +56,7 @@ async fn a_rate_is_shared_by_two_machines() {
     let server = Server::start(&[]);
     let common = ["PRODUCT=sale", "PRODUCTS=2"];
     let stock = [&common[..], &["STOCK=1000"]].concat();
-    k6(&server.url, "setup.js", &stock).await.ended_with(0);
+    k6(&server.url, "setup.js", &stock).await.assert_exit_code(0);
     // A k6 that misses the start aborts, so the lead is long. Both sleep for most of it.
     let now = || clock_gettime(ClockId::CLOCK_REALTIME).unwrap().tv_sec();
     let start = now() + 20;
@@ -62,11 +65,11 @@ async fn a_rate_is_shared_by_two_machines() {
     let load = [&common[..], &load, &[&start_at]].concat();
     drop(cpu);
     for run in both(&server.url, "high-load-test.js", &load).await {
-        run.ended_with(0);
+        run.assert_exit_code(0);
     }
     assert!(now() >= start);
     let _cpu = reserve(Share::Core).await;
-    k6(&server.url, "verdict.js", &common).await.ended_with(0).says("2   of 2");
+    k6(&server.url, "verdict.js", &common).await.assert_exit_code(0).assert_output("2   of 2");
     for product in ["sale-0", "sale-1"] {
         let history = server.get(&format!("/history/{product}")).await.text;
         assert!(["east", "west"].iter().all(|machine| history.contains(machine)), "{history}");
@@ -77,7 +80,7 @@ async fn a_rate_is_shared_by_two_machines() {
 async fn run_without_contention_across_machines_is_reported() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    k6(&server.url, "setup.js", &["PRODUCT=sale"]).await.ended_with(0);
+    k6(&server.url, "setup.js", &["PRODUCT=sale"]).await.assert_exit_code(0);
     let [[half, _], _] = MACHINES;
     for (script, options, code, words) in [
         ("oversell-test.js", &[half][..], ABORTED, "set PRODUCT"),
@@ -90,6 +93,6 @@ async fn run_without_contention_across_machines_is_reported() {
         // Nothing was bought.
         ("verdict.js", &["PRODUCT=sale"], THRESHOLD_CROSSED, "units_sold count>0"),
     ] {
-        k6(&server.url, script, options).await.ended_with(code).says(words);
+        k6(&server.url, script, options).await.assert_exit_code(code).assert_output(words);
     }
 }

@@ -45,22 +45,22 @@ async fn fail_over(flags: &[&str]) -> Run {
     until("a purchase fails", async || purchases("unavailable").await > 0.0).await;
     proxy.hold_at("POST /purchase");
     assert!(script.wait().await.unwrap().success());
-    server.sells("/purchase?lock=atomic").await;
+    server.wait_for_sale("/purchase?lock=atomic").await;
     proxy.pass();
-    run.ended().await
+    run.wait().await
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_replicated_sales_survive_a_failover() {
-    let run = fail_over(&["--redis-replicas-acked", "1"]).await.ended_with(0);
+    let run = fail_over(&["--redis-replicas-acked", "1"]).await.assert_exit_code(0);
     assert!(run.report["outages_survived"].as_u64() > Some(0), "{}", run.text);
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_unreplicated_sales_are_lost_in_a_failover() {
-    fail_over(&[]).await.crosses("sales_gone");
+    fail_over(&[]).await.assert_crossed("sales_gone");
 }
 
 /// The server confirms every order, but without an outage the run proves nothing.
@@ -70,7 +70,7 @@ async fn run_without_a_failover_fails() {
     let server = Server::start(&[]);
     let short = ["VUS=2", "DURATION=1s", "DELAY=100ms", "TTL=60s"];
     let run = k6(&server.url, "failover-test.js", &short).await;
-    let run = run.crosses_only(&["outages_survived"]);
+    let run = run.assert_crossed_only(&["outages_survived"]);
     assert!(run.report["outcomes"]["sold"].as_u64() > Some(0), "{}", run.text);
 }
 
@@ -80,15 +80,15 @@ async fn run_without_a_failover_fails() {
 async fn every_order_is_verified_after_an_outage() {
     let _cpu = reserve(Share::Core).await;
     let run = async |order_id: &str| {
-        let mut answer = answer();
-        answer["order_id"] = json!(order_id);
+        let mut response = answer();
+        response["order_id"] = json!(order_id);
         let outage = |number| if number == 0 { Purchase::Unavailable } else { Purchase::Slow(20) };
-        let stub = Stub::with_purchases(&answer, outage).await;
+        let stub = Stub::with_purchases(&response, outage).await;
         k6(&stub.url, "failover-test.js", &["VUS=1", "DURATION=4s"]).await
     };
-    let (kept, lost) = tokio::join!(run("the same"), run("another: {request}"));
-    let kept = kept.ended_with(0);
-    assert_eq!(kept.report["outages_survived"], 1, "{}", kept.text);
-    let lost = lost.crosses_only(&["sales_gone"]);
+    let (replicated, lost) = tokio::join!(run("the same"), run("another: {request}"));
+    let replicated = replicated.assert_exit_code(0);
+    assert_eq!(replicated.report["outages_survived"], 1, "{}", replicated.text);
+    let lost = lost.assert_crossed_only(&["sales_gone"]);
     assert_eq!(lost.report["sales_gone"], lost.report["outcomes"]["sold"], "{}", lost.text);
 }

@@ -37,14 +37,15 @@ async fn k6_environment_variables_change_nothing() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let run = k6(&server.url, "oversell-test.js", &[SHELL, &["VUS=20", "TTL=60s"]].concat()).await;
-    let run = run.ended_with(0).begins_with("PASS: ");
-    let run = run.says("Not available because of --summary-trend-stats");
+    let run = run.assert_exit_code(0).assert_verdict("PASS: ");
+    let run = run.assert_output("Not available because of --summary-trend-stats");
     assert!(!run.text.contains("NaN"), "{}", run.text);
     assert_eq!(run.report["latency_ms"]["p95"], Value::Null);
     assert!(run.report["start_spread_ms"].is_number(), "{}", run.report);
     // K6_THROW does not replace the script's own message.
-    let unreachable = k6("http://127.0.0.1:1", "smoke-test.js", SHELL).await.ended_with(ABORTED);
-    unreachable.says("no response from http://127.0.0.1:1");
+    let unreachable =
+        k6("http://127.0.0.1:1", "smoke-test.js", SHELL).await.assert_exit_code(ABORTED);
+    unreachable.assert_output("no response from http://127.0.0.1:1");
 }
 
 /// What would replace the experiment ends it, instead of a summary that is not true.
@@ -58,7 +59,7 @@ async fn overriding_the_scenario_is_rejected() {
         ("smoke-test.js", "K6_STAGES=1s:5", "Use -e with VUS, RATE or DURATION"),
         ("soak-test.js", "K6_THRESHOLDS=iterations:count>1", "K6_THRESHOLDS replaces"),
     ] {
-        k6(&server.url, script, &[option]).await.ended_with(ABORTED).says(words);
+        k6(&server.url, script, &[option]).await.assert_exit_code(ABORTED).assert_output(words);
     }
 }
 
@@ -68,8 +69,11 @@ async fn run_without_a_verdict_does_not_pass() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&oversold()).await;
     let files = ["SUMMARY_HTML={folder}/it.html", "SUMMARY_JUNIT={folder}/it.xml"];
-    let unjudged = [&["--no-thresholds", "VUS=2"], &files[..]].concat();
-    let run = k6(&stub.url, "oversell-test.js", &unjudged).await.ended_with(0).says("NOT JUDGED");
+    let no_thresholds = [&["--no-thresholds", "VUS=2"], &files[..]].concat();
+    let run = k6(&stub.url, "oversell-test.js", &no_thresholds)
+        .await
+        .assert_exit_code(0)
+        .assert_output("NOT JUDGED");
     assert_eq!(run.report["ledger"]["oversold"], 1, "{}", run.text);
     assert_eq!(run.report["outcomes"]["error"], 0, "{}", run.text);
     assert_eq!(run.report["crossed_thresholds"], Value::Null);
@@ -78,7 +82,7 @@ async fn run_without_a_verdict_does_not_pass() {
         assert!(text.contains(words), "{text}");
     }
     let ramp = ["--no-thresholds", "MAX_RATE=20", "DURATION=1s", "PRODUCTS=1"];
-    let run = k6(&stub.url, "breakpoint-test.js", &ramp).await.ended_with(0);
+    let run = k6(&stub.url, "breakpoint-test.js", &ramp).await.assert_exit_code(0);
     assert_eq!(run.report["broke"], Value::Null, "{}", run.text);
 }
 
@@ -87,9 +91,9 @@ async fn run_without_a_verdict_does_not_pass() {
 async fn outage_of_an_unused_store_is_ignored() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--mysql-url", "mysql://root@127.0.0.1:1/locklab"]);
-    server.refuses("mysql-row").await;
+    server.wait_until_unavailable("mysql-row").await;
     let run = k6(&server.url, "smoke-test.js", &["LOCKS=atomic,mysql-row"]).await;
-    run.ended_with(0).says("mysql-row was skipped");
+    run.assert_exit_code(0).assert_output("mysql-row was skipped");
 }
 
 /// Without purchases there is no latency, check or ledger to find fault with.
@@ -107,8 +111,8 @@ async fn run_without_purchases_fails() {
         k6(&stub.url, "breakpoint-test.js", &ramp),
         k6(&stub.url, "spike-test.js", &flat)
     );
-    breakpoint.crosses("iterations");
-    spike.crosses("purchases{phase:before}");
+    breakpoint.assert_crossed("iterations");
+    spike.assert_crossed("purchases{phase:before}");
 }
 
 /// If nothing is sold, every purchase is still decided, and every ledger is correct.
@@ -116,25 +120,27 @@ async fn run_without_purchases_fails() {
 #[ignore = "slow"]
 async fn run_without_sales_fails() {
     let _cpu = reserve(Share::Core).await;
-    let mut answer = answer();
-    answer["outcome"] = json!("busy");
-    answer["sold"] = json!(0);
-    let stub = Stub::start(&answer).await;
+    let mut response = answer();
+    response["outcome"] = json!("busy");
+    response["sold"] = json!(0);
+    let stub = Stub::start(&response).await;
     let load = [&BRIEF_LOAD[..], &["PRODUCTS=1"]].concat();
-    k6(&stub.url, "high-load-test.js", &load).await.crosses_only(&["units_sold"]);
+    k6(&stub.url, "high-load-test.js", &load).await.assert_crossed_only(&["units_sold"]);
     let comparison = ["LOCKS=safe", "DURATION=1s", "RATE=3", "WAIT=4s"];
     let run = k6(&stub.url, "strategy-comparison-test.js", &comparison).await;
-    run.crosses_only(&["promise_kept{lock:safe}"]);
+    run.assert_crossed_only(&["promise_kept{lock:safe}"]);
 }
 
 /// A ledger that cannot be read ends the one iteration, which k6 counts all the same.
 #[tokio::test]
 async fn aborted_smoke_test_fails() {
     let _cpu = reserve(Share::Core).await;
-    let mut answer = answer();
-    answer.as_object_mut().unwrap().remove("lost_updates");
-    let stub = Stub::start(&answer).await;
-    k6(&stub.url, "smoke-test.js", &["LOCKS=safe"]).await.crosses_only(&["exceptions", "judged"]);
+    let mut response = answer();
+    response.as_object_mut().unwrap().remove("lost_updates");
+    let stub = Stub::start(&response).await;
+    k6(&stub.url, "smoke-test.js", &["LOCKS=safe"])
+        .await
+        .assert_crossed_only(&["exceptions", "judged"]);
 }
 
 /// One buyer never got to its end: nothing that was counted is wrong, but there was no such race.
@@ -149,7 +155,7 @@ async fn race_with_unfinished_clients_fails() {
     let busy = "locklab_purchases_total{lock=\"safe\",outcome=\"busy\"}";
     until("only the winner is at work", async || server.metric(busy).await == 2.0).await;
     interrupt(&run);
-    let run = run.ended().await.ended_with(105);
+    let run = run.wait().await.assert_exit_code(105);
     assert_eq!(run.crossed(), ["vus_done"], "{}", run.text);
 }
 
@@ -160,7 +166,7 @@ async fn works_with_high_network_latency() {
     let distant = Behaviour { latency: Duration::from_millis(70), ..Behaviour::default() };
     let stub = Stub::with(&answer(), distant).await;
     let many = [&BRIEF_LOAD[..], &["PRODUCTS=200"]].concat();
-    let run = k6(&stub.url, "high-load-test.js", &many).await.ended_with(0);
+    let run = k6(&stub.url, "high-load-test.js", &many).await.assert_exit_code(0);
     assert_eq!(run.report["ledger"]["audits_ok"], 200, "{}", run.text);
 }
 
@@ -172,7 +178,10 @@ async fn missing_or_wrong_admin_token_is_reported() {
         (&["VUS=2"][..], "set ADMIN_TOKEN"),
         (&["VUS=2", "ADMIN_TOKEN=simsim"], "ADMIN_TOKEN does not match"),
     ] {
-        k6(&server.url, "oversell-test.js", variables).await.ended_with(ABORTED).says(words);
+        k6(&server.url, "oversell-test.js", variables)
+            .await
+            .assert_exit_code(ABORTED)
+            .assert_output(words);
     }
 }
 
@@ -182,14 +191,14 @@ async fn works_behind_a_proxy() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;
     let url = stub.url.replace("//", "//joe:secret@") + "/shop//";
-    let run = k6(&url, "smoke-test.js", &["LOCKS=safe"]).await.ended_with(0);
+    let run = k6(&url, "smoke-test.js", &["LOCKS=safe"]).await.assert_exit_code(0);
     let requests = stub.requests();
     let purchase = requests.iter().find(|it| it.path == "/shop/purchase").expect("a purchase");
     assert!(purchase.headers["authorization"].as_bytes().starts_with(b"Basic "), "{purchase:?}");
     assert_eq!(run.report["base_url"], format!("{}/shop", stub.url));
     assert!(!run.text.contains("secret"), "{}", run.text);
     let run = k6("http://joe:secret@127.0.0.1:1", "smoke-test.js", &["LOCKS=safe"]).await;
-    let run = run.ended_with(ABORTED).says("no response from http://127.0.0.1:1");
+    let run = run.assert_exit_code(ABORTED).assert_output("no response from http://127.0.0.1:1");
     assert!(!run.text.contains("secret"), "{}", run.text);
 }
 
@@ -212,12 +221,12 @@ async fn exit_codes_match_the_readme() {
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let silent_url = format!("http://{}", silent.local_addr().unwrap());
     let exits = async |code: i32, url: &str, option: &str| {
-        k6(url, "oversell-test.js", &["VUS=2", option]).await.ended_with(code)
+        k6(url, "oversell-test.js", &["VUS=2", option]).await.assert_exit_code(code)
     };
     let others = async {
         let taken = stub.url.replace("http://", "--address=");
         let unread = exits(THRESHOLD_CROSSED, &stub.url, "--no-teardown").await;
-        unread.says("FAIL: the ledger was not read\n");
+        unread.assert_output("FAIL: the ledger was not read\n");
         for (code, option) in [
             (0, "LOCK=safe"),
             (104, "K6_VUS=many"),
@@ -259,6 +268,6 @@ async fn stop_with(code: i32) {
         // k6 may exit before it responds. The exit code shows whether the request arrived.
         request.json(&stop).send().await.ok();
     }
-    let run = run.ended().await.ended_with(code);
+    let run = run.wait().await.assert_exit_code(code);
     assert!(!run.text.contains("PASS"), "{}", run.text);
 }

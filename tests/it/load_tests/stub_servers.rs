@@ -68,12 +68,12 @@ pub struct Stub {
 }
 
 impl Stub {
-    pub async fn start(answer: &Value) -> Self {
-        Self::with(answer, Behaviour::default()).await
+    pub async fn start(response: &Value) -> Self {
+        Self::with(response, Behaviour::default()).await
     }
 
-    pub async fn with_purchases(answer: &Value, purchase: fn(usize) -> Purchase) -> Self {
-        Self::with(answer, Behaviour { purchase, ..Behaviour::default() }).await
+    pub async fn with_purchases(response: &Value, purchase: fn(usize) -> Purchase) -> Self {
+        Self::with(response, Behaviour { purchase, ..Behaviour::default() }).await
     }
 
     pub async fn with(answer: &Value, behaviour: Behaviour) -> Self {

@@ -10,7 +10,7 @@ use crate::{
     load_tests::stub_servers::Stub,
     support::{
         cpu_budget::{Share, reserve},
-        k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, k6, oversold, world},
+        k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, k6, oversold, stub_response},
         locklab_server::Server,
     },
 };
@@ -45,7 +45,7 @@ async fn bad_variables_are_rejected() {
         ("soak-test.js", "GROWTH_MB=0", "a whole number from 1 to"),
     ] {
         let run = k6("http://127.0.0.1:1", script, &[variable]).await;
-        run.ended_with(SCRIPT_EXCEPTION).says(valid);
+        run.assert_exit_code(SCRIPT_EXCEPTION).assert_output(valid);
     }
 }
 
@@ -59,25 +59,26 @@ async fn unsuitable_server_is_reported() {
         ("deadlock-test.js", &["LOCK=queue"], "sells one product at a time"),
         ("ttl-violation-test.js", &["LOCKS=atomic"], "has no lease that could expire"),
     ] {
-        k6(&server.url, script, variables).await.ended_with(ABORTED).says(words);
+        k6(&server.url, script, variables).await.assert_exit_code(ABORTED).assert_output(words);
     }
 }
 
 #[tokio::test]
 async fn strategy_mismatch_with_the_server_is_reported() {
     let _cpu = reserve(Share::Core).await;
-    let known: Vec<(&str, bool)> =
+    let strategies: Vec<(&str, bool)> =
         STRATEGIES.iter().map(|strategy| (strategy.name, true)).collect();
-    let fewer = Stub::start(&world(&known[1..])).await;
-    let run = k6(&fewer.url, "smoke-test.js", &[]).await.ended_with(ABORTED);
-    run.says(&format!("this server has no strategy {}", known[0].0));
-    let more = Stub::start(&world(&[&known[..], &[("lease-by-mail", true)]].concat())).await;
-    let run = k6(&more.url, "smoke-test.js", &[]).await.ended_with(ABORTED);
-    run.says("strategies that the scripts do not know: lease-by-mail");
+    let fewer = Stub::start(&stub_response(&strategies[1..])).await;
+    let run = k6(&fewer.url, "smoke-test.js", &[]).await.assert_exit_code(ABORTED);
+    run.assert_output(&format!("this server has no strategy {}", strategies[0].0));
+    let more =
+        Stub::start(&stub_response(&[&strategies[..], &[("lease-by-mail", true)]].concat())).await;
+    let run = k6(&more.url, "smoke-test.js", &[]).await.assert_exit_code(ABORTED);
+    run.assert_output("strategies that the scripts do not know: lease-by-mail");
     // Who names strategies wants these and no others.
-    for named in ["LOCKS=safe", "LOCK=safe"] {
-        let run = k6(&more.url, "smoke-test.js", &[named]).await.ended_with(0);
-        assert_eq!(run.column("lock"), ["safe"], "{named}: {}", run.text);
+    for selection in ["LOCKS=safe", "LOCK=safe"] {
+        let run = k6(&more.url, "smoke-test.js", &[selection]).await.assert_exit_code(0);
+        assert_eq!(run.column("lock"), ["safe"], "{selection}: {}", run.text);
     }
 }
 
@@ -85,29 +86,31 @@ async fn strategy_mismatch_with_the_server_is_reported() {
 #[tokio::test]
 async fn unavailable_strategies_are_skipped() {
     let _cpu = reserve(Share::Core).await;
-    let mut known: Vec<(&str, bool)> =
+    let mut strategies: Vec<(&str, bool)> =
         STRATEGIES.iter().map(|strategy| (strategy.name, true)).collect();
-    known[0].1 = false;
-    let stub = Stub::start(&world(&known)).await;
+    strategies[0].1 = false;
+    let stub = Stub::start(&stub_response(&strategies)).await;
+    let run = k6(&stub.url, "smoke-test.js", &["SUMMARY_HTML={folder}/it.html"])
+        .await
+        .assert_exit_code(0);
     let run =
-        k6(&stub.url, "smoke-test.js", &["SUMMARY_HTML={folder}/it.html"]).await.ended_with(0);
-    let run = run.says(&format!("{} was skipped (not available): <no> node", known[0].0));
-    let left_out = &run.report["rows"][0];
-    assert_eq!((&left_out["purchases"], &left_out["ledger"]), (&json!(0), &json!(null)));
+        run.assert_output(&format!("{} was skipped (not available): <no> node", strategies[0].0));
+    let skipped = &run.report["rows"][0];
+    assert_eq!((&skipped["purchases"], &skipped["ledger"]), (&json!(0), &json!(null)));
     let page = fs::read_to_string(run.folder.path().join("it.html")).unwrap();
     assert!(page.contains("&lt;no&gt; node") && !page.contains("<no>"), "{page}");
-    let none: Vec<(&str, bool)> = known.iter().map(|(name, _)| (*name, false)).collect();
-    let stub = Stub::start(&world(&none)).await;
-    let run = k6(&stub.url, "smoke-test.js", &[]).await.ended_with(ABORTED);
-    run.says("none of these strategies is available");
+    let none: Vec<(&str, bool)> = strategies.iter().map(|(name, _)| (*name, false)).collect();
+    let stub = Stub::start(&stub_response(&none)).await;
+    let run = k6(&stub.url, "smoke-test.js", &[]).await.assert_exit_code(ABORTED);
+    run.assert_output("none of these strategies is available");
 }
 
 #[tokio::test]
 async fn a_soak_test_needs_the_metrics_of_the_server() {
     let _cpu = reserve(Share::Core).await;
-    let stub = Stub::start(&world(&[("safe", true)])).await;
-    let run = k6(&stub.url, "soak-test.js", &["DURATION=3s"]).await.ended_with(ABORTED);
-    run.says("process_resident_memory_bytes, process_open_fds: not in /metrics");
+    let stub = Stub::start(&stub_response(&[("safe", true)])).await;
+    let run = k6(&stub.url, "soak-test.js", &["DURATION=3s"]).await.assert_exit_code(ABORTED);
+    run.assert_output("process_resident_memory_bytes, process_open_fds: not in /metrics");
 }
 
 /// An experiment about leases that end during the work has failed if none ended, or if one did that
@@ -115,19 +118,19 @@ async fn a_soak_test_needs_the_metrics_of_the_server() {
 #[tokio::test]
 async fn unexpected_lease_outcomes_are_reported() {
     let _cpu = reserve(Share::Core).await;
-    let refused = "purchases{lock:fenced,outcome:fenced}";
+    let fenced = "purchases{lock:fenced,outcome:fenced}";
     for (lock, has_ended, crossed) in [
-        ("fenced", false, &[refused, "ttl_violations{lock:fenced}"][..]),
+        ("fenced", false, &[fenced, "ttl_violations{lock:fenced}"][..]),
         // The lease expired, but no other client took the lock.
-        ("fenced", true, &[refused]),
+        ("fenced", true, &[fenced]),
         ("watchdog", true, &["ttl_violations{lock:watchdog}"]),
     ] {
-        let mut answer = world(&[(lock, true)]);
-        answer["strategies"][0]["steps"] = json!(["acquire"]);
-        answer["ttl_violated"] = json!(has_ended);
-        let stub = Stub::start(&answer).await;
+        let mut response = stub_response(&[(lock, true)]);
+        response["strategies"][0]["steps"] = json!(["acquire"]);
+        response["ttl_violated"] = json!(has_ended);
+        let stub = Stub::start(&response).await;
         let run = k6(&stub.url, "ttl-violation-test.js", &[&format!("LOCKS={lock}")]).await;
-        run.crosses_only(crossed);
+        run.assert_crossed_only(crossed);
     }
 }
 
@@ -135,13 +138,13 @@ async fn unexpected_lease_outcomes_are_reported() {
 async fn renewed_leases_pass_without_a_ttl_violation() {
     let _cpu = reserve(Share::Core).await;
     let locks = ["watchdog", "redlock", "etcd", "zookeeper"];
-    let mut answer = world(&locks.map(|lock| (lock, true)));
-    for strategy in answer["strategies"].as_array_mut().unwrap() {
+    let mut response = stub_response(&locks.map(|lock| (lock, true)));
+    for strategy in response["strategies"].as_array_mut().unwrap() {
         strategy["steps"] = json!(["acquire"]);
     }
-    let stub = Stub::start(&answer).await;
+    let stub = Stub::start(&response).await;
     let variables = [&format!("LOCKS={}", locks.join(",")), "EXTENSIONS=10", "VUS=2"];
-    k6(&stub.url, "ttl-violation-test.js", &variables).await.ended_with(0);
+    k6(&stub.url, "ttl-violation-test.js", &variables).await.assert_exit_code(0);
     for purchase in stub.purchases() {
         let extensions = if purchase["lock_strategy"] == "redlock" { 10 } else { 0 };
         assert_eq!(purchase["extensions"], extensions, "{purchase}");
@@ -170,7 +173,7 @@ async fn every_run_has_an_id() {
         let more = ["LOCKS=safe", "VUS=3", "--out=json={folder}/samples.json"];
         // An id that the script makes up must be the same in all VUs.
         let script = if id.is_some() { "smoke-test.js" } else { "oversell-test.js" };
-        let run = k6(&stub.url, script, &[&more, arguments].concat()).await.ended_with(0);
+        let run = k6(&stub.url, script, &[&more, arguments].concat()).await.assert_exit_code(0);
         let run_id = run.report["run_id"].as_str().unwrap();
         assert!(id.is_none_or(|id| id == run_id), "{run_id}, not {id:?}");
         let requests = stub.requests();
@@ -189,7 +192,7 @@ async fn every_run_has_an_id() {
     }
     let stub = Stub::start(&answer()).await;
     let bad = k6(&stub.url, "oversell-test.js", &["VUS=2", "--tag=testid=a b"]).await;
-    bad.ended_with(SCRIPT_EXCEPTION).says("the tag testid must be");
+    bad.assert_exit_code(SCRIPT_EXCEPTION).assert_output("the tag testid must be");
 }
 
 #[tokio::test]
@@ -198,7 +201,7 @@ async fn summaries_are_written_to_files() {
     let stub = Stub::start(&oversold()).await;
     let files = ["SUMMARY_HTML={folder}/it.html", "SUMMARY_JUNIT={folder}/it.xml"];
     let race = [&files[..], &["VUS=2"]].concat();
-    let run = k6(&stub.url, "oversell-test.js", &race).await.ended_with(THRESHOLD_CROSSED);
+    let run = k6(&stub.url, "oversell-test.js", &race).await.assert_exit_code(THRESHOLD_CROSSED);
     let read = |name: &str| fs::read_to_string(run.folder.path().join(name)).unwrap();
     let (thresholds, crossed) = (&run.report["thresholds"], run.crossed());
 
@@ -213,27 +216,29 @@ async fn summaries_are_written_to_files() {
 
     let xml = read("it.xml");
     let junit = Document::parse(&xml).unwrap();
-    let named = |name: &'static str| junit.descendants().filter(move |it| it.has_tag_name(name));
-    let cases: Vec<_> = named("testcase").collect();
+    let selection =
+        |name: &'static str| junit.descendants().filter(move |it| it.has_tag_name(name));
+    let cases: Vec<_> = selection("testcase").collect();
     assert_eq!(cases.len(), thresholds.as_array().unwrap().len());
-    assert_eq!(named("failure").count(), crossed.len());
-    let suite = named("testsuite").next().unwrap();
+    assert_eq!(selection("failure").count(), crossed.len());
+    let suite = selection("testsuite").next().unwrap();
     assert_eq!(suite.attribute("failures"), Some(&*crossed.len().to_string()));
-    let link = named("property").find(|it| it.attribute("name") == Some("grafana_url")).unwrap();
+    let link =
+        selection("property").find(|it| it.attribute("name") == Some("grafana_url")).unwrap();
     assert_eq!(link.attribute("value"), run.report["grafana_url"].as_str());
 
     // Well-formed as XML is more than HTML demands, and nothing is fetched from anywhere.
     let html = read("it.html");
     let options = ParsingOptions { allow_dtd: true, ..ParsingOptions::default() };
     let page = Document::parse_with_options(&html, options).unwrap();
-    let is_there = |name: &'static str| page.descendants().any(|it| it.has_tag_name(name));
-    assert!(is_there("table") && !is_there("script") && !is_there("link"), "{html}");
+    let exists = |name: &'static str| page.descendants().any(|it| it.has_tag_name(name));
+    assert!(exists("table") && !exists("script") && !exists("link"), "{html}");
     let address = page.descendants().find_map(|it| it.attribute("href")).unwrap();
     assert_eq!(Some(address), run.report["grafana_url"].as_str());
     let cells: Vec<_> = page.descendants().filter(|it| it.has_tag_name("td")).collect();
     let oversold = cells.iter().position(|it| it.text() == Some("units oversold")).unwrap();
-    let shown = cells[oversold + 1].text().unwrap();
-    assert_eq!(shown, run.report["ledger"]["oversold"].to_string());
+    let displayed = cells[oversold + 1].text().unwrap();
+    assert_eq!(displayed, run.report["ledger"]["oversold"].to_string());
 }
 
 /// A run that was cut short has measured nothing, and every file says so, whatever it was told.
@@ -243,7 +248,7 @@ async fn aborted_run_reports_no_results() {
     let server = Server::start(&[]);
     let files =
         ["SUMMARY_HTML={folder}/it.html", "SUMMARY_JUNIT={folder}/it.xml", "LOCK=<b title='\"&'>"];
-    let run = k6(&server.url, "oversell-test.js", &files).await.ended_with(ABORTED);
+    let run = k6(&server.url, "oversell-test.js", &files).await.assert_exit_code(ABORTED);
     assert_eq!(run.report["ledger"], Value::Null);
     assert_eq!(run.report["latency_ms"], Value::Null);
     let xml = fs::read_to_string(run.folder.path().join("it.xml")).unwrap();

@@ -18,17 +18,17 @@ use crate::{
 #[tokio::test]
 async fn an_iteration_that_throws_fails_the_run() {
     let _cpu = reserve(Share::Core).await;
-    let mut answer = answer();
+    let mut response = answer();
     let login =
-        Stub::with_purchases(&answer, |_| Purchase::Body("<html>Please log in</html>")).await;
-    let run = k6(&login.url, "smoke-test.js", &["LOCKS=safe"]).await.crosses("exceptions");
-    run.begins_with("FAIL: ").says("threw an exception").says("Please log in");
-    answer["lost_updates"].take();
-    let stub = Stub::start(&answer).await;
-    k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.crosses("exceptions");
+        Stub::with_purchases(&response, |_| Purchase::Body("<html>Please log in</html>")).await;
+    let run = k6(&login.url, "smoke-test.js", &["LOCKS=safe"]).await.assert_crossed("exceptions");
+    run.assert_verdict("FAIL: ").assert_output("threw an exception").assert_output("Please log in");
+    response["lost_updates"].take();
+    let stub = Stub::start(&response).await;
+    k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.assert_crossed("exceptions");
 }
 
-/// `guarded` counts exceptions, and `allOf` adds the threshold on them.
+/// `create_restricted_user` counts exceptions, and `allOf` adds the threshold on them.
 #[test]
 fn every_scenario_function_is_guarded() {
     let hooks = ["function setup(", "function teardown(", "function handleSummary("];
@@ -48,19 +48,20 @@ fn every_scenario_function_is_guarded() {
 async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
     let _cpu = reserve(Share::Core).await;
     let run = async |wait_ms: u32| {
-        let mut answer = answer();
-        answer["wait_ms"] = json!(wait_ms);
+        let mut response = answer();
+        response["wait_ms"] = json!(wait_ms);
         let hanging = |number| if number < 5 { Purchase::Slow(1) } else { Purchase::Silent };
-        let stub = Stub::with_purchases(&answer, hanging).await;
+        let stub = Stub::with_purchases(&response, hanging).await;
         let ramp = ["MAX_RATE=100", "DURATION=20s", "VUS=40", "PRODUCTS=1"];
-        k6(&stub.url, "breakpoint-test.js", &ramp).await.crosses("dropped_iterations")
+        k6(&stub.url, "breakpoint-test.js", &ramp).await.assert_crossed("dropped_iterations")
     };
     let (waiting, idle) = tokio::join!(run(60_000), run(0));
-    let waiting = waiting.begins_with("FAIL: broke at ").says("limited by the `safe` lock");
+    let waiting =
+        waiting.assert_verdict("FAIL: broke at ").assert_output("limited by the `safe` lock");
     assert!(!waiting.text.contains("says nothing about the lock"), "{}", waiting.text);
     let rate = waiting.report["reached_rate"].as_f64().unwrap();
     assert!(rate > 0.0 && rate <= 5.0, "{}", waiting.text);
-    assert_eq!(idle.says("says nothing about the lock").report["lock_bound"], false);
+    assert_eq!(idle.assert_output("says nothing about the lock").report["lock_bound"], false);
 }
 
 /// After half of the idle timeout, a GET precedes the next purchase. k6 retries that GET if the
@@ -68,21 +69,21 @@ async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
 #[tokio::test]
 async fn no_purchase_is_lost_on_an_idle_connection() {
     let _cpu = reserve(Share::Core).await;
-    let mut answer = answer();
-    let mut second = answer["strategies"][0].clone();
+    let mut response = answer();
+    let mut second = response["strategies"][0].clone();
     second["name"] = json!("atomic");
-    answer["strategies"].as_array_mut().unwrap().push(second);
+    response["strategies"].as_array_mut().unwrap().push(second);
     // Three requests lie between the two purchases.
     let latency = Duration::from_millis(200);
     let closing = Behaviour { latency, keep_alive: "timeout=1", ..Behaviour::default() };
-    let stub = Stub::with(&answer, closing).await;
+    let stub = Stub::with(&response, closing).await;
     let proxy = Proxy::start(&stub.url).await;
     proxy.hold_at("GET /livez");
     let url = format!("http://{}", proxy.address);
     let run = Running::start(&url, "smoke-test.js", &["LOCKS=safe,atomic"]);
     let run = run.reaches(proxy.held()).await;
     proxy.cut();
-    let run = run.ended().await.ended_with(0);
+    let run = run.wait().await.assert_exit_code(0);
     assert_eq!(run.column("purchases"), [1, 1], "{}", run.text);
 }
 
@@ -96,6 +97,6 @@ async fn links_are_valid_when_compose_publishes_a_port_range() {
     let (name, value) = variables.iter().find(|(name, _)| name.starts_with("LINK_")).unwrap();
     let link = format!("{name}={}", value.as_str().unwrap().replace(port, "8081-8089"));
     let stub = Stub::start(&answer()).await;
-    let run = k6(&stub.url, "smoke-test.js", &["LOCKS=safe", &link]).await.ended_with(0);
+    let run = k6(&stub.url, "smoke-test.js", &["LOCKS=safe", &link]).await.assert_exit_code(0);
     assert_eq!(run.report["products_url"], "http://127.0.0.1:8081/products");
 }

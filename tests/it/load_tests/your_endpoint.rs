@@ -52,9 +52,9 @@ async fn buy(
     let read = *shop.stock.lock();
     timeout(DEADLINE, shop.all_have_read.wait()).await.unwrap();
     let mut stock = shop.stock.lock();
-    let seen = if kind == "racy" { read } else { *stock };
-    if seen > 0 {
-        *stock = seen - 1;
+    let observed = if kind == "racy" { read } else { *stock };
+    if observed > 0 {
+        *stock = observed - 1;
         return (StatusCode::CREATED, "ordered");
     }
     match kind.as_str() {
@@ -94,10 +94,12 @@ async fn race(kind: &str, variables: &[&str]) -> Run {
 async fn a_race_is_caught_and_a_correct_shop_passes() {
     let _cpu = reserve(Share::Core).await;
     let racy = race("racy", &[]).await;
-    racy.ended_with(THRESHOLD_CROSSED).begins_with("FAIL: 3 oversold (5 sold, stock 2)\n");
+    racy.assert_exit_code(THRESHOLD_CROSSED).assert_verdict("FAIL: 3 oversold (5 sold, stock 2)\n");
     let correct = race("correct", &[]).await;
-    let correct = correct.ended_with(0).begins_with("PASS: 2 of 2 sold, none oversold\n");
-    correct.says("proves little if your service runs as one process").says("widen the race window");
+    let correct = correct.assert_exit_code(0).assert_verdict("PASS: 2 of 2 sold, none oversold\n");
+    correct
+        .assert_output("proves little if your service runs as one process")
+        .assert_output("widen the race window");
 }
 
 #[tokio::test]
@@ -113,7 +115,7 @@ async fn the_rule_decides_what_is_a_sale() {
         ("correct", "SOLD_BODY=typo", THRESHOLD_CROSSED, "FAIL: 0 of 2 sold"),
     ];
     for (kind, rule, code, verdict) in cases {
-        race(kind, &[rule]).await.ended_with(code).begins_with(verdict);
+        race(kind, &[rule]).await.assert_exit_code(code).assert_verdict(verdict);
     }
 }
 
@@ -131,7 +133,7 @@ async fn bad_input_is_rejected() {
         ("VUS=3", ABORTED, "no response from http://127.0.0.1:1/buy"),
     ] {
         let run = k6(CLOSED, "your-endpoint-test.js", &[&valid[..], &[variable]].concat()).await;
-        let run = run.ended_with(code).says(message);
+        let run = run.assert_exit_code(code).assert_output(message);
         assert!(!run.text.contains("secret"), "{}", run.text);
     }
 }

@@ -20,7 +20,9 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    lock_harness::{Bench, MODES, ROUNDS_MAX, TTL, benches, drop_after, judge},
+    lock_harness::{
+        LockHarness, MODES, ROUNDS_MAX, TTL, all_harnesses, assert_cancel_safe, drop_after,
+    },
     locklab_server::until,
     metrics::value,
     proxy::Proxy,
@@ -29,17 +31,17 @@ use crate::support::{
 
 #[tokio::test]
 async fn a_dropped_acquire_leaves_no_lock() {
-    for mut bench in benches().await {
-        let products = bench
+    for mut harness in all_harnesses().await {
+        let products = harness
             .at_every_await(async |product, polls| {
                 // A lease that was granted is dropped with the future's output.
-                let order = bench.order(&product);
-                drop_after(polls, bench.manager.attempt(&product, &order.lease_options(), None))
+                let order = harness.order(&product);
+                drop_after(polls, harness.manager.attempt(&product, &order.lease_options(), None))
                     .await
             })
             .await;
-        let left_behind = bench.left_behind(products).await;
-        judge(&bench, left_behind);
+        let leaked = harness.count_leaked(products).await;
+        assert_cancel_safe(&harness, leaked);
     }
 }
 
@@ -48,53 +50,54 @@ async fn a_dropped_acquire_leaves_no_lock() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn dropped_waiter_leaves_the_queue() {
-    for mut bench in benches().await.into_iter().filter(|bench| bench.lock.has_queue()) {
-        let products = bench
+    for mut harness in all_harnesses().await.into_iter().filter(|harness| harness.lock.has_queue())
+    {
+        let products = harness
             .at_every_await(async |product, polls| {
-                let holder = bench.acquire(&product).await.unwrap();
-                let order = bench.order(&product);
+                let holder = harness.acquire(&product).await.unwrap();
+                let order = harness.order(&product);
                 let until = Instant::now() + Duration::from_millis(200);
-                let (wish, limit) =
+                let (options, limit) =
                     (order.lease_options(), WaitLimit { until, gone: &order.patience.gone });
-                let wait = bench.manager.attempt(&product, &wish, Some(limit));
+                let wait = harness.manager.attempt(&product, &options, Some(limit));
                 let done = drop_after(polls, wait).await;
                 assert_eq!(holder.release().await, ReleaseOutcome::Released);
                 done
             })
             .await;
-        assert_eq!(bench.left_behind(products).await, 0, "{}", bench.strategy.row().name);
+        assert_eq!(harness.count_leaked(products).await, 0, "{}", harness.strategy.row().name);
     }
 }
 
 /// A renewal that is dropped neither ends the lease nor outlives it.
 #[tokio::test]
 async fn a_dropped_renewal_leaves_the_lease_as_it_was() {
-    for mut bench in benches().await {
-        let products = bench
+    for mut harness in all_harnesses().await {
+        let products = harness
             .at_every_await(async |product, polls| {
-                let claim = bench.claim(&product);
-                let attempt = bench.lock.attempt(&claim).await.unwrap();
+                let claim = harness.claim(&product);
+                let attempt = harness.lock.attempt(&claim).await.unwrap();
                 assert!(matches!(attempt, Attempt::Granted(_)), "nobody holds {product}");
-                let done = drop_after(polls, bench.lock.renew(&claim)).await;
-                assert_eq!(bench.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
+                let done = drop_after(polls, harness.lock.renew(&claim)).await;
+                assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
                 done
             })
             .await;
-        assert_eq!(bench.left_behind(products).await, 0, "{}", bench.strategy.row().name);
+        assert_eq!(harness.count_leaked(products).await, 0, "{}", harness.strategy.row().name);
     }
 }
 
 /// One that arrives after the release takes nobody's lock, and nobody is kept out by it.
 #[tokio::test]
 async fn late_renewal_does_not_restore_a_released_lock() {
-    for bench in benches().await {
+    for harness in all_harnesses().await {
         let product = Product::default();
-        let claim = bench.claim(&product);
-        bench.lock.attempt(&claim).await.unwrap();
-        assert_eq!(bench.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
-        assert_eq!(bench.lock.renew(&claim).await.unwrap(), None, "there is nothing to renew");
-        let next = bench.acquire(&product).await.expect("nobody holds it");
-        assert_eq!(bench.lock.renew(&claim).await.unwrap(), None, "it is the lease of the next");
+        let claim = harness.claim(&product);
+        harness.lock.attempt(&claim).await.unwrap();
+        assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
+        assert_eq!(harness.lock.renew(&claim).await.unwrap(), None, "there is nothing to renew");
+        let next = harness.acquire(&product).await.expect("nobody holds it");
+        assert_eq!(harness.lock.renew(&claim).await.unwrap(), None, "it is the lease of the next");
         assert_eq!(next.release().await, ReleaseOutcome::Released);
     }
 }
@@ -106,43 +109,43 @@ async fn late_renewal_does_not_restore_a_released_lock() {
 async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
     let renewed = STRATEGIES.iter().filter(|row| row.expected == Expected::ExactWhileRenewed);
     let product = Product::default();
-    let each = renewed.flat_map(|row| MODES.map(|mode| (row, mode)));
-    let each = each.map(async |(row, mode)| {
+    let tasks = renewed.flat_map(|row| MODES.map(|mode| (row, mode)));
+    let tasks = tasks.map(async |(row, mode)| {
         let redis = Redis::start().await;
         let proxy = Proxy::start(&redis.url()).await;
-        let mut bench = Bench::reaching(redis, proxy.url(), row.name, mode).await;
-        let shop = bench.shop();
+        let mut harness = LockHarness::with_url(redis, proxy.url(), row.name, mode).await;
+        let shop = harness.shop();
         shop.reset(&product, 1, None).await.unwrap();
         // It is renewed after a third of that, and must still be there when it is looked for.
         let ttl = Duration::from_secs(9);
-        let order = Order { delay: TTL, ttl, ..bench.order(&product) };
+        let order = Order { delay: TTL, ttl, ..harness.order(&product) };
         // The first command with the key takes the lock, and the second renews it.
         proxy.hold_after(1, "lock:default");
         tokio::select! {
             receipt = shop.purchase(&order) => panic!("it works for longer: {receipt:?}"),
             () = proxy.held() => {}
         }
-        assert_eq!(bench.orphans("dropped"), 1);
+        assert_eq!(harness.orphans("dropped"), 1);
         // Keeps the key beyond its TTL, so that an expiry cannot pass for the release.
-        let is_held: bool = bench.farm.redis.send(&["PERSIST", "lock:default"]).await;
+        let is_held: bool = harness.backends.redis.send(&["PERSIST", "lock:default"]).await;
         assert!(is_held, "nothing has arrived yet");
         proxy.drain().await;
-        assert_eq!(bench.left_behind(vec![product.clone()]).await, 0, "{}", row.name);
+        assert_eq!(harness.count_leaked(vec![product.clone()]).await, 0, "{}", row.name);
     });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 #[tokio::test]
 async fn a_dropped_release_leaves_no_lock() {
-    for mut bench in benches().await {
-        let products = bench
+    for mut harness in all_harnesses().await {
+        let products = harness
             .at_every_await(async |product, polls| {
-                let lease = bench.acquire(&product).await.expect("nobody holds it");
+                let lease = harness.acquire(&product).await.expect("nobody holds it");
                 drop_after(polls, lease.release()).await
             })
             .await;
-        let left_behind = bench.left_behind(products).await;
-        judge(&bench, left_behind);
+        let leaked = harness.count_leaked(products).await;
+        assert_cancel_safe(&harness, leaked);
     }
 }
 
@@ -151,30 +154,30 @@ async fn a_dropped_release_leaves_no_lock() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_dropped_purchase_leaves_no_lock() {
-    for mut bench in benches().await {
-        let shop = bench.shop();
+    for mut harness in all_harnesses().await {
+        let shop = harness.shop();
         let mut products = Vec::new();
         // With several nodes, the number of polls varies: the write may be stepped over.
         for _ in 0..ROUNDS_MAX {
-            let dropped = bench.at_every_await(async |product, polls| {
-                shop.reset(&product, 1, Some(bench.strategy)).await.unwrap();
-                let order = Order { delay: Duration::from_millis(5), ..bench.order(&product) };
+            let dropped = harness.at_every_await(async |product, polls| {
+                shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
+                let order = Order { delay: Duration::from_millis(5), ..harness.order(&product) };
                 drop_after(polls, shop.purchase(&order)).await
             });
             products = dropped.await;
-            if bench.orphans("write_unknown") >= 1 {
+            if harness.orphans("write_unknown") >= 1 {
                 break;
             }
         }
-        let writing = bench.orphans("write_unknown");
+        let writing = harness.orphans("write_unknown");
         assert!(writing >= 1, "it was dropped while it wrote, too");
-        bench.flush().await;
-        let mut left_behind = 0;
+        harness.flush().await;
+        let mut leaked = 0;
         for product in products {
-            let next = shop.purchase(&bench.order(&product)).await;
-            left_behind += usize::from(next.outcome == Outcome::Busy);
+            let next = shop.purchase(&harness.order(&product)).await;
+            leaked += usize::from(next.outcome == Outcome::Busy);
         }
-        judge(&bench, left_behind - writing);
+        assert_cancel_safe(&harness, leaked - writing);
     }
 }
 
@@ -183,50 +186,52 @@ async fn a_dropped_purchase_leaves_no_lock() {
 async fn release_reports_how_the_lease_ended() {
     let redis = Redis::start().await;
     let proxy = Proxy::start(&redis.url()).await;
-    let bench = Bench::reaching(redis, proxy.url(), "safe", RedisMode::Multiplexed).await;
+    let harness = LockHarness::with_url(redis, proxy.url(), "safe", RedisMode::Multiplexed).await;
     let product = Product::default();
-    let lease = bench.acquire(&product).await.unwrap();
+    let lease = harness.acquire(&product).await.unwrap();
     assert_eq!((lease.ttl(), lease.fixed_deadline().is_some()), (TTL, true));
     assert!(!lease.is_past_deadline());
     assert_eq!(lease.release().await, ReleaseOutcome::Released);
 
-    let lease = bench.acquire(&product).await.unwrap();
-    let () = bench.farm.redis.send(&["DEL", "lock:default"]).await;
+    let lease = harness.acquire(&product).await.unwrap();
+    let () = harness.backends.redis.send(&["DEL", "lock:default"]).await;
     assert_eq!(lease.release().await, ReleaseOutcome::Expired);
 
-    let lease = bench.acquire(&product).await.unwrap();
-    let () = bench.farm.redis.send(&["SET", "lock:default", "a stranger"]).await;
+    let lease = harness.acquire(&product).await.unwrap();
+    let () = harness.backends.redis.send(&["SET", "lock:default", "a stranger"]).await;
     assert_eq!(lease.release().await, ReleaseOutcome::Stolen);
-    let () = bench.farm.redis.send(&["DEL", "lock:default"]).await;
+    let () = harness.backends.redis.send(&["DEL", "lock:default"]).await;
 
-    let lease = bench.acquire(&product).await.unwrap();
+    let lease = harness.acquire(&product).await.unwrap();
     proxy.hold_at("lock:default");
     let disconnect = async {
         proxy.held().await;
         proxy.cut();
     };
     assert_eq!(tokio::join!(lease.release(), disconnect).0, ReleaseOutcome::Unknown);
-    until("the lock is free", async || !bench.farm.redis.is_locked("default").await).await;
+    until("the lock is free", async || !harness.backends.redis.is_locked("default").await).await;
 }
 
 /// A lease starts when it is requested, however long the reply takes: the lock service may have
 /// started to count then.
 #[tokio::test]
 async fn lease_starts_at_the_request_not_the_reply() {
-    let may_end = |it: &Bench| it.strategy.row().expected != Expected::ExactOnOneServer;
-    for mut bench in benches().await.into_iter().filter(may_end) {
+    let can_expire = |it: &LockHarness| it.strategy.row().expected != Expected::ExactOnOneServer;
+    for mut harness in all_harnesses().await.into_iter().filter(can_expire) {
         // SQL clients read their sockets directly, and might never wait for a quick reply.
-        let url = match bench.strategy.row().backend {
-            Backend::Postgres => Some(&mut bench.farm.postgres.url),
-            Backend::MySql => Some(&mut bench.farm.mysql.url),
+        let url = match harness.strategy.row().backend {
+            Backend::Postgres => Some(&mut harness.backends.postgres.url),
+            Backend::MySql => Some(&mut harness.backends.mysql.url),
             _ => None,
         };
         if let Some(url) = url {
             *url = relay_on_this_thread(url).await;
-            let redis = bench.farm.redis.url();
-            bench = Bench::on(bench.farm, redis, bench.strategy, RedisMode::Multiplexed).await;
+            let redis = harness.backends.redis.url();
+            harness =
+                LockHarness::on(harness.backends, redis, harness.strategy, RedisMode::Multiplexed)
+                    .await;
         }
-        assert!(counts_from_before(&bench).await, "{}", bench.strategy.row().name);
+        assert!(lease_starts_at_request(&harness).await, "{}", harness.strategy.row().name);
     }
 }
 
@@ -248,23 +253,23 @@ async fn relay_on_this_thread(url: &str) -> String {
 
 /// Whether a lease, and what it is renewed to, ends by the time at which the answer began to be
 /// waited for.
-async fn counts_from_before(bench: &Bench) -> bool {
-    let (row, claim) = (bench.strategy.row(), bench.claim(&Product::default()));
+async fn lease_starts_at_request(harness: &LockHarness) -> bool {
+    let (row, claim) = (harness.strategy.row(), harness.claim(&Product::default()));
     let lasts = if row.backend == Backend::Redlock { validity(TTL) } else { TTL };
-    let (attempt, sent) = when_sent(bench.lock.attempt(&claim)).await;
+    let (attempt, sent) = with_send_time(harness.lock.attempt(&claim)).await;
     let Ok(Attempt::Granted(grant)) = attempt else { panic!("{}: {attempt:?}", row.name) };
     assert_eq!(grant.is_renewed(), row.renews_leases, "{}", row.name);
     let mut is_before = grant.deadline.unwrap() <= sent + lasts;
     if grant.is_renewed() || row.backend == Backend::Redlock {
-        let (renewed, sent) = when_sent(bench.lock.renew(&claim)).await;
+        let (renewed, sent) = with_send_time(harness.lock.renew(&claim)).await;
         is_before &= renewed.unwrap().unwrap() <= sent + lasts;
     }
-    assert_eq!(bench.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
+    assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
     is_before
 }
 
 /// What a future comes to, and when it began to wait for the last of its answers.
-async fn when_sent<T>(future: impl Future<Output = T>) -> (T, Instant) {
+async fn with_send_time<T>(future: impl Future<Output = T>) -> (T, Instant) {
     let (mut future, mut sent) = (std::pin::pin!(future), Instant::now());
     let output = std::future::poll_fn(|context| {
         let polled = future.as_mut().poll(context);
@@ -280,18 +285,18 @@ async fn when_sent<T>(future: impl Future<Output = T>) -> (T, Instant) {
 /// and not from the answer to it, whether or not the lock was asked for by way of the queue.
 #[tokio::test]
 async fn etcd_lease_starts_at_the_grant_request() {
-    let bench = Bench::new("etcd", RedisMode::Multiplexed).await;
+    let harness = LockHarness::new("etcd", RedisMode::Multiplexed).await;
     let granted = "locklab_backend_request_duration_seconds_count\
                    {backend=\"etcd\",op=\"lease_grant\",outcome=\"ok\"}";
-    let leases = || value(&bench.exporter.render(), granted);
+    let leases = || value(&harness.exporter.render(), granted);
     for is_queueing in [false, true] {
-        let (claim, gone) = (bench.claim(&Product::default()), CancellationToken::new());
+        let (claim, cancel) = (harness.claim(&Product::default()), CancellationToken::new());
         let mut attempt = match is_queueing {
             true => {
                 let until = Instant::now() + TTL;
-                bench.lock.queue(&claim, WaitLimit { until, gone: &gone })
+                harness.lock.queue(&claim, WaitLimit { until, gone: &cancel })
             }
-            false => bench.lock.attempt(&claim),
+            false => harness.lock.attempt(&claim),
         };
         let (before, mut answered) = (leases(), None);
         let attempt = std::future::poll_fn(|context| {
@@ -306,6 +311,6 @@ async fn etcd_lease_starts_at_the_grant_request() {
         let attempt = attempt.await;
         let Ok(Attempt::Granted(grant)) = attempt else { panic!("nobody holds it: {attempt:?}") };
         assert!(grant.deadline.unwrap() <= answered.unwrap() + TTL, "queueing: {is_queueing}");
-        assert_eq!(bench.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
+        assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
     }
 }

@@ -22,10 +22,10 @@ use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{assert_sold, until},
     redis_server::Redis,
-    simulated_shops::{REDIS, Simulated, after},
+    simulated_shops::{REDIS, SimulatedShops, after},
     timeouts::timeout_flags,
 };
 
@@ -33,15 +33,16 @@ use crate::support::{
 #[tokio::test]
 #[ignore = "slow"]
 async fn faults_can_be_injected_at_every_step() {
-    let farm = Farm::start().await;
-    let (server, mut crashes) = (farm.server(&[]), 0.0);
+    let backends = Backends::start().await;
+    let (server, mut crashes) = (backends.server(&[]), 0.0);
     let series = "locklab_faults_injected_total{fault=\"crash\"}";
     for strategy in STRATEGIES {
         let name = strategy.name;
         for step in strategy.steps.iter().map(|step| step.name()) {
             server.reset_for(name, name, 9).await;
             let buy = format!("/purchase?product={name}&lock={name}&ttl=60s&wait=60s&fault");
-            let paused = server.post(&format!("{buy}=pause:10ms@{step}")).await.ended("sold");
+            let paused =
+                server.post(&format!("{buy}=pause:10ms@{step}")).await.assert_outcome("sold");
             assert!(paused.json["duration_ms"].as_f64().unwrap() >= 10.0, "{}", paused.text);
             crashes += 1.0;
             let crash = format!("{buy}=crash@{step}");
@@ -50,9 +51,9 @@ async fn faults_can_be_injected_at_every_step() {
                 // lease has ended.
                 let end = async {
                     until("it dies", async || server.metric(series).await == crashes).await;
-                    farm.redis.release("queue").await;
+                    backends.redis.release("queue").await;
                 };
-                server.post_and(&crash, end).await.ended("sold");
+                server.post_while(&crash, end).await.assert_outcome("sold");
                 continue;
             }
             let crashed = server.post(&crash).await.with_status(500);
@@ -70,8 +71,8 @@ async fn crashed_holders_lock_expires_with_its_ttl() {
     server.reset("p", 1).await;
     let buy = "/purchase?product=p&ttl=60s&lock=safe";
     server.post(&format!("{buy}&fault=crash@after-acquire")).await;
-    let left: i64 = redis.send(&["PTTL", "lock:p"]).await;
-    assert!((1..=60_000).contains(&left), "{left} ms left");
+    let pttl: i64 = redis.send(&["PTTL", "lock:p"]).await;
+    assert!((1..=60_000).contains(&pttl), "{pttl} ms left");
     assert_eq!(server.post(buy).await.outcome(), "busy");
     assert_eq!(server.orphans("safe", "crash").await, 1.0);
     let () = redis.send(&["PEXPIRE", "lock:p", "1"]).await;
@@ -84,7 +85,7 @@ async fn crashed_holders_lock_expires_with_its_ttl() {
 #[tokio::test(start_paused = true)]
 async fn fencing_rejects_a_stale_write() {
     for fault in [None, Some("pause:10s@before-write"), Some("pause:10s@raise-bar")] {
-        let shops = Simulated::selling(StrategyId::Fenced, 2).await;
+        let shops = SimulatedShops::with_stock(StrategyId::Fenced, 2).await;
         let slow = match fault {
             Some(fault) => Order { faults: shops.fault(fault), ..shops.order(3_000, 1) },
             None => shops.order(3_000, 10_000),
@@ -93,14 +94,14 @@ async fn fencing_rejects_a_stale_write() {
         let (stale, newer) = tokio::join!(shops.buy(slow, Outcome::Fenced), after(4_000, next));
         let token = |receipt: &Receipt| receipt.lines[0].fencing_token.unwrap();
         assert!(token(&stale) < token(&newer), "{stale:?} before {newer:?}");
-        shops.has_sold("p", 1).await;
+        shops.assert_sold("p", 1).await;
         assert_eq!(shops.metric("locklab_fencing_rejections_total{lock=\"fenced\"}"), 1.0);
         next().await;
     }
 }
 
 /// A purchase that stands still at a step until its lab ends all pauses.
-async fn standing(lab: &HttpLab, product: &Product, step: Step) -> JoinHandle<Receipt> {
+async fn paused_at(lab: &HttpLab, product: &Product, step: Step) -> JoinHandle<Receipt> {
     let (shop, faults) = (Arc::clone(lab.shop()), Arc::clone(lab.faults()));
     let pauses = faults.pauses();
     let pause = Fault { action: Action::Pause(PAUSE_MAX), step };
@@ -124,13 +125,13 @@ async fn fencing_token_is_registered_before_the_read() {
     let open = async || HttpLab::open(&config, CancellationToken::new()).await.unwrap();
     let (old, new) = (open().await, open().await);
     new.shop().reset(&product, 2, None).await.unwrap();
-    let ghost = standing(&old, &product, Step::BeforeWrite).await;
+    let stale_holder = paused_at(&old, &product, Step::BeforeWrite).await;
     // As if its lease had run out.
     let () = redis.send(&["DEL", "lock:p"]).await;
-    let next = standing(&new, &product, Step::RaiseBar).await;
+    let next = paused_at(&new, &product, Step::RaiseBar).await;
     old.faults().end_pauses();
-    let ghost = ghost.await.unwrap();
-    assert_eq!(ghost.outcome, Outcome::Sold, "{ghost:?}");
+    let stale_holder = stale_holder.await.unwrap();
+    assert_eq!(stale_holder.outcome, Outcome::Sold, "{stale_holder:?}");
     new.faults().end_pauses();
     let next = next.await.unwrap();
     assert_eq!((next.outcome, next.lines[0].stock_before), (Outcome::Sold, Some(1)), "{next:?}");
@@ -141,10 +142,10 @@ async fn fencing_token_is_registered_before_the_read() {
 /// A ghost that nobody has followed is late, and harms nobody: its write is not refused.
 #[tokio::test(start_paused = true)]
 async fn stale_holder_may_write_without_a_newer_token() {
-    let shops = Simulated::selling(StrategyId::Fenced, 1).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Fenced, 1).await;
     let late = shops.buy(shops.order(3_000, 3_500), Outcome::Sold).await;
     assert!(late.violation.is_some(), "{late:?}");
-    shops.has_sold("p", 1).await;
+    shops.assert_sold("p", 1).await;
 }
 
 /// A write whose reply is dropped has sold the unit: the buyer is told that it is unknown, the
@@ -154,17 +155,20 @@ async fn lost_write_reply_has_unknown_outcome() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 1).await;
     let buy = "/purchase?product=p&lock=safe&ttl=600s&fault=drop-reply@write";
-    let reply = server.post(buy).await.with_status(503).ended("unavailable");
+    let reply = server.post(buy).await.with_status(503).assert_outcome("unavailable");
     assert!(reply.json["detail"].as_str().unwrap().contains("unknown"), "{}", reply.text);
     assert_sold(&server.audit("p").await, 1);
     assert!(redis.is_locked("p").await, "the write might still have been on its way");
-    server.post("/purchase?product=p&lock=atomic&fault=drop-reply@take").await.ended("unavailable");
+    server
+        .post("/purchase?product=p&lock=atomic&fault=drop-reply@take")
+        .await
+        .assert_outcome("unavailable");
 }
 
 /// A release whose reply is lost has ended the lease. Its retries free no other lock.
 #[tokio::test(start_paused = true)]
 async fn lost_release_reply_frees_no_other_lock() {
-    let shops = Simulated::selling(StrategyId::Safe, 1).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Safe, 1).await;
     let order = Order { faults: shops.fault("drop-reply@release"), ..shops.order(60_000, 1) };
     shops.buy(order, Outcome::Sold).await;
     assert!(shops.locked_at().is_empty());
@@ -178,7 +182,7 @@ async fn lost_release_reply_frees_no_other_lock() {
 /// A crash of somebody who does not hold the mutex frees nobody's.
 #[tokio::test(start_paused = true)]
 async fn crash_of_a_non_holder_frees_nothing() {
-    let shops = Simulated::selling(StrategyId::Mutex, 9).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Mutex, 9).await;
     let others = after(100, async || {
         let crash = Order { faults: shops.fault("crash@acquire"), ..shops.order(5_000, 1) };
         shops.buy(crash, Outcome::Error).await;

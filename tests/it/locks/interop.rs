@@ -8,7 +8,7 @@ use serde_json::Value;
 use tokio::process::Command;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     binary::text,
     cpu_budget::{Share, reserve},
     locklab_server::Server,
@@ -23,7 +23,7 @@ type Hold = (u64, u64);
 
 /// Lets a foreign client hold the lock of `p`, by the name that it has there, and returns when it
 /// did.
-async fn foreign(client: &str, servers: &str, name: &str) -> Vec<Hold> {
+async fn foreign_holds(client: &str, servers: &str, name: &str) -> Vec<Hold> {
     let root = env!("CARGO_MANIFEST_DIR");
     let output = Command::new(format!("{root}/.venv/bin/python"))
         .arg(format!("{root}/tests/foreign/{client}.py"))
@@ -36,14 +36,14 @@ async fn foreign(client: &str, servers: &str, name: &str) -> Vec<Hold> {
     // Their clocks stand still while the machine is suspended, and ours does not.
     let time = |text: &str| text.parse::<u64>().unwrap() + Suspension::default().total_ns();
     let times = |line: &str| {
-        let (began, ended) = line.split_once(' ').unwrap();
-        (time(began), time(ended))
+        let (start, end) = line.split_once(' ').unwrap();
+        (time(start), time(end))
     };
     String::from_utf8(output.stdout).unwrap().lines().map(times).collect()
 }
 
 /// When our buyers held it, by the history: from the grant to the sending of the release.
-async fn ours(server: &Server) -> Vec<Hold> {
+async fn locklab_holds(server: &Server) -> Vec<Hold> {
     let history = server.get("/history/p").await.text;
     let (mut granted, mut holds) = (HashMap::new(), Vec::new());
     for line in history.lines() {
@@ -74,7 +74,7 @@ fn lock_name(client: &str) -> &'static str {
 /// How many of these foreign holds overlap with a hold of our buyers.
 async fn overlaps(server: &Server, foreign: &[Hold]) -> usize {
     assert_eq!(foreign.len(), HOLDS);
-    let ours = ours(server).await;
+    let ours = locklab_holds(server).await;
     assert!(!ours.is_empty(), "our buyers held the lock");
     let overlaps = |theirs: &&Hold| ours.iter().any(|our| theirs.0 < our.1 && our.0 < theirs.1);
     foreign.iter().filter(overlaps).count()
@@ -86,7 +86,7 @@ async fn assert_exclusion(server: &Server, lock: &str, client: impl Future<Outpu
     server.reset("p", 1_000_000).await;
     let retries = "base=3ms&max_retries=1000&wait=60s";
     let buy = format!("/purchase?product=p&lock={lock}&delay=5ms&ttl=60s&{retries}");
-    server.post(&buy).await.ended("sold");
+    server.post(&buy).await.assert_outcome("sold");
     let done = Cell::new(false);
     let buyer = async |retry: &str| {
         while !done.get() {
@@ -108,7 +108,7 @@ async fn assert_no_exclusion(server: &Server, lock: &str, client: impl Future<Ou
     server.reset("p", 1).await;
     let holder = server.hold(&format!("/purchase?product=p&lock={lock}&ttl=60s"), "work").await;
     let holds = client.await;
-    holder.resume().await.ended("sold");
+    holder.resume().await.assert_outcome("sold");
     assert_eq!(overlaps(server, &holds).await, HOLDS, "{lock}");
 }
 
@@ -118,7 +118,7 @@ async fn redis_py_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
     let (redis, server) = Redis::with_server(&[]).await;
     let url = redis.url();
-    let client = || foreign("redis_lock", &url, "lock:p");
+    let client = || foreign_holds("redis_lock", &url, "lock:p");
     for lock in ["safe", "watchdog", "fenced"] {
         assert_exclusion(&server, lock, client()).await;
     }
@@ -132,15 +132,15 @@ async fn redis_py_finds_the_lock_behind_the_prefix() {
     let _cpu = reserve(Share::Core).await;
     let (redis, server) = Redis::with_server(&["--redis-prefix", "shop:"]).await;
     let url = redis.url();
-    assert_exclusion(&server, "safe", foreign("redis_lock", &url, "shop:lock:p")).await;
-    assert_no_exclusion(&server, "safe", foreign("redis_lock", &url, "lock:p")).await;
+    assert_exclusion(&server, "safe", foreign_holds("redis_lock", &url, "shop:lock:p")).await;
+    assert_no_exclusion(&server, "safe", foreign_holds("redis_lock", &url, "lock:p")).await;
 }
 
 /// A foreign client excludes our buyers under this lock, and not under `safe`.
-async fn exclude_each_other(farm: &Farm, lock: &str, client: &str, servers: &str) {
-    let server = farm.server(&[]);
-    server.offers(lock).await;
-    let client = || foreign(client, servers, lock_name(client));
+async fn assert_mutual_exclusion(backends: &Backends, lock: &str, client: &str, servers: &str) {
+    let server = backends.server(&[]);
+    server.wait_until_available(lock).await;
+    let client = || foreign_holds(client, servers, lock_name(client));
     assert_exclusion(&server, lock, client()).await;
     assert_no_exclusion(&server, "safe", client()).await;
 }
@@ -149,16 +149,16 @@ async fn exclude_each_other(farm: &Farm, lock: &str, client: &str, servers: &str
 #[ignore = "slow"]
 async fn redlock_py_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
-    let farm = Farm::voting().await;
-    exclude_each_other(&farm, "redlock", "redlock_py", &farm.redlock_urls()).await;
+    let backends = Backends::with_redlock().await;
+    assert_mutual_exclusion(&backends, "redlock", "redlock_py", &backends.redlock_urls()).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn etcdctl_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
-    let farm = Farm::with_etcd().await;
-    exclude_each_other(&farm, "etcd", "etcdctl", &farm.etcd.endpoints()).await;
+    let backends = Backends::with_etcd().await;
+    assert_mutual_exclusion(&backends, "etcd", "etcdctl", &backends.etcd.endpoints()).await;
 }
 
 /// Kazoo names its nodes otherwise than Curator and we do.
@@ -166,14 +166,14 @@ async fn etcdctl_and_locklab_exclude_each_other() {
 #[ignore = "slow"]
 async fn kazoo_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
-    let farm = Farm::with_zookeeper().await;
-    exclude_each_other(&farm, "zookeeper", "kazoo_lock", &farm.zookeeper.hosts).await;
+    let backends = Backends::with_zookeeper().await;
+    assert_mutual_exclusion(&backends, "zookeeper", "kazoo_lock", &backends.zookeeper.hosts).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_curator_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
-    let farm = Farm::with_zookeeper().await;
-    exclude_each_other(&farm, "zookeeper", "curator", &farm.zookeeper.hosts).await;
+    let backends = Backends::with_zookeeper().await;
+    assert_mutual_exclusion(&backends, "zookeeper", "curator", &backends.zookeeper.hosts).await;
 }

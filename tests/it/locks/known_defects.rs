@@ -88,12 +88,12 @@
 use std::path::Path;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Reply, Server, assert_sold, until},
     proxy::Proxy,
     redis_monitor::Monitor,
-    redis_server::{Redis, at_redis},
-    simulated_shops::{REDIS, Simulated, after, ms, patience},
+    redis_server::{Redis, redis_strategies},
+    simulated_shops::{REDIS, SimulatedShops, after, long_retry, ms},
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{
@@ -105,7 +105,7 @@ use locklab_shop::{
 /// The locks that are a key in Redis.
 fn redis_locks() -> impl Iterator<Item = (&'static str, Expected)> {
     let elsewhere = [Expected::Oversells, Expected::ExactOnOneServer];
-    let locks = at_redis().filter(|row| row.family == Family::Lock);
+    let locks = redis_strategies().filter(|row| row.family == Family::Lock);
     locks.map(|row| (row.name, row.expected)).filter(move |(_, it)| !elsewhere.contains(it))
 }
 
@@ -146,15 +146,15 @@ fn every_defect_has_its_test() {
 /// every connection.
 #[tokio::test(start_paused = true)]
 async fn renewal_survives_a_lost_reply_and_a_reconnect() {
-    let shops = Simulated::selling(Watchdog, 1).await;
-    let meanwhile = async {
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
+    let concurrent = async {
         // The first renewal is due after four seconds.
         after(3_990, async || shops.cut(&[REDIS], 500)).await;
         after(3_000, async || assert_eq!(shops.total("renewals", "unknown"), 1.0)).await;
         shops.network.hang_up(REDIS, true);
         after(11_000, async || shops.buy_from(1, shops.order(1_000, 1), Busy).await).await;
     };
-    let (long, ()) = tokio::join!(shops.buy(shops.order(12_000, 20_000), Sold), meanwhile);
+    let (long, ()) = tokio::join!(shops.buy(shops.order(12_000, 20_000), Sold), concurrent);
     assert_eq!((long.renewals, long.violation), (4, None));
 }
 
@@ -163,16 +163,19 @@ async fn renewal_survives_a_lost_reply_and_a_reconnect() {
 /// is long.
 #[tokio::test]
 async fn acquire_without_a_reply_is_not_resent() {
-    let farm = Farm::start().await;
-    let server = farm.server(&[]);
+    let backends = Backends::start().await;
+    let server = backends.server(&[]);
     for lock in ["safe", "etcd", "zookeeper"] {
         for retry in ["none", "notify"] {
             server.reset("p", 1).await;
             let before = server.attempts(lock).await;
             let buy = format!("/purchase?product=p&lock={lock}&ttl=600s&retry={retry}");
-            server.post(&format!("{buy}&fault=drop-reply@acquire")).await.ended("unavailable");
+            server
+                .post(&format!("{buy}&fault=drop-reply@acquire"))
+                .await
+                .assert_outcome("unavailable");
             assert_eq!(server.attempts(lock).await - before, 1.0, "{lock}");
-            until("the lock is free", async || !farm.is_locked("p").await).await;
+            until("the lock is free", async || !backends.is_locked("p").await).await;
             assert_eq!(server.post(&buy).await.outcome(), "sold", "{lock}");
         }
     }
@@ -181,10 +184,10 @@ async fn acquire_without_a_reply_is_not_resent() {
 /// Once its holder has been answered, Redis hears nothing more of a lock.
 #[tokio::test(start_paused = true)]
 async fn nothing_is_renewed_after_the_release() {
-    let shops = Simulated::selling(Watchdog, 1).await;
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
     assert_eq!(shops.buy(shops.order(6_000, 5_000), Sold).await.renewals, 2);
-    let heard = shops.monitor(REDIS);
-    after(600_000, async || assert!(heard.lock().is_empty(), "{heard:?}")).await;
+    let commands = shops.monitor(REDIS);
+    after(600_000, async || assert!(commands.lock().is_empty(), "{commands:?}")).await;
 }
 
 /// Redis stops answering while a buyer waits for a lock. The wait ends at once, and does not count
@@ -192,9 +195,9 @@ async fn nothing_is_renewed_after_the_release() {
 #[tokio::test(start_paused = true)]
 async fn waiter_gets_an_error_during_an_outage() {
     for (lock, _) in redis_locks() {
-        let shops = Simulated::selling(lock.parse().unwrap(), 1).await;
+        let shops = SimulatedShops::with_stock(lock.parse().unwrap(), 1).await;
         shops.occupy(&[REDIS], "p", 600_000);
-        let order = Order { patience: patience(RetryPolicy::Fixed), ..shops.order(5_000, 1) };
+        let order = Order { patience: long_retry(RetryPolicy::Fixed), ..shops.order(5_000, 1) };
         let outage = after(1_000, async || shops.cut(&[REDIS], 60_000));
         let (waiter, ()) = tokio::join!(shops.buy(order, Unavailable), outage);
         assert!(waiter.retries >= 2 && waiter.duration < ms(2_000), "{lock}: {waiter:?}");
@@ -209,13 +212,14 @@ async fn waiter_gets_an_error_during_an_outage() {
 async fn grant_arriving_after_its_ttl_is_not_a_valid_lease() {
     let redis = Redis::start().await;
     let (late, early) = (Proxy::start(&redis.url()).await, Proxy::start(&redis.url()).await);
-    let [ghost, next] = [&late, &early].map(|proxy| Server::start(&["--redis-url", &proxy.url()]));
+    let [stale_holder, next] =
+        [&late, &early].map(|proxy| Server::start(&["--redis-url", &proxy.url()]));
     for (lock, _) in redis_locks() {
         let buy = format!("/purchase?product={lock}&lock={lock}");
         next.reset(lock, 1).await;
         assert_eq!(next.post(&buy).await.outcome(), "sold", "and Redis knows the scripts");
         next.reset(lock, 1).await;
-        let (ghost_path, next_path) = (format!("{buy}&ttl=100ms"), format!("{buy}&ttl=600s"));
+        let (stale_path, next_path) = (format!("{buy}&ttl=100ms"), format!("{buy}&ttl=600s"));
         // `naive` has a ttl from its second command on.
         let grant = if lock == "naive" { "PEXPIRE".to_owned() } else { format!("lock:{lock}") };
         late.hold_reply_to(&grant);
@@ -230,16 +234,16 @@ async fn grant_arriving_after_its_ttl_is_not_a_valid_lease() {
             };
             tokio::join!(next.post(&next_path), overtaken).0
         };
-        let ghost_buys = async {
-            let reply = ghost.post(&ghost_path).await;
+        let stale_purchase = async {
+            let reply = stale_holder.post(&stale_path).await;
             assert!(redis.is_locked(lock).await, "{lock}: the next one still has it");
             early.drain().await;
             reply
         };
-        let (first, second) = tokio::join!(ghost_buys, overtake);
+        let (first, second) = tokio::join!(stale_purchase, overtake);
         assert_eq!((first.outcome(), second.outcome()), ("busy", "sold"), "{lock}");
         assert_eq!(second.json["ttl_violated"], false, "{lock}: {}", second.text);
-        assert_eq!(ghost.lock_total(lock, "attempts", "late").await, 1.0, "{lock}");
+        assert_eq!(stale_holder.lock_total(lock, "attempts", "late").await, 1.0, "{lock}");
         assert_sold(&next.audit(lock).await, 1);
         assert!(!redis.is_locked(lock).await, "{lock}");
     }
@@ -296,13 +300,13 @@ async fn requested_ttl_is_sent_unchanged() {
             until("the lease is renewed", async || renewals().await >= 1.0).await;
             grants += 1;
         }
-        holder.resume().await.ended("sold");
-        let named = monitor.named(&redis, lock).await;
+        holder.resume().await.assert_outcome("sold");
+        let commands = monitor.lock_commands(&redis, lock).await;
         let seconds = |line: &&String| line.contains("\"EX\"") || line.contains("\"EXPIRE\"");
-        assert_eq!(named.iter().find(seconds), None, "{lock}");
+        assert_eq!(commands.iter().find(seconds), None, "{lock}");
         let is_ttl = |line: &&String| line.contains("\"PX\"") || line.contains("\"PEXPIRE\"");
-        let ttls: Vec<_> = named.iter().filter(is_ttl).collect();
-        assert!(ttls.len() >= grants, "{lock}: {named:?}");
+        let ttls: Vec<_> = commands.iter().filter(is_ttl).collect();
+        assert!(ttls.len() >= grants, "{lock}: {commands:?}");
         assert!(ttls.iter().all(|line| line.ends_with("\"12345\"")), "{lock}: {ttls:?}");
     }
 }
@@ -315,16 +319,17 @@ async fn failed_acquire_does_not_affect_the_holder() {
     for (lock, _) in redis_locks() {
         server.reset(lock, 1).await;
         let key = format!("lock:{lock}");
-        for (ttl, left) in [("1ms", 300_000..=600_000), ("600s", 1..=60_000)] {
-            let () = redis.send(&["SET", &key, "a stranger", "PX", &left.end().to_string()]).await;
+        for (ttl, pttl_range) in [("1ms", 300_000..=600_000), ("600s", 1..=60_000)] {
+            let () =
+                redis.send(&["SET", &key, "a stranger", "PX", &pttl_range.end().to_string()]).await;
             let path = format!("/purchase?product={lock}&lock={lock}&ttl={ttl}");
-            let reply = server.post(&path).await.ended("busy");
+            let reply = server.post(&path).await.assert_outcome("busy");
             assert_eq!(reply.json["error"], "Failed to acquire lock");
             let pttl: i64 = redis.send(&["PTTL", &key]).await;
-            assert!(left.contains(&pttl), "{lock}: {pttl} ms left");
+            assert!(pttl_range.contains(&pttl), "{lock}: {pttl} ms left");
         }
         assert_eq!(redis.send::<String>(&["GET", &key]).await, "a stranger", "{lock}");
         server.reset(lock, 1).await;
-        server.post(&format!("/purchase?product={lock}&lock={lock}")).await.ended("sold");
+        server.post(&format!("/purchase?product={lock}&lock={lock}")).await.assert_outcome("sold");
     }
 }

@@ -14,7 +14,7 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     locklab_server::until,
-    pubsub_harness::{LONG, claim, lock, publish, soon, start, subscribe},
+    pubsub_harness::{LONG, claim, expect_wakeup, lock, publish, start, subscribe},
 };
 
 /// Every lock that can be busy tells when it is released, or cleared, and says how long that can
@@ -34,10 +34,13 @@ async fn a_release_wakes_a_waiter() {
             let (mut woken, claim) = (pin!(waiter.notified()), claim(LONG));
             woken.as_mut().enable();
             assert!(matches!(lock.attempt(&claim).await, Ok(Attempt::Granted(_))), "{name}");
-            let left = lock.time_left(&product).await.unwrap();
+            let remaining = lock.time_left(&product).await.unwrap();
             match name {
-                "mutex" => assert_eq!(left, None),
-                _ => assert!(left.is_some_and(|left| left.abs_diff(LONG) < LONG / 2), "{left:?}"),
+                "mutex" => assert_eq!(remaining, None),
+                _ => assert!(
+                    remaining.is_some_and(|remaining| remaining.abs_diff(LONG) < LONG / 2),
+                    "{remaining:?}"
+                ),
             }
             assert!(woken.as_mut().now_or_never().is_none(), "{name} is held");
             match ended_by {
@@ -47,7 +50,7 @@ async fn a_release_wakes_a_waiter() {
                 "clear" => lock.clear(&product).await.unwrap(),
                 _ => lock.crash(&claim),
             }
-            soon(woken).await;
+            expect_wakeup(woken).await;
         }
         if name != "mutex" {
             let () = redis.send(&["SET", "lock:default", "for ever"]).await;
@@ -68,21 +71,21 @@ async fn release_by_a_non_holder_wakes_no_waiter() {
     let () = redis.send(&["SET", "lock:default", "a stranger"]).await;
     assert_eq!(lock.release(&claim(LONG)).await.unwrap(), ReleaseOutcome::Stolen);
     assert_eq!(publish(&redis, "released:default").await, 1);
-    soon(woken).await;
+    expect_wakeup(woken).await;
     assert!(waiter.notified().now_or_never().is_none(), "only that one came");
 }
 
 /// Waits for a lock until it has it, and says how often it tried.
 async fn acquire(lock: &dyn Lock, claim: &Claim) -> u32 {
-    let patience =
+    let retry_options =
         RetryOptions { policy: RetryPolicy::Notify, wait: LONG, ..RetryOptions::default() };
     let attempt = || async {
         let attempt = lock.attempt(claim).await?;
         Ok::<_, BackendError>(matches!(attempt, Attempt::Granted(_)).then_some(()))
     };
-    let tried = wait::on_release(&patience, lock, &claim.name, attempt).await;
-    assert!(matches!(tried.result, Ok(Some(()))), "{:?}", tried.result);
-    tried.retries
+    let attempts = wait::on_release(&retry_options, lock, &claim.name, attempt).await;
+    assert!(matches!(attempts.result, Ok(Some(()))), "{:?}", attempts.result);
+    attempts.retries
 }
 
 /// A waiter is woken by a release, by the end of a lease that nobody releases, and by a reset; it
@@ -92,10 +95,10 @@ async fn waiter_retries_only_when_notified() {
     let (redis, client) = start().await;
     let lock = lock("safe", client);
     for ended_by in ["release", "ttl", "clear"] {
-        let (held, wanted) = (claim(LONG), claim(LONG));
+        let (held, waiter_claim) = (claim(LONG), claim(LONG));
         assert!(matches!(lock.attempt(&held).await, Ok(Attempt::Granted(_))));
         let end = async {
-            until("it waits", async || redis.listeners("released:default").await == 1).await;
+            until("it waits", async || redis.subscriber_count("released:default").await == 1).await;
             match ended_by {
                 "release" => {
                     assert_eq!(lock.release(&held).await.unwrap(), ReleaseOutcome::Released);
@@ -105,10 +108,10 @@ async fn waiter_retries_only_when_notified() {
                 _ => redis.send::<()>(&["PEXPIRE", "lock:default", "1"]).await,
             }
         };
-        let (retries, ()) = tokio::join!(acquire(&*lock, &wanted), end);
+        let (retries, ()) = tokio::join!(acquire(&*lock, &waiter_claim), end);
         // One when it has subscribed, and one when it is woken, unless it was free by then.
         assert!((1..=2).contains(&retries), "{ended_by}: {retries}");
-        assert_eq!(lock.release(&wanted).await.unwrap(), ReleaseOutcome::Released);
+        assert_eq!(lock.release(&waiter_claim).await.unwrap(), ReleaseOutcome::Released);
     }
 }
 
@@ -123,15 +126,15 @@ async fn every_waiter_eventually_acquires() {
     let waiters = (0..50).map(|_| {
         let lock = Arc::clone(&lock);
         tokio::spawn(async move {
-            let wanted = claim(LONG);
-            let retries = acquire(&*lock, &wanted).await;
-            assert_eq!(lock.release(&wanted).await.unwrap(), ReleaseOutcome::Released);
+            let waiter_claim = claim(LONG);
+            let retries = acquire(&*lock, &waiter_claim).await;
+            assert_eq!(lock.release(&waiter_claim).await.unwrap(), ReleaseOutcome::Released);
             retries
         })
     });
     let waiters = join_all(waiters);
     let release = async {
-        until("they wait", async || redis.listeners("released:default").await == 1).await;
+        until("they wait", async || redis.subscriber_count("released:default").await == 1).await;
         lock.release(&held).await.unwrap()
     };
     let (waiters, _) = time::timeout(LONG / 10, async { tokio::join!(waiters, release) })
@@ -139,5 +142,5 @@ async fn every_waiter_eventually_acquires() {
         .expect("everybody was woken");
     let retries: u32 = waiters.into_iter().map(|waiter| waiter.unwrap()).sum();
     assert!(retries >= 50, "{retries}");
-    until("nobody listens", async || redis.listeners("released:default").await == 0).await;
+    until("nobody listens", async || redis.subscriber_count("released:default").await == 0).await;
 }

@@ -12,30 +12,30 @@ use nix::sys::signal::Signal;
 use crate::support::{
     locklab_server::until,
     redis_server::Redis,
-    simulated_shops::{REDIS, Simulated, after, ms},
+    simulated_shops::{REDIS, SimulatedShops, after, ms},
 };
 
 /// Work of several TTLs: the lock stays held, and the lease is never violated.
 #[tokio::test(start_paused = true)]
 async fn renewal_covers_work_longer_than_the_ttl() {
-    let shops = Simulated::selling(Watchdog, 1).await;
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
     let other = after(14_000, async || shops.buy_from(1, shops.order(6_000, 1), Busy).await);
     let (long, _) = tokio::join!(shops.buy(shops.order(6_000, 15_000), Sold), other);
     assert_eq!((long.renewals, long.violation), (7, None));
     assert_eq!(shops.total("renewals", "renewed"), 7.0);
-    shops.has_sold("p", 1).await;
+    shops.assert_sold("p", 1).await;
     assert!(shops.locked_at().is_empty());
 }
 
 /// Another client takes the lock: the next renewal cancels the work, and nothing is written.
 #[tokio::test(start_paused = true)]
 async fn a_lost_lease_cancels_the_work() {
-    let shops = Simulated::selling(Watchdog, 1).await;
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
     let steal = after(100, async || shops.occupy(&[REDIS], "p", 600_000));
     let (long, ()) = tokio::join!(shops.buy(shops.order(6_000, 60_000), Lost), steal);
     assert!((ms(1_900)..ms(2_100)).contains(&long.duration), "{long:?}");
     assert_eq!(long.violation, None);
-    shops.has_sold("p", 0).await;
+    shops.assert_sold("p", 0).await;
     assert_eq!(shops.locked_at(), [REDIS], "the other client keeps the lock");
     assert_eq!(shops.total("renewals", "lost"), 1.0);
 }
@@ -43,18 +43,18 @@ async fn a_lost_lease_cancels_the_work() {
 /// Renewals without an answer are no loss, a passed deadline is: the work is cancelled then.
 #[tokio::test(start_paused = true)]
 async fn unanswered_renewals_end_the_lease_at_its_deadline() {
-    let shops = Simulated::selling(Watchdog, 1).await;
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
     let hang = after(100, async || shops.cut(&[REDIS], 4_000));
     let (long, ()) = tokio::join!(shops.buy(shops.order(3_000, 60_000), Lost), hang);
     assert!((ms(2_900)..ms(3_200)).contains(&long.duration), "{long:?}");
-    after(2_000, async || shops.has_sold("p", 0).await).await;
+    after(2_000, async || shops.assert_sold("p", 0).await).await;
     assert!(shops.locked_at().is_empty());
 }
 
 /// A stuck holder is not renewed for ever.
 #[tokio::test(start_paused = true)]
 async fn hold_time_is_capped() {
-    let shops = Simulated::selling(Watchdog, 1).await;
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
     let stuck = shops.buy(shops.order(1_000, 60_000), Lost).await;
     assert!((ms(19_000)..ms(20_100)).contains(&stuck.duration), "twenty ttls: {stuck:?}");
     shops.buy(shops.order(1_000, 1), Sold).await;
@@ -63,7 +63,7 @@ async fn hold_time_is_capped() {
 /// A crash ends the renewals with the process: the lock is free after its ttl.
 #[tokio::test(start_paused = true)]
 async fn renewal_stops_after_a_crash() {
-    let shops = Simulated::selling(Watchdog, 1).await;
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
     let crash = Order { faults: shops.fault("crash@after-acquire"), ..shops.order(3_000, 1) };
     shops.buy(crash, Error).await;
     after(2_900, async || shops.buy(shops.order(3_000, 1), Busy).await).await;
@@ -85,11 +85,11 @@ async fn process_pause_also_stops_the_watchdog() {
     stopped.signal(Signal::SIGSTOP);
     for step in steps {
         until("the lease has expired", async || !redis.is_locked(step).await).await;
-        other.post(&buy(step)).await.ended("sold");
+        other.post(&buy(step)).await.assert_outcome("sold");
     }
     stopped.signal(Signal::SIGCONT);
-    unchecked.resume().await.ended("lost").with_status(412);
-    checked.reply().await.ended("sold");
+    unchecked.resume().await.assert_outcome("lost").with_status(412);
+    checked.reply().await.assert_outcome("sold");
     assert_eq!(other.audit("before-write").await["oversold"], 0);
     assert_eq!(other.audit("write").await["oversold"], 1);
 }

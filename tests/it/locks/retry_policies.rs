@@ -14,10 +14,10 @@ use locklab_shop::{
 use strum::VariantArray;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Reply, Server, assert_sold, count, until},
     redis_server::Redis,
-    simulated_shops::{NODES, REDIS, Simulated, after, ms, patience},
+    simulated_shops::{NODES, REDIS, SimulatedShops, after, long_retry, ms},
 };
 
 /// The locks that a purchase can hold.
@@ -32,12 +32,12 @@ fn is_simulated(row: &Strategy) -> bool {
 
 /// Simultaneous purchases at one simulated process, which must all succeed with this policy.
 async fn sell_to_all(
-    shops: &Simulated,
+    shops: &SimulatedShops,
     process: usize,
     buyers: usize,
     policy: RetryPolicy,
 ) -> Vec<Receipt> {
-    let order = || Order { patience: patience(policy), ..shops.order(60_000, 1) };
+    let order = || Order { patience: long_retry(policy), ..shops.order(60_000, 1) };
     join_all((0..buyers).map(|_| shops.buy_from(process, order(), Outcome::Sold))).await
 }
 
@@ -47,7 +47,7 @@ async fn every_retry_policy_eventually_acquires() {
     const BUYERS: usize = 10;
     for &policy in RetryPolicy::VARIANTS.iter().filter(|policy| **policy != RetryPolicy::None) {
         for strategy in [StrategyId::Safe, StrategyId::Mutex, StrategyId::Optimistic] {
-            let shops = Simulated::selling(strategy, BUYERS as u64).await;
+            let shops = SimulatedShops::with_stock(strategy, BUYERS as u64).await;
             let receipts = sell_to_all(&shops, 0, BUYERS, policy).await;
             // A FIFO waiter gets the lease by hand-over, without an attempt.
             let has_retried = receipts.iter().any(|receipt| receipt.retries > 0);
@@ -65,7 +65,7 @@ async fn every_retry_policy_is_selected_by_name() {
     server.reset("p", 100).await;
     for name in RetryPolicy::VARIANTS.iter().map(|policy| policy.name()) {
         let path = format!("/purchase?product=p&lock=safe&ttl=60s&retry={name}&base=5ms&cap=50ms");
-        server.post(&path).await.ended("sold");
+        server.post(&path).await.assert_outcome("sold");
         let series =
             format!("locklab_lock_acquisition_retries_count{{lock=\"safe\",retry=\"{name}\"}}");
         assert_eq!(server.metric(&series).await, 1.0);
@@ -79,10 +79,10 @@ async fn waits_are_recorded_by_retry_policy() {
     let buy = async |query: &str| server.post(&format!("/purchase?product=p&{query}")).await;
     server.reset("p", 9).await;
     for lock in ["safe", "mutex", "none", "atomic"] {
-        buy(&format!("lock={lock}&retry=jitter")).await.ended("sold");
+        buy(&format!("lock={lock}&retry=jitter")).await.assert_outcome("sold");
     }
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
-    buy("lock=safe&retry=fixed&base=20ms&max_retries=3&wait=60s").await.ended("busy");
+    buy("lock=safe&retry=fixed&base=20ms&max_retries=3&wait=60s").await.assert_outcome("busy");
 
     let metric = async |part: &str, retry: &str, outcome: &str| {
         let labels = format!("retry=\"{retry}\",outcome=\"{outcome}\"");
@@ -107,7 +107,8 @@ async fn timeout_and_retry_limit_end_the_wait() {
     let reply = server.post(&format!("{buy}&max_retries=3&wait=60s")).await;
     assert_eq!((reply.outcome(), &reply.json["retries"]), ("busy", &3.into()));
     assert!(reply.json["wait_ms"].as_f64().unwrap() >= 60.0, "{}", reply.text);
-    let reply = server.post(&format!("{buy}&max_retries=1000&wait=100ms")).await.ended("busy");
+    let reply =
+        server.post(&format!("{buy}&max_retries=1000&wait=100ms")).await.assert_outcome("busy");
     assert!(reply.json["retries"].as_u64().unwrap() < 1000, "{}", reply.text);
     assert_eq!(server.metric("locklab_lock_waiters{lock=\"safe\"}").await, 0.0);
 }
@@ -117,7 +118,7 @@ async fn timeout_and_retry_limit_end_the_wait() {
 async fn a_release_wakes_one_waiter() {
     const BUYERS: usize = 40;
     for row in locks().filter(|row| is_simulated(row)) {
-        let shops = Simulated::selling(row.id, BUYERS as u64).await;
+        let shops = SimulatedShops::with_stock(row.id, BUYERS as u64).await;
         let receipts = sell_to_all(&shops, 0, BUYERS, RetryPolicy::Notify).await;
         let retries: usize = receipts.iter().map(|receipt| receipt.retries as usize).sum();
         // One retry after subscribing, and a few after releases. Waking all would take 40² / 2.
@@ -133,8 +134,9 @@ async fn a_release_wakes_one_waiter_on_real_backends() {
     let server = Server::full(&[]).await;
     for lock in locks().filter(|row| !is_simulated(row)).map(|row| row.name) {
         server.reset_for(lock, lock, BUYERS as u64).await;
-        let patience = "retry=notify&wait=60s&max_retries=1000&ttl=60s";
-        let replies = server.race(BUYERS, &format!("product={lock}&lock={lock}&{patience}")).await;
+        let retry_query = "retry=notify&wait=60s&max_retries=1000&ttl=60s";
+        let replies =
+            server.race(BUYERS, &format!("product={lock}&lock={lock}&{retry_query}")).await;
         assert_eq!(count(&replies, "sold"), BUYERS, "{lock}");
         let attempts = server.attempts(lock).await;
         assert!(attempts <= 8.0 * BUYERS as f64, "{lock}: {attempts} attempts");
@@ -146,7 +148,7 @@ async fn a_release_wakes_one_waiter_on_real_backends() {
 async fn the_ttl_of_a_dead_holder_ends_the_wait() {
     for row in locks().filter(|row| is_simulated(row) && row.id != StrategyId::Mutex) {
         for policy in [RetryPolicy::Notify, RetryPolicy::Fifo] {
-            let shops = Simulated::selling(row.id, 1).await;
+            let shops = SimulatedShops::with_stock(row.id, 1).await;
             let faults = shops.fault("crash@after-acquire");
             shops.buy(Order { faults, ..shops.order(4_000, 1) }, Outcome::Error).await;
             let next = sell_to_all(&shops, 1, 1, policy).await.remove(0);
@@ -162,26 +164,29 @@ async fn the_ttl_of_a_dead_holder_ends_the_wait() {
 async fn the_ttl_of_a_dead_holder_ends_the_wait_on_real_backends() {
     let server = Server::full(&[]).await;
     let real = locks().filter(|row| !is_simulated(row));
-    let each = real.flat_map(|row| ["notify", "fifo"].map(|retry| (row.name, retry)));
-    let each = each.map(async |(lock, retry)| {
+    let tasks = real.flat_map(|row| ["notify", "fifo"].map(|retry| (row.name, retry)));
+    let tasks = tasks.map(async |(lock, retry)| {
         let product = format!("{lock}-{retry}");
         server.reset_for(lock, &product, 1).await;
         let buy = format!("/purchase?product={product}&lock={lock}&retry={retry}&wait=60s");
-        server.post(&format!("{buy}&ttl=4s&fault=crash@after-acquire")).await.ended("error");
-        let next = server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
+        server
+            .post(&format!("{buy}&ttl=4s&fault=crash@after-acquire"))
+            .await
+            .assert_outcome("error");
+        let next = server.post(&format!("{buy}&ttl=60s")).await.assert_outcome("sold");
         assert!(next.json["retries"].as_u64().unwrap() <= 3, "{product}: {}", next.text);
     });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 /// Redlock needs a majority of its nodes: nobody waits for the others, which somebody else may hold
 /// for much longer.
 #[tokio::test(start_paused = true)]
 async fn redlock_does_not_wait_for_a_minority() {
-    let shops = Simulated::selling(StrategyId::Redlock, 1).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Redlock, 1).await;
     shops.occupy(&NODES[..2], "p", 600_000);
     shops.occupy(&NODES[2..], "p", 3_000);
-    let order = Order { patience: patience(RetryPolicy::Notify), ..shops.order(5_000, 1) };
+    let order = Order { patience: long_retry(RetryPolicy::Notify), ..shops.order(5_000, 1) };
     let waited = shops.buy(order, Outcome::Sold).await.wait;
     assert!((ms(3_000)..ms(3_100)).contains(&waited), "{waited:?}");
 }
@@ -192,31 +197,32 @@ async fn redlock_does_not_wait_for_a_minority() {
 #[ignore = "slow"]
 async fn fifo_serves_in_arrival_order() {
     const BUYERS: usize = 6;
-    let farm = Farm::start().await;
-    let server = farm.server(&[]);
+    let backends = Backends::start().await;
+    let server = backends.server(&[]);
     for row in locks() {
         let lock = row.name;
         server.reset_for(lock, lock, BUYERS as u64 + 1).await;
         let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s");
         let holder = server.hold(&buy, "work").await;
         let mut waiters = Vec::new();
-        for place in 1..=BUYERS {
+        for position in 1..=BUYERS {
             waiters.push(server.begin(&format!("{buy}&retry=fifo&wait=60s")));
-            server.has_waiters(lock, place).await;
+            server.wait_for_waiters(lock, position).await;
         }
-        holder.resume().await.ended("sold");
-        for (place, waiter) in (1..).zip(waiters) {
-            let reply = Reply::to(waiter).await.ended("sold");
-            assert_eq!(reply.json["stock_after"], BUYERS - place, "{lock}: in arrival order");
+        holder.resume().await.assert_outcome("sold");
+        for (position, waiter) in (1..).zip(waiters) {
+            let reply = Reply::to(waiter).await.assert_outcome("sold");
+            assert_eq!(reply.json["stock_after"], BUYERS - position, "{lock}: in arrival order");
         }
         assert_sold(&server.audit(lock).await, BUYERS + 1);
         // A hand-over needs half a lease: 3 s under ZooKeeper, which a stall can use up.
-        let least = if row.backend == Backend::ZooKeeper { BUYERS - 2 } else { BUYERS - 1 };
+        let min = if row.backend == Backend::ZooKeeper { BUYERS - 2 } else { BUYERS - 1 };
         let series = format!("locklab_lock_hand_overs_total{{lock=\"{lock}\"}}");
         let hand_overs = server.metric(&series).await as usize;
-        assert!((least..BUYERS).contains(&hand_overs), "{lock}: {hand_overs} hand-overs");
+        assert!((min..BUYERS).contains(&hand_overs), "{lock}: {hand_overs} hand-overs");
         assert!(server.attempts(lock).await <= 6.0, "{lock}: only the first waiter tried");
-        until("the last buyer has released the lock", async || !farm.is_locked(lock).await).await;
+        until("the last buyer has released the lock", async || !backends.is_locked(lock).await)
+            .await;
     }
 }
 
@@ -232,15 +238,15 @@ async fn disconnected_fifo_waiter_blocks_no_one() {
         let holder = server.hold(&buy, "work").await;
         let wait = || server.begin(&format!("{buy}&retry=fifo&wait=60s"));
         let leaving = [wait(), wait()];
-        server.has_waiters(lock, 2).await;
+        server.wait_for_waiters(lock, 2).await;
         let last = wait();
-        server.has_waiters(lock, 3).await;
+        server.wait_for_waiters(lock, 3).await;
         for waiter in leaving {
             waiter.abort();
         }
-        server.has_waiters(lock, 1).await;
-        holder.resume().await.ended("sold");
-        Reply::to(last).await.ended("sold");
+        server.wait_for_waiters(lock, 1).await;
+        holder.resume().await.assert_outcome("sold");
+        Reply::to(last).await.assert_outcome("sold");
         assert_eq!(server.audit(lock).await["sold"], 2, "{lock}");
     }
 }
@@ -248,8 +254,8 @@ async fn disconnected_fifo_waiter_blocks_no_one() {
 /// Without a lock, there is nothing to wait for: a second buyer buys the same unit.
 #[tokio::test(start_paused = true)]
 async fn fifo_does_not_queue_without_a_lock() {
-    let shops = Simulated::selling(StrategyId::None, 1).await;
-    let first = Order { patience: patience(RetryPolicy::Fifo), ..shops.order(5_000, 10_000) };
+    let shops = SimulatedShops::with_stock(StrategyId::None, 1).await;
+    let first = Order { patience: long_retry(RetryPolicy::Fifo), ..shops.order(5_000, 10_000) };
     let second = after(100, async || sell_to_all(&shops, 0, 1, RetryPolicy::Fifo).await);
     tokio::join!(shops.buy(first, Outcome::Sold), second);
 }
@@ -259,7 +265,7 @@ async fn fifo_does_not_queue_without_a_lock() {
 async fn handovers_do_not_starve_other_servers() {
     const BUYERS: usize = 60;
     for strategy in [StrategyId::Safe, StrategyId::Watchdog, StrategyId::Fenced] {
-        let shops = Simulated::selling(strategy, 2 * BUYERS as u64).await;
+        let shops = SimulatedShops::with_stock(strategy, 2 * BUYERS as u64).await;
         // Both queues fill before the first sale.
         shops.occupy(&[REDIS], "p", 100);
         let queues = [0, 1].map(|process| sell_to_all(&shops, process, BUYERS, RetryPolicy::Fifo));
@@ -270,6 +276,6 @@ async fn handovers_do_not_starve_other_servers() {
             // The first holder, and 16 hand-overs.
             assert_eq!(longest, Some(17), "{strategy:?}: {stock:?}");
         }
-        shops.has_sold("p", 2 * BUYERS as i64).await;
+        shops.assert_sold("p", 2 * BUYERS as i64).await;
     }
 }

@@ -7,22 +7,22 @@ use locklab_shop::product::Product;
 use nix::sys::signal::Signal;
 
 use crate::support::{
-    backends::Farm,
-    lock_harness::Bench,
+    backends::Backends,
+    lock_harness::LockHarness,
     locklab_server::{Reply, assert_sold, until},
-    zookeeper_server::breakable,
+    zookeeper_server::with_dedicated_zookeeper,
 };
 
 /// The line for the lock of `p` at one of them.
-struct Line {
+struct LockQueue {
     lock: &'static str,
-    farm: Farm,
+    backends: Backends,
 }
 
-impl Line {
+impl LockQueue {
     async fn both() -> [Self; 2] {
-        let (etcd, zookeeper) = tokio::join!(Farm::with_etcd(), Farm::with_zookeeper());
-        [Self { lock: "etcd", farm: etcd }, Self { lock: "zookeeper", farm: zookeeper }]
+        let (etcd, zookeeper) = tokio::join!(Backends::with_etcd(), Backends::with_zookeeper());
+        [Self { lock: "etcd", backends: etcd }, Self { lock: "zookeeper", backends: zookeeper }]
     }
 
     fn buy(&self, parameters: &str) -> String {
@@ -30,46 +30,46 @@ impl Line {
     }
 
     /// Whoever holds or wants the lock, the oldest first.
-    async fn places(&self) -> Vec<String> {
+    async fn entries(&self) -> Vec<String> {
         match self.lock {
-            "etcd" => self.farm.etcd.keys("p").await,
+            "etcd" => self.backends.etcd.keys("p").await,
             _ => {
-                let nodes = self.farm.zookeeper.nodes("p").await.into_iter();
+                let nodes = self.backends.zookeeper.nodes("p").await.into_iter();
                 nodes.map(|name| format!("/locklab/p/{name}")).collect()
             }
         }
     }
 
     /// Waits until so many stand there.
-    async fn has(&self, places: usize) {
-        let is_so_long = async || self.places().await.len() == places;
-        until(&format!("{places} stand in line at {}", self.lock), is_so_long).await;
+    async fn wait_for_length(&self, length: usize) {
+        let has_length = async || self.entries().await.len() == length;
+        until(&format!("{length} stand in line at {}", self.lock), has_length).await;
     }
 
     /// Waits until nothing is left of anybody.
-    async fn empties(&self) {
-        self.has(0).await;
+    async fn wait_until_empty(&self) {
+        self.wait_for_length(0).await;
         if self.lock == "etcd" {
-            until("no lease is left", async || self.farm.etcd.leases().await == 0).await;
+            until("no lease is left", async || self.backends.etcd.leases().await == 0).await;
         }
     }
 
     /// Another program takes its place, and keeps it until that is taken away.
-    async fn stranger(&self) -> String {
+    async fn add_foreign_entry(&self) -> String {
         if self.lock == "zookeeper" {
-            return self.farm.zookeeper.contend("p", "ffff__lock__").await;
+            return self.backends.zookeeper.contend("p", "ffff__lock__").await;
         }
-        let place = "locklab/p/stranger".to_owned();
-        self.farm.etcd.connect().await.put(&*place, "", None).await.unwrap();
-        place
+        let entry = "locklab/p/stranger".to_owned();
+        self.backends.etcd.connect().await.put(&*entry, "", None).await.unwrap();
+        entry
     }
 
     /// Takes a place away by hand.
-    async fn remove(&self, place: &str) {
+    async fn remove(&self, entry: &str) {
         if self.lock == "zookeeper" {
-            self.farm.zookeeper.client().await.delete(place, None).await.unwrap();
+            self.backends.zookeeper.client().await.delete(entry, None).await.unwrap();
         } else {
-            self.farm.etcd.connect().await.delete(place, None).await.unwrap();
+            self.backends.etcd.connect().await.delete(entry, None).await.unwrap();
         }
     }
 }
@@ -83,44 +83,45 @@ fn token(reply: &Reply) -> u64 {
 #[tokio::test]
 async fn waiters_are_served_in_arrival_order() {
     const WAITERS: usize = 6;
-    let etcd = Line { lock: "etcd", farm: Farm::with_etcd().await };
+    let etcd = LockQueue { lock: "etcd", backends: Backends::with_etcd().await };
     // Watches are counted for all that use it.
-    let zookeeper = Line { lock: "zookeeper", farm: breakable().await };
+    let zookeeper = LockQueue { lock: "zookeeper", backends: with_dedicated_zookeeper().await };
     // To join the line of ZooKeeper takes two commands.
-    join_all([(etcd, WAITERS), (zookeeper, 2 * WAITERS)].map(async |(line, looks_first)| {
-        let servers = [line.farm.server(&[]), line.farm.server(&[])];
+    join_all([(etcd, WAITERS), (zookeeper, 2 * WAITERS)].map(async |(queue, looks_first)| {
+        let servers = [queue.backends.server(&[]), queue.backends.server(&[])];
         servers[0].reset("p", WAITERS as u64).await;
-        let stranger = line.stranger().await;
+        let foreign_entry = queue.add_foreign_entry().await;
         let mut waiting = Vec::new();
-        for place in 0..WAITERS {
-            let buy = line.buy("retry=notify&wait=60s&ttl=60s");
-            waiting.push(servers[place % 2].begin(&buy));
-            line.has(place + 2).await;
+        for entry in 0..WAITERS {
+            let buy = queue.buy("retry=notify&wait=60s&ttl=60s");
+            waiting.push(servers[entry % 2].begin(&buy));
+            queue.wait_for_length(entry + 2).await;
         }
         let watches = async |total: usize| {
-            let wanted = format!("watching {total} paths\nTotal watches:{total}\n");
-            line.lock == "etcd" || line.farm.zookeeper.ask("wchs").await.ends_with(&wanted)
+            let expected = format!("watching {total} paths\nTotal watches:{total}\n");
+            queue.lock == "etcd"
+                || queue.backends.zookeeper.four_letter_word("wchs").await.ends_with(&expected)
         };
         until("each watches another node", async || watches(WAITERS).await).await;
-        let looks = async || {
+        let reads = async || {
             let [one, other] = &servers;
-            one.asked(line.lock, "acquire", "ok").await
-                + other.asked(line.lock, "acquire", "ok").await
+            one.backend_requests(queue.lock, "acquire", "ok").await
+                + other.backend_requests(queue.lock, "acquire", "ok").await
         };
-        until("everybody has looked", async || looks().await >= looks_first as f64).await;
-        let before = looks().await;
-        line.remove(&stranger).await;
+        until("everybody has looked", async || reads().await >= looks_first as f64).await;
+        let before = reads().await;
+        queue.remove(&foreign_entry).await;
         let mut last = 0;
-        for (place, reply) in waiting.into_iter().enumerate() {
-            let reply = Reply::to(reply).await.ended("sold");
-            assert_eq!(reply.json["stock_after"], WAITERS - 1 - place, "in the order of arrival");
+        for (entry, reply) in waiting.into_iter().enumerate() {
+            let reply = Reply::to(reply).await.assert_outcome("sold");
+            assert_eq!(reply.json["stock_after"], WAITERS - 1 - entry, "in the order of arrival");
             assert_eq!(reply.json["retries"], 0, "who stands in a line does not try again");
             assert!(token(&reply) > last, "and so are their tokens");
             last = token(&reply);
         }
-        assert_eq!(looks().await - before, WAITERS as f64, "nobody looks who is not called");
-        line.empties().await;
-        assert!(watches(0).await, "{}", line.lock);
+        assert_eq!(reads().await - before, WAITERS as f64, "nobody looks who is not called");
+        queue.wait_until_empty().await;
+        assert!(watches(0).await, "{}", queue.lock);
     }))
     .await;
 }
@@ -129,23 +130,23 @@ async fn waiters_are_served_in_arrival_order() {
 /// waiter behind it.
 #[tokio::test]
 async fn cancelled_waiter_leaves_the_queue() {
-    join_all(Line::both().await.map(async |line| {
-        let server = line.farm.server(&[]);
+    join_all(LockQueue::both().await.map(async |queue| {
+        let server = queue.backends.server(&[]);
         server.reset("p", 1).await;
-        let stranger = line.stranger().await;
-        let buy = |wait: &str| line.buy(&format!("retry=notify&ttl=60s&wait={wait}"));
+        let foreign_entry = queue.add_foreign_entry().await;
+        let buy = |wait: &str| queue.buy(&format!("retry=notify&ttl=60s&wait={wait}"));
         let leaving = server.begin(&buy("60s"));
-        line.has(2).await;
+        queue.wait_for_length(2).await;
         let staying = server.begin(&buy("60s"));
-        line.has(3).await;
-        server.post(&buy("200ms")).await.ended("busy");
-        line.has(3).await;
+        queue.wait_for_length(3).await;
+        server.post(&buy("200ms")).await.assert_outcome("busy");
+        queue.wait_for_length(3).await;
         leaving.abort();
-        line.has(2).await;
+        queue.wait_for_length(2).await;
         assert_eq!(server.audit("p").await["sold"], 0, "the stranger still holds it");
-        line.remove(&stranger).await;
-        Reply::to(staying).await.ended("sold");
-        line.empties().await;
+        queue.remove(&foreign_entry).await;
+        Reply::to(staying).await.assert_outcome("sold");
+        queue.wait_until_empty().await;
     }))
     .await;
 }
@@ -155,25 +156,25 @@ async fn cancelled_waiter_leaves_the_queue() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn lost_queue_entry_is_detected_while_waiting() {
-    join_all(Line::both().await.map(async |line| {
-        let paused = line.farm.server(&[]);
-        let other = line.farm.server(&[]);
+    join_all(LockQueue::both().await.map(async |queue| {
+        let paused = queue.backends.server(&[]);
+        let other = queue.backends.server(&[]);
         paused.reset("p", 2).await;
-        let stranger = line.stranger().await;
-        let waiter = paused.begin(&line.buy("wait=60s&ttl=6s&retry=notify"));
+        let foreign_entry = queue.add_foreign_entry().await;
+        let waiter = paused.begin(&queue.buy("wait=60s&ttl=6s&retry=notify"));
         // After this many replies, the server knows that its entry exists.
-        let reads = if line.lock == "zookeeper" { 2.0 } else { 1.0 };
-        line.has(2).await;
-        let replies = async || paused.asked(line.lock, "acquire", "ok").await;
+        let reads = if queue.lock == "zookeeper" { 2.0 } else { 1.0 };
+        queue.wait_for_length(2).await;
+        let replies = async || paused.backend_requests(queue.lock, "acquire", "ok").await;
         until("the buyer waits for its predecessor", async || replies().await >= reads).await;
         paused.signal(Signal::SIGSTOP);
-        line.has(1).await;
-        line.remove(&stranger).await;
-        let holder = other.hold(&line.buy("ttl=60s"), "work").await;
+        queue.wait_for_length(1).await;
+        queue.remove(&foreign_entry).await;
+        let holder = other.hold(&queue.buy("ttl=60s"), "work").await;
         paused.signal(Signal::SIGCONT);
-        line.has(2).await;
-        assert_eq!(holder.resume().await.ended("sold").json["stock_after"], 1);
-        let waiter = Reply::to(waiter).await.ended("sold");
+        queue.wait_for_length(2).await;
+        assert_eq!(holder.resume().await.assert_outcome("sold").json["stock_after"], 1);
+        let waiter = Reply::to(waiter).await.assert_outcome("sold");
         assert_eq!(waiter.json["stock_after"], 0);
         assert!(waiter.json["retries"].as_u64() >= Some(1), "{}", waiter.text);
         assert_sold(&other.audit("p").await, 2);
@@ -185,18 +186,18 @@ async fn lost_queue_entry_is_detected_while_waiting() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn deleted_holder_entry_is_a_lost_lease() {
-    join_all(Line::both().await.map(async |line| {
-        let server = line.farm.server(&[]);
+    join_all(LockQueue::both().await.map(async |queue| {
+        let server = queue.backends.server(&[]);
         server.reset("p", 1).await;
         let remove = async {
             // Its place is there a moment before it knows that it has the lock.
-            until("it has the lock", async || server.attempts(line.lock).await > 0.0).await;
-            line.remove(&line.places().await[0]).await;
+            until("it has the lock", async || server.attempts(queue.lock).await > 0.0).await;
+            queue.remove(&queue.entries().await[0]).await;
         };
-        server.post_and(&line.buy("ttl=9s&delay=60s"), remove).await.ended("lost");
+        server.post_while(&queue.buy("ttl=9s&delay=60s"), remove).await.assert_outcome("lost");
         assert_eq!(server.audit("p").await["sold"], 0);
-        assert_eq!(server.lock_total(line.lock, "releases", "expired").await, 1.0);
-        line.empties().await;
+        assert_eq!(server.lock_total(queue.lock, "releases", "expired").await, 1.0);
+        queue.wait_until_empty().await;
     }))
     .await;
 }
@@ -206,20 +207,21 @@ async fn deleted_holder_entry_is_a_lost_lease() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_lease_lost_while_paused_is_fenced() {
-    join_all(Line::both().await.map(async |line| {
-        let paused = line.farm.server(&[]);
-        let other = line.farm.server(&[]);
+    join_all(LockQueue::both().await.map(async |queue| {
+        let paused = queue.backends.server(&[]);
+        let other = queue.backends.server(&[]);
         paused.reset("p", 3).await;
         // `write` comes after the last check of the lease.
-        let first = paused.hold(&line.buy("ttl=6s"), "write").await;
+        let first = paused.hold(&queue.buy("ttl=6s"), "write").await;
         paused.signal(Signal::SIGSTOP);
-        let second = other.post(&line.buy("ttl=60s&retry=notify&wait=60s")).await.ended("sold");
+        let second =
+            other.post(&queue.buy("ttl=60s&retry=notify&wait=60s")).await.assert_outcome("sold");
         paused.signal(Signal::SIGCONT);
-        let first = first.resume().await.ended("fenced");
+        let first = first.resume().await.assert_outcome("fenced");
         assert!(token(&first) < token(&second), "{} before {}", first.text, second.text);
         assert_sold(&other.audit("p").await, 1);
-        paused.sells(&line.buy("ttl=60s")).await;
-        line.empties().await;
+        paused.wait_for_sale(&queue.buy("ttl=60s")).await;
+        queue.wait_until_empty().await;
     }))
     .await;
 }
@@ -227,18 +229,18 @@ async fn a_lease_lost_while_paused_is_fenced() {
 /// The lock of a killed server stays held until its entry is gone, and then passes to the waiter.
 #[tokio::test]
 async fn dead_holders_lock_passes_to_the_next_waiter() {
-    join_all(Line::both().await.map(async |line| {
-        let dying = line.farm.server(&[]);
-        let other = line.farm.server(&[]);
-        dying.reset("p", 1).await;
-        let _holder = dying.hold(&line.buy("ttl=60s"), "work").await;
-        let waiter = other.begin(&line.buy("ttl=60s&retry=notify&wait=60s"));
-        line.has(2).await;
-        let entry = line.places().await.remove(0);
-        dying.signal(Signal::SIGKILL);
-        other.post(&line.buy("retry=none")).await.ended("busy");
-        line.remove(&entry).await;
-        Reply::to(waiter).await.ended("sold");
+    join_all(LockQueue::both().await.map(async |queue| {
+        let victim = queue.backends.server(&[]);
+        let other = queue.backends.server(&[]);
+        victim.reset("p", 1).await;
+        let _holder = victim.hold(&queue.buy("ttl=60s"), "work").await;
+        let waiter = other.begin(&queue.buy("ttl=60s&retry=notify&wait=60s"));
+        queue.wait_for_length(2).await;
+        let entry = queue.entries().await.remove(0);
+        victim.signal(Signal::SIGKILL);
+        other.post(&queue.buy("retry=none")).await.assert_outcome("busy");
+        queue.remove(&entry).await;
+        Reply::to(waiter).await.assert_outcome("sold");
     }))
     .await;
 }
@@ -248,14 +250,14 @@ async fn dead_holders_lock_passes_to_the_next_waiter() {
 #[tokio::test]
 async fn failed_attempt_leaves_no_queue_entry() {
     for lock in ["etcd", "zookeeper"] {
-        let bench = Bench::new(lock, RedisMode::Multiplexed).await;
-        let claims = [(); 5].map(|()| bench.claim(&Product::default()));
-        let attempts = join_all(claims.iter().map(|claim| bench.lock.attempt(claim))).await;
+        let harness = LockHarness::new(lock, RedisMode::Multiplexed).await;
+        let claims = [(); 5].map(|()| harness.claim(&Product::default()));
+        let attempts = join_all(claims.iter().map(|claim| harness.lock.attempt(claim))).await;
         let won = attempts.iter().filter(|it| matches!(it, Ok(Attempt::Granted(_)))).count();
-        let left = match lock {
-            "etcd" => bench.farm.etcd.leases().await,
-            _ => bench.farm.zookeeper.nodes("default").await.len(),
+        let remaining = match lock {
+            "etcd" => harness.backends.etcd.leases().await,
+            _ => harness.backends.zookeeper.nodes("default").await.len(),
         };
-        assert_eq!((won, left), (1, 1), "{attempts:?}");
+        assert_eq!((won, remaining), (1, 1), "{attempts:?}");
     }
 }

@@ -9,15 +9,15 @@ use locklab_shop::{
 };
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     contract_checks::{
-        conserve_units, lose_the_lease, renew_during_long_work, sell_one_unit,
+        assert_lease_loss_outcome, conserve_units, renew_during_long_work, sell_one_unit,
         sell_one_unit_at_both,
     },
     locklab_server::{Server, until},
     redis_server::Redis,
     shared_servers,
-    simulated_shops::{Simulated, after},
+    simulated_shops::{SimulatedShops, after},
 };
 
 /// Generates a module for each strategy, with a test for each guarantee of its group.
@@ -106,37 +106,37 @@ fn strategy(module: &str) -> &'static Strategy {
 }
 
 /// Starts servers, and only the backends that the strategy needs.
-async fn deploy<const SERVERS: usize>(row: &Strategy) -> (Farm, [Server; SERVERS]) {
-    let farm = match shared_servers::servers(&[row.name]).await {
-        Some(farm) => farm,
-        None => Farm::bare(Redis::start().await),
+async fn deploy<const SERVERS: usize>(row: &Strategy) -> (Backends, [Server; SERVERS]) {
+    let backends = match shared_servers::servers(&[row.name]).await {
+        Some(backends) => backends,
+        None => Backends::redis_only(Redis::start().await),
     };
-    let servers = [(); SERVERS].map(|()| farm.server(&[]));
+    let servers = [(); SERVERS].map(|()| backends.server(&[]));
     for server in &servers {
-        server.offers(row.name).await;
+        server.wait_until_available(row.name).await;
     }
-    (farm, servers)
+    (backends, servers)
 }
 
 async fn on_one_server(row: &Strategy) {
-    let (_farm, [server]) = deploy(row).await;
+    let (_backends, [server]) = deploy(row).await;
     sell_one_unit(&server, &[row]).await;
     conserve_units(&server, &[row]).await;
 }
 
 async fn on_two_servers(row: &Strategy) {
-    let (_farm, servers) = deploy(row).await;
+    let (_backends, servers) = deploy(row).await;
     sell_one_unit_at_both(&servers, &[row]).await;
 }
 
 async fn after_lease_expiry(row: &Strategy) {
-    let (farm, servers) = deploy(row).await;
-    lose_the_lease(&farm, &servers, row).await;
+    let (backends, servers) = deploy(row).await;
+    assert_lease_loss_outcome(&backends, &servers, row).await;
 }
 
 async fn during_long_work(row: &Strategy) {
-    let (farm, servers) = deploy(row).await;
-    renew_during_long_work(&farm, &servers, row).await;
+    let (backends, servers) = deploy(row).await;
+    renew_during_long_work(&backends, &servers, row).await;
 }
 
 #[test]
@@ -156,7 +156,7 @@ async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
     for row in STRATEGIES.iter().filter(|it| past_ttl.contains(&it.expected)) {
         let name = row.name;
-        let shops = Simulated::selling(row.id, 1).await;
+        let shops = SimulatedShops::with_stock(row.id, 1).await;
         let second = after(5_000, async || shops.buy_from(1, shops.order(4_000, 1), Sold).await);
         let (first, second) = tokio::join!(shops.buy(shops.order(4_000, 12_000), Sold), second);
         assert!(first.violation.is_some() && second.violation.is_none(), "{first:?} {second:?}");
@@ -175,13 +175,13 @@ async fn late_release_frees_another_holder_only_with_naive() {
         // The buyer reads the stock, works, and writes it.
         proxy.hold_after(1, &format!("inventory:{name}"));
         let path = format!("/purchase?product={name}&lock={name}&ttl=60s");
-        let stranger = async {
+        let other_holder = async {
             proxy.held().await;
             // As if its lease had run out.
             let () = redis.send(&["SET", &format!("lock:{name}"), "a stranger"]).await;
             proxy.pass();
         };
-        server.post_and(&path, stranger).await.ended("sold");
+        server.post_while(&path, other_holder).await.assert_outcome("sold");
         assert_eq!(redis.is_locked(name).await, survives, "{name}");
         assert_eq!(server.lock_total(name, "releases", "stolen").await, 1.0);
     }
@@ -193,7 +193,7 @@ async fn naive_never_expires_after_a_crash_between_commands() {
     let (redis, proxy, crashing) = Redis::behind_proxy(&[]).await;
     crashing.reset("p", 1).await;
     proxy.hold_at("PEXPIRE");
-    crashing.killed_during("/purchase?product=p&lock=naive", proxy.held()).await;
+    crashing.kill_during("/purchase?product=p&lock=naive", proxy.held()).await;
     let ttl: i64 = redis.send(&["TTL", "lock:p"]).await;
     assert_eq!(ttl, -1, "naive was not caught stuck for ever");
     let other = redis.server(&[]);
@@ -211,19 +211,19 @@ async fn delayed_write_does_not_overlap_the_next_holder() {
     let buy = "/purchase?product=p&lock=safe&ttl=60s";
     // Loads the scripts, or the delayed write would fail with NOSCRIPT.
     delayed.reset("p", 1).await;
-    delayed.post(buy).await.ended("sold");
+    delayed.post(buy).await.assert_outcome("sold");
     delayed.reset("p", 1).await;
     let holder = delayed.hold(buy, "write").await;
     proxy.hold_at("inventory:p");
-    let reply = holder.resume().await.put_off();
+    let reply = holder.resume().await.assert_unavailable();
     let detail = reply.json["detail"].as_str().unwrap();
     assert!(detail.starts_with("at the write step, "), "{}", reply.text);
     assert_eq!(delayed.orphans("safe", "write_unknown").await, 1.0);
-    other.post(buy).await.ended("busy");
+    other.post(buy).await.assert_outcome("busy");
     proxy.pass();
     until("the late write lands", async || other.audit("p").await["sold"] == 1).await;
     redis.release("p").await;
-    other.post(buy).await.ended("sold_out");
+    other.post(buy).await.assert_outcome("sold_out");
     assert_eq!(other.audit("p").await["ok"], true);
 }
 

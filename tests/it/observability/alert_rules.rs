@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::support::{
     cpu_budget::{Share, reserve},
     locklab_server::Server,
-    promql::{collect_metrics, known, promtool, rules, yaml},
+    promql::{collect_metrics, known_series, promtool, rules, yaml},
     repository::{files, read},
 };
 
@@ -29,8 +29,8 @@ fn alerts() -> BTreeMap<Alert, Value> {
     let mut alerts = BTreeMap::new();
     for rule in rules().into_iter().filter(|rule| !rule["alert"].is_null()) {
         let alert = (text(&rule["alert"]), text(&rule["labels"]["severity"]));
-        let twice = alerts.insert(alert, rule);
-        assert_eq!(twice, None, "an alert of that severity is there already");
+        let duplicate = alerts.insert(alert, rule);
+        assert_eq!(duplicate, None, "an alert of that severity is there already");
     }
     alerts
 }
@@ -156,11 +156,11 @@ fn the_runbook_has_a_section_for_every_alert() {
 
 #[test]
 fn rules_and_their_tests_name_real_metrics() {
-    let mut named = BTreeSet::new();
-    rules().iter().chain(&rule_tests()).for_each(|node| collect_metrics(node, &mut named));
-    assert!(named.len() > 30, "the rules name {named:?}");
-    let known = known();
-    let unknown: Vec<_> = named.difference(&known).collect();
+    let mut names = BTreeSet::new();
+    rules().iter().chain(&rule_tests()).for_each(|node| collect_metrics(node, &mut names));
+    assert!(names.len() > 30, "the rules name {names:?}");
+    let known = known_series();
+    let unknown: Vec<_> = names.difference(&known).collect();
     assert!(unknown.is_empty(), "neither exported nor recorded: {unknown:?}");
 }
 

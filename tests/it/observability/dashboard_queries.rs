@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::support::{
     dashboards::{Dashboard, list, metric_of, parse, selectors, text},
-    promql::known,
+    promql::known_series,
     repository::read,
 };
 
@@ -23,21 +23,21 @@ fn metrics(expr: &str) -> BTreeSet<String> {
 /// Every metric that a dashboard names is there, and every one that is exported is on a dashboard.
 #[test]
 fn dashboards_show_every_metric_and_no_other() {
-    let mut named = BTreeSet::new();
+    let mut names = BTreeSet::new();
     for dashboard in Dashboard::all() {
         for query in dashboard.queries() {
-            named.extend(metrics(&query.expr));
+            names.extend(metrics(&query.expr));
         }
     }
     for name in exporter::definitions().map(|it| it.name) {
-        let shown =
-            ["", "_bucket", "_count"].iter().any(|it| named.contains(&format!("{name}{it}")));
-        assert!(shown, "no dashboard shows {name}");
+        let is_shown =
+            ["", "_bucket", "_count"].iter().any(|it| names.contains(&format!("{name}{it}")));
+        assert!(is_shown, "no dashboard shows {name}");
     }
     // k6 exports its own metrics.
-    named.retain(|name| !name.starts_with("k6_") && !OF_PROMETHEUS.contains(&&**name));
-    let known = known();
-    let unknown: Vec<_> = named.difference(&known).collect();
+    names.retain(|name| !name.starts_with("k6_") && !OF_PROMETHEUS.contains(&&**name));
+    let known = known_series();
+    let unknown: Vec<_> = names.difference(&known).collect();
     assert!(unknown.is_empty(), "neither exported nor recorded: {unknown:?}");
 }
 
@@ -45,14 +45,14 @@ fn dashboards_show_every_metric_and_no_other() {
 /// jobs are theirs as well.
 #[test]
 fn queries_select_only_locklab() {
-    let is_of_others_too = |name: &str| {
+    let is_generic = |name: &str| {
         name == "up" || ["http_server_", "process_"].iter().any(|prefix| name.starts_with(prefix))
     };
     for query in Dashboard::all().iter().flat_map(Dashboard::queries) {
-        let named = metrics(&query.expr);
-        let needs_limit = named.iter().any(|name| is_of_others_too(name));
+        let names = metrics(&query.expr);
+        let needs_limit = names.iter().any(|name| is_generic(name));
         let is_limited =
-            named.contains("locklab_build_info") || query.expr.contains("and on (job, instance)");
+            names.contains("locklab_build_info") || query.expr.contains("and on (job, instance)");
         assert!(!needs_limit || is_limited, "{}: {}", query.at, query.expr);
     }
 }
@@ -87,14 +87,14 @@ fn graphs_resolve_a_short_burst() {
         for panel in dashboard.panels() {
             let targets = list(&panel["targets"]);
             let over_time = targets.iter().any(|it| it["instant"] != true);
-            let at = format!("{}: {}", dashboard.file, text(panel, "title"));
-            assert_eq!(over_time, panel["interval"] == "1s", "{at}: interval 1s");
+            let location = format!("{}: {}", dashboard.file, text(panel, "title"));
+            assert_eq!(over_time, panel["interval"] == "1s", "{location}: interval 1s");
             for target in targets {
                 let expr = text(target, "expr");
                 if expr.contains("$__rate_interval") {
                     // Only what k6 pushes has no job: it comes every five seconds.
                     let interval = if expr.contains("job=~") { "1s" } else { "5s" };
-                    assert_eq!(text(target, "interval"), interval, "{at}: {expr}");
+                    assert_eq!(text(target, "interval"), interval, "{location}: {expr}");
                 }
             }
         }
@@ -149,10 +149,10 @@ fn rejected_requests_are_excluded_from_latency() {
     let run = dashboards.iter().find(|it| it.json["uid"] == "locklab-k6").unwrap();
     let shows_latency = |panel: &&Value| text(panel, "title").to_lowercase().contains("latency");
     let panels = run.panels().into_iter().filter(shows_latency);
-    let asked: Vec<&str> =
+    let expressions: Vec<&str> =
         panels.flat_map(|it| list(&it["targets"])).map(|it| text(it, "expr")).collect();
-    assert_eq!(asked.len(), 3, "{asked:?}");
-    for expr in asked {
+    assert_eq!(expressions.len(), 3, "{expressions:?}");
+    for expr in expressions {
         let decided = ["(k6_purchase_latency_", "http_response_status_code=\"200\""];
         assert!(decided.iter().any(|it| expr.contains(it)), "{expr}");
     }

@@ -8,7 +8,7 @@ use strum::VariantArray;
 use tokio::process::Command;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     cpu_budget::{Share, reserve},
     dashboards::{Dashboard, Query, SCRAPE, metric_of, parse, selectors, with_durations},
     experiment_recipes::{Recipe, recipes},
@@ -31,31 +31,31 @@ const MAY_STAY_AT_ZERO: &[(&str, &str)] = &[
 /// A lab to watch: Locklab and its servers, and a Prometheus that asks it.
 struct Lab {
     server: Server,
-    farm: Farm,
+    backends: Backends,
     prometheus: Prometheus,
 }
 
 impl Lab {
     /// With the flags that the document says.
-    async fn start(farm: Farm) -> Self {
-        let server = farm.server(&[["--queue-max", "20"], SHORT_REDIS_TIMEOUT].concat());
+    async fn start(backends: Backends) -> Self {
+        let server = backends.server(&[["--queue-max", "20"], SHORT_REDIS_TIMEOUT].concat());
         let prometheus = Prometheus::start(server.url.trim_start_matches("http://")).await;
         until("it has been scraped", async || {
             let up = prometheus.now("up{job=\"locklab\"} == 1").await.unwrap();
             !up.is_empty()
         })
         .await;
-        Self { server, farm, prometheus }
+        Self { server, backends, prometheus }
     }
 
     /// Carries out one command as a person would type it.
-    async fn carry_out(&self, Recipe { anchor, script }: &Recipe) {
+    async fn execute(&self, Recipe { anchor, script }: &Recipe) {
         let write = format!("{}/api/v1/write", self.prometheus.url);
         let output = Command::new("bash")
             .args(["-c", script])
             .current_dir(env!("CARGO_MANIFEST_DIR"))
             .env("U", &self.server.url)
-            .env("R", self.farm.redis.url())
+            .env("R", self.backends.redis.url())
             .env("BASE_URL", &self.server.url)
             .env("K6_NO_USAGE_REPORT", "true")
             .env("K6_PROMETHEUS_RW_SERVER_URL", write)
@@ -64,26 +64,26 @@ impl Lab {
             .output()
             .await
             .expect("bash");
-        let said = String::from_utf8_lossy(&output.stderr);
+        let stderr = String::from_utf8_lossy(&output.stderr);
         // What curl and k6 say of a lab that is being broken is judged in what Prometheus has seen.
-        assert!(!said.contains("command not found"), "{anchor}: {said}");
+        assert!(!stderr.contains("command not found"), "{anchor}: {stderr}");
     }
 
     /// What is wrong with what a query shows.
     async fn fault(&self, query: &Query) -> Option<String> {
-        let answer = self.answer(query).await;
-        let series = match answer {
+        let result = self.answer(query).await;
+        let series = match result {
             Ok(series) => series,
             Err(error) => return Some(error),
         };
-        let excused = MAY_STAY_AT_ZERO.iter().any(|(metric, _)| query.expr.contains(metric));
+        let may_be_zero = MAY_STAY_AT_ZERO.iter().any(|(metric, _)| query.expr.contains(metric));
         let values = || series.iter().flat_map(|it| it.values.iter());
         let lacks = |label: &str| series.iter().any(|it| it.labels[label].is_null());
         if series.is_empty() {
             Some("shows nothing".to_owned())
-        } else if let Some(odd) = values().find(|value| !value.is_finite()) {
-            Some(format!("shows {odd}"))
-        } else if values().all(|value| *value == 0.0) && !excused {
+        } else if let Some(non_finite) = values().find(|value| !value.is_finite()) {
+            Some(format!("shows {non_finite}"))
+        } else if values().all(|value| *value == 0.0) && !may_be_zero {
             Some("stays at 0".to_owned())
         } else {
             let missing = query.labels.iter().find(|label| lacks(label));
@@ -96,7 +96,7 @@ impl Lab {
         if query.instant {
             self.prometheus.now(&expr).await
         } else {
-            self.prometheus.since_start(&expr).await
+            self.prometheus.query_range(&expr).await
         }
     }
 }
@@ -118,7 +118,7 @@ fn interpolate(query: &Query, range: Duration) -> String {
 #[ignore = "slow"]
 async fn prometheus_evaluates_every_query() {
     let _cpu = reserve(Share::Core).await;
-    let lab = Lab::start(Farm::bare(Redis::start().await)).await;
+    let lab = Lab::start(Backends::redis_only(Redis::start().await)).await;
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     let sold = queries.iter().find(|it| it.at == "overview.json: Units sold (A)").unwrap();
     lab.server.reset("p", 100_000).await;
@@ -157,18 +157,18 @@ async fn prometheus_evaluates_every_query() {
 #[ignore = "slow"]
 async fn exhaustive_every_panel_shows_data() {
     let _cpu = reserve(Share::All).await;
-    let lab = Lab::start(Farm::start().await).await;
+    let lab = Lab::start(Backends::start().await).await;
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     let recipes = recipes();
     assert!(queries.len() > 100 && recipes.len() > 10);
     for recipe in &recipes {
-        lab.carry_out(recipe).await;
+        lab.execute(recipe).await;
     }
     // What has just happened is seen with the next scrape.
     let last = lab.server.metric("locklab_resets_total").await;
     until("Prometheus has seen the end", async || {
-        let seen = lab.prometheus.now("locklab_resets_total").await.unwrap();
-        seen.iter().any(|it| it.values[0] >= last)
+        let observed = lab.prometheus.now("locklab_resets_total").await.unwrap();
+        observed.iter().any(|it| it.values[0] >= last)
     })
     .await;
     let mut faults = Vec::new();
@@ -177,18 +177,18 @@ async fn exhaustive_every_panel_shows_data() {
             faults.push(format!("{} {fault}: {}", query.at, query.expr));
         }
     }
-    let unseen = unseen_faults(&lab, &queries).await;
-    faults.extend(unseen.iter().map(|kind| format!("overview.json: Faults (A) lacks {kind}")));
+    let missing = missing_faults(&lab, &queries).await;
+    faults.extend(missing.iter().map(|kind| format!("overview.json: Faults (A) lacks {kind}")));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 
     for (metric, reason) in MAY_STAY_AT_ZERO {
-        let asked = queries.iter().any(|query| query.expr.contains(metric));
-        assert!(asked, "no longer needed: {metric}: {reason}");
+        let is_queried = queries.iter().any(|query| query.expr.contains(metric));
+        assert!(is_queried, "no longer needed: {metric}: {reason}");
     }
 
     every_run_is_shown(&lab, &queries).await;
     every_retry_policy_is_compared(&lab, &queries).await;
-    alerts_were_right(&lab).await;
+    assert_alerts(&lab).await;
     no_graph_overloads_prometheus(&lab, &queries).await;
 }
 
@@ -206,13 +206,13 @@ async fn no_graph_overloads_prometheus(lab: &Lab, queries: &[Query]) {
 
 /// The kinds of faults that their panel has not shown yet. It adds what has a gauge and what has
 /// none: each has to come through.
-async fn unseen_faults(lab: &Lab, queries: &[Query]) -> Vec<&'static str> {
+async fn missing_faults(lab: &Lab, queries: &[Query]) -> Vec<&'static str> {
     let panel = queries.iter().find(|query| query.at == "overview.json: Faults (A)").unwrap();
-    let struck = lab.answer(panel).await.unwrap();
-    let struck = struck.iter().filter(|it| it.values.contains(&1.0));
-    let shown: BTreeSet<&str> = struck.map(|it| it.labels["fault"].as_str().unwrap()).collect();
+    let active = lab.answer(panel).await.unwrap();
+    let active = active.iter().filter(|it| it.values.contains(&1.0));
+    let displayed: BTreeSet<&str> = active.map(|it| it.labels["fault"].as_str().unwrap()).collect();
     let kinds = fault::Kind::VARIANTS.iter().map(<&'static str>::from);
-    kinds.filter(|kind| !shown.contains(kind)).collect()
+    kinds.filter(|kind| !displayed.contains(kind)).collect()
 }
 
 /// Of a race, k6 sends each counter once: there is no second sample for a rate.
@@ -220,12 +220,12 @@ async fn every_run_is_shown(lab: &Lab, queries: &[Query]) {
     let panel = queries.iter().find(|query| query.at == "k6.json: Throughput by outcome (A)");
     let expr = interpolate(panel.unwrap(), SCRAPE).replace("by (outcome)", "by (testid)");
     let runs = async |expr: &str| -> BTreeSet<String> {
-        let series = lab.prometheus.since_start(expr).await.unwrap();
+        let series = lab.prometheus.query_range(expr).await.unwrap();
         series.iter().map(|it| it.labels["testid"].as_str().unwrap().to_owned()).collect()
     };
-    let shown = runs(&format!("{expr} > 0")).await;
-    assert!(!shown.is_empty());
-    assert_eq!(shown, runs("sum by (testid) (k6_purchases_total)").await);
+    let displayed = runs(&format!("{expr} > 0")).await;
+    assert!(!displayed.is_empty());
+    assert_eq!(displayed, runs("sum by (testid) (k6_purchases_total)").await);
 }
 
 /// The overview has a bar for each policy, from the server's metrics alone, and the bars differ.
@@ -237,18 +237,18 @@ async fn every_retry_policy_is_compared(lab: &Lab, queries: &[Query]) {
     for chart in charts {
         assert!(!chart.expr.contains("k6_"), "{}", chart.at);
         let bars = lab.answer(chart).await.unwrap();
-        let shown: BTreeSet<&str> =
+        let displayed: BTreeSet<&str> =
             bars.iter().map(|it| it.labels["retry"].as_str().unwrap()).collect();
-        assert_eq!(shown, policies, "{}", chart.at);
+        assert_eq!(displayed, policies, "{}", chart.at);
         assert!(bars.iter().any(|it| it.values != bars[0].values), "{}", chart.at);
     }
 }
 
 /// The oversell alert fired for `none`, and never for a safe strategy.
-async fn alerts_were_right(lab: &Lab) {
+async fn assert_alerts(lab: &Lab) {
     let fired = async |matchers: &str| {
         let alerts = format!("ALERTS{{alertstate=\"firing\", {matchers}}}");
-        lab.prometheus.since_start(&alerts).await.unwrap()
+        lab.prometheus.query_range(&alerts).await.unwrap()
     };
     until("it is said that none oversold", async || {
         !fired("alertname=\"UnsafeStrategyOversold\", lock=\"none\"").await.is_empty()

@@ -55,17 +55,19 @@ async fn documented_clients_can_log_in() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("locklab.txt"), &banner).unwrap();
 
-    let ask = r#"redis-cli -u "$R" ping; psql "$P" -Atc "SELECT 1"; mariadb "$M" -Ne "SELECT 2""#;
+    let login_script =
+        r#"redis-cli -u "$R" ping; psql "$P" -Atc "SELECT 1"; mariadb "$M" -Ne "SELECT 2""#;
     // The second time, the arguments are shown, and no client runs.
-    let script = format!("ask() {{ {ask}; }}; ask; command() {{ echo \"$@\"; }}; ask");
+    let script = format!("ask() {{ {login_script}; }}; ask; command() {{ echo \"$@\"; }}; ask");
     let Output { stdout, stderr, .. } = after_setup(folder.path(), &script).await;
-    let said = text(&stdout);
-    let is_let_in = said.starts_with("PONG\n1\n2\nredis-cli ") && said.lines().count() == 6;
-    assert!(is_let_in, "{said}{}", text(&stderr));
+    let printed = text(&stdout);
+    let is_logged_in =
+        printed.starts_with("PONG\n1\n2\nredis-cli ") && printed.lines().count() == 6;
+    assert!(is_logged_in, "{printed}{}", text(&stderr));
     let logins = banner.split("://").filter_map(|url| url.split_once('@')?.0.split_once(':'));
     let passwords: Vec<&str> = logins.map(|(_, password)| password).collect();
     assert_eq!(passwords.len(), 3, "{banner}");
-    assert!(!passwords.iter().any(|password| said.contains(password)), "{said}");
+    assert!(!passwords.iter().any(|password| printed.contains(password)), "{printed}");
 }
 
 /// Without a URL, a client would connect to its default port, where the user's own server may be.

@@ -6,8 +6,8 @@ use reqwest::Method;
 use serde_json::Value;
 
 use crate::support::{
-    backends::Farm,
-    binary::{command, command_instead, output, read, text},
+    backends::Backends,
+    binary::{command, command_with_wrapper, output, read, text},
     locklab_server::{Server, until},
     log_reader::log,
     redis_server::Redis,
@@ -23,7 +23,7 @@ async fn purchases(server: Server) -> Vec<Value> {
 }
 
 fn json(arguments: &[&str]) -> Server {
-    Server::start_unread(&[&["--log-format", "json"], arguments].concat())
+    Server::start_with_log(&[&["--log-format", "json"], arguments].concat())
 }
 
 /// The reason for which it has ended is the last line, and can be read like the others.
@@ -56,15 +56,15 @@ async fn log_is_quiet_without_failures() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn row_lock_timeout_is_not_logged_as_a_failure() {
-    let farm = Farm::with_postgres().await;
-    let (redis, postgres) = (farm.redis.url(), &farm.postgres.url);
+    let backends = Backends::with_postgres().await;
+    let (redis, postgres) = (backends.redis.url(), &backends.postgres.url);
     let server = json(&["--redis-url", &redis, "--postgres-url", postgres]);
-    server.offers("postgres-row").await;
+    server.wait_until_available("postgres-row").await;
     server.reset_for("postgres-row", "p", 9).await;
     let holder = server.hold("/purchase?product=p&lock=postgres-row&ttl=60s", "work").await;
     // The wait includes opening a connection, but must end at the row lock.
-    server.post("/purchase?product=p&lock=postgres-row&wait=4s").await.ended("busy");
-    holder.resume().await.ended("sold");
+    server.post("/purchase?product=p&lock=postgres-row&wait=4s").await.assert_outcome("busy");
+    holder.resume().await.assert_outcome("sold");
     let lines = purchases(server).await;
     assert!(lines.iter().all(|line| line["message"] != "purchase failed"), "{lines:?}");
 }
@@ -86,7 +86,7 @@ async fn cause_of_missing_history_records_is_logged() {
     let server = json(&["--redis-url", &redis.url()]);
     server.reset("p", 9).await;
     let () = redis.send(&["SET", "history:p", "broken"]).await;
-    server.sells("/purchase?product=p&lock=atomic").await;
+    server.wait_for_sale("/purchase?product=p&lock=atomic").await;
     let dropped = async || server.metric("locklab_history_dropped_records_total").await > 0.0;
     until("the record is refused", dropped).await;
     let lines = warnings(server, "rejected history records").await;
@@ -170,7 +170,7 @@ async fn slow_purchases_do_not_hide_a_failure() {
 
 #[tokio::test]
 async fn default_format_is_human_readable() {
-    let server = Server::start_unread(&[]);
+    let server = Server::start_with_log(&[]);
     let request = server.request(Method::POST, "/purchase?lock=none&fault=crash@read");
     server.exchange(request.header("x-run-id", "r-1")).await;
     let text = log(server).await;
@@ -188,8 +188,8 @@ fn scenario_logs_only_on_request() {
     for log in [None, Some("--log=warn")] {
         let output = command(&race).args(SHORT_REDIS_TIMEOUT).args(log).output().unwrap();
         assert_eq!(read(&output).0, 2, "there is no such Redis");
-        let said = text(&output.stderr);
-        assert_eq!(said.contains("WARN"), log.is_some(), "{said}");
+        let stderr = text(&output.stderr);
+        assert_eq!(stderr.contains("WARN"), log.is_some(), "{stderr}");
     }
 }
 
@@ -228,10 +228,10 @@ async fn run_ids_are_checked_and_recorded() {
 async fn embedded_server_startup_error_is_shown() {
     let broken = "case $1 in --version) ;; *) echo 'no such option' >&2; exit 3;; esac";
     let arguments = ["--log-format", "json", "--embed", "etcd"];
-    let (command, _folder) = command_instead("etcd", broken, &arguments);
+    let (command, _folder) = command_with_wrapper("etcd", broken, &arguments);
     let server = Server::run(command);
     // While its Redis has not answered yet, that is what is said.
-    server.says_against("etcd", "no such option").await;
+    server.wait_for_reason("etcd", "no such option").await;
     let log = log(server).await;
     let lines: Vec<&str> = log.lines().filter(|line| line.contains("no such option")).collect();
     assert_eq!(lines.len(), 1, "{log}");
@@ -242,7 +242,7 @@ async fn embedded_server_startup_error_is_shown() {
 #[tokio::test]
 async fn startup_error_is_shown_despite_trailing_output() {
     let (filler, script) = ("mariadb-install-db", "exec mariadb-install-db \"$@\" --nonsense");
-    let (command, _folder) = command_instead(filler, script, &["--embed", "mysql"]);
-    let server = Server::run(command).unheard();
-    server.says_against("mysql-row", "--nonsense").await;
+    let (command, _folder) = command_with_wrapper(filler, script, &["--embed", "mysql"]);
+    let server = Server::run(command).discard_log();
+    server.wait_for_reason("mysql-row", "--nonsense").await;
 }

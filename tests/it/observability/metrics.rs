@@ -100,23 +100,23 @@ async fn only_configured_backends_have_series() {
     })
     .await;
     for row in STRATEGIES {
-        let has_redis_alone = [row.store.into(), row.backend] == [Backend::Redis; 2];
+        let is_redis_only = [row.store.into(), row.backend] == [Backend::Redis; 2];
         let label = format!("lock=\"{}\"", row.name);
         let series = text.lines().filter(|line| line.contains(&label)).count();
-        assert!(if has_redis_alone { series > 10 } else { series == 1 }, "{}: {series}", row.name);
+        assert!(if is_redis_only { series > 10 } else { series == 1 }, "{}: {series}", row.name);
         let available = value(&text, &format!("locklab_strategy_available{{{label}}}"));
-        assert_eq!(available, f64::from(u8::from(has_redis_alone)), "{}", row.name);
+        assert_eq!(available, f64::from(u8::from(is_redis_only)), "{}", row.name);
     }
     assert!(!text.contains("backend=\"postgres") && !text.contains("backend=\"redlock"), "{text}");
     assert_eq!(value(&text, "locklab_redlock_voters"), 0.0, "panels have always asked for it");
     let request = server.request(Method::GET, "/metrics").header("accept-encoding", "gzip");
     let reply = request.send().await.unwrap();
     assert_eq!(reply.headers()["content-encoding"], "gzip");
-    let (packed, mut plain) = (reply.bytes().await.unwrap(), String::new());
-    GzDecoder::new(&*packed).read_to_string(&mut plain).unwrap();
-    let sizes = format!("{} bytes, {} compressed", plain.len(), packed.len());
+    let (compressed, mut plain) = (reply.bytes().await.unwrap(), String::new());
+    GzDecoder::new(&*compressed).read_to_string(&mut plain).unwrap();
+    let sizes = format!("{} bytes, {} compressed", plain.len(), compressed.len());
     assert!(
-        plain.contains("locklab_units_sold_total") && packed.len() * 5 < plain.len(),
+        plain.contains("locklab_units_sold_total") && compressed.len() * 5 < plain.len(),
         "{sizes}"
     );
 }
@@ -128,7 +128,7 @@ async fn only_configured_backends_have_series() {
 async fn unavailable_strategy_is_reported() {
     let redis = Redis::start().await;
     let json = ["--redis-url", &redis.url(), "--log-format", "json"];
-    let server = Server::start_unread(&[&json, &SHORT_REDIS_TIMEOUT[..]].concat());
+    let server = Server::start_with_log(&[&json, &SHORT_REDIS_TIMEOUT[..]].concat());
     let available = async |lock: &str| {
         server.metric(&format!("locklab_strategy_available{{lock=\"{lock}\"}}")).await == 1.0
     };
@@ -141,9 +141,9 @@ async fn unavailable_strategy_is_reported() {
     for (message, reason) in
         [("strategies unavailable", "reason"), ("strategies available again", "was")]
     {
-        let is_meant = |line: &Value| line["message"] == message;
+        let is_selected = |line: &Value| line["message"] == message;
         let lines = text.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
-        let lines: Vec<Value> = lines.filter(is_meant).collect();
+        let lines: Vec<Value> = lines.filter(is_selected).collect();
         assert!(!lines.is_empty() && lines.len() < 5, "one for each reason: {text}");
         for line in lines {
             assert!(line[reason].as_str().unwrap().starts_with("redis"), "{line}");
@@ -193,7 +193,7 @@ async fn units_are_counted_separately_from_purchases() {
     for lock in ["safe", "atomic", "queue"] {
         server.reset(lock, 5).await;
         let path = format!("/purchase?product={lock}&lock={lock}&quantity=3&ttl=60s&wait=60s");
-        server.post(&path).await.ended("sold");
+        server.post(&path).await.assert_outcome("sold");
         let units = format!("locklab_units_sold_total{{lock=\"{lock}\"}}");
         // The consumer may count them a moment after the buyer has its answer.
         until("three are counted", async || server.metric(&units).await == 3.0).await;
@@ -210,7 +210,7 @@ async fn durations_are_reported_in_seconds() {
     server.reset("p", 2).await;
     let buy = "/purchase?product=p&lock=safe&ttl=60s&retry=notify&wait=60s&delay=300ms";
     let silence = async {
-        server.has_in_flight(2).await;
+        server.wait_for_in_flight(2).await;
         time::sleep(Duration::from_millis(500)).await;
         redis.wake();
     };
@@ -218,7 +218,7 @@ async fn durations_are_reported_in_seconds() {
     let (first, second, ()) = tokio::join!(server.post(buy), server.post(buy), silence);
     assert_eq!((first.outcome(), second.outcome()), ("sold", "sold"));
     let text = server.get("/metrics").await.text;
-    let most = started.elapsed().as_secs_f64();
+    let max = started.elapsed().as_secs_f64();
     for name in [
         "http_server_request_duration_seconds",
         "locklab_backend_request_duration_seconds",
@@ -227,7 +227,7 @@ async fn durations_are_reported_in_seconds() {
     ] {
         // Ten of them at once are more than there were.
         let seconds = total(&text, &format!("{name}_sum{{"));
-        assert!(seconds > 0.1 && seconds < 10.0 * most, "{name}: {seconds} in {most} s");
+        assert!(seconds > 0.1 && seconds < 10.0 * max, "{name}: {seconds} in {max} s");
     }
 }
 
@@ -242,7 +242,7 @@ async fn overlaps_are_counted() {
         if lock == "safe" {
             let holder = server.hold(&format!("/purchase?{query}"), "work").await;
             let resume = async {
-                server.has_waiters(lock, 4).await;
+                server.wait_for_waiters(lock, 4).await;
                 holder.resume().await
             };
             tokio::join!(server.race(4, &query), resume);
@@ -261,8 +261,11 @@ async fn overlaps_are_counted() {
         } else {
             assert!(peak == 5.0 && overlaps >= 4.0, "{peak} at once, {overlaps} overlaps");
         }
-        let inside = format!("locklab_critical_sections{{lock=\"{lock}\"}}");
-        until("the critical section is empty", async || server.metric(&inside).await == 0.0).await;
+        let critical_sections = format!("locklab_critical_sections{{lock=\"{lock}\"}}");
+        until("the critical section is empty", async || {
+            server.metric(&critical_sections).await == 0.0
+        })
+        .await;
     }
     let handoffs = server.metric("locklab_lock_handoff_seconds_count{lock=\"safe\"}").await;
     assert!(handoffs >= 4.0, "{handoffs} handoffs to four waiters");
@@ -319,7 +322,7 @@ async fn client_disconnects_are_counted_as_499() {
     };
     assert_eq!((requests("/purchase", 499).await, requests("/reset", 499).await), (0.0, 0.0));
     let held = format!("/purchase?ttl=60s&{}", hold_at("work"));
-    server.hang_up_after(&held, server.stands_still(1)).await;
+    server.disconnect_after(&held, server.wait_for_paused(1)).await;
     until("its client has gone", async || requests("/purchase", 499).await == 1.0).await;
     server.end_pauses();
     let sold = "locklab_purchases_total{lock=\"safe\",outcome=\"sold\"}";

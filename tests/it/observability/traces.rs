@@ -51,7 +51,7 @@ async fn buy(server: &Server, query: &str, traceparent: &str) {
 
 /// Stops the server, which sends what it has not sent yet.
 async fn end(server: Server) {
-    assert!(server.stopped().await.success());
+    assert!(server.terminate().await.success());
 }
 
 fn hex(id: &[u8]) -> String {
@@ -85,20 +85,21 @@ async fn purchase_spans_join_the_clients_trace() {
     let traceparent = format!("00-{TRACE}-{CLIENT}-01");
     for strategy in STRATEGIES {
         let name = strategy.name;
-        server.offers(name).await;
+        server.wait_until_available(name).await;
         server.reset_for(name, name, 1).await;
         buy(&server, &format!("product={name}&lock={name}&ttl=30s"), &traceparent).await;
     }
     end(server).await;
     let spans = spans.lock();
     for strategy in STRATEGIES {
-        let is_of = |span: &&Span| attribute(span, "lock").as_deref() == Some(strategy.name);
-        let purchase = spans.iter().find(is_of).unwrap_or_else(|| panic!("{}", strategy.name));
+        let has_strategy = |span: &&Span| attribute(span, "lock").as_deref() == Some(strategy.name);
+        let purchase =
+            spans.iter().find(has_strategy).unwrap_or_else(|| panic!("{}", strategy.name));
         assert_eq!(purchase.name, "POST /purchase");
         let method = attribute(purchase, "http.request.method");
         assert_eq!(method.as_deref(), Some("POST"));
-        for (key, least) in [("http.response.status_code", 200), ("retries", 0)] {
-            assert!(number(purchase, key).is_some_and(|it| it >= least), "{key}: {purchase:?}");
+        for (key, min) in [("http.response.status_code", 200), ("retries", 0)] {
+            assert!(number(purchase, key).is_some_and(|it| it >= min), "{key}: {purchase:?}");
         }
         assert_eq!(hex(&purchase.trace_id), TRACE);
         assert_eq!(hex(&purchase.parent_span_id), CLIENT);
@@ -125,7 +126,7 @@ async fn purchase_spans_join_the_clients_trace() {
 #[tokio::test]
 async fn failed_spans_have_error_status() {
     let (url, spans) = collector().await;
-    let mut server = Server::start_unread(&["--otlp-endpoint", &url]);
+    let mut server = Server::start_with_log(&["--otlp-endpoint", &url]);
     let mut log = server.log.take().unwrap();
     buy(&server, "lock=safe&fault=crash@work", &format!("00-{TRACE}-{CLIENT}-01")).await;
     buy(&server, "lock=safe&product=absent", &format!("00-{TRACE}-{CLIENT}-01")).await;
@@ -154,8 +155,8 @@ async fn aborted_purchase_has_error_status() {
     let (url, spans) = collector().await;
     let server = Server::start(&["--otlp-endpoint", &url, "--drain-timeout", "100ms"]);
     let _buyer = server.begin(&format!("/purchase?lock=safe&ttl=60s&{}", hold_at("work")));
-    server.stands_still(1).await;
-    assert_eq!(server.stopped().await.code(), Some(1), "a purchase was abandoned");
+    server.wait_for_paused(1).await;
+    assert_eq!(server.terminate().await.code(), Some(1), "a purchase was abandoned");
     let spans = spans.lock();
     let purchase = spans.iter().find(|span| span.name == "POST /purchase").unwrap();
     assert_eq!(attribute(purchase, "error.type").as_deref(), Some("cancelled"));
@@ -184,7 +185,7 @@ async fn unsampled_traces_are_not_exported() {
 async fn the_password_of_a_collector_is_not_logged() {
     let arguments = ["--otlp-endpoint", "http://user:hunter2@127.0.0.1:9"];
     let filter = ["--log", "info,opentelemetry-otlp=debug"];
-    let server = Server::start_unread(&[arguments, filter].concat());
+    let server = Server::start_with_log(&[arguments, filter].concat());
     server.post("/purchase?lock=none").await;
     let log = log(server).await;
     assert!(log.contains("127.0.0.1:9/v1/traces"), "it says where it failed: {log}");
@@ -196,19 +197,19 @@ async fn the_password_of_a_collector_is_not_logged() {
 #[ignore = "slow"]
 async fn collector_outage_does_not_flood_the_log() {
     let arguments = ["--otlp-endpoint", "http://127.0.0.1:9", "--log-format", "json"];
-    let server = Server::start_unread(&arguments);
+    let server = Server::start_with_log(&arguments);
     // Several batches, of 512 spans at most.
     server.race(200, "lock=none").await;
     let log = log(server).await;
     let lines = log.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
-    let (of_the_library, ours): (Vec<Value>, Vec<Value>) =
+    let (library_lines, own_lines): (Vec<Value>, Vec<Value>) =
         lines.partition(|line| line["target"].as_str().unwrap().starts_with("opentelemetry"));
-    assert_eq!(of_the_library, Vec::<Value>::new());
-    let told = |line: &&Value| line["message"].as_str().unwrap().contains("dropping spans");
-    let told: Vec<&Value> = ours.iter().filter(told).collect();
-    assert!(!told.is_empty() && told.len() < 3, "{log}");
-    assert_eq!((&told[0]["host"], &told[0]["port"]), (&"127.0.0.1".into(), &9.into()));
-    assert!(told[0]["reason"].as_str().unwrap().contains("refused"), "{}", told[0]);
+    assert_eq!(library_lines, Vec::<Value>::new());
+    let dropped = |line: &&Value| line["message"].as_str().unwrap().contains("dropping spans");
+    let dropped: Vec<&Value> = own_lines.iter().filter(dropped).collect();
+    assert!(!dropped.is_empty() && dropped.len() < 3, "{log}");
+    assert_eq!((&dropped[0]["host"], &dropped[0]["port"]), (&"127.0.0.1".into(), &9.into()));
+    assert!(dropped[0]["reason"].as_str().unwrap().contains("refused"), "{}", dropped[0]);
 }
 
 /// A collector that is away costs spans, and nothing else.

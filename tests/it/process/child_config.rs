@@ -82,11 +82,11 @@ fn every_flag_is_inherited_or_explicitly_excluded() {
     let line = Cli::command_line();
     let flags: Vec<_> = line.get_arguments().filter(|flag| flag.is_global_set()).collect();
     let shared = CHANGED.map(|(name, value)| (name, value, Some(value)));
-    let own = NOT_SHARED.map(|(name, value, instead, _)| (name, value, instead));
+    let own = NOT_SHARED.map(|(name, value, child_value, _)| (name, value, child_value));
     let known: Vec<_> = shared.into_iter().chain(own).collect();
     let changed = known.iter().map(|(name, value, _)| format!("--{name}={value}"));
     let parent = config(&changed.collect::<Vec<_>>());
-    let told: HashMap<_, _> = parent.environment().into_iter().collect();
+    let inherited: HashMap<_, _> = parent.environment().into_iter().collect();
     let mut read = Vec::new();
     for flag in &flags {
         let name = flag.get_long().unwrap();
@@ -94,14 +94,14 @@ fn every_flag_is_inherited_or_explicitly_excluded() {
         let (_, value, expected) = known.unwrap_or_else(|| panic!("do children share --{name}?"));
         assert_ne!(flag.get_default_values(), [OsStr::new(value)], "--{name} is to be changed");
         let variable = flag.get_env().and_then(OsStr::to_str).unwrap();
-        assert_eq!(told.get(variable).map(String::as_str), *expected, "--{name}");
-        read.extend(told.get(variable).map(|value| format!("--{name}={value}")));
+        assert_eq!(inherited.get(variable).map(String::as_str), *expected, "--{name}");
+        read.extend(inherited.get(variable).map(|value| format!("--{name}={value}")));
     }
     assert_eq!(flags.len(), known.len(), "one of these is no flag any more: {known:?}");
-    assert_eq!(read.len(), told.len(), "each variable is that of a flag: {told:?}");
+    assert_eq!(read.len(), inherited.len(), "each variable is that of a flag: {inherited:?}");
     // A child that starts others in its turn tells them the same.
-    let again: HashMap<_, _> = config(&read).environment().into_iter().collect();
-    assert_eq!(again, told);
+    let round_trip: HashMap<_, _> = config(&read).environment().into_iter().collect();
+    assert_eq!(round_trip, inherited);
 }
 
 /// Buyers in processes of their own are told every flag, and no password as an argument.
@@ -110,7 +110,7 @@ async fn buyer_processes_inherit_the_configuration() {
     let _cpu = reserve(Share::Core).await;
     let redis = Redis::start().await;
     let url = redis.url();
-    let told = CHANGED.map(|(flag, value)| match flag {
+    let inherited = CHANGED.map(|(flag, value)| match flag {
         "redis-url" => (flag, &*url),
         // This Redis has no replicas.
         "redis-replicas-acked" => (flag, "0"),
@@ -118,7 +118,7 @@ async fn buyer_processes_inherit_the_configuration() {
     });
     // A scenario refuses this flag, because it sends no traces itself.
     let (traces, flags): (Vec<_>, Vec<_>) =
-        told.into_iter().partition(|(flag, _)| *flag == "otlp-endpoint");
+        inherited.into_iter().partition(|(flag, _)| *flag == "otlp-endpoint");
     let flags: Vec<String> =
         flags.iter().map(|(flag, value)| format!("--{flag}={value}")).collect();
     let race = ["oversell", "--processes=2", "--concurrency=2", "--delay=20s", "--quiet"];
@@ -135,9 +135,9 @@ async fn buyer_processes_inherit_the_configuration() {
     for buyer in &buyers {
         let (arguments, variables) = (words(buyer, "cmdline"), words(buyer, "environ"));
         assert!(!arguments.iter().any(|word| word.contains("hunter2")), "{arguments:?}");
-        for (flag, value) in told {
-            let is_told = variables.iter().any(|it| it.ends_with(&format!("={value}")));
-            assert!(is_told, "--{flag}={value}: {variables:?}");
+        for (flag, value) in inherited {
+            let is_inherited = variables.iter().any(|it| it.ends_with(&format!("={value}")));
+            assert!(is_inherited, "--{flag}={value}: {variables:?}");
         }
     }
     parent.kill().unwrap();

@@ -9,7 +9,7 @@ use std::{
 use locklab_shop::strategy::table::STRATEGIES;
 
 use crate::support::{
-    binary::{command, refused, run, text},
+    binary::{command, run, text, usage_error},
     locklab_server::Server,
     proxy::Port,
     redis_server::Redis,
@@ -18,7 +18,7 @@ use crate::support::{
 /// What is refused, and what the error says to do instead.
 #[test]
 fn invalid_usage_is_exit_code_64() {
-    for (arguments, told) in [
+    for (arguments, expected) in [
         (&["leader", "--lock", "fence"][..], "did you mean 'fenced'?"),
         (&["leadr"], "did you mean 'leader'?"),
         (&["leader", "--candidate", "3"], "did you mean '--candidates'?"),
@@ -51,8 +51,8 @@ fn invalid_usage_is_exit_code_64() {
         (&["partition", "--how=stop,nosuch"], "invalid value 'nosuch'"),
         (&["partition", "--part=ghost,clock", "--how=stop"], "--how has no effect"),
     ] {
-        let said = refused(arguments);
-        assert!(said.contains(told), "{arguments:?}: {said}");
+        let stderr = usage_error(arguments);
+        assert!(stderr.contains(expected), "{arguments:?}: {stderr}");
     }
     for arguments in [
         &["--nonsense"][..],
@@ -98,7 +98,7 @@ fn invalid_usage_is_exit_code_64() {
         &["leader", "--redlock-urls", "redis://127.0.0.1:1"],
         &["anomaly", "late-advisory-lock", "--postgres-url", "mysql://127.0.0.1:1/locklab"],
     ] {
-        refused(arguments);
+        usage_error(arguments);
     }
 }
 
@@ -109,7 +109,7 @@ fn help_names_every_variable_and_no_value() {
     help.env("LOCKLAB_OTLP_ENDPOINT", "http://:hunter2@127.0.0.1:1");
     let output = help.output().unwrap();
     assert!(output.status.success());
-    let shown = text(&output.stdout);
+    let printed = text(&output.stdout);
     for variable in [
         "LOCKLAB_LISTEN",
         "REDIS_URL",
@@ -122,9 +122,9 @@ fn help_names_every_variable_and_no_value() {
         "LOCKLAB_ADMIN_TOKEN",
         "LOCKLAB_LOG",
     ] {
-        assert!(shown.contains(variable), "{variable}");
+        assert!(printed.contains(variable), "{variable}");
     }
-    assert!(!shown.contains("hunter2"), "{shown}");
+    assert!(!printed.contains("hunter2"), "{printed}");
 }
 
 /// A password in a URL is shown nowhere, nor what may be one: not when it works, and not when it is
@@ -141,21 +141,21 @@ async fn passwords_are_not_shown() {
         ["--mysql-url", "mysql://127.0.0.1:1/d?ssl-mode=hunter2"],
         ["--otlp-endpoint", "https://:hunter2@127.0.0.1:1"],
     ] {
-        let said = refused(&arguments);
-        assert!(!said.contains("hunter2"), "{said}");
+        let stderr = usage_error(&arguments);
+        assert!(!stderr.contains("hunter2"), "{stderr}");
     }
     let server = Server::start(&["--redis-url", "redis://user:hunter2@127.0.0.1:1/0"]);
     assert!(!server.redis.contains("hunter2") && server.redis.contains("user"), "{}", server.redis);
 }
 
 #[test]
-fn a_missing_redis_says_how_to_install_one() {
+fn missing_redis_prints_install_instructions() {
     let output = command(&["--listen", "127.0.0.1:0"]).env("PATH", "/nowhere").output().unwrap();
     assert_eq!(output.status.code(), Some(1));
-    let shown = text(&output.stderr);
+    let printed = text(&output.stderr);
     assert!(
-        shown.contains("--redis-url") && shown.contains("apt-get install redis-server"),
-        "{shown}"
+        printed.contains("--redis-url") && printed.contains("apt-get install redis-server"),
+        "{printed}"
     );
 }
 
@@ -169,9 +169,10 @@ async fn incomplete_mariadb_install_is_reported() {
     let scenario = ["oversell", "--lock=mysql-row", "--json", "--redis-url", &redis.url()];
     let output = command(&scenario).env("PATH", path.path()).output().unwrap();
     assert_eq!(output.status.code(), Some(2), "{}", text(&output.stderr));
-    let shown = text(&output.stdout);
-    for told in ["my_print_defaults", "apt-get install mariadb-server-core mariadb-client-core"] {
-        assert!(shown.contains(told), "{told}: {shown}");
+    let printed = text(&output.stdout);
+    for expected in ["my_print_defaults", "apt-get install mariadb-server-core mariadb-client-core"]
+    {
+        assert!(printed.contains(expected), "{expected}: {printed}");
     }
 }
 
@@ -181,8 +182,11 @@ async fn address_in_use_is_reported() {
     let address = server.url.trim_start_matches("http://").to_owned();
     let output = run(&["--listen", &address]);
     assert_eq!(output.status.code(), Some(1));
-    let shown = text(&output.stderr);
-    assert!(shown.contains(&address) && shown.contains("another address with --listen"), "{shown}");
+    let printed = text(&output.stderr);
+    assert!(
+        printed.contains(&address) && printed.contains("another address with --listen"),
+        "{printed}"
+    );
 }
 
 #[tokio::test]
@@ -190,7 +194,7 @@ async fn healthcheck_reports_readiness() {
     let server = Server::start(&[]);
     let address = server.url.trim_start_matches("http://").to_owned();
     let any = address.replace("127.0.0.1", "0.0.0.0");
-    server.ready().await;
+    server.wait_until_ready().await;
     for address in [&address, &any] {
         let output = run(&["healthcheck", "--listen", address]);
         assert!(output.status.success(), "{address}: {}", text(&output.stderr));
@@ -200,20 +204,23 @@ async fn healthcheck_reports_readiness() {
     let address = format!("127.0.0.1:{}", closed.number());
     let output = run(&["healthcheck", "--listen", &address]);
     assert_eq!(output.status.code(), Some(1));
-    let shown = text(&output.stderr);
-    assert!(shown.contains(&address) && shown.contains("Start Locklab on that address"), "{shown}");
+    let printed = text(&output.stderr);
+    assert!(
+        printed.contains(&address) && printed.contains("Start Locklab on that address"),
+        "{printed}"
+    );
 }
 
 #[tokio::test]
 async fn empty_flag_counts_as_unset() {
     let server = Server::start(&["--embed", "", "--admin-token", "", "--redis-url", ""]);
     server.post("/reset?stock=9").await.with_status(200);
-    assert!(server.reason_against("etcd").await.contains("--embed etcd"));
+    assert!(server.unavailable_reason("etcd").await.contains("--embed etcd"));
 }
 
 #[test]
 fn typos_and_guesses_get_a_suggestion_before_the_list() {
-    for (arguments, meant) in [
+    for (arguments, suggestion) in [
         (&["oversell", "--lock=redis"][..], "safe"),
         (&["oversell", "--lock=none,save"], "safe"),
         (&["compare", "--lock", "pg"], "postgres-row"),
@@ -226,13 +233,13 @@ fn typos_and_guesses_get_a_suggestion_before_the_list() {
         (&["--port=80"], "--listen"),
         (&["bench"], "compare"),
     ] {
-        let said = refused(arguments);
-        let tip = said.lines().find(|line| line.contains("tip:")).unwrap_or_default();
-        assert!(tip.ends_with(&format!("did you mean '{meant}'?")), "{arguments:?}: {said}");
+        let stderr = usage_error(arguments);
+        let tip = stderr.lines().find(|line| line.contains("tip:")).unwrap_or_default();
+        assert!(tip.ends_with(&format!("did you mean '{suggestion}'?")), "{arguments:?}: {stderr}");
     }
-    let said = refused(&["oversell", "--lock=redis"]);
-    assert_eq!(said.matches("layered").count(), 1, "{said}");
-    assert!(said.find("did you mean") < said.find("layered"), "{said}");
+    let stderr = usage_error(&["oversell", "--lock=redis"]);
+    assert_eq!(stderr.matches("layered").count(), 1, "{stderr}");
+    assert!(stderr.find("did you mean") < stderr.find("layered"), "{stderr}");
 }
 
 /// The visible subcommands.
@@ -287,9 +294,9 @@ fn flags(help: &str) -> Vec<String> {
 fn help_shows_only_its_commands_flags() {
     for short in ["-h", "--help"] {
         let help = text(&run(&["leader", short]).stdout);
-        let places = ["--candidates", "Report:", "serve --help", "Exit codes: 0"];
-        let places = places.map(|it| help.find(it).unwrap_or_else(|| panic!("{it}: {help}")));
-        assert!(places.is_sorted(), "{help}");
+        let positions = ["--candidates", "Report:", "serve --help", "Exit codes: 0"];
+        let positions = positions.map(|it| help.find(it).unwrap_or_else(|| panic!("{it}: {help}")));
+        assert!(positions.is_sorted(), "{help}");
         let serves = text(&run(&["serve", short]).stdout);
         for flag in ["--listen", "--admin-token", "--log-format"] {
             assert!(!help.contains(flag) && serves.contains(flag), "{flag}: {help}");
@@ -347,7 +354,7 @@ fn bash_completion_works() {
 }
 
 /// A page without its macros: what a reader is shown.
-fn shown(roff: &str) -> String {
+fn strip_roff(roff: &str) -> String {
     for line in roff.lines().filter(|line| line.starts_with('.')) {
         let name = line[1..].split(' ').next().unwrap();
         assert!(
@@ -371,11 +378,12 @@ fn manual_pages_name_every_subcommand_and_every_flag() {
     let read = |name: &str| fs::read_to_string(pages.join(format!("{name}.1"))).unwrap();
     let whole = run(&["man"]).stdout;
     assert_eq!(text(&whole), read("locklab"));
-    let page = shown(&text(&whole));
+    let page = strip_roff(&text(&whole));
     let subcommands = subcommands();
     for name in &subcommands {
         assert!(page.contains(&format!("locklab-{name}(1)")), "{name}: {page}");
-        let (own, help) = (shown(&read(&format!("locklab-{name}"))), run(&[name, "--help"]).stdout);
+        let (own, help) =
+            (strip_roff(&read(&format!("locklab-{name}"))), run(&[name, "--help"]).stdout);
         let flags = flags(&text(&help));
         assert!(flags.contains(&"help".to_owned()), "{flags:?}");
         for flag in flags {
@@ -386,8 +394,8 @@ fn manual_pages_name_every_subcommand_and_every_flag() {
     for flag in flags(&text(&run(&["serve", "--help"]).stdout)) {
         assert!(page.contains(&format!("--{flag}")), "--{flag}");
     }
-    for told in ["LOCKLAB_ETCD_TIMEOUT", "response timeout for etcd", "Exit codes: 0"] {
-        assert!(page.contains(told), "{told}: {page}");
+    for expected in ["LOCKLAB_ETCD_TIMEOUT", "response timeout for etcd", "Exit codes: 0"] {
+        assert!(page.contains(expected), "{expected}: {page}");
     }
     assert_eq!(fs::read_dir(&pages).unwrap().count(), subcommands.len() + 1, "and no more");
     assert!(!page.contains("candidate("), "{page}");

@@ -24,7 +24,7 @@ use crate::support::{
 };
 
 /// The variable that names the servers to this program when it runs as another user.
-const DOORS: &str = "LOCKLAB_TEST_DOORS";
+const SERVER_URLS: &str = "LOCKLAB_TEST_DOORS";
 
 /// Runs the program that its first argument names as another user. Only root may do that.
 fn as_another_user() -> Command {
@@ -36,13 +36,13 @@ fn as_another_user() -> Command {
 /// Fails if one of the servers accepts a client without a password: this user and, if that is
 /// root, another one.
 async fn assert_closed<'a>(servers: impl IntoIterator<Item = &'a Embedded>) {
-    let door = |server: &Embedded| {
+    let endpoint = |server: &Embedded| {
         let url = server.url();
         format!("{}://{}", url.split("://").next().unwrap(), server.address())
     };
-    let doors: Vec<String> = servers.into_iter().map(door).collect();
-    for door in &doors {
-        knock(door).await;
+    let endpoints: Vec<String> = servers.into_iter().map(endpoint).collect();
+    for endpoint in &endpoints {
+        assert_login_required(endpoint).await;
     }
     if !Uid::effective().is_root() {
         return;
@@ -51,15 +51,15 @@ async fn assert_closed<'a>(servers: impl IntoIterator<Item = &'a Embedded>) {
     let program = File::open(env::current_exe().unwrap()).unwrap();
     let mut other = as_another_user();
     other.args(["/proc/self/fd/0", "--exact", "process::embedded_access::redis_requires_a_login"]);
-    let output = other.env(DOORS, doors.join(" ")).stdin(program).output().await.unwrap();
-    let said = text(&output.stdout) + text(&output.stderr).as_str();
-    assert!(said.contains("1 passed"), "{said}");
+    let output = other.env(SERVER_URLS, endpoints.join(" ")).stdin(program).output().await.unwrap();
+    let printed = text(&output.stdout) + text(&output.stderr).as_str();
+    assert!(printed.contains("1 passed"), "{printed}");
 }
 
 /// Tries to get in without a password. The server has to refuse that: one that cannot be reached
 /// proves nothing.
-async fn knock(door: &str) {
-    let (scheme, address) = door.split_once("://").unwrap();
+async fn assert_login_required(endpoint: &str) {
+    let (scheme, address) = endpoint.split_once("://").unwrap();
     match scheme {
         "postgres" => {
             for user in ["postgres", "locklab", "root"] {
@@ -78,14 +78,14 @@ async fn knock(door: &str) {
             }
         }
         "redis" => {
-            let conn = redis::Client::open(door).unwrap().get_connection();
-            let told = conn.and_then(|mut conn| redis::cmd("INFO").query::<String>(&mut conn));
-            let refused = told.expect_err(door).to_string();
-            assert!(refused.contains("NOAUTH"), "{refused}");
+            let conn = redis::Client::open(endpoint).unwrap().get_connection();
+            let result = conn.and_then(|mut conn| redis::cmd("INFO").query::<String>(&mut conn));
+            let rejection = result.expect_err(endpoint).to_string();
+            assert!(rejection.contains("NOAUTH"), "{rejection}");
         }
-        "http" => knock_at_etcd(door).await,
-        "zookeeper" => knock_at_zookeeper(address).await,
-        _ => panic!("no server has such a door: {door}"),
+        "http" => assert_etcd_requires_login(endpoint).await,
+        "zookeeper" => assert_zookeeper_requires_login(address).await,
+        _ => panic!("no server has such a door: {endpoint}"),
     }
 }
 
@@ -95,27 +95,27 @@ fn assert_refused(login: Result<impl Debug, sqlx::Error>, url: &str) {
     assert!(!matches!(error, sqlx::Error::Io(_)), "{url}: {error}");
 }
 
-async fn knock_at_etcd(door: &str) {
+async fn assert_etcd_requires_login(endpoint: &str) {
     // What etcd itself says begins so.
     let is_refusal = |error: etcd_client::Error| error.to_string().contains("etcdserver: ");
-    let mut stranger = etcd_client::Client::connect([door], None).await.unwrap();
-    assert!(stranger.put("locklab/p", "", None).await.is_err_and(is_refusal));
-    assert!(stranger.get("locklab/p", None).await.is_err_and(is_refusal));
+    let mut anonymous = etcd_client::Client::connect([endpoint], None).await.unwrap();
+    assert!(anonymous.put("locklab/p", "", None).await.is_err_and(is_refusal));
+    assert!(anonymous.get("locklab/p", None).await.is_err_and(is_refusal));
     for user in ["root", "locklab"] {
         let options = ConnectOptions::new().with_user(user, "");
-        let login = etcd_client::Client::connect([door], Some(options)).await;
+        let login = etcd_client::Client::connect([endpoint], Some(options)).await;
         assert!(login.is_err_and(is_refusal), "{user}");
     }
 }
 
-async fn knock_at_zookeeper(address: &str) {
-    let stranger = zookeeper_client::Client::connect(address).await.unwrap();
+async fn assert_zookeeper_requires_login(address: &str) {
+    let anonymous = zookeeper_client::Client::connect(address).await.unwrap();
     let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     for node in ["/locklab", "/zookeeper/harm"] {
-        let refused = stranger.create(node, &[], &options).await;
-        assert_eq!(refused.map(|_| ()), Err(zookeeper_client::Error::NoAuth), "{node}");
+        let rejection = anonymous.create(node, &[], &options).await;
+        assert_eq!(rejection.map(|_| ()), Err(zookeeper_client::Error::NoAuth), "{node}");
     }
-    assert_eq!(stranger.list_children("/").await, Err(zookeeper_client::Error::NoAuth));
+    assert_eq!(anonymous.list_children("/").await, Err(zookeeper_client::Error::NoAuth));
 }
 
 /// A file that every user may read and write, so that only a server's own rules can deny that.
@@ -131,10 +131,10 @@ fn public_file() -> NamedTempFile {
 async fn postgres_requires_a_login_and_runs_no_programs() {
     let server = locklab_embedded::postgres::start().await.unwrap();
     assert_closed([&server]).await;
-    let mut ours = PgConnection::connect(&server.url()).await.unwrap();
+    let mut session = PgConnection::connect(&server.url()).await.unwrap();
     let file = public_file();
     let path = file.path().display();
-    for harm in [
+    for statement in [
         "COPY (SELECT 1) TO PROGRAM 'id'",
         &format!("COPY (SELECT 1) TO '{path}'"),
         "SELECT pg_read_file('postmaster.pid')",
@@ -142,11 +142,11 @@ async fn postgres_requires_a_login_and_runs_no_programs() {
         "ALTER SYSTEM SET fsync = off",
         "CREATE ROLE another SUPERUSER",
     ] {
-        let refused = sqlx::raw_sql(sqlx::AssertSqlSafe(harm)).execute(&mut ours).await;
-        let refused = refused.expect_err(harm).to_string();
+        let rejection = sqlx::raw_sql(sqlx::AssertSqlSafe(statement)).execute(&mut session).await;
+        let rejection = rejection.expect_err(statement).to_string();
         assert!(
-            ["permission", "must be superuser"].iter().any(|it| refused.contains(it)),
-            "{refused}"
+            ["permission", "must be superuser"].iter().any(|it| rejection.contains(it)),
+            "{rejection}"
         );
     }
 }
@@ -156,22 +156,22 @@ async fn postgres_requires_a_login_and_runs_no_programs() {
 async fn mysql_requires_a_login_and_writes_no_files() {
     let server = locklab_embedded::mysql::start().await.unwrap();
     assert_closed([&server]).await;
-    let mut ours = MySqlConnection::connect(&server.url()).await.unwrap();
+    let mut session = MySqlConnection::connect(&server.url()).await.unwrap();
     let file = public_file();
     let path = file.path().display();
-    for harm in [
+    for statement in [
         &format!("SELECT 1 INTO OUTFILE '{path}'"),
         &format!("LOAD DATA INFILE '{path}' INTO TABLE locklab.x"),
         "SELECT * FROM mysql.user",
         "SET GLOBAL general_log = 1",
         "CREATE USER another",
     ] {
-        let refused = sqlx::raw_sql(sqlx::AssertSqlSafe(harm)).execute(&mut ours).await;
-        assert!(refused.is_err_and(|error| error.to_string().contains("denied")), "{harm}");
+        let rejection = sqlx::raw_sql(sqlx::AssertSqlSafe(statement)).execute(&mut session).await;
+        assert!(rejection.is_err_and(|error| error.to_string().contains("denied")), "{statement}");
     }
     let read: Option<Vec<u8>> =
         sqlx::query_scalar(sqlx::AssertSqlSafe(format!("SELECT LOAD_FILE('{path}')")))
-            .fetch_one(&mut ours)
+            .fetch_one(&mut session)
             .await
             .unwrap();
     assert_eq!(read, None);
@@ -180,20 +180,21 @@ async fn mysql_requires_a_login_and_writes_no_files() {
 /// Nor do the Sentinels, the replicas and the nodes of a cluster.
 #[tokio::test]
 async fn redis_requires_a_login() {
-    if let Ok(doors) = env::var(DOORS) {
+    if let Ok(endpoints) = env::var(SERVER_URLS) {
         // [`assert_closed`] has started this program, as another user.
-        for door in doors.split(' ') {
-            knock(door).await;
+        for endpoint in endpoints.split(' ') {
+            assert_login_required(endpoint).await;
         }
         return;
     }
-    let (alone, watched, cluster) = tokio::join!(
+    let (standalone, sentinel, cluster) = tokio::join!(
         locklab_embedded::redis::start(),
         locklab_embedded::sentinel::start(),
         locklab_embedded::cluster::start()
     );
-    let (alone, watched, cluster) = (alone.unwrap(), watched.unwrap(), cluster.unwrap());
-    assert_closed([&alone].into_iter().chain(&watched.servers).chain(&cluster.servers)).await;
+    let (standalone, sentinel, cluster) =
+        (standalone.unwrap(), sentinel.unwrap(), cluster.unwrap());
+    assert_closed([&standalone].into_iter().chain(&sentinel.servers).chain(&cluster.servers)).await;
 }
 
 #[tokio::test]
@@ -221,7 +222,7 @@ async fn other_users_cannot_read_data_logs_or_passwords() {
     let folder = TempDir::new().unwrap();
     let mut all = command(&["--embed", "all"]);
     all.env("TMPDIR", folder.path());
-    let server = Server::run(all).unheard();
+    let server = Server::run(all).discard_log();
     assert!(!server.redis.contains("redis://127"), "it has a password: {}", server.redis);
     // Root reads as another user; who is not root owns it all, and asks what others might.
     let path = folder.path().display().to_string();

@@ -34,13 +34,13 @@ const MARK: &str = "what there is: ";
 
 /// What there is of a server while it runs.
 #[derive(Debug)]
-struct Traces {
+struct Resources {
     folder: PathBuf,
     /// Its segment of System V's shared memory, if it has one.
     segment: Option<String>,
 }
 
-impl Traces {
+impl Resources {
     async fn of_postgres(server: &Postgres) -> Self {
         let data: String = server.fetch("SHOW data_directory").await;
         let lock_file = fs::read_to_string(Path::new(&data).join("postmaster.pid")).unwrap();
@@ -53,18 +53,18 @@ impl Traces {
     }
 
     /// By something that the server keeps in its home below the folder.
-    fn new(kept: &str, segment: Option<String>) -> Self {
-        let folder = Path::new(kept).parent().unwrap().parent().unwrap().to_owned();
-        let traces = Self { folder, segment };
-        traces.assert_complete();
-        traces
+    fn new(data_path: &str, segment: Option<String>) -> Self {
+        let folder = Path::new(data_path).parent().unwrap().parent().unwrap().to_owned();
+        let resources = Self { folder, segment };
+        resources.assert_complete();
+        resources
     }
 
     /// The processes that work in the folder, also after it has gone.
     fn processes(&self) -> Vec<Pid> {
-        let works_here =
+        let runs_in_folder =
             |process: &Process| process.cwd().is_ok_and(|cwd| cwd.starts_with(&self.folder));
-        let processes = all_processes().unwrap().flatten().filter(works_here);
+        let processes = all_processes().unwrap().flatten().filter(runs_in_folder);
         processes.map(|process| Pid::from_raw(process.pid)).collect()
     }
 
@@ -94,16 +94,16 @@ impl Traces {
 }
 
 /// Waits to be killed, if this process has been started for that.
-async fn hold(name: &str, traces: &Traces) {
+async fn hold(name: &str, resources: &Resources) {
     if std::env::var(HOLD).is_ok_and(|held| held == name) {
-        let segment = traces.segment.as_deref().unwrap_or_default();
-        eprintln!("{MARK}{} {segment}", traces.folder.display());
+        let segment = resources.segment.as_deref().unwrap_or_default();
+        eprintln!("{MARK}{} {segment}", resources.folder.display());
         std::future::pending::<()>().await;
     }
 }
 
 #[tokio::test]
-async fn postgres_answers() {
+async fn embedded_postgres_responds() {
     let server = Postgres::start().await;
     assert_eq!(server.fetch::<String>("SELECT current_database()::text").await, "locklab");
     assert_eq!(server.fetch::<String>("SHOW server_encoding").await, "UTF8");
@@ -119,59 +119,59 @@ async fn postgres_answers() {
     let read =
         sqlx::raw_sql(sqlx::AssertSqlSafe(runs_as_root)).execute(&mut server.connect().await).await;
     assert!(read.is_err(), "it is not root");
-    let traces = Traces::of_postgres(&server).await;
-    let log = fs::read_to_string(traces.folder.join("log")).unwrap();
+    let resources = Resources::of_postgres(&server).await;
+    let log = fs::read_to_string(resources.folder.join("log")).unwrap();
     assert!(!log.contains(path), "failed statements fill the log: {log}");
-    hold("postgres", &traces).await;
+    hold("postgres", &resources).await;
     drop(server);
-    until("it is gone", async || traces.are_gone()).await;
+    until("it is gone", async || resources.are_gone()).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn mysql_answers() {
+async fn embedded_mysql_responds() {
     let server = MySql::start().await;
     assert_eq!(server.fetch::<String>("SELECT DATABASE()").await, "locklab");
     assert_eq!(server.fetch::<String>("SELECT @@collation_database").await, "utf8mb4_bin");
     assert_eq!(server.fetch::<u64>("SELECT @@innodb_flush_log_at_trx_commit").await, 1);
-    let traces = Traces::of_mysql(&server).await;
-    hold("mysql", &traces).await;
+    let resources = Resources::of_mysql(&server).await;
+    hold("mysql", &resources).await;
     drop(server);
-    until("it is gone", async || traces.are_gone()).await;
+    until("it is gone", async || resources.are_gone()).await;
 }
 
 /// A process that starts a server and waits to be killed, and what there is of that server.
-fn start_owner(mut command: Command, name: &str) -> (Child, Traces) {
+fn start_owner(mut command: Command, name: &str) -> (Child, Resources) {
     let test = format!("process::embedded_cleanup::{name}_answers");
     command.args(["--exact", &test, "--include-ignored", "--nocapture"]).env(HOLD, name);
     let mut owner = command.stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
     let lines = BufReader::new(owner.stderr.take().unwrap()).lines();
-    let mut said = lines.map(Result::unwrap);
-    let line = said.find(|line| line.contains(MARK)).expect("the server runs");
+    let mut stdout = lines.map(Result::unwrap);
+    let line = stdout.find(|line| line.contains(MARK)).expect("the server runs");
     let (folder, segment) = line.split_once(MARK).unwrap().1.split_once(' ').unwrap();
     let segment = Some(segment.to_owned()).filter(|segment| !segment.is_empty());
-    let traces = Traces { folder: folder.into(), segment };
-    traces.assert_complete();
-    (owner, traces)
+    let resources = Resources { folder: folder.into(), segment };
+    resources.assert_complete();
+    (owner, resources)
 }
 
-async fn kill(mut owner: Child, traces: &Traces) {
+async fn kill(mut owner: Child, resources: &Resources) {
     owner.kill().unwrap();
     owner.wait().unwrap();
-    until("all of it is gone", async || traces.are_gone()).await;
+    until("all of it is gone", async || resources.are_gone()).await;
 }
 
 /// `kill -9` of a process leaves nothing of its servers behind, even if they hang at that moment.
 #[tokio::test]
 #[ignore = "slow"]
-async fn a_killed_owner_leaves_nothing_behind() {
+async fn killed_owner_leaks_no_resources() {
     let _cpu = reserve(Share::Core).await;
     for name in ["postgres", "mysql"] {
-        let (owner, traces) = start_owner(Command::new(std::env::current_exe().unwrap()), name);
-        for process in traces.processes() {
+        let (owner, resources) = start_owner(Command::new(std::env::current_exe().unwrap()), name);
+        for process in resources.processes() {
             signal::kill(process, Signal::SIGSTOP).ok();
         }
-        kill(owner, &traces).await;
+        kill(owner, &resources).await;
     }
 }
 
@@ -198,49 +198,53 @@ async fn servers_run_as_an_unprivileged_user() {
         } else {
             Command::new(&program)
         };
-        let (owner, traces) = start_owner(command, name);
-        kill(owner, &traces).await;
+        let (owner, resources) = start_owner(command, name);
+        kill(owner, &resources).await;
     }
 }
 
 /// STOP reaches also the process that serves a session that is there already, and KILL all of them.
-async fn hangs_and_crashes(mut session: impl Connection, traces: &Traces, signal: impl Fn(Signal)) {
+async fn hangs_and_crashes(
+    mut session: impl Connection,
+    resources: &Resources,
+    signal: impl Fn(Signal),
+) {
     signal(Signal::SIGSTOP);
-    until("it is stopped", async || traces.are_stopped()).await;
-    let mut asked = Box::pin(session.ping());
-    assert!(time::timeout(Duration::from_millis(200), &mut asked).await.is_err(), "it hangs");
+    until("it is stopped", async || resources.are_stopped()).await;
+    let mut ping = Box::pin(session.ping());
+    assert!(time::timeout(Duration::from_millis(200), &mut ping).await.is_err(), "it hangs");
     signal(Signal::SIGCONT);
-    asked.await.expect("it goes on");
+    ping.await.expect("it goes on");
     signal(Signal::SIGKILL);
     session.ping().await.expect_err("it crashed");
-    until("it is gone", async || traces.are_gone()).await;
+    until("it is gone", async || resources.are_gone()).await;
 }
 
 #[tokio::test]
 async fn postgres_hangs_and_crashes() {
     let server = Postgres::start().await;
-    let traces = Traces::of_postgres(&server).await;
-    hangs_and_crashes(server.connect().await, &traces, |it| server.signal(it)).await;
+    let resources = Resources::of_postgres(&server).await;
+    hangs_and_crashes(server.connect().await, &resources, |it| server.signal(it)).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn mysql_hangs_and_crashes() {
     let server = MySql::start().await;
-    let traces = Traces::of_mysql(&server).await;
-    hangs_and_crashes(server.connect().await, &traces, |it| server.signal(it)).await;
+    let resources = Resources::of_mysql(&server).await;
+    hangs_and_crashes(server.connect().await, &resources, |it| server.signal(it)).await;
 }
 
 /// A server that hangs when it is no longer needed ends all the same.
 #[tokio::test]
 async fn hung_server_is_stopped_on_drop() {
     let (postgres, mysql) = tokio::join!(Postgres::start(), MySql::start());
-    let traces = [Traces::of_postgres(&postgres).await, Traces::of_mysql(&mysql).await];
+    let resources = [Resources::of_postgres(&postgres).await, Resources::of_mysql(&mysql).await];
     postgres.signal(Signal::SIGSTOP);
     mysql.signal(Signal::SIGSTOP);
     drop((postgres, mysql));
-    for traces in traces {
-        until("it is gone", async || traces.are_gone()).await;
+    for resources in resources {
+        until("it is gone", async || resources.are_gone()).await;
     }
 }
 

@@ -15,8 +15,8 @@ use tokio::{
 };
 
 use crate::support::{
-    backends::Farm,
-    binary::{command, command_instead, output, text},
+    backends::Backends,
+    binary::{command, command_with_wrapper, output, text},
     cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
 };
@@ -48,7 +48,7 @@ async fn the_first_server_in_path_is_started() {
         ("mysqld", "mysql-row"),
     ] {
         let scenario = ["oversell", "--json", "--lock", lock];
-        let (scenario, directory) = command_instead(program, STAND_IN, &scenario);
+        let (scenario, directory) = command_with_wrapper(program, STAND_IN, &scenario);
         if program == "postgres" {
             link(&directory, program, "initdb");
         }
@@ -61,7 +61,7 @@ async fn the_first_server_in_path_is_started() {
 #[tokio::test]
 async fn a_server_that_its_user_cannot_execute_is_skipped() {
     let scenario = ["oversell", "--concurrency=2", "--lock=postgres-row"];
-    let (scenario, directory) = command_instead("postgres", STAND_IN, &scenario);
+    let (scenario, directory) = command_with_wrapper("postgres", STAND_IN, &scenario);
     link(&directory, "postgres", "initdb");
     fs::set_permissions(directory.path(), Permissions::from_mode(0o700)).unwrap();
     let printed = printed(scenario).await;
@@ -76,17 +76,17 @@ async fn a_server_that_its_user_cannot_execute_is_skipped() {
 #[ignore = "slow"]
 async fn the_banner_shows_the_versions_of_the_servers() {
     let _cpu = reserve(Share::Core).await;
-    let farm = Farm::with_databases().await;
-    let info: redis::InfoDict = farm.redis.send(&["INFO", "server"]).await;
+    let backends = Backends::with_databases().await;
+    let info: redis::InfoDict = backends.redis.send(&["INFO", "server"]).await;
     let redis = match info.get::<String>("valkey_version") {
         Some(version) => format!("Valkey {version}"),
         None => format!("Redis {}", info.get::<String>("redis_version").unwrap()),
     };
-    let etcd = crate::support::etcd_server::Etcd::lent().await;
+    let etcd = crate::support::etcd_server::Etcd::pooled().await;
     let etcd = format!("etcd {}", etcd.connect().await.status().await.unwrap().version());
-    let postgres: String = farm.postgres.fetch("SHOW server_version").await;
+    let postgres: String = backends.postgres.fetch("SHOW server_version").await;
     let postgres = format!("PostgreSQL {}", postgres.split(' ').next().unwrap());
-    let mysql: String = farm.mysql.fetch("SELECT VERSION()").await;
+    let mysql: String = backends.mysql.fetch("SELECT VERSION()").await;
     let product = if mysql.contains("MariaDB") { "MariaDB" } else { "MySQL" };
     let mysql = format!("{product} {}", mysql.split('-').next().unwrap());
     let versions = [redis, etcd, postgres, mysql];
@@ -131,13 +131,13 @@ async fn tmpdir_may_be_any_directory() {
         fs::create_dir_all(&directory).unwrap();
         let mut command = command(&["--embed", embed]);
         command.env("TMPDIR", directory);
-        let server = Server::run(command).unheard();
+        let server = Server::run(command).discard_log();
         for lock in locks {
-            let reason = server.reason_against(lock).await;
+            let reason = server.unavailable_reason(lock).await;
             assert!(!reason.contains("before it was ready"), "{lock}: {reason}");
-            server.offers(lock).await;
+            server.wait_until_available(lock).await;
         }
-        assert!(server.stopped().await.success());
+        assert!(server.terminate().await.success());
     }
 }
 

@@ -18,7 +18,7 @@ use nix::{
 use reqwest::Method;
 
 use crate::support::{
-    binary::{command, command_instead, output},
+    binary::{command, command_with_wrapper, output},
     cpu_budget::{Share, reserve},
     draining::DrainProbe,
     locklab_server::Server,
@@ -67,10 +67,10 @@ async fn embedded_servers_inherit_no_variables() {
         hostile.envs(HOSTILE);
         hostile
     })
-    .unheard();
+    .discard_log();
     // A reset ends holders at every lock service of its store, so all of them must be up.
     for strategy in STRATEGIES {
-        server.offers(strategy.name).await;
+        server.wait_until_available(strategy.name).await;
     }
     for strategy in STRATEGIES {
         // Who has no fencing token is refused after one who had.
@@ -78,19 +78,19 @@ async fn embedded_servers_inherit_no_variables() {
         let buy = format!("/purchase?lock={}", strategy.name);
         let reset = server.request(Method::POST, &reset).bearer_auth("hunter2");
         server.exchange(reset).await.with_status(200);
-        server.post(&buy).await.ended("sold");
+        server.post(&buy).await.assert_outcome("sold");
     }
     let started = descendants(server.pid());
-    let mut seen = 0;
+    let mut observed = 0;
     for process in &started {
         let Ok(environment) = process.environ() else { continue };
-        seen += usize::from(!environment.is_empty());
+        observed += usize::from(!environment.is_empty());
         for (name, value) in HOSTILE {
             let inherited = environment.get(OsStr::new(name)).is_some_and(|it| it == value);
             assert!(!inherited, "{name} has come to {:?}", process.cmdline());
         }
     }
-    assert!(seen > 20, "a guard and a server each, of eleven: {started:?}");
+    assert!(observed > 20, "a guard and a server each, of eleven: {started:?}");
 }
 
 /// systemd sends TERM to all processes of a service at once. A purchase in flight completes.
@@ -105,8 +105,8 @@ async fn sigterm_to_all_processes_still_drains() {
     }
     server.signal(Signal::SIGTERM);
     probe.closed().await;
-    purchase.resume().await.ended("sold");
-    let status = server.ended().await;
+    purchase.resume().await.assert_outcome("sold");
+    let status = server.wait().await;
     assert!(status.success(), "{status}");
 }
 
@@ -114,9 +114,9 @@ async fn sigterm_to_all_processes_still_drains() {
 #[tokio::test]
 async fn etcd_gets_its_architecture_variable() {
     let script = "[ -n \"$ETCD_UNSUPPORTED_ARCH\" ] || exit 1; exec etcd \"$@\"";
-    let (command, _folder) = command_instead("etcd", script, &["--embed", "etcd"]);
-    let server = Server::run(command).unheard();
-    server.offers("etcd").await;
+    let (command, _folder) = command_with_wrapper("etcd", script, &["--embed", "etcd"]);
+    let server = Server::run(command).discard_log();
+    server.wait_until_available("etcd").await;
 }
 
 /// The variables that flags are read from.
@@ -133,7 +133,7 @@ fn variables() -> Vec<String> {
 
 /// Compose files pass unset variables as empty ones.
 #[tokio::test]
-async fn an_empty_variable_is_an_unset_one() {
+async fn empty_variable_counts_as_unset() {
     let with_empty_variables = |arguments: &[&str]| {
         let mut command = command(arguments);
         command.envs(variables().iter().map(|name| (name, "")));
@@ -142,11 +142,14 @@ async fn an_empty_variable_is_an_unset_one() {
     };
     let mut serve = with_empty_variables(&[]);
     serve.args(timeout_flags());
-    let server = Server::run(serve).unheard();
+    let server = Server::run(serve).discard_log();
     // There is no admin token.
     server.post("/reset?stock=1").await.with_status(200);
-    server.post("/purchase").await.ended("sold");
-    assert!(server.reason_against("etcd").await.contains("--embed etcd"), "nothing is embedded");
+    server.post("/purchase").await.assert_outcome("sold");
+    assert!(
+        server.unavailable_reason("etcd").await.contains("--embed etcd"),
+        "nothing is embedded"
+    );
     // The server's flags have overridden some of the variables.
     let output = with_empty_variables(&["completions", "bash"]).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -154,7 +157,7 @@ async fn an_empty_variable_is_an_unset_one() {
 
 /// Other deployments pass unset flags as empty ones.
 #[tokio::test]
-async fn an_empty_flag_is_a_missing_one() {
+async fn empty_flag_counts_as_missing() {
     let absent = ["redlock-urls", "etcd-endpoints", "zookeeper-hosts", "postgres-url", "mysql-url"];
     let others = [
         "redis-url",
@@ -167,9 +170,9 @@ async fn an_empty_flag_is_a_missing_one() {
     let flags = absent.iter().chain(&others).map(|name| format!("--{name}="));
     let flags: Vec<String> = flags.collect();
     let server = Server::start(&flags.iter().map(String::as_str).collect::<Vec<_>>());
-    let shown = server.get("/strategies").await.text;
+    let printed = server.get("/strategies").await.text;
     for name in absent {
-        assert!(shown.contains(&format!("--{name} (")), "{name}: {shown}");
+        assert!(printed.contains(&format!("--{name} (")), "{name}: {printed}");
     }
     // There is no admin token.
     server.post("/reset?stock=1").await.with_status(200);
@@ -184,14 +187,15 @@ fn an_error_names_the_variable() {
             .env(name, value)
             .output()
             .unwrap();
-        let said = String::from_utf8(output.stderr).unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
         let is_refused = output.status.code() == Some(64);
-        assert!(!is_refused || said.contains(name), "{name}: {said}");
+        assert!(!is_refused || stderr.contains(name), "{name}: {stderr}");
         is_refused
     };
     let variables = variables();
-    let nonsense = |name: &&String| refused(&["healthcheck"], name, OsStr::new("=nonsense="));
-    assert!(variables.iter().filter(nonsense).count() > 15, "most are more than any text");
+    let rejects_garbage =
+        |name: &&String| refused(&["healthcheck"], name, OsStr::new("=nonsense="));
+    assert!(variables.iter().filter(rejects_garbage).count() > 15, "most are more than any text");
     let others = ["LOCKLAB_LOG", "LOCKLAB_OTLP_ENDPOINT", "TOKIO_WORKER_THREADS"];
     for name in ["REDIS_URL", "REDLOCK_URLS"].into_iter().chain(others) {
         let serve = ["--listen", "127.0.0.1:0"];
@@ -200,25 +204,25 @@ fn an_error_names_the_variable() {
     // The control: what is on the command line is not blamed on a variable.
     let flag = ["healthcheck", "--stock=many"];
     let output = command(&flag).env("LOCKLAB_STOCK", "1").output().unwrap();
-    let said = String::from_utf8(output.stderr).unwrap();
-    assert!(said.contains("--stock") && !said.contains("LOCKLAB_STOCK"), "{said}");
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert!(stderr.contains("--stock") && !stderr.contains("LOCKLAB_STOCK"), "{stderr}");
 }
 
 /// A scenario has a `--stock` of its own, which the variable of the server's does not set.
 #[test]
 #[ignore = "slow"]
 fn server_variables_do_not_apply_to_scenarios() {
-    for (scenario, wanted) in [
+    for (scenario, expected) in [
         (&["oversell"][..], "50 buyers compete for 1 unit."),
         (&["oversell", "--stock=3"], "50 buyers compete for 3 units."),
         (&["retry"], "20 clients, 10 units in stock"),
     ] {
         // There is no such server, so the report only says what was to be done.
-        let nowhere = ["--lock=postgres-atomic", "--redis-url=redis://127.0.0.1:1"];
-        let mut command = command(&[scenario, &nowhere].concat());
+        let unreachable = ["--lock=postgres-atomic", "--redis-url=redis://127.0.0.1:1"];
+        let mut command = command(&[scenario, &unreachable].concat());
         let output = command.env("PATH", "/nowhere").env("LOCKLAB_STOCK", "7").output().unwrap();
-        let shown = String::from_utf8(output.stdout).unwrap();
-        assert!(shown.contains(wanted), "{scenario:?}: {shown}");
+        let printed = String::from_utf8(output.stdout).unwrap();
+        assert!(printed.contains(expected), "{scenario:?}: {printed}");
     }
 }
 
@@ -230,14 +234,14 @@ async fn report_can_be_ascii_only() {
     let oversell = ["oversell", "--lock=none", "--concurrency=4", "--delay=20ms"];
     // Each `pause` spends seconds waiting for its Redis.
     join_all([("C", true), ("de_DE", true), ("C.UTF-8", false)].map(async |(locale, is_plain)| {
-        let mut shown = Vec::new();
+        let mut printed = Vec::new();
         for scenario in [pause, oversell] {
             let mut scenario = command(&scenario);
             scenario.env("LC_ALL", locale);
-            shown.extend(output(scenario).await.stdout);
+            printed.extend(output(scenario).await.stdout);
         }
-        assert!(!shown.is_empty());
-        assert_eq!(shown.is_ascii(), is_plain, "{locale}: {}", String::from_utf8_lossy(&shown));
+        assert!(!printed.is_empty());
+        assert_eq!(printed.is_ascii(), is_plain, "{locale}: {}", String::from_utf8_lossy(&printed));
     }))
     .await;
 }

@@ -33,7 +33,7 @@ use crate::support::{
 };
 
 /// Tells a process of this very test that it runs no other one.
-const ALONE: &str = "LOCKLAB_TEST_ALONE";
+const ISOLATED: &str = "LOCKLAB_TEST_ALONE";
 
 async fn open(flags: &[&str]) -> HttpLab {
     let arguments = ["locklab"].iter().chain(flags).map(|&word| word.to_owned());
@@ -66,8 +66,8 @@ async fn a_purchase_without_a_socket() {
 async fn the_deadline_ends_a_purchase() {
     let lab = open(&[]).await;
     let purchase = tokio::spawn(lab.service().answer(get("/purchase?lock=none&delay=60s")));
-    let begun = async || lab.exporter().render().contains("locklab_requests_in_flight 1");
-    until("it is in flight", begun).await;
+    let has_started = async || lab.exporter().render().contains("locklab_requests_in_flight 1");
+    until("it is in flight", has_started).await;
     assert!(!lab.close(Instant::now()).await);
     assert_eq!(purchase.await.unwrap().status(), StatusCode::SERVICE_UNAVAILABLE);
 }
@@ -125,7 +125,7 @@ async fn server_versions_are_reported() {
         !versions.iter().any(|it| it.version.contains("unknown"))
     })
     .await;
-    let told: Vec<_> = versions.iter().map(|it| (it.backend, it.version.as_str())).collect();
+    let reported: Vec<_> = versions.iter().map(|it| (it.backend, it.version.as_str())).collect();
     let expected = [
         ("redis", ""),
         ("redlock", "5 × "),
@@ -134,11 +134,11 @@ async fn server_versions_are_reported() {
         ("postgres", "PostgreSQL "),
         ("mysql", ""),
     ];
-    assert_eq!(told.len(), expected.len(), "{told:?}");
-    for ((backend, version), (expected, product)) in told.iter().zip(expected) {
-        assert_eq!(*backend, expected, "{told:?}");
-        assert!(version.starts_with(product), "{told:?}");
-        assert!(version.ends_with(|c: char| c.is_ascii_digit()), "{told:?}");
+    assert_eq!(reported.len(), expected.len(), "{reported:?}");
+    for ((backend, version), (expected, product)) in reported.iter().zip(expected) {
+        assert_eq!(*backend, expected, "{reported:?}");
+        assert!(version.starts_with(product), "{reported:?}");
+        assert!(version.ends_with(|c: char| c.is_ascii_digit()), "{reported:?}");
     }
     lab.close(Instant::now() + Duration::from_secs(60)).await;
     let lab = open(&["--redis-url", "redis://127.0.0.1:1"]).await;
@@ -159,16 +159,16 @@ fn resident() -> usize {
 async fn samples_do_not_pile_up() {
     const ROUNDS: usize = 40;
     const SAMPLES: usize = 100_000;
-    if std::env::var_os(ALONE).is_none() {
+    if std::env::var_os(ISOLATED).is_none() {
         let _cpu = reserve(Share::Core).await;
-        let mut alone = Command::new(std::env::current_exe().unwrap());
-        alone
+        let mut isolated = Command::new(std::env::current_exe().unwrap());
+        isolated
             .args(["--exact", "process::lab::samples_do_not_pile_up", "--ignored", "--nocapture"])
-            .env(ALONE, "yes");
-        let output = alone.output().await.unwrap();
-        let said =
+            .env(ISOLATED, "yes");
+        let output = isolated.output().await.unwrap();
+        let printed =
             String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
-        return assert!(said.contains("1 passed"), "{said}");
+        return assert!(printed.contains("1 passed"), "{printed}");
     }
     let record = |metrics: &Exporter| {
         let redis = metrics.backend(BackendKind::Redis, "redis");
@@ -183,15 +183,15 @@ async fn samples_do_not_pile_up() {
         record(metrics);
         sleep(Duration::from_millis(100)).await;
     }
-    let kept = resident().saturating_sub(before);
+    let growth = resident().saturating_sub(before);
 
     // The control: the same samples, and no upkeep.
-    let unkept = Exporter::default();
+    let unmaintained = Exporter::default();
     let before = resident();
-    (0..ROUNDS).for_each(|_| record(&unkept));
+    (0..ROUNDS).for_each(|_| record(&unmaintained));
     let piled_up = resident().saturating_sub(before);
     assert!(piled_up >= ROUNDS * SAMPLES * 16 / 2, "the control piles up {piled_up} bytes");
-    assert!(kept * 2 < piled_up, "{kept} bytes with upkeep, {piled_up} without");
+    assert!(growth * 2 < piled_up, "{growth} bytes with upkeep, {piled_up} without");
     assert!(lab.close(Instant::now() + Duration::from_secs(60)).await);
 }
 

@@ -40,10 +40,10 @@ async fn members(server: &Server) -> Vec<Value> {
 }
 
 /// Waits until the supervisor says that its first server does this. It answers whatever they do.
-async fn until_first(supervisor: &str, does: &str) {
-    until(does, async || {
+async fn until_first(supervisor: &str, state: &str) {
+    until(state, async || {
         let reply = reqwest::get(format!("http://{supervisor}/servers")).await.unwrap();
-        reply.json::<Value>().await.unwrap()["servers"][0]["does"] == does
+        reply.json::<Value>().await.unwrap()["servers"][0]["does"] == state
     })
     .await;
 }
@@ -102,7 +102,7 @@ async fn mutex_does_not_exclude_other_processes() {
         let resume = async {
             until_held(&server, holders).await;
             for member in others {
-                buy_at(member, &query).await.ended("busy");
+                buy_at(member, &query).await.assert_outcome("busy");
             }
             end_pauses(holding);
         };
@@ -117,9 +117,9 @@ async fn mutex_does_not_exclude_other_processes() {
 /// A server that is killed is named and started again, and meanwhile the others answer.
 #[tokio::test]
 async fn killed_server_is_restarted() {
-    let mut server = Server::start_unread(&["--servers", "3"]);
+    let mut server = Server::start_with_log(&["--servers", "3"]);
     let log = server.log.take().unwrap();
-    let told = thread::spawn(move || io::read_to_string(log).unwrap());
+    let logged = thread::spawn(move || io::read_to_string(log).unwrap());
     let before = members(&server).await;
     let killed = pid(&before[1]);
     signal::kill(killed, Signal::SIGKILL).unwrap();
@@ -134,9 +134,9 @@ async fn killed_server_is_restarted() {
     let after = members(&server).await;
     assert_eq!((&after[1]["restarts"], &after[0]), (&1.into(), &before[0]), "{after:?}");
     assert_eq!(after[1]["address"], before[1]["address"]);
-    assert!(server.stopped().await.success());
-    let told = told.join().unwrap();
-    let line = told.lines().find(|line| line.contains("server process exited")).expect(&told);
+    assert!(server.terminate().await.success());
+    let logged = logged.join().unwrap();
+    let line = logged.lines().find(|line| line.contains("server process exited")).expect(&logged);
     let names = ["server=2", &format!("pid={killed}"), "SIGKILL"];
     assert!(names.iter().all(|name| line.contains(name)), "{line}");
 }
@@ -180,7 +180,7 @@ async fn lease_can_be_revoked_through_any_server() {
 #[tokio::test]
 async fn log_lines_identify_their_server() {
     for (format, end) in [("human", " server=2"), ("json", ",\"server\":2}")] {
-        let server = Server::start_unread(&["--servers", "2", "--log-format", format]);
+        let server = Server::start_with_log(&["--servers", "2", "--log-format", format]);
         let second = members(&server).await[1]["address"].as_str().unwrap().to_owned();
         let failing = format!("http://{second}/purchase?lock=safe&fault=crash@work");
         reqwest::Client::new().post(failing).send().await.unwrap();
@@ -233,7 +233,7 @@ async fn one_signal_drains_all() {
     let query = format!("product=p&lock=none&{}", hold_at("work"));
     let (replies, ()) = join(server.race(12, &query), stop).await;
     assert_eq!(count(&replies, "sold"), 12);
-    assert!(server.ended().await.success());
+    assert!(server.wait().await.success());
     assert!(members.iter().map(pid).all(is_gone));
 }
 
@@ -247,7 +247,7 @@ async fn servers_end_with_their_supervisor() {
     // The kernel continues only those that are stopped when their parent ends.
     until_first(all["supervisor"].as_str().unwrap(), "stands_still").await;
     server.signal(Signal::SIGKILL);
-    server.ended().await;
+    server.wait().await;
     until("all are gone", async || pids.iter().all(|pid| is_gone(*pid))).await;
 }
 
@@ -270,9 +270,9 @@ async fn prometheus_scrapes_every_server() {
     assert_eq!(instances, addresses);
     // The control: a server without others is the only target, under the name by which it was
     // asked.
-    let alone = Server::start(&[]);
-    let host = alone.url.trim_start_matches("http://");
-    assert_eq!(alone.get("/targets").await.json, serde_json::json!([{"targets": [host]}]));
+    let single = Server::start(&[]);
+    let host = single.url.trim_start_matches("http://");
+    assert_eq!(single.get("/targets").await.json, serde_json::json!([{"targets": [host]}]));
 }
 
 /// The numbers in a table of the page `/live`, by the first cell of each row.
@@ -298,13 +298,13 @@ async fn pages_aggregate_all_servers() {
         }
     }
     let pair = |name: &str, count: &str| (name.to_owned(), count.to_owned());
-    let each = [pair("1", "1"), pair("2", "2"), pair("3", "3")];
+    let pairs = [pair("1", "1"), pair("2", "2"), pair("3", "3")];
     until("each server and the sum are shown", async || {
         // Over a new connection, which leads to any of them.
         let page =
             reqwest::get(format!("{}/live", server.url)).await.unwrap().text().await.unwrap();
         let sum: Vec<_> = cells(&page, "live-strategies", "Requests");
-        cells(&page, "live-servers", "Requests") == each && sum.len() == 1 && sum[0].1 == "6"
+        cells(&page, "live-servers", "Requests") == pairs && sum.len() == 1 && sum[0].1 == "6"
     })
     .await;
     let sold = "locklab_purchases_total{server=\"3\",lock=\"atomic\",outcome=\"sold\"} 3";
@@ -337,8 +337,8 @@ async fn metrics_identify_their_server() {
         let text = reqwest::get(&url).await.unwrap().text().await.unwrap();
         let has = |series: &str| text.contains(&format!("\n{series}\n"));
         let is_missing = !text.contains("\nlocklab_build_info{server=\"1\",");
-        let is_told = has("locklab_server_up{server=\"1\"} 0");
-        is_missing && is_told && has("locklab_server_up{server=\"2\"} 1")
+        let is_reported = has("locklab_server_up{server=\"1\"} 0");
+        is_missing && is_reported && has("locklab_server_up{server=\"2\"} 1")
     })
     .await;
     others.iter().for_each(|other| signal::kill(pid(other), Signal::SIGSTOP).unwrap());
@@ -353,12 +353,12 @@ async fn metrics_identify_their_server() {
 async fn every_server_requires_the_admin_token() {
     let mut command = command(&["--servers", "3"]);
     command.env("LOCKLAB_ADMIN_TOKEN", "hunter2");
-    let server = Server::run(command).unheard();
+    let server = Server::run(command).discard_log();
     for member in members(&server).await {
         let reset = format!("http://{}/reset", address(&member));
         let reset = reqwest::Client::new().post(reset);
-        let refused = reset.try_clone().unwrap().send().await.unwrap();
-        assert_eq!(refused.status(), StatusCode::UNAUTHORIZED);
+        let rejected = reset.try_clone().unwrap().send().await.unwrap();
+        assert_eq!(rejected.status(), StatusCode::UNAUTHORIZED);
         assert_eq!(reset.bearer_auth("hunter2").send().await.unwrap().status(), StatusCode::OK);
     }
     for process in descendants(server.pid()) {
@@ -372,15 +372,15 @@ async fn every_server_requires_the_admin_token() {
 async fn startup_failure_stops_the_supervisor() {
     let server = fleet();
     let taken = server.url.trim_start_matches("http://");
-    let refused = |arguments: &[&str]| {
+    let rejected = |arguments: &[&str]| {
         let output = command(arguments).output().unwrap();
-        let said = String::from_utf8(output.stderr).unwrap();
-        (output.status.code().unwrap(), said)
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        (output.status.code().unwrap(), stderr)
     };
     for servers in ["1", "2"] {
-        let (code, said) = refused(&["--servers", servers, "--listen", taken]);
-        assert!(code == 1 && said.contains("cannot listen on"), "{said}");
+        let (code, stderr) = rejected(&["--servers", servers, "--listen", taken]);
+        assert!(code == 1 && stderr.contains("cannot listen on"), "{stderr}");
     }
-    assert_eq!(refused(&["--servers", "0"]).0, 64);
+    assert_eq!(rejected(&["--servers", "0"]).0, 64);
     assert_eq!(server.request(Method::GET, "/livez").send().await.unwrap().status(), 200);
 }

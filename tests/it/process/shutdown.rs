@@ -42,11 +42,11 @@ fn is_gone((pid, folder): &(Pid, String)) -> bool {
 /// that moment: the kernel then sends signals of its own.
 #[tokio::test]
 async fn a_killed_server_leaves_nothing_behind() {
-    for does_hang in [false, true, true, true, true, true] {
+    for hangs in [false, true, true, true, true, true] {
         let server = Server::start(&[]);
         let child = embedded(&server).await;
         assert!(!is_gone(&child));
-        if does_hang {
+        if hangs {
             signal::kill(child.0, Signal::SIGSTOP).unwrap();
         }
         server.signal(Signal::SIGKILL);
@@ -71,15 +71,16 @@ async fn exited_redis_leaves_nothing_behind() {
 #[ignore = "slow"]
 async fn a_closed_log_breaks_nothing() {
     let redis = Redis::start().await;
-    let mut server =
-        Server::start_unread(&[&["--redis-url", &redis.url()], &SHORT_REDIS_TIMEOUT[..]].concat());
+    let mut server = Server::start_with_log(
+        &[&["--redis-url", &redis.url()], &SHORT_REDIS_TIMEOUT[..]].concat(),
+    );
     drop(server.log.take());
     redis.hang();
     let ready = async || server.get("/readyz").await.status;
     until("it notices", async || ready().await == StatusCode::SERVICE_UNAVAILABLE).await;
     redis.wake();
     until("it recovers", async || ready().await == StatusCode::OK).await;
-    assert!(server.stopped().await.success());
+    assert!(server.terminate().await.success());
 }
 
 /// SIGTERM and Ctrl-C finish the purchases under way, release their leases, then end everything. So
@@ -92,7 +93,7 @@ async fn shutdown_drains_in_flight_purchases() {
         // It gets all of an echo at once, however long this process takes to send it.
         &[Signal::SIGSTOP, Signal::SIGTERM, Signal::SIGHUP, Signal::SIGCONT],
     ];
-    let each = stops.map(async |signals| {
+    let tasks = stops.map(async |signals| {
         let (redis, server) = Redis::with_server(&["--drain-timeout", "60s"]).await;
         server.reset("p", 1).await;
         let purchase = server.hold("/purchase?product=p&lock=safe&ttl=60s", "work").await;
@@ -101,13 +102,13 @@ async fn shutdown_drains_in_flight_purchases() {
             server.signal(*signal);
         }
         probe.closed().await;
-        purchase.resume().await.ended("sold");
+        purchase.resume().await.assert_outcome("sold");
         assert!(!redis.is_locked("p").await, "the lease is released");
-        assert!(server.ended().await.success());
+        assert!(server.wait().await.success());
         let sold: i64 = redis.send(&["HGET", "ledger:p", "sold"]).await;
         assert_eq!(sold, 1);
     });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 /// A connection that has ended is over: it keeps neither its place nor the server from stopping.
@@ -116,7 +117,7 @@ async fn closed_connection_does_not_delay_shutdown() {
     // The drain timeout is longer than the test waits.
     let server = Server::start(&["--drain-timeout", "600s"]);
     assert_eq!(server.race(1, "lock=safe").await[0].outcome(), "sold");
-    let ended = time::timeout(DEADLINE, server.stopped()).await;
+    let ended = time::timeout(DEADLINE, server.terminate()).await;
     assert!(ended.expect("it does not wait for the drain timeout").success());
 }
 
@@ -130,8 +131,8 @@ async fn embedded_redis_stops_last() {
     let probe = DrainProbe::open(&server.url).await;
     server.signal(Signal::SIGTERM);
     probe.closed().await;
-    purchase.resume().await.ended("sold");
-    assert!(server.ended().await.success());
+    purchase.resume().await.assert_outcome("sold");
+    assert!(server.wait().await.success());
     assert!(is_gone(&child));
 }
 
@@ -148,7 +149,7 @@ async fn the_drain_is_bounded_and_leaves_no_lock() {
     let purchase = server.request(Method::POST, path).send();
     let (reply, ()) = tokio::join!(purchase, stop);
     assert!(reply.is_err(), "the connection is cut");
-    assert_eq!(server.ended().await.code(), Some(1), "a purchase was abandoned");
+    assert_eq!(server.wait().await.code(), Some(1), "a purchase was abandoned");
     assert!(!redis.is_locked("p").await, "the lease is released");
 }
 
@@ -166,7 +167,7 @@ async fn a_reset_is_finished_after_the_drain() {
     let (reply, ()) = tokio::join!(reset, stop);
     assert!(reply.is_err(), "the connection is cut");
     proxy.pass();
-    assert!(server.ended().await.success());
+    assert!(server.wait().await.success());
     let generation: String = redis.send(&["HGET", "ledger:p", "generation"]).await;
     assert!(!generation.is_empty(), "the product is on sale");
 }
@@ -179,7 +180,7 @@ async fn incomplete_request_does_not_block_shutdown() {
     let mut stream = connect(&server).await;
     stream.write_all(b"GET / HT").await.unwrap();
     server.get("/livez").await;
-    assert!(server.stopped().await.success());
+    assert!(server.terminate().await.success());
     assert!(is_gone(&child));
     assert_eq!(stream.read(&mut [0; 1]).await.unwrap_or(0), 0, "the connection is cut");
 }
@@ -190,7 +191,7 @@ async fn killed_embedded_redis_is_reported() {
     let server = Server::start(&[]);
     let (pid, _) = embedded(&server).await;
     signal::kill(pid, Signal::SIGKILL).unwrap();
-    server.says_against("safe", "Restart locklab").await;
+    server.wait_for_reason("safe", "Restart locklab").await;
 }
 
 /// While it drains, a server says so on connections that are still open.
@@ -201,10 +202,10 @@ async fn draining_server_rejects_new_requests() {
     // A request whose body is still to come keeps its connection open during the drain.
     let head = "POST /purchase HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n\
                 Content-Length: 2\r\nExpect: 100-continue\r\n\r\n";
-    let mut go_on = [0; 25];
+    let mut interim_response = [0; 25];
     stream.write_all(head.as_bytes()).await.unwrap();
-    stream.read_exact(&mut go_on).await.unwrap();
-    assert!(go_on.starts_with(b"HTTP/1.1 100"), "the handler waits for the body");
+    stream.read_exact(&mut interim_response).await.unwrap();
+    assert!(interim_response.starts_with(b"HTTP/1.1 100"), "the handler waits for the body");
     let probe = DrainProbe::open(&server.url).await;
     server.signal(Signal::SIGTERM);
     probe.closed().await;
@@ -213,7 +214,7 @@ async fn draining_server_rejects_new_requests() {
     stream.read_to_string(&mut reply).await.unwrap();
     assert!(reply.starts_with("HTTP/1.1 503"), "{reply}");
     assert!(reply.contains("retry-after: 1") && reply.contains("draining"), "{reply}");
-    assert!(server.ended().await.success());
+    assert!(server.wait().await.success());
 }
 
 /// More purchases than there are places for: the rest is told so at once, and nothing breaks.
@@ -227,6 +228,6 @@ async fn overload_is_shed() {
         assert_eq!(reply.with_status(503).header("retry-after"), "1");
     }
     assert_eq!(server.metric("locklab_requests_shed_total{reason=\"overload\"}").await, 8.0);
-    first.resume().await.ended("sold");
-    second.reply().await.ended("sold");
+    first.resume().await.assert_outcome("sold");
+    second.reply().await.assert_outcome("sold");
 }

@@ -39,7 +39,7 @@ fn runs(process: &Process) -> bool {
 
 /// Starts this, sends a signal once it has started another program of that name, and waits until it
 /// has ended and nothing is left.
-async fn interrupted(mut command: Command, program: &str, by: Signal) -> ExitStatus {
+async fn interrupted(mut command: Command, program: &str, signal: Signal) -> ExitStatus {
     let folder = temporary();
     command.env("TMPDIR", folder.path());
     let mut child: Child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
@@ -51,7 +51,7 @@ async fn interrupted(mut command: Command, program: &str, by: Signal) -> ExitSta
         started.iter().any(|it| name(it).is_ok_and(|name| name == program))
     })
     .await;
-    signal::kill(Pid::from_raw(pid), by).unwrap();
+    signal::kill(Pid::from_raw(pid), signal).unwrap();
     let ended = tokio::task::spawn_blocking(move || child.wait().unwrap()).await.unwrap();
     let is_empty = || fs::read_dir(folder.path()).unwrap().next().is_none();
     until("no file is left", async || is_empty()).await;
@@ -62,13 +62,13 @@ async fn interrupted(mut command: Command, program: &str, by: Signal) -> ExitSta
 /// It ends before it has come to serve: the drain of one that serves has nothing to do with it.
 #[tokio::test]
 async fn signal_interrupts_startup() {
-    for (embed, program, by) in [
+    for (embed, program, signal) in [
         ("postgres", "initdb", Signal::SIGINT),
         ("mysql", "mariadbd", Signal::SIGTERM),
         ("zookeeper", "java", Signal::SIGHUP),
     ] {
         let start = command_with_sighup(&["--listen", "127.0.0.1:0", "--embed", embed]);
-        assert_eq!(interrupted(start, program, by).await.code(), Some(0), "{embed}");
+        assert_eq!(interrupted(start, program, signal).await.code(), Some(0), "{embed}");
     }
 }
 
@@ -80,27 +80,30 @@ async fn interrupted_scenario_cleans_up() {
     assert_eq!(ended.code(), Some(130));
 }
 
-/// Interrupts a scenario at the progress line that contains `told`. Returns its report.
-async fn cut_short(scenario: &[&str], told: &'static str) -> String {
+/// Interrupts a scenario at the progress line that contains `progress`. Returns its report.
+async fn interrupt_at(scenario: &[&str], progress: &'static str) -> String {
     let mut command = command(scenario);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     // Without a terminal, progress is printed as lines on standard error.
-    let mut said = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
+    let mut stderr = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
     let ended = tokio::task::spawn_blocking(move || {
-        assert!(said.any(|line| line.contains(told)), "no progress line contains {told:?}");
+        assert!(
+            stderr.any(|line| line.contains(progress)),
+            "no progress line contains {progress:?}"
+        );
         signal::kill(Pid::from_raw(child.id().try_into().unwrap()), Signal::SIGINT).unwrap();
         // Who hears nothing signals again, and gets no report.
-        let last: Vec<String> = said.collect();
-        let is_told =
+        let last: Vec<String> = stderr.collect();
+        let is_reported =
             last.iter().any(|line| line.contains("To exit immediately, send the signal again"));
-        assert!(is_told, "{last:?}");
+        assert!(is_reported, "{last:?}");
         child.wait_with_output().unwrap()
     });
     let output = ended.await.unwrap();
-    let shown = String::from_utf8(output.stdout).unwrap();
-    assert_eq!(output.status.code(), Some(130), "{shown}");
-    assert!(shown.starts_with("Stopped early"), "{shown}");
-    shown
+    let report = String::from_utf8(output.stdout).unwrap();
+    assert_eq!(output.status.code(), Some(130), "{report}");
+    assert!(report.starts_with("Stopped early"), "{report}");
+    report
 }
 
 /// What was found until a signal came is shown.
@@ -108,16 +111,16 @@ async fn cut_short(scenario: &[&str], told: &'static str) -> String {
 #[ignore = "slow"]
 async fn interrupted_scenario_reports_partial_results() {
     let crash = ["crash", "--lock=atomic,safe", "--ttl=30s"];
-    let shown = cut_short(&crash, "[2/2] ").await;
-    assert!(shown.contains("no oversell: `atomic`"), "{shown}");
+    let report = interrupt_at(&crash, "[2/2] ").await;
+    assert!(report.contains("no oversell: `atomic`"), "{report}");
     // What it has not begun used no servers, but the rest did.
-    let shown = cut_short(&["run-all"], "Locking in ").await;
-    let words: Vec<&str> = shown.split_whitespace().collect();
-    assert!(words.join(" ").contains("; servers: redis "), "{shown}");
+    let report = interrupt_at(&["run-all"], "Locking in ").await;
+    let words: Vec<&str> = report.split_whitespace().collect();
+    assert!(words.join(" ").contains("; servers: redis "), "{report}");
     // It would go on for minutes.
     let choose = ["choose-ttl", "--samples=300000", "--work-p50=1ms", "--work-p99=2ms"];
-    let shown = cut_short(&choose, "purchases with `safe`").await;
-    assert!(shown.contains("Hold times (samples: "), "{shown}");
+    let report = interrupt_at(&choose, "purchases with `safe`").await;
+    assert!(report.contains("Hold times (samples: "), "{report}");
 }
 
 /// Of many runs, only the one under way is lost.
@@ -125,16 +128,16 @@ async fn interrupted_scenario_reports_partial_results() {
 #[ignore = "slow"]
 async fn interrupted_scenario_reports_completed_runs() {
     let race = ["oversell", "--lock=none", "--concurrency=2", "--delay=3s", "--runs=100"];
-    let shown = cut_short(&race, ", run 2").await;
-    assert!(shown.contains("OVERSOLD without a lock: 2 sold, stock 1"), "{shown}");
-    let hows = ["--how=stop", "--how=kill", "--via=proxy", "--purchases=12", "--runs=100"];
-    let partition = [&["partition", "--part=minority"], &hows[..]].concat();
-    let shown = cut_short(&partition, "nodes killed").await;
-    let words: Vec<&str> = shown.split_whitespace().collect();
-    assert!(words.join(" ").contains("purchases continue with 2 of 5 nodes paused"), "{shown}");
+    let report = interrupt_at(&race, ", run 2").await;
+    assert!(report.contains("OVERSOLD without a lock: 2 sold, stock 1"), "{report}");
+    let modes = ["--how=stop", "--how=kill", "--via=proxy", "--purchases=12", "--runs=100"];
+    let partition = [&["partition", "--part=minority"], &modes[..]].concat();
+    let report = interrupt_at(&partition, "nodes killed").await;
+    let words: Vec<&str> = report.split_whitespace().collect();
+    assert!(words.join(" ").contains("purchases continue with 2 of 5 nodes paused"), "{report}");
     let leader = ["leader", "--lock=fenced", "--rounds=20"];
-    let shown = cut_short(&leader, "round 2").await;
-    assert!(shown.contains("as expected: the backend never grants leadership"), "{shown}");
+    let report = interrupt_at(&leader, "round 2").await;
+    assert!(report.contains("as expected: the backend never grants leadership"), "{report}");
 }
 
 /// Whoever writes the hold times may never come to an end.
@@ -175,7 +178,7 @@ async fn second_signal_exits_immediately() {
         !runs(&process)
     })
     .await;
-    assert_eq!(server.ended().await.code(), Some(130));
+    assert_eq!(server.wait().await.code(), Some(130));
     assert!(redis.is_locked("p").await, "nothing was finished");
 }
 
@@ -187,21 +190,21 @@ async fn drain_includes_purchases_of_disconnected_clients() {
     server.reset("p", 1).await;
     let is_held = until("the purchase is held", async || server.pauses().await > 0.0);
     let purchase = format!("/purchase?product=p&ttl=60s&{}", hold_at("work"));
-    server.hang_up_after(&purchase, is_held).await;
-    let gone = "http_server_request_duration_seconds_count{http_request_method=\"POST\",\
+    server.disconnect_after(&purchase, is_held).await;
+    let disconnects = "http_server_request_duration_seconds_count{http_request_method=\"POST\",\
                 http_route=\"/purchase\",http_response_status_code=\"499\"}";
-    until("its client has gone", async || server.metric(gone).await == 1.0).await;
+    until("its client has gone", async || server.metric(disconnects).await == 1.0).await;
     server.signal(Signal::SIGTERM);
     let is_draining = async || reqwest::get(format!("{}/livez", server.url)).await.is_err();
     until("the drain has begun", is_draining).await;
     server.end_pauses();
-    assert!(server.ended().await.success());
+    assert!(server.wait().await.success());
     assert_eq!(other.audit("p").await["sold"], 1);
 }
 
 #[tokio::test]
 async fn readiness_fails_before_the_drain() {
-    let server = Server::run(command_with_sighup(&["--drain-delay", "100s"])).unheard();
+    let server = Server::run(command_with_sighup(&["--drain-delay", "100s"])).discard_log();
     server.signal(Signal::SIGHUP);
     let ready = async || server.get("/readyz").await.status;
     until("it is not ready", async || ready().await == StatusCode::SERVICE_UNAVAILABLE).await;
@@ -213,19 +216,19 @@ async fn readiness_fails_before_the_drain() {
     .await;
     time::sleep(Duration::from_millis(200)).await;
     assert_eq!(server.post("/purchase").await.outcome(), "sold");
-    assert_eq!(server.stopped().await.code(), Some(143), "nobody waits for so long");
-    let server = Server::run(command_with_sighup(&["--drain-delay", "200ms"])).unheard();
+    assert_eq!(server.terminate().await.code(), Some(143), "nobody waits for so long");
+    let server = Server::run(command_with_sighup(&["--drain-delay", "200ms"])).discard_log();
     server.signal(Signal::SIGHUP);
-    assert!(server.ended().await.success(), "the drain begins after it");
+    assert!(server.wait().await.success(), "the drain begins after it");
 }
 
 /// Who logs out leaves it running, if he said so.
 #[tokio::test]
 async fn sighup_is_ignored_under_nohup() {
     let nohup = command_of("nohup", &[env!("CARGO_BIN_EXE_locklab")]);
-    let server = Server::run(nohup).unheard();
+    let server = Server::run(nohup).discard_log();
     server.signal(Signal::SIGHUP);
     time::sleep(Duration::from_millis(200)).await;
-    server.ready().await;
-    assert!(server.stopped().await.success());
+    server.wait_until_ready().await;
+    assert!(server.terminate().await.success());
 }

@@ -18,11 +18,11 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     held_purchase::hold_at,
-    lock_harness::Bench,
+    lock_harness::LockHarness,
     locklab_server::{Reply, Server, until},
-    redis_acl::{guarded, rights},
+    redis_acl::{create_restricted_user, documented_acl},
     redis_server::Redis,
-    standalone_redis::{Own, is_sold, is_unfit},
+    standalone_redis::{StandaloneRedis, is_sold, wait_until_unusable},
     timeouts::{BACKEND_TIMEOUT, MEDIUM_TIMEOUT},
 };
 
@@ -51,16 +51,16 @@ async fn with_user(stock: u64) -> (Redis, Server) {
 }
 
 /// Changes what that user may do.
-async fn permit(redis: &Redis, rights: &[&str]) {
-    redis.send::<()>(&[&["ACL", "SETUSER", "shop"], rights].concat()).await;
+async fn permit(redis: &Redis, permissions: &[&str]) {
+    redis.send::<()>(&[&["ACL", "SETUSER", "shop"], permissions].concat()).await;
 }
 
 /// How many connections a Redis has accepted, or turned away, but for those that ask this.
-async fn knocks(redis: &Redis, asked: &mut i64) -> i64 {
-    *asked += 1;
+async fn connection_attempts(redis: &Redis, own_connections: &mut i64) -> i64 {
+    *own_connections += 1;
     let info: redis::InfoDict = redis.send(&["INFO", "stats"]).await;
     let count = |field| info.get::<i64>(field).unwrap();
-    count("total_connections_received") + count("rejected_connections") - *asked
+    count("total_connections_received") + count("rejected_connections") - *own_connections
 }
 
 /// A wrong password is tried a few times, and not ten times a second: accounts get locked. Neither
@@ -69,45 +69,45 @@ async fn knocks(redis: &Redis, asked: &mut i64) -> i64 {
 #[tokio::test]
 #[ignore = "slow"]
 async fn wrong_password_is_retried_with_backoff() {
-    let each = ["multiplexed", "pooled"].map(async |mode| {
+    let tasks = ["multiplexed", "pooled"].map(async |mode| {
         let redis = Redis::start().await;
         permit(&redis, &["on", ">right", "~*", "&*", "+@all"]).await;
         let url = redis.url().replace("redis://", "redis://shop:wrong@");
         // Each purchase waits this long for a connection.
         let arguments = ["--redis-url", &url, "--redis-mode", mode, "--command-timeout", "500ms"];
-        let mut server = Server::start_unread(&arguments);
+        let mut server = Server::start_with_log(&arguments);
         let log = BufReader::new(server.log.take().unwrap());
         let lines =
             std::thread::spawn(move || log.lines().map_while(Result::ok).collect::<Vec<_>>());
-        let began = Instant::now();
-        let mut asked = 0;
-        let before = knocks(&redis, &mut asked).await;
+        let start = Instant::now();
+        let mut own_connections = 0;
+        let before = connection_attempts(&redis, &mut own_connections).await;
         let mut logins = 0;
         until("the login is retried", async || {
             join_all(["safe&retry=notify", "optimistic", "atomic"].map(async |lock| {
                 server.post(&format!("/purchase?lock={lock}")).await.with_status(503);
             }))
             .await;
-            logins = knocks(&redis, &mut asked).await - before;
-            logins > 0 && began.elapsed() >= LOAD_TIME
+            logins = connection_attempts(&redis, &mut own_connections).await - before;
+            logins > 0 && start.elapsed() >= LOAD_TIME
         })
         .await;
-        assert_backed_off(logins, began);
-        is_unfit(&server, "WRONGPASS invalid username-password pair").await;
+        assert_backed_off(logins, start);
+        wait_until_unusable(&server, "WRONGPASS invalid username-password pair").await;
 
         permit(&redis, &[">wrong"]).await;
-        server.sells("/purchase").await;
+        server.wait_for_sale("/purchase").await;
         drop(server);
         let lines = lines.join().unwrap();
-        let turns_away = |line: &&String| line.contains("backend denied access");
+        let is_denial = |line: &&String| line.contains("backend denied access");
         // It is logged again only after another change of status.
-        let is_change = |line: &&String| turns_away(line) || line.contains("backend is down");
+        let is_change = |line: &&String| is_denial(line) || line.contains("backend is down");
         let changes: Vec<&String> = lines.iter().filter(is_change).collect();
-        let is_repeated = changes.windows(2).any(|pair| pair.iter().all(turns_away));
-        assert!(changes.iter().any(turns_away) && !is_repeated, "{lines:#?}");
+        let is_repeated = changes.windows(2).any(|pair| pair.iter().all(is_denial));
+        assert!(changes.iter().any(is_denial) && !is_repeated, "{lines:#?}");
         assert!(!lines.iter().any(|line| line.contains("pub/sub is unavailable")), "{lines:#?}");
     });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 /// A Redis with no place for another connection: what is connected goes on, and nobody knocks again
@@ -125,20 +125,20 @@ async fn maxclients_rejection_is_retried_with_backoff() {
         config.arg("SET").arg(setting).arg(value).query_async::<()>(&mut conn).await.unwrap();
     };
     set("maxclients", "1").await;
-    let began = Instant::now();
-    while began.elapsed() < LOAD_TIME {
+    let start = Instant::now();
+    while start.elapsed() < LOAD_TIME {
         let reply = server.post("/purchase?product=p&lock=optimistic").await.with_status(503);
         assert!(reply.text.contains("ERR max number of clients reached"), "{}", reply.text);
-        let reason = server.reason_against("optimistic").await;
+        let reason = server.unavailable_reason("optimistic").await;
         assert_ne!(reason, "", "it needs connections of its own");
-        assert_eq!(server.reason_against("safe").await, "");
+        assert_eq!(server.unavailable_reason("safe").await, "");
         assert_eq!(server.post("/purchase?product=p&lock=safe").await.outcome(), "sold");
         time::sleep(PAUSE).await;
     }
     set("maxclients", "100").await;
     is_sold(&server, "optimistic").await;
     let info: redis::InfoDict = redis.send(&["INFO", "stats"]).await;
-    assert_backed_off(info.get("rejected_connections").unwrap(), began);
+    assert_backed_off(info.get("rejected_connections").unwrap(), start);
 }
 
 /// Buyers who each had a connection leave none behind: others may need the place.
@@ -154,7 +154,7 @@ async fn idle_connections_are_closed() {
     let before = connected().await;
     let buy = format!("/purchase?product=p&lock=optimistic&{}", hold_at("work"));
     let purchases: Vec<_> = (0..15).map(|_| server.begin(&buy)).collect();
-    server.stands_still(15).await;
+    server.wait_for_paused(15).await;
     let after = connected().await;
     server.end_pauses();
     join_all(purchases.into_iter().map(Reply::to)).await;
@@ -168,13 +168,14 @@ async fn idle_connections_are_closed() {
 #[tokio::test]
 async fn each_missing_acl_permission_is_reported() {
     let redis = Redis::start().await;
-    let lines = rights().join("\n");
-    let named = lines.split_whitespace().filter_map(|word| word.strip_prefix('+'));
+    let lines = documented_acl().join("\n");
+    let permissions = lines.split_whitespace().filter_map(|word| word.strip_prefix('+'));
     // Other ways are found where these are not permitted.
-    let named: Vec<&str> = named.filter(|right| !["ping", "info"].contains(right)).collect();
-    assert!(named.len() > 30, "{named:?}");
-    for right in named {
-        let user = right.replace('|', "-");
+    let permissions: Vec<&str> =
+        permissions.filter(|permission| !["ping", "info"].contains(permission)).collect();
+    assert!(permissions.len() > 30, "{permissions:?}");
+    for permission in permissions {
+        let user = permission.replace('|', "-");
         for line in lines.lines() {
             let line = line.replace(" shop ", &format!(" {user} "));
             let () = redis.send(&line.split(' ').collect::<Vec<_>>()).await;
@@ -188,21 +189,23 @@ async fn each_missing_acl_permission_is_reported() {
             ..RedisOptions::new(url)
         };
         // Most strategies do without these, and those that do not say so.
-        let command = right.replace('|', " ").to_uppercase();
-        let is_wish = REDIS_WISHES.iter().any(|(wish, _)| *wish == command);
-        let standing = async || {
+        let command = permission.replace('|', " ").to_uppercase();
+        let is_optional = REDIS_WISHES.iter().any(|(optional, _)| *optional == command);
+        let status = async || {
             let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
             let client = RedisClient::connect(&options, metrics).await.unwrap();
             match client.reason_against_sending(&command) {
-                Some(why) if is_wish => ServerStatus::Refusing(why),
+                Some(reason) if is_optional => ServerStatus::Refusing(reason),
                 _ => client.health().status(),
             }
         };
-        assert_eq!(standing().await, ServerStatus::Fit, "{right}");
-        let () = redis.send(&["ACL", "SETUSER", &user, &format!("-{right}")]).await;
-        match standing().await {
-            ServerStatus::Refusing(why) => assert!(why.contains(&format!("'{right}'")), "{why}"),
-            other => panic!("{right}: {other:?}"),
+        assert_eq!(status().await, ServerStatus::Fit, "{permission}");
+        let () = redis.send(&["ACL", "SETUSER", &user, &format!("-{permission}")]).await;
+        match status().await {
+            ServerStatus::Refusing(reason) => {
+                assert!(reason.contains(&format!("'{permission}'")), "{reason}")
+            }
+            other => panic!("{permission}: {other:?}"),
         }
     }
 }
@@ -211,15 +214,15 @@ async fn each_missing_acl_permission_is_reported() {
 #[tokio::test]
 async fn revoked_acl_permission_is_detected() {
     let redis = Redis::start().await;
-    let url = guarded(&redis).await;
+    let url = create_restricted_user(&redis).await;
     let server = Server::start(&["--redis-url", &url, "--redis-prefix", "shop:"]);
     server.reset("p", 10).await;
     permit(&redis, &["-hincrby"]).await;
     server.post("/purchase?product=p&lock=safe").await.with_status(503);
-    is_unfit(&server, "'hincrby'").await;
+    wait_until_unusable(&server, "'hincrby'").await;
     permit(&redis, &["+hincrby"]).await;
     is_sold(&server, "safe").await;
-    server.ready().await;
+    server.wait_until_ready().await;
 }
 
 /// Where MULTI is not permitted any more, what follows it is carried out at once: those who have
@@ -228,7 +231,7 @@ async fn revoked_acl_permission_is_detected() {
 async fn denied_multi_sells_nothing() {
     let (redis, server) = with_user(1).await;
     let deny = async {
-        server.stands_still(5).await;
+        server.wait_for_paused(5).await;
         permit(&redis, &["-multi"]).await;
         server.end_pauses();
     };
@@ -237,7 +240,7 @@ async fn denied_multi_sells_nothing() {
     for reply in &replies {
         assert_eq!(reply.status, StatusCode::SERVICE_UNAVAILABLE, "{}", reply.text);
     }
-    is_unfit(&server, "'multi'").await;
+    wait_until_unusable(&server, "'multi'").await;
     assert_eq!(redis.send::<String>(&["GET", "inventory:p"]).await, "1", "nothing is sold");
     permit(&redis, &["+multi"]).await;
     is_sold(&server, "optimistic").await;
@@ -263,11 +266,11 @@ async fn queue_polls_without_pubsub_permission() {
     // Another product has no consumer yet.
     server.reset("q", 9).await;
     permit(&redis, &["resetchannels"]).await;
-    server.post("/purchase?product=q&lock=queue&wait=60s").await.ended("sold");
+    server.post("/purchase?product=q&lock=queue&wait=60s").await.assert_outcome("sold");
     permit(&redis, &["allchannels"]).await;
     // The error is returned when this wait is over.
     let path = "/purchase?product=p&lock=queue&wait=15s";
-    let named = async || server.post_once(path, "one").await;
+    let permissions = async || server.post_with_key(path, "one").await;
     // No consumer is elected before both purchases are in the queue.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let elect = async {
@@ -275,13 +278,13 @@ async fn queue_polls_without_pubsub_permission() {
         permit(&redis, &["-hset"]).await;
         redis.release("p").await;
     };
-    let (one, other, ()) = tokio::join!(server.post(path), named(), elect);
+    let (one, other, ()) = tokio::join!(server.post(path), permissions(), elect);
     for reply in [one, other] {
         assert_eq!(reply.status, StatusCode::SERVICE_UNAVAILABLE, "{}", reply.text);
         assert!(reply.text.contains("'hset'"), "{}", reply.text);
     }
     permit(&redis, &["+hset"]).await;
-    until("he may buy", async || named().await.json["outcome"] == "sold").await;
+    until("he may buy", async || permissions().await.json["outcome"] == "sold").await;
 }
 
 /// Whoever misses `MULTI` in the middle of a sale has carried out what was to follow it.
@@ -289,11 +292,11 @@ async fn queue_polls_without_pubsub_permission() {
 async fn missing_multi_command_sells_nothing() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().to_str().unwrap();
-    let poor = Own::start(&["--dir", path, "--rename-command", "MULTI", ""]);
-    let server = Server::start(&["--redis-url", &poor.url]);
-    is_unfit(&server, "\"ERR unknown command 'MULTI'\": enable the command").await;
+    let restricted = StandaloneRedis::start(&["--dir", path, "--rename-command", "MULTI", ""]);
+    let server = Server::start(&["--redis-url", &restricted.url]);
+    wait_until_unusable(&server, "\"ERR unknown command 'MULTI'\": enable the command").await;
     for reply in server.race(5, "lock=optimistic").await {
-        reply.put_off();
+        reply.assert_unavailable();
     }
 }
 
@@ -305,7 +308,8 @@ async fn sentinel_rejection_is_quoted() {
     let path = folder.path().to_str().unwrap();
     let settings = folder.path().join("sentinel.conf");
     std::fs::write(&settings, "requirepass right\n").unwrap();
-    let sentinel = Own::start(&[settings.to_str().unwrap(), "--sentinel", "--dir", path]);
+    let sentinel =
+        StandaloneRedis::start(&[settings.to_str().unwrap(), "--sentinel", "--dir", path]);
     for (login, words) in [
         ("", "NOAUTH Authentication required"),
         (":wrong@", "WRONGPASS invalid username-password pair"),
@@ -313,7 +317,7 @@ async fn sentinel_rejection_is_quoted() {
     ] {
         let url = sentinel.url.replace("redis://", &format!("redis+sentinel://{login}")) + "/main";
         let server = Server::start(&["--redis-url", &url]);
-        is_unfit(&server, words).await;
+        wait_until_unusable(&server, words).await;
     }
 }
 
@@ -338,8 +342,8 @@ async fn redis_that_evicts_keys_is_unhealthy() {
     // The buffer in which that text came is as large, and goes a little later.
     until("only the text is left", async || used().await < 30 << 20).await;
     set("maxmemory", &(used().await * 21 / 20).to_string()).await;
-    is_unfit(&server, "memory is almost full, and eviction could delete").await;
-    server.post("/purchase?product=p").await.put_off();
+    wait_until_unusable(&server, "memory is almost full, and eviction could delete").await;
+    server.post("/purchase?product=p").await.assert_unavailable();
     assert_eq!(server.audit("p").await["ok"], true);
     set("maxmemory-policy", "noeviction").await;
     is_sold(&server, "safe").await;
@@ -351,18 +355,18 @@ async fn repeated_script_flushes_are_retried() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 60).await;
     let mut other = redis.connect().await;
-    let forget = async {
+    let flush_scripts = async {
         loop {
             redis::cmd("SCRIPT").arg("FLUSH").exec_async(&mut other).await.unwrap();
         }
     };
     let buy = async {
         for _ in 0..60 {
-            server.post("/purchase?product=p&lock=atomic&delay=0").await.ended("sold");
+            server.post("/purchase?product=p&lock=atomic&delay=0").await.assert_outcome("sold");
         }
     };
     tokio::select! {
-        () = forget => {}
+        () = flush_scripts => {}
         () = buy => {}
     }
 }
@@ -371,14 +375,14 @@ async fn repeated_script_flushes_are_retried() {
 /// so; `fenced` takes the lock only after what may be refused.
 #[tokio::test]
 async fn rejection_halfway_is_not_a_clean_failure() {
-    for (lock, refuse, is_held) in [
+    for (lock, deny, is_held) in [
         ("naive", "ACL SETUSER default -pexpire", true),
         ("fenced", "SET fence:default letters", false),
     ] {
-        let bench = Bench::new(lock, RedisMode::Multiplexed).await;
-        let () = bench.farm.redis.send(&refuse.split(' ').collect::<Vec<_>>()).await;
-        let error = bench.lock.attempt(&bench.claim(&Product::default())).await.unwrap_err();
+        let harness = LockHarness::new(lock, RedisMode::Multiplexed).await;
+        let () = harness.backends.redis.send(&deny.split(' ').collect::<Vec<_>>()).await;
+        let error = harness.lock.attempt(&harness.claim(&Product::default())).await.unwrap_err();
         assert_eq!(error.is_unknown(), is_held, "{lock}: {error}");
-        assert_eq!(bench.farm.redis.is_locked("default").await, is_held, "{lock}");
+        assert_eq!(harness.backends.redis.is_locked("default").await, is_held, "{lock}");
     }
 }

@@ -15,19 +15,19 @@ use reqwest::StatusCode;
 use serde_json::{Value, json};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     contract_checks,
     cpu_budget::{Share, reserve},
     locklab_server::{Reply, Server, until},
-    redis_cluster::{EMBED, Nodes, exact_at_redis, lock, sold},
+    redis_cluster::{EMBED, Nodes, correct_redis_strategies, lock, sold},
     timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// The strategies that have their lock or their stock at Redis. The others do beside a cluster what
 /// `contract.rs` has them do beside one Redis.
-fn partly_at_redis() -> Vec<&'static Strategy> {
-    let is_here = |it: &&Strategy| it.store == Store::Redis || it.backend == Backend::Redis;
-    STRATEGIES.iter().filter(is_here).collect()
+fn strategies_using_redis() -> Vec<&'static Strategy> {
+    let uses_redis = |it: &&Strategy| it.store == Store::Redis || it.backend == Backend::Redis;
+    STRATEGIES.iter().filter(uses_redis).collect()
 }
 
 /// Buys one unit of each product.
@@ -38,10 +38,10 @@ async fn buy(server: &Server, products: &[&str], lock: &str) -> Reply {
 
 /// A server with a cluster, and all else that any strategy needs. [`Server::full`] would name a
 /// Redis, and no cluster would be started.
-async fn start() -> (Server, Farm) {
+async fn start() -> (Server, Backends) {
     let host = Server::start(&EMBED);
-    Nodes::steady(&host).await;
-    (host, Farm::start().await)
+    Nodes::without_failover(&host).await;
+    (host, Backends::start().await)
 }
 
 /// What holds at one Redis holds at a cluster.
@@ -49,8 +49,12 @@ async fn start() -> (Server, Farm) {
 #[ignore = "slow"]
 async fn exhaustive_one_unit_on_one_server() {
     let _cpu = reserve(Share::Core).await;
-    let (host, farm) = start().await;
-    contract_checks::sell_one_unit(&farm.server_at(&host.redis, &[]), &partly_at_redis()).await;
+    let (host, backends) = start().await;
+    contract_checks::sell_one_unit(
+        &backends.server_at(&host.redis, &[]),
+        &strategies_using_redis(),
+    )
+    .await;
 }
 
 /// Two servers share the cluster.
@@ -58,9 +62,9 @@ async fn exhaustive_one_unit_on_one_server() {
 #[ignore = "slow"]
 async fn one_unit_on_two_servers() {
     let _cpu = reserve(Share::Core).await;
-    let (host, farm) = start().await;
-    let servers = ["a", "b"].map(|_| farm.server_at(&host.redis, &[]));
-    contract_checks::sell_one_unit_at_both(&servers, &partly_at_redis()).await;
+    let (host, backends) = start().await;
+    let servers = ["a", "b"].map(|_| backends.server_at(&host.redis, &[]));
+    contract_checks::sell_one_unit_at_both(&servers, &strategies_using_redis()).await;
 }
 
 /// More units than one buyer wants.
@@ -68,8 +72,12 @@ async fn one_unit_on_two_servers() {
 #[ignore = "slow"]
 async fn exhaustive_units_are_conserved() {
     let _cpu = reserve(Share::Core).await;
-    let (host, farm) = start().await;
-    contract_checks::conserve_units(&farm.server_at(&host.redis, &[]), &partly_at_redis()).await;
+    let (host, backends) = start().await;
+    contract_checks::conserve_units(
+        &backends.server_at(&host.redis, &[]),
+        &strategies_using_redis(),
+    )
+    .await;
 }
 
 /// Holders that come too late.
@@ -77,8 +85,9 @@ async fn exhaustive_units_are_conserved() {
 #[ignore = "slow"]
 async fn exhaustive_correct_strategies_survive_lease_expiry() {
     let _cpu = reserve(Share::Core).await;
-    let (host, farm) = start().await;
-    contract_checks::outlast_the_ttl(&farm, &host.redis, &partly_at_redis()).await;
+    let (host, backends) = start().await;
+    contract_checks::assert_survive_lease_expiry(&backends, &host.redis, &strategies_using_redis())
+        .await;
 }
 
 /// A primary dies: what it had is sold again when its replica has taken over, and what others have
@@ -87,27 +96,27 @@ async fn exhaustive_correct_strategies_survive_lease_expiry() {
 #[ignore = "slow"]
 async fn sales_resume_after_a_primary_failover() {
     let server = Server::start(&EMBED);
-    let nodes = Nodes::steady(&server).await;
+    let nodes = Nodes::without_failover(&server).await;
     let is_ready = async || server.get("/readyz").await.status == StatusCode::OK;
     // Three products on three primaries. That of `c` carries the release notifications.
     server.reset_each(&["p", "c", "b"], 99).await;
     let mut failovers = Vec::new();
     for product in ["p", "c"] {
-        let (_, primary) = nodes.place(product).await;
+        let (_, primary) = nodes.locate(product).await;
         failovers.push((product, nodes.replica(&primary).await, primary));
     }
     for (product, replica, primary) in failovers {
         let path = format!("/purchase?product={product}&lock=safe");
         for _ in 0..5 {
-            server.post(&path).await.ended("sold");
+            server.post(&path).await.assert_outcome("sold");
         }
         nodes.kill(&primary).await;
         until("the failure is reported", async || !is_ready().await).await;
-        buy(&server, &["b"], "safe").await.ended("sold");
-        server.post(&path).await.put_off();
+        buy(&server, &["b"], "safe").await.assert_outcome("sold");
+        server.post(&path).await.assert_unavailable();
         let () = nodes.send(&replica, &["CLUSTER", "FAILOVER", "TAKEOVER"]).await;
         until("the cluster is ready", is_ready).await;
-        server.sells(&path).await;
+        server.wait_for_sale(&path).await;
         assert_eq!(sold(&server, product).await, (6, true), "{product}");
     }
 }
@@ -119,31 +128,34 @@ async fn sales_resume_after_a_primary_failover() {
 #[ignore = "slow"]
 async fn records_are_added_once() {
     let server = Server::start(&EMBED);
-    let nodes = Nodes::steady(&server).await;
+    let nodes = Nodes::without_failover(&server).await;
     // These are at different nodes.
     server.reset_each(&["a", "b"], 9).await;
-    let ((_, well), (_, ill)) = (nodes.place("a").await, nodes.place("b").await);
-    let needs = async |replicas: &str| {
-        let () = nodes.send(&ill, &["CONFIG", "SET", "min-replicas-to-write", replicas]).await;
+    let ((_, healthy), (_, unhealthy)) = (nodes.locate("a").await, nodes.locate("b").await);
+    let require_replicas = async |replicas: &str| {
+        let () =
+            nodes.send(&unhealthy, &["CONFIG", "SET", "min-replicas-to-write", replicas]).await;
     };
     let accepted = server.hold("/purchase?product=a&lock=safe&ttl=60s", "work").await;
     let rejected = server.hold("/purchase?product=b&lock=safe&ttl=60s", "work").await;
-    needs("9").await;
-    accepted.resume().await.ended("sold");
-    rejected.reply().await.ended("unavailable");
-    until("they are sent again", async || server.asked("redis", "record", "error").await >= 3.0)
-        .await;
+    require_replicas("9").await;
+    accepted.resume().await.assert_outcome("sold");
+    rejected.reply().await.assert_outcome("unavailable");
+    until("they are sent again", async || {
+        server.backend_requests("redis", "record", "error").await >= 3.0
+    })
+    .await;
     let read = async |host: &str, product: &str| {
         let key = format!("history:{{{product}}}");
         nodes.send::<Vec<String>>(host, &["LRANGE", &key, "0", "-1"]).await
     };
-    let before = read(&well, "a").await.len();
-    server.post("/purchase?product=a&lock=atomic").await.ended("sold");
-    until("others do not wait", async || read(&well, "a").await.len() > before).await;
-    needs("0").await;
-    for (host, product, end) in [(&ill, "b", "\"fail\""), (&well, "a", "\"ok\"")] {
-        let is_there = async || read(host, product).await.concat().contains(end);
-        until("all are there", is_there).await;
+    let before = read(&healthy, "a").await.len();
+    server.post("/purchase?product=a&lock=atomic").await.assert_outcome("sold");
+    until("others do not wait", async || read(&healthy, "a").await.len() > before).await;
+    require_replicas("0").await;
+    for (host, product, end) in [(&unhealthy, "b", "\"fail\""), (&healthy, "a", "\"ok\"")] {
+        let exists = async || read(host, product).await.concat().contains(end);
+        until("all are there", exists).await;
         let records = read(host, product).await;
         let different: HashSet<&String> = records.iter().collect();
         assert_eq!(different.len(), records.len(), "{records:?}");
@@ -155,17 +167,17 @@ async fn records_are_added_once() {
 #[ignore = "slow"]
 async fn cross_slot_cart_is_rejected() {
     let server = Server::start(&EMBED);
-    Nodes::steady(&server).await;
-    let [apart, together] = [["red", "blue"], ["shoes:red", "shoes:blue"]];
-    for strategy in exact_at_redis().filter(|strategy| strategy.sells_carts) {
+    Nodes::without_failover(&server).await;
+    let [cross_slot, same_slot] = [["red", "blue"], ["shoes:red", "shoes:blue"]];
+    for strategy in correct_redis_strategies().filter(|strategy| strategy.sells_carts) {
         let name = strategy.name;
-        server.reset_each(&[apart, together].concat(), 5).await;
-        let reply = buy(&server, &apart, name).await.with_status(400);
+        server.reset_each(&[cross_slot, same_slot].concat(), 5).await;
+        let reply = buy(&server, &cross_slot, name).await.with_status(400);
         assert!(reply.json["valid"].as_str().unwrap().contains("same prefix before a colon"));
-        buy(&server, &together, name).await.ended("sold");
-        let each = apart.iter().chain(&together).map(|product| sold(&server, product));
-        let each = join_all(each).await;
-        assert_eq!(each, [(0, true), (0, true), (1, true), (1, true)], "{name}");
+        buy(&server, &same_slot, name).await.assert_outcome("sold");
+        let tasks = cross_slot.iter().chain(&same_slot).map(|product| sold(&server, product));
+        let tasks = join_all(tasks).await;
+        assert_eq!(tasks, [(0, true), (0, true), (1, true), (1, true)], "{name}");
     }
 }
 
@@ -173,9 +185,9 @@ async fn cross_slot_cart_is_rejected() {
 #[tokio::test]
 async fn a_foreign_holder_is_respected() {
     let server = Server::start(&EMBED);
-    let nodes = Nodes::steady(&server).await;
+    let nodes = Nodes::without_failover(&server).await;
     server.reset("p", 1).await;
-    let (_, host) = nodes.place("p").await;
+    let (_, host) = nodes.locate("p").await;
     let lock = ["SET", "lock:{p}", "foreign", "NX", "PX", "60000"];
     let _: String = nodes.send(&host, &lock).await;
     for lock in ["safe", "watchdog", "fenced", "naive"] {
@@ -191,15 +203,15 @@ async fn a_foreign_holder_is_respected() {
 #[ignore = "slow"]
 async fn holders_at_other_nodes_are_shown() {
     let server = Server::start(&[EMBED, SHORT_REDIS_TIMEOUT].concat());
-    let nodes = Nodes::steady(&server).await;
+    let nodes = Nodes::without_failover(&server).await;
     // These are at different nodes.
     for product in ["a", "b"] {
         server.reset(product, 1).await;
-        let (_, host) = nodes.place(product).await;
+        let (_, host) = nodes.locate(product).await;
         let () = nodes.send(&host, &["SET", &lock(product), "a stranger"]).await;
     }
-    let (_, ill) = nodes.place("b").await;
-    let process = nodes.process(&ill).await;
+    let (_, unhealthy) = nodes.locate("b").await;
+    let process = nodes.process(&unhealthy).await;
     signal::kill(process, Signal::SIGSTOP).unwrap();
     let mut locks = Value::Null;
     // `/locks` waits only a second for each node.
@@ -215,9 +227,9 @@ async fn holders_at_other_nodes_are_shown() {
 /// A release is told to whoever waits, at whichever server, and whichever node has the lock.
 #[tokio::test]
 #[ignore = "slow"]
-async fn a_release_wakes_buyers_of_other_servers() {
+async fn release_wakes_waiters_of_other_servers() {
     let server = Server::start(&EMBED);
-    let nodes = Nodes::steady(&server).await;
+    let nodes = Nodes::without_failover(&server).await;
     let other = Server::start(&["--redis-url", &server.redis]);
     // One product on each primary.
     for product in ["a", "b", "c"] {
@@ -227,8 +239,9 @@ async fn a_release_wakes_buyers_of_other_servers() {
         // Without a notification, the wait would time out before the next attempt.
         let waiter = other.begin(&format!("{buy}&retry=notify&cap=60s&wait=50s"));
         let channel = format!("released:{{{product}}}");
-        until("the waiter has subscribed", async || nodes.listeners(&channel).await == 1).await;
-        holder.resume().await.ended("sold");
-        Reply::to(waiter).await.ended("sold");
+        until("the waiter has subscribed", async || nodes.subscriber_count(&channel).await == 1)
+            .await;
+        holder.resume().await.assert_outcome("sold");
+        Reply::to(waiter).await.assert_outcome("sold");
     }
 }

@@ -12,12 +12,12 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     locklab_server::{Reply, Server, count, until},
     pubsub_harness::connect,
-    redis_cluster::{EMBED, Nodes, exact_at_redis, sold},
+    redis_cluster::{EMBED, Nodes, correct_redis_strategies, sold},
     stock_driver::product,
 };
 
 /// A slot on its way.
-struct Move<'a> {
+struct SlotMigration<'a> {
     nodes: &'a Nodes,
     slot: String,
     /// The host that has the slot.
@@ -28,14 +28,14 @@ struct Move<'a> {
 
 impl Nodes {
     /// Begins to move the slot of a product to another primary. All keys are still at the old one.
-    async fn begin_move(&self, product: &str) -> Move<'_> {
-        let (slot, from) = self.place(product).await;
+    async fn begin_migration(&self, product: &str) -> SlotMigration<'_> {
+        let (slot, from) = self.locate(product).await;
         let (old, new): (Vec<_>, Vec<_>) =
             self.primaries().await.into_iter().partition(|(_, host)| *host == from);
         let (old, to) = (&old[0].0, new[0].clone());
         let () = self.send(&to.1, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", old]).await;
         let () = self.send(&from, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", &to.0]).await;
-        Move { nodes: self, slot, from, to }
+        SlotMigration { nodes: self, slot, from, to }
     }
 
     /// The newest epoch of which a node knows.
@@ -47,11 +47,11 @@ impl Nodes {
 
     /// Moves the slot of a product to another primary.
     async fn move_slot(&self, product: &str) {
-        self.begin_move(product).await.end().await;
+        self.begin_migration(product).await.end().await;
     }
 }
 
-impl Move<'_> {
+impl SlotMigration<'_> {
     /// Moves the keys, one after the other, and then the slot.
     async fn end(&self) {
         let Self { nodes, slot, from, to: (new, to) } = self;
@@ -89,8 +89,8 @@ impl Move<'_> {
 async fn slot_migration_loses_no_sale() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&EMBED);
-    let nodes = Nodes::steady(&server).await;
-    for strategy in exact_at_redis() {
+    let nodes = Nodes::without_failover(&server).await;
+    for strategy in correct_redis_strategies() {
         let name = strategy.name;
         server.reset(name, 100_000).await;
         // Long enough for any purchase, and an orphaned lock still expires before the deadline.
@@ -115,9 +115,12 @@ async fn slot_migration_loses_no_sale() {
         }
         let is_unknown = |reply: &&Reply| reply.text.contains("the outcome is unknown");
         let unknown = replies.iter().filter(is_unknown).count();
-        let (told, (sold, is_ok)) = (count(&replies, "sold"), sold(&server, name).await);
-        let may_be = told..=told + unknown;
-        assert!(is_ok && may_be.contains(&sold), "{name}: {sold} sold, not {may_be:?}; {is_ok}");
+        let (acknowledged, (sold, is_ok)) = (count(&replies, "sold"), sold(&server, name).await);
+        let expected_range = acknowledged..=acknowledged + unknown;
+        assert!(
+            is_ok && expected_range.contains(&sold),
+            "{name}: {sold} sold, not {expected_range:?}; {is_ok}"
+        );
         until("it is sold on", async || count(&server.race(1, &query).await, "sold") == 1).await;
     }
 }
@@ -127,7 +130,7 @@ async fn slot_migration_loses_no_sale() {
 #[ignore = "slow"]
 async fn keys_are_emptied_while_their_slot_moves() {
     let server = Server::start(&EMBED);
-    let nodes = Nodes::steady(&server).await;
+    let nodes = Nodes::without_failover(&server).await;
     a_reset_is_whole(&server, &nodes).await;
     a_ticket_follows_an_expired_one(&server, &nodes).await;
     the_last_ticket_is_answered(&server, &nodes).await;
@@ -139,32 +142,32 @@ async fn a_reset_is_whole(server: &Server, nodes: &Nodes) {
     let client = connect(server.redis.clone(), Duration::from_secs(60)).await;
     let (stock, product) = (RedisStock::new(Arc::new(client), 4), product("a"));
     stock.reset(&product, 5).await.unwrap();
-    let (_, host) = nodes.place("a").await;
+    let (_, host) = nodes.locate("a").await;
     let _: u64 = nodes.send(&host, &["RPUSH", "history:{a}", "of a late order"]).await;
     let () = nodes.send(&host, &["SET", "recorded:{a}", "1"]).await;
-    let moving = nodes.begin_move("a").await;
+    let moving = nodes.begin_migration("a").await;
     let moved = async {
         until("the reset is put off", async || {
             let errors: String = nodes.send(&host, &["INFO", "errorstats"]).await;
             errors.contains("errorstat_TRYAGAIN:")
         })
         .await;
-        let left = stock.tally(&product).await.unwrap().map(|tally| tally.stock);
-        assert_eq!(left, Some(5), "nothing has happened yet");
+        let remaining = stock.tally(&product).await.unwrap().map(|tally| tally.stock);
+        assert_eq!(remaining, Some(5), "nothing has happened yet");
         moving.end().await;
     };
     let (reset, ()) = tokio::join!(stock.reset(&product, 7), moved);
     reset.unwrap();
-    let left = stock.tally(&product).await.unwrap().map(|tally| tally.stock);
-    assert_eq!(left, Some(7));
+    let remaining = stock.tally(&product).await.unwrap().map(|tally| tally.stock);
+    assert_eq!(remaining, Some(7));
 }
 
 /// Nobody waits any more for the only ticket in the queue.
 async fn a_ticket_follows_an_expired_one(server: &Server, nodes: &Nodes) {
     server.reset_for("queue", "b", 1).await;
-    let (_, host) = nodes.place("b").await;
+    let (_, host) = nodes.locate("b").await;
     let _: u64 = nodes.send(&host, &["RPUSH", "queue:{b}", "1 expired"]).await;
-    let moving = nodes.begin_move("b").await;
+    let moving = nodes.begin_migration("b").await;
     let moved = async {
         until("the next one is there", async || {
             let tickets: Vec<String> = nodes.send(&host, &["LRANGE", "queue:{b}", "0", "-1"]).await;
@@ -173,22 +176,25 @@ async fn a_ticket_follows_an_expired_one(server: &Server, nodes: &Nodes) {
         .await;
         moving.end().await;
     };
-    server.post_and("/purchase?product=b&lock=queue&wait=60s", moved).await.ended("sold");
+    server
+        .post_while("/purchase?product=b&lock=queue&wait=60s", moved)
+        .await
+        .assert_outcome("sold");
 }
 
 /// The consumer removes the only ticket in the queue, and looks for the next one.
 async fn the_last_ticket_is_answered(server: &Server, nodes: &Nodes) {
     server.reset_for("queue", "c", 1).await;
-    let (_, host) = nodes.place("c").await;
+    let (_, host) = nodes.locate("c").await;
     let buy = "/purchase?product=c&lock=queue&quantity=2&ttl=60s&wait=60s";
     let purchase = server.hold(buy, "read").await;
-    let moving = nodes.begin_move("c").await;
-    purchase.resume().await.ended("sold_out");
+    let moving = nodes.begin_migration("c").await;
+    purchase.resume().await.assert_outcome("sold_out");
     // The old node sends whoever asks for a key that it does not have to the new one.
-    let is_gone = async || nodes.ask::<u64>(&host, &["LLEN", "queue:{c}"]).await.is_err();
+    let is_gone = async || nodes.try_send::<u64>(&host, &["LLEN", "queue:{c}"]).await.is_err();
     until("the ticket is removed", is_gone).await;
-    let used: String = nodes.send(&host, &["INFO", "commandstats"]).await;
-    let looks = used.lines().find(|line| line.starts_with("cmdstat_lindex:")).unwrap();
-    assert!(looks.contains("rejected_calls=0,"), "{looks}");
+    let stats: String = nodes.send(&host, &["INFO", "commandstats"]).await;
+    let lindex_stats = stats.lines().find(|line| line.starts_with("cmdstat_lindex:")).unwrap();
+    assert!(lindex_stats.contains("rejected_calls=0,"), "{lindex_stats}");
     moving.end().await;
 }

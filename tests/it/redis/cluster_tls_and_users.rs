@@ -6,33 +6,33 @@ use nix::sys::signal::{self, Signal};
 use tempfile::TempDir;
 
 use crate::support::{
-    certificates::{Authority, Signed},
+    certificates::{Authority, Certificate},
     cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
     proxy::Port,
-    redis_acl::{rights, use_up},
-    redis_cluster::{EMBED, Nodes, lone_node},
-    redis_server::{at_redis, refused},
+    redis_acl::{documented_acl, exercise_strategy},
+    redis_cluster::{EMBED, Nodes, single_node_cluster},
+    redis_server::{acl_denials, redis_strategies},
     repository,
-    standalone_redis::Own,
+    standalone_redis::StandaloneRedis,
 };
 
 /// Two primaries that speak TLS with clients and with each other, at ports of their own.
-struct Encrypted {
+struct TlsCluster {
     /// They also answer without TLS, to whoever asks what they know.
     nodes: Nodes,
     /// Where they speak TLS.
     hosts: String,
-    _running: Vec<(Own, TempDir, [Port; 2])>,
+    _running: Vec<(StandaloneRedis, TempDir, [Port; 2])>,
 }
 
-impl Encrypted {
-    async fn start(authority: &Authority, certificate: &Signed) -> Self {
+impl TlsCluster {
+    async fn start(authority: &Authority, certificate: &Certificate) -> Self {
         let password = "PASSWORD".to_owned();
         let (mut running, mut ports) = (Vec::new(), Vec::new());
         for _ in 0..2 {
-            let kept = [(); 2].map(|()| Port::take());
-            let [tls, bus] = kept.each_ref().map(|port| port.number().to_string());
+            let reserved = [(); 2].map(|()| Port::take());
+            let [tls, bus] = reserved.each_ref().map(|port| port.number().to_string());
             let (folder, ca) = (tempfile::tempdir().unwrap(), authority.ca());
             let settings = [
                 ["--dir", folder.path().to_str().unwrap()],
@@ -45,15 +45,16 @@ impl Encrypted {
                 ["--tls-key-file", &certificate.key],
                 ["--tls-ca-cert-file", &ca],
             ];
-            running.push((Own::start(settings.as_flattened()), folder, kept));
+            running.push((StandaloneRedis::start(settings.as_flattened()), folder, reserved));
             ports.push([tls, bus]);
         }
-        let host = |(own, ..): &(Own, _, _)| own.url.trim_start_matches("redis://").to_owned();
+        let host =
+            |(own, ..): &(StandaloneRedis, _, _)| own.url.trim_start_matches("redis://").to_owned();
         let nodes = Nodes { password, hosts: running.iter().map(host).collect() };
         let [first, second] = &nodes.hosts[..] else { panic!("two nodes") };
         for (host, epoch, begin, end) in [(first, "1", "0", "8191"), (second, "2", "8192", "16383")]
         {
-            let answers = async || nodes.ask::<String>(host, &["PING"]).await.is_ok();
+            let answers = async || nodes.try_send::<String>(host, &["PING"]).await.is_ok();
             until("the node answers", answers).await;
             let () = nodes.send(host, &["CLUSTER", "SET-CONFIG-EPOCH", epoch]).await;
             let () = nodes.send(host, &["CLUSTER", "ADDSLOTSRANGE", begin, end]).await;
@@ -75,18 +76,19 @@ impl Encrypted {
 
     /// Somebody else has the lock of a product, and gives it back: a buyer who waits is told.
     async fn wakes_a_waiter(&self, server: &Server, product: &str) {
-        let (_, host) = self.nodes.place(product).await;
+        let (_, host) = self.nodes.locate(product).await;
         let (lock, channel) = (format!("lock:{{{product}}}"), format!("released:{{{product}}}"));
         let () = self.nodes.send(&host, &["SET", &lock, "a stranger"]).await;
         let release = async {
-            until("the buyer listens", async || self.nodes.listeners(&channel).await == 1).await;
+            until("the buyer listens", async || self.nodes.subscriber_count(&channel).await == 1)
+                .await;
             let _: u64 = self.nodes.send(&host, &["DEL", &lock]).await;
             let _: u64 = self.nodes.send(&host, &["PUBLISH", &channel, ""]).await;
         };
         // Without a message, the next look would be after a minute.
         let waiting = "lock=safe&retry=notify&cap=60s&wait=50s";
         let path = format!("/purchase?product={product}&{waiting}");
-        server.post_and(&path, release).await.ended("sold");
+        server.post_while(&path, release).await.assert_outcome("sold");
     }
 }
 
@@ -96,7 +98,7 @@ impl Encrypted {
 async fn everything_works_over_tls() {
     let authority = Authority::new();
     let certificate = authority.sign("127.0.0.1");
-    let cluster = Encrypted::start(&authority, &certificate).await;
+    let cluster = TlsCluster::start(&authority, &certificate).await;
     let url = format!("redis+cluster://:{}@{}?tls", cluster.nodes.password, cluster.hosts);
     let server = Server::start(&[
         "--redis-url",
@@ -110,11 +112,11 @@ async fn everything_works_over_tls() {
     ]);
     // These are at different nodes.
     for tag in ["a", "b"] {
-        for Strategy { name, .. } in at_redis() {
+        for Strategy { name, .. } in redis_strategies() {
             let product = format!("{tag}:{name}");
             server.reset(&product, 9).await;
             let buy = format!("/purchase?product={product}&lock={name}");
-            server.sells(&buy).await;
+            server.wait_for_sale(&buy).await;
         }
         server.reset(tag, 9).await;
         cluster.wakes_a_waiter(&server, tag).await;
@@ -127,9 +129,9 @@ async fn everything_works_over_tls() {
         .await;
     }
     // The control: the system does not trust our CA.
-    let unsure = Server::start(&["--redis-url", &url]);
-    let what = "signed by an unknown CA";
-    unsure.says_against("safe", what).await;
+    let untrusting = Server::start(&["--redis-url", &url]);
+    let reason = "signed by an unknown CA";
+    untrusting.wait_for_reason("safe", reason).await;
 }
 
 /// Managed clusters name their nodes by address, and all nodes show a certificate for the name that
@@ -138,7 +140,7 @@ async fn everything_works_over_tls() {
 async fn certificate_for_the_urls_host_is_accepted() {
     let authority = Authority::new();
     let certificate = authority.sign("localhost");
-    let cluster = Encrypted::start(&authority, &certificate).await;
+    let cluster = TlsCluster::start(&authority, &certificate).await;
     let start = |hosts: &str| {
         let url = format!("redis+cluster://:{}@{hosts}?tls", cluster.nodes.password);
         let files = ["--redis-tls-ca", &authority.ca(), "--redis-tls-cert", &certificate.cert];
@@ -149,10 +151,10 @@ async fn certificate_for_the_urls_host_is_accepted() {
     // These are at different nodes.
     for product in ["a", "b"] {
         server.reset(product, 9).await;
-        server.sells(&format!("/purchase?product={product}&lock=safe")).await;
+        server.wait_for_sale(&format!("/purchase?product={product}&lock=safe")).await;
     }
     // The control: nobody has named the host that this certificate is for.
-    start(&cluster.hosts).says_against("safe", "does not match the host").await;
+    start(&cluster.hosts).wait_for_reason("safe", "does not match the host").await;
 }
 
 /// A cluster in which no slots move, as a serverless one, need not know the command that follows
@@ -161,16 +163,17 @@ async fn certificate_for_the_urls_host_is_accepted() {
 async fn cluster_without_the_asking_command_works() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().to_str().unwrap();
-    let (node, _bus) = lone_node(&["--dir", path, "--rename-command", "ASKING", ""]).await;
+    let (node, _bus) =
+        single_node_cluster(&["--dir", path, "--rename-command", "ASKING", ""]).await;
     let url = node.url.replace("redis://", "redis+cluster://");
-    Server::start(&["--redis-url", &url]).offers("safe").await;
+    Server::start(&["--redis-url", &url]).wait_until_available("safe").await;
     // Only that of a Valkey 9 may have more databases.
     let other = format!("{url}/1");
-    Server::start(&["--redis-url", &other]).says_against("safe", "use database 0").await;
+    Server::start(&["--redis-url", &other]).wait_for_reason("safe", "use database 0").await;
 }
 
 /// The rights that docs/servers.md names for a cluster, beside those for one Redis.
-fn more_rights() -> Vec<String> {
+fn cluster_permissions() -> Vec<String> {
     let page = repository::read("docs/servers.md");
     let (_, rest) = page.split_once("The Redis user also needs").unwrap();
     let (named, _) = rest.split_once('.').unwrap();
@@ -184,30 +187,30 @@ fn more_rights() -> Vec<String> {
 #[ignore = "slow"]
 async fn documented_acl_is_sufficient() {
     let _cpu = reserve(Share::Core).await;
-    let (host, more) = (Server::start(&EMBED), more_rights());
+    let (host, more) = (Server::start(&EMBED), cluster_permissions());
     assert_eq!(more.len(), 3, "{more:?}");
-    let nodes = Nodes::steady(&host).await;
-    let tell = async |line: &str| {
+    let nodes = Nodes::without_failover(&host).await;
+    let send_to_all = async |line: &str| {
         let words: Vec<&str> = line.split(' ').collect();
         join_all(nodes.hosts.iter().map(|node| nodes.send::<()>(node, &words))).await;
     };
-    for line in rights() {
-        tell(&line).await;
+    for line in documented_acl() {
+        send_to_all(&line).await;
     }
-    tell(&format!("ACL SETUSER shop +{}", more.join(" +"))).await;
+    send_to_all(&format!("ACL SETUSER shop +{}", more.join(" +"))).await;
     let url = format!("redis+cluster://shop:PASSWORD@{}", nodes.hosts.join(","));
     let arguments = ["--redis-url", &url, "--redis-prefix", "shop:"];
     let server = Server::start(&arguments);
-    join_all(at_redis().map(|strategy| use_up(&server, strategy))).await;
+    join_all(redis_strategies().map(|strategy| exercise_strategy(&server, strategy))).await;
     for node in &nodes.hosts {
-        assert_eq!(refused(nodes.send(node, &["ACL", "LOG"]).await), [], "{node}");
+        assert_eq!(acl_denials(nodes.send(node, &["ACL", "LOG"]).await), [], "{node}");
     }
-    for right in &more {
-        tell(&format!("ACL SETUSER shop -{right}")).await;
-        let poor = Server::start(&arguments);
-        let named = format!("'{right}'");
-        poor.says_against("safe", &named).await;
-        tell(&format!("ACL SETUSER shop +{right}")).await;
+    for permission in &more {
+        send_to_all(&format!("ACL SETUSER shop -{permission}")).await;
+        let restricted = Server::start(&arguments);
+        let named = format!("'{permission}'");
+        restricted.wait_for_reason("safe", &named).await;
+        send_to_all(&format!("ACL SETUSER shop +{permission}")).await;
     }
 }
 
@@ -217,7 +220,7 @@ async fn documented_acl_is_sufficient() {
 #[ignore = "slow"]
 async fn sale_waits_for_the_owning_nodes_replica() {
     let host = Server::start(&EMBED);
-    let nodes = Nodes::steady(&host).await;
+    let nodes = Nodes::without_failover(&host).await;
     let acked = ["--redis-replicas-acked", "1", "--redis-ack-timeout", "1s"];
     let server = Server::start(&[&["--redis-url", &host.redis], &acked[..]].concat());
     // A lock, a script and a transaction.
@@ -238,11 +241,11 @@ async fn sale_waits_for_the_owning_nodes_replica() {
     // The second one is at the node that tells of releases.
     for (tag, other) in [("a", "c"), ("c", "a")] {
         all_sell(tag).await;
-        let (_, primary) = nodes.place(tag).await;
+        let (_, primary) = nodes.locate(tag).await;
         let replica = nodes.process(&nodes.replica(&primary).await).await;
         signal::kill(replica, Signal::SIGSTOP).unwrap();
         for lock in strategies {
-            buy(tag, lock).await.put_off();
+            buy(tag, lock).await.assert_unavailable();
         }
         all_sell(other).await;
         signal::kill(replica, Signal::SIGCONT).unwrap();

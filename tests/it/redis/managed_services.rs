@@ -3,9 +3,9 @@
 use crate::support::{
     locklab_server::{Server, until},
     proxy::Port,
-    redis_acl::guarded,
+    redis_acl::create_restricted_user,
     redis_server::{Redis, connect},
-    standalone_redis::{Own, is_unfit},
+    standalone_redis::{StandaloneRedis, wait_until_unusable},
 };
 
 /// Some keep their keys in shards behind one address, and say nothing of it. Then there is no sale,
@@ -16,7 +16,7 @@ async fn hidden_sharding_is_detected() {
     let (path, bus) = (folder.path().to_str().unwrap(), Port::take());
     let hidden = ["--rename-command", "INFO", "", "--rename-command", "HELLO", ""];
     let cluster = ["--cluster-enabled", "yes", "--cluster-port", &bus.number().to_string()];
-    let sharded = Own::start(&[&["--dir", path], &cluster[..], &hidden].concat());
+    let sharded = StandaloneRedis::start(&[&["--dir", path], &cluster[..], &hidden].concat());
     until("it has all slots", async || {
         let Ok(mut conn) = connect(&sharded.url).await else { return false };
         let mut own = redis::cmd("CLUSTER");
@@ -24,7 +24,7 @@ async fn hidden_sharding_is_detected() {
     })
     .await;
     let server = Server::start(&["--redis-url", &sharded.url]);
-    is_unfit(&server, "the database is sharded").await;
+    wait_until_unusable(&server, "the database is sharded").await;
 }
 
 /// A right is taken away that a sale needs after it has taken the unit: then the unit is put back,
@@ -32,28 +32,32 @@ async fn hidden_sharding_is_detected() {
 #[tokio::test]
 async fn sale_rejected_halfway_is_rolled_back() {
     let redis = Redis::start().await;
-    let url = guarded(&redis).await;
+    let url = create_restricted_user(&redis).await;
     let server = Server::start(&["--redis-url", &url, "--redis-prefix", "shop:"]);
     server.reset_each(&["p", "q"], 10).await;
-    for (lock, right) in [("atomic", "hincrby"), ("safe", "hincrby"), ("atomic", "decrby")] {
-        redis.send::<()>(&["ACL", "SETUSER", "shop", &format!("-{right}")]).await;
+    for (lock, permission) in [("atomic", "hincrby"), ("safe", "hincrby"), ("atomic", "decrby")] {
+        redis.send::<()>(&["ACL", "SETUSER", "shop", &format!("-{permission}")]).await;
         let cart = "items=%7B%22product%22:%22p%22%7D&items=%7B%22product%22:%22q%22%7D";
         for order in ["product=p", cart] {
             let path = format!("/purchase?{order}&lock={lock}");
-            let key = format!("{lock} {right} {order}").replace(' ', "-");
-            server.post_once(&path, &key.replace(['"', '%', '{', '}'], "")).await.put_off();
+            let key = format!("{lock} {permission} {order}").replace(' ', "-");
+            server
+                .post_with_key(&path, &key.replace(['"', '%', '{', '}'], ""))
+                .await
+                .assert_unavailable();
         }
         for product in ["p", "q"] {
-            let left: String = redis.send(&["GET", &format!("shop:inventory:{product}")]).await;
-            assert_eq!(left, "10", "{lock} without {right}");
+            let remaining: String =
+                redis.send(&["GET", &format!("shop:inventory:{product}")]).await;
+            assert_eq!(remaining, "10", "{lock} without {permission}");
         }
-        redis.send::<()>(&["ACL", "SETUSER", "shop", &format!("+{right}")]).await;
-        server.ready().await;
+        redis.send::<()>(&["ACL", "SETUSER", "shop", &format!("+{permission}")]).await;
+        server.wait_until_ready().await;
     }
     let answers: Vec<String> = redis.send(&["KEYS", "shop:answer:*"]).await;
     for answer in answers {
-        let told: Option<String> = redis.send(&["GET", &answer]).await;
-        assert!(!told.unwrap_or_default().contains("\"sold\""), "nobody was sold anything");
+        let stored: Option<String> = redis.send(&["GET", &answer]).await;
+        assert!(!stored.unwrap_or_default().contains("\"sold\""), "nobody was sold anything");
     }
 }
 
@@ -66,10 +70,10 @@ async fn locks_are_released_when_redis_is_out_of_memory() {
         let buy = format!("/purchase?product=p&lock={lock}&ttl=600s");
         let purchase = server.hold(&buy, "release").await;
         redis.send::<()>(&["CONFIG", "SET", "maxmemory", "1"]).await;
-        purchase.resume().await.ended("sold");
+        purchase.resume().await.assert_outcome("sold");
         assert!(!redis.is_locked("p").await, "{lock}");
         redis.send::<()>(&["CONFIG", "SET", "maxmemory", "0"]).await;
-        server.ready().await;
+        server.wait_until_ready().await;
     }
 }
 
@@ -78,17 +82,17 @@ async fn locks_are_released_when_redis_is_out_of_memory() {
 async fn nodes_that_hide_their_run_id_can_vote() {
     let folder = tempfile::tempdir().unwrap();
     let hidden = ["--dir", folder.path().to_str().unwrap(), "--rename-command", "INFO", ""];
-    let nodes = [(); 3].map(|()| Own::start(&hidden));
+    let nodes = [(); 3].map(|()| StandaloneRedis::start(&hidden));
     let urls = nodes.each_ref().map(|node| &*node.url).join(",");
     let redis = Redis::start().await;
     let start =
         |delay: &str| redis.server(&["--redlock-urls", &urls, "--redlock-restart-delay", delay]);
     let (guarded, open) = (start("60s"), start("0"));
     until("it is said why they do not vote", async || {
-        guarded.reason_against("redlock").await.contains("it hides its run_id")
+        guarded.unavailable_reason("redlock").await.contains("it hides its run_id")
     })
     .await;
-    open.has_voters(3).await;
+    open.wait_for_voters(3).await;
     open.reset("p", 5).await;
-    open.post("/purchase?product=p&lock=redlock").await.ended("sold");
+    open.post("/purchase?product=p&lock=redlock").await.assert_outcome("sold");
 }

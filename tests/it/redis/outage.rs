@@ -16,7 +16,7 @@ use tokio::{
 };
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Server, count, until},
     memory_redis::MemoryRedis,
     metrics::value,
@@ -31,16 +31,17 @@ use crate::support::{
 #[tokio::test]
 #[ignore = "slow"]
 async fn hung_redis_gives_503_then_recovers() {
-    let farm = Farm::start().await;
-    let server = farm.server(&SHORT_REDIS_TIMEOUT);
+    let backends = Backends::start().await;
+    let server = backends.server(&SHORT_REDIS_TIMEOUT);
     server.reset_for("safe", "p", 10).await;
-    let at_redis = || STRATEGIES.iter().filter(|it| it.store == Store::Redis).map(|it| it.name);
-    for lock in at_redis() {
+    let redis_strategies =
+        || STRATEGIES.iter().filter(|it| it.store == Store::Redis).map(|it| it.name);
+    for lock in redis_strategies() {
         server.reset_for(lock, lock, 10).await;
     }
-    farm.redis.hang();
-    join_all(at_redis().map(async |lock| {
-        server.post(&format!("/purchase?product={lock}&lock={lock}")).await.put_off();
+    backends.redis.hang();
+    join_all(redis_strategies().map(async |lock| {
+        server.post(&format!("/purchase?product={lock}&lock={lock}")).await.assert_unavailable();
     }))
     .await;
     until("readiness says so", async || {
@@ -53,12 +54,12 @@ async fn hung_redis_gives_503_then_recovers() {
     }
     assert_eq!(server.get("/livez").await.status, StatusCode::OK, "alive nevertheless");
     until("the probe has failed", async || server.metric(UP).await == 0.0).await;
-    server.refuses("safe").await;
+    server.wait_until_unavailable("safe").await;
 
-    farm.redis.wake();
-    server.ready().await;
+    backends.redis.wake();
+    server.wait_until_ready().await;
     server.reset("q", 10).await;
-    server.sells("/purchase?product=q").await;
+    server.wait_for_sale("/purchase?product=q").await;
 }
 
 /// The pool is not blamed if Redis does not answer on a new connection.
@@ -119,7 +120,7 @@ async fn circuit_breaker_opens_and_closes() {
     let refused = "locklab_backend_errors_total{backend=\"redis\",kind=\"circuit_open\"}";
     assert!(server.metric(refused).await > 0.0);
     redis.wake();
-    server.sells("/purchase?product=p").await;
+    server.wait_for_sale("/purchase?product=p").await;
     until("it is closed again", is_closed).await;
     for to in ["open", "half_open", "closed"] {
         let series = format!("locklab_circuit_transitions_total{{backend=\"redis\",to=\"{to}\"}}");
@@ -139,14 +140,15 @@ async fn an_acquire_without_a_reply_leaves_no_lock() {
     let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", MEDIUM_TIMEOUT]).await;
     server.reset("p", 10).await;
     proxy.hold_at("lock:p");
-    let reply = server.post("/purchase?product=p&lock=safe&ttl=600s").await.ended("unavailable");
+    let reply =
+        server.post("/purchase?product=p&lock=safe&ttl=600s").await.assert_outcome("unavailable");
     let detail = reply.json["detail"].as_str().unwrap();
     assert!(detail.starts_with("at the acquire step, "), "{}", reply.text);
     assert_eq!(server.lock_total("safe", "attempts", "unknown").await, 1.0);
     assert_eq!(server.orphans("safe", "unknown").await, 1.0);
     assert!(!redis.is_locked("p").await, "nothing has arrived yet");
     proxy.pass();
-    server.sells("/purchase?product=p&lock=safe").await;
+    server.wait_for_sale("/purchase?product=p&lock=safe").await;
     until("no key is left", async || !redis.is_locked("p").await).await;
 }
 
@@ -155,7 +157,7 @@ async fn an_acquire_without_a_reply_leaves_no_lock() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn an_acquire_that_lands_after_its_undo_leaves_no_lock() {
-    let each =
+    let tasks =
         [("safe", "NX"), ("watchdog", "NX"), ("fenced", "fence:")].map(async |(lock, acquire)| {
             let redis = Redis::start().await;
             let acquires = Proxy::start(&redis.url()).await;
@@ -163,33 +165,33 @@ async fn an_acquire_that_lands_after_its_undo_leaves_no_lock() {
             let url = undos.url();
             let flags =
                 ["--redis-url", &url, "--redis-mode=pooled", "--command-timeout", MEDIUM_TIMEOUT];
-            let server = Server::begin_to_serve(&flags).await;
+            let server = Server::start_async(&flags).await;
             server.reset("p", 2).await;
             let buy = format!("/purchase?product=p&lock={lock}&ttl=600s");
             // Loads the scripts.
-            server.post(&buy).await.ended("sold");
+            server.post(&buy).await.assert_outcome("sold");
             acquires.hold_at(acquire);
             // The acquire and the first undo pass, and the second undo is held.
             undos.hold_after(2, "lock:p");
-            server.post(&buy).await.ended("unavailable");
+            server.post(&buy).await.assert_outcome("unavailable");
             until("the undo is repeated", async || undos.held_connections() > 0).await;
             acquires.pass();
             until("the acquire lands", async || redis.is_locked("p").await).await;
             undos.pass();
             until("no lock is left", async || !redis.is_locked("p").await).await;
         });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 /// A server whose Redis is not there starts nevertheless, and sells once it comes. When another one
 /// has taken its place, the audit says that sales may be missing.
 #[tokio::test]
 async fn server_starts_before_redis_is_up() {
-    let kept = Port::take();
-    let port = kept.number();
+    let reserved = Port::take();
+    let port = reserved.number();
     let url = format!("redis://127.0.0.1:{port}");
     let server = Server::start(&[["--redis-url", &url], SHORT_REDIS_TIMEOUT].concat());
-    server.post("/purchase").await.with_status(503).ended("unavailable");
+    server.post("/purchase").await.with_status(503).assert_outcome("unavailable");
     let start = || {
         let mut redis = Command::new("redis-server");
         redis.args(["--port", &port.to_string(), "--save", "", "--bind", "127.0.0.1"]);
@@ -225,19 +227,22 @@ async fn default_product_is_created_after_a_lost_command() {
     let server =
         Server::start(&[&["--redis-url", &proxy.url()], &SHORT_REDIS_TIMEOUT[..]].concat());
     proxy.cut();
-    server.sells("/purchase").await;
+    server.wait_for_sale("/purchase").await;
 }
 
 /// A Redis that restarts has forgotten its scripts: they are loaded again, and a purchase is not
 /// failed for it.
 #[tokio::test]
 async fn flushed_scripts_are_reloaded() {
-    let farm = Farm::start().await;
-    let server = farm.server(&[]);
+    let backends = Backends::start().await;
+    let server = backends.server(&[]);
     for lock in STRATEGIES.iter().map(|row| row.name) {
         server.reset_for(lock, lock, 1).await;
-        let () = farm.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
-        server.post(&format!("/purchase?product={lock}&lock={lock}&ttl=60s")).await.ended("sold");
+        let () = backends.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
+        server
+            .post(&format!("/purchase?product={lock}&lock={lock}&ttl=60s"))
+            .await
+            .assert_outcome("sold");
     }
 }
 
@@ -250,7 +255,7 @@ async fn redis_error_reply_is_a_server_error() {
     let () = redis.send(&["SET", "inventory:p", "plenty"]).await;
     for lock in ["safe", "atomic"] {
         let path = format!("/purchase?product=p&lock={lock}");
-        server.post(&path).await.with_status(500).ended("error");
+        server.post(&path).await.with_status(500).assert_outcome("error");
     }
     assert!(!redis.is_locked("p").await, "the lease is released nevertheless");
     let () = redis.send(&["SET", "inventory:p", "10"]).await;
@@ -264,7 +269,7 @@ async fn rejected_write_sells_nothing() {
     server.reset("p", 10).await;
     let purchase = server.hold("/purchase?product=p", "before-write").await;
     let () = redis.send(&["SET", "inventory:p", "plenty"]).await;
-    purchase.resume().await.with_status(500).ended("error");
+    purchase.resume().await.with_status(500).assert_outcome("error");
     let sold: i64 = redis.send(&["HGET", "ledger:p", "sold"]).await;
     assert_eq!(sold, 0);
 }
@@ -275,15 +280,18 @@ async fn crashed_holders_lock_expires_with_its_ttl() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 1).await;
     let buy = "/purchase?product=p&lock=safe&retry=fixed&max_retries=1000&wait=60s";
-    server.post(&format!("{buy}&ttl=500ms&fault=crash@after-acquire")).await.ended("error");
+    server
+        .post(&format!("{buy}&ttl=500ms&fault=crash@after-acquire"))
+        .await
+        .assert_outcome("error");
     until("the lock has expired", async || !redis.is_locked("p").await).await;
-    assert_eq!(server.asked("redis", "release", "ok").await, 0.0, "it was not released");
-    server.post(buy).await.ended("sold");
+    assert_eq!(server.backend_requests("redis", "release", "ok").await, 0.0, "it was not released");
+    server.post(buy).await.assert_outcome("sold");
 }
 
 /// Pooled connections sell as exactly as the multiplexed one.
 #[tokio::test]
-async fn the_pooled_mode_sells_too() {
+async fn pooled_mode_sells() {
     let server = Server::start(&["--redis-mode", "pooled", "--redis-pool-size", "3"]);
     server.reset("p", 1).await;
     let replies = server.race(50, "product=p&lock=safe&ttl=60s").await;
@@ -314,13 +322,13 @@ async fn reads_are_retried_after_a_connection_loss() {
 }
 
 /// How long that client waits for a reply.
-const PATIENCE: Duration = Duration::from_millis(500);
+const REPLY_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// A client of a Redis in memory, each of whose commands has a connection of the pool to itself.
 async fn pooled() -> RedisClient {
     let url = "redis://in-memory/";
     let options =
-        RedisOptions { mode: RedisMode::Pooled, timeout: PATIENCE, ..RedisOptions::new(url) };
+        RedisOptions { mode: RedisMode::Pooled, timeout: REPLY_TIMEOUT, ..RedisOptions::new(url) };
     MemoryRedis::start().client(&options).await
 }
 
@@ -332,8 +340,8 @@ async fn pool_exhaustion_is_not_an_outage() {
     // Within the timeout for one of them, but not for two.
     let mut slow = redis::cmd("DEBUG");
     slow.arg("SLEEP").arg("0.4");
-    let asked = join_all((0..20).map(|_| client.command::<()>(Op::Info, &slow))).await;
-    assert_eq!(asked.iter().filter(|asked| asked.is_ok()).count(), 2, "{asked:?}");
+    let sent = join_all((0..20).map(|_| client.command::<()>(Op::Info, &slow))).await;
+    assert_eq!(sent.iter().filter(|sent| sent.is_ok()).count(), 2, "{sent:?}");
     assert_eq!(client.health().circuit(), State::Closed);
 }
 
@@ -344,7 +352,7 @@ async fn late_reply_does_not_delay_the_next_pool_user() {
     let mut slow = redis::cmd("DEBUG");
     slow.arg("SLEEP").arg("3600");
     assert!(client.command::<()>(Op::Info, &slow).await.unwrap_err().is_unknown());
-    let asked = Instant::now();
+    let sent = Instant::now();
     client.command::<()>(Op::Info, &redis::cmd("PING")).await.unwrap();
-    assert!(asked.elapsed() < PATIENCE, "by the clock of tests");
+    assert!(sent.elapsed() < REPLY_TIMEOUT, "by the clock of tests");
 }

@@ -6,11 +6,11 @@ use locklab_shop::strategy::table::STRATEGIES;
 use reqwest::StatusCode;
 
 use crate::support::{
-    backends::Farm,
-    binary::refused,
+    backends::Backends,
+    binary::usage_error,
     cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
-    redis_acl::{guarded, rights, use_up},
+    redis_acl::{create_restricted_user, documented_acl, exercise_strategy},
     redis_monitor::Monitor,
     redis_server::{Redis, voters},
 };
@@ -18,7 +18,7 @@ use crate::support::{
 const PREFIX: &str = "shop:";
 
 /// What that user was refused.
-async fn refusals(redis: &Redis) -> Vec<redis::Value> {
+async fn denials(redis: &Redis) -> Vec<redis::Value> {
     redis.send(&["ACL", "LOG"]).await
 }
 
@@ -29,53 +29,54 @@ async fn refusals(redis: &Redis) -> Vec<redis::Value> {
 async fn nothing_is_outside_of_the_prefix() {
     let _cpu = reserve(Share::Core).await;
     // Its nodes get users of their own.
-    let farm = Farm { nodes: voters().await, ..Farm::start().await };
-    let servers: Vec<&Redis> = farm.nodes.iter().chain([&farm.redis]).collect();
-    let mut urls = join_all(servers.iter().map(|redis| guarded(redis))).await;
+    let backends = Backends { nodes: voters().await, ..Backends::start().await };
+    let servers: Vec<&Redis> = backends.nodes.iter().chain([&backends.redis]).collect();
+    let mut urls = join_all(servers.iter().map(|redis| create_restricted_user(redis))).await;
     let (url, nodes) = (urls.pop().unwrap(), urls.join(","));
-    for node in &farm.nodes {
+    for node in &backends.nodes {
         let () = node.send(&["RENAME", VOTER_KEY, &format!("{PREFIX}{VOTER_KEY}")]).await;
     }
     // Each new history takes the place of one that nobody has used for long.
     let full = "for i = 1, 100 do
         redis.call('ZADD', 'shop:histories', 0, 'shop:history:' .. i)
         redis.call('RPUSH', 'shop:history:' .. i, 'old') end";
-    let () = farm.redis.send(&["EVAL", full, "0"]).await;
-    let () = farm.redis.send(&["RPUSH", "shop:queue:queue", "0 a ticket whose time is over"]).await;
+    let () = backends.redis.send(&["EVAL", full, "0"]).await;
+    let () =
+        backends.redis.send(&["RPUSH", "shop:queue:queue", "0 a ticket whose time is over"]).await;
     let mut monitors = join_all(servers.iter().map(|redis| Monitor::start(redis))).await;
 
     // So short a history that its oldest records go.
     let own = ["--redis-prefix", PREFIX, "--redlock-urls", &nodes, "--history", "5"];
-    let server = farm.server_at(&url, &own);
-    for some in STRATEGIES.chunks(7) {
-        join_all(some.iter().map(|strategy| use_up(&server, strategy))).await;
+    let server = backends.server_at(&url, &own);
+    for batch in STRATEGIES.chunks(7) {
+        join_all(batch.iter().map(|strategy| exercise_strategy(&server, strategy))).await;
     }
     for (redis, monitor) in servers.iter().zip(&mut monitors) {
-        assert_eq!(refusals(redis).await, []);
+        assert_eq!(denials(redis).await, []);
         let keys: Vec<String> = redis.send(&["KEYS", "*"]).await;
-        let told = monitor.names(redis).await;
-        assert!(!keys.is_empty() && !told.is_empty());
-        for name in keys.iter().chain(&told) {
+        let observed = monitor.names(redis).await;
+        assert!(!keys.is_empty() && !observed.is_empty());
+        for name in keys.iter().chain(&observed) {
             assert!(name.starts_with(PREFIX), "{name}");
         }
     }
     // None of the rights is there for nothing.
-    let used: String = farm.redis.send(&["INFO", "commandstats"]).await;
-    let rights = rights().join(" +");
-    let mut idle: Vec<&str> = rights.split(" +").filter(|it| !it.starts_with("ACL")).collect();
-    idle.retain(|right| !used.contains(&format!("cmdstat_{right}:")));
+    let stats: String = backends.redis.send(&["INFO", "commandstats"]).await;
+    let permissions = documented_acl().join(" +");
+    let mut idle: Vec<&str> = permissions.split(" +").filter(|it| !it.starts_with("ACL")).collect();
+    idle.retain(|permission| !stats.contains(&format!("cmdstat_{permission}:")));
     assert_eq!(idle, [""; 0]);
-    let histories: usize = farm.redis.send(&["ZCARD", "shop:histories"]).await;
-    let kept: Vec<String> = farm.redis.send(&["KEYS", "shop:history:*"]).await;
-    assert_eq!((histories, kept.len()), (100, 100));
+    let histories: usize = backends.redis.send(&["ZCARD", "shop:histories"]).await;
+    let history_keys: Vec<String> = backends.redis.send(&["KEYS", "shop:history:*"]).await;
+    assert_eq!((histories, history_keys.len()), (100, 100));
 
     // The control: without the prefix, that user is turned away.
-    let outside = farm.server_at(&url, &["--redlock-urls", &nodes]);
+    let outside = backends.server_at(&url, &["--redlock-urls", &nodes]);
     let reply = outside.post("/reset?product=p&stock=5&lock=safe").await;
     assert_ne!(reply.status, StatusCode::OK, "{}", reply.text);
-    assert_ne!(refusals(&farm.redis).await, []);
-    let left: i64 = farm.redis.send(&["EXISTS", "inventory:p", "ledger:p"]).await;
-    assert_eq!(left, 0);
+    assert_ne!(denials(&backends.redis).await, []);
+    let remaining: i64 = backends.redis.send(&["EXISTS", "inventory:p", "ledger:p"]).await;
+    assert_eq!(remaining, 0);
 }
 
 /// Two Locklabs under one prefix sell one stock under one lock; another one beside them has its own
@@ -84,8 +85,8 @@ async fn nothing_is_outside_of_the_prefix() {
 async fn prefixes_isolate_shops() {
     let redis = Redis::start().await;
     let start = |prefix| redis.server(&["--redis-prefix", prefix]);
-    let [here, there, elsewhere, bare] = ["a:", "a:", "b:", ""].map(start);
-    for (server, stock) in [(&here, 10), (&elsewhere, 20), (&bare, 30)] {
+    let [first, second, other_shop, unprefixed] = ["a:", "a:", "b:", ""].map(start);
+    for (server, stock) in [(&first, 10), (&other_shop, 20), (&unprefixed, 30)] {
         server.reset("p", stock).await;
     }
     let buy = async |server: &Server, query: &str| {
@@ -93,7 +94,7 @@ async fn prefixes_isolate_shops() {
     };
     let () = redis.send(&["SET", "a:lock:p", "a stranger"]).await;
     for (server, outcome) in
-        [(&here, "busy"), (&there, "busy"), (&elsewhere, "sold"), (&bare, "sold")]
+        [(&first, "busy"), (&second, "busy"), (&other_shop, "sold"), (&unprefixed, "sold")]
     {
         assert_eq!(buy(server, "lock=safe").await.outcome(), outcome);
     }
@@ -106,17 +107,17 @@ async fn prefixes_isolate_shops() {
         let () = redis.send(&["DEL", "a:lock:p"]).await;
         let () = redis.send(&["PUBLISH", "a:released:p", ""]).await;
     };
-    let (told, ()) = tokio::join!(buy(&there, "lock=safe&retry=notify&wait=60s"), release);
-    assert_eq!(told.outcome(), "sold");
-    for (server, fencing_token) in [(&here, 1), (&there, 2), (&elsewhere, 1), (&bare, 1)] {
+    let (observed, ()) = tokio::join!(buy(&second, "lock=safe&retry=notify&wait=60s"), release);
+    assert_eq!(observed.outcome(), "sold");
+    for (server, fencing_token) in [(&first, 1), (&second, 2), (&other_shop, 1), (&unprefixed, 1)] {
         let reply = buy(server, "lock=fenced").await;
         assert_eq!(reply.json["fencing_token"], fencing_token, "{}", reply.text);
     }
-    for server in [&here, &there, &elsewhere, &bare] {
+    for server in [&first, &second, &other_shop, &unprefixed] {
         assert_eq!(buy(server, "lock=queue").await.outcome(), "sold");
     }
-    for (server, left) in [(&here, 5), (&there, 5), (&elsewhere, 17), (&bare, 27)] {
-        assert_eq!(server.get("/stock/p").await.json["stock"], left);
+    for (server, remaining) in [(&first, 5), (&second, 5), (&other_shop, 17), (&unprefixed, 27)] {
+        assert_eq!(server.get("/stock/p").await.json["stock"], remaining);
     }
 }
 
@@ -124,16 +125,16 @@ async fn prefixes_isolate_shops() {
 /// other names.
 #[tokio::test]
 async fn shops_may_share_lock_services() {
-    let farm = Farm::start().await;
-    let start = |prefix| farm.server(&["--lock-prefix", prefix]);
-    let [here, twin, elsewhere] = ["a:", "a:", "b:"].map(start);
+    let backends = Backends::start().await;
+    let start = |prefix| backends.server(&["--lock-prefix", prefix]);
+    let [first, peer, other_shop] = ["a:", "a:", "b:"].map(start);
     for lock in ["etcd", "zookeeper", "mysql-lock"] {
         let product = format!("shared-{lock}");
-        here.reset_for(lock, &product, 9).await;
+        first.reset_for(lock, &product, 9).await;
         let buy = format!("/purchase?product={product}&lock={lock}&ttl=60s");
-        let holder = here.hold(&buy, "after-acquire").await;
-        twin.post(&buy).await.ended("busy");
-        elsewhere.post(&buy).await.ended("sold");
+        let holder = first.hold(&buy, "after-acquire").await;
+        peer.post(&buy).await.assert_outcome("busy");
+        other_shop.post(&buy).await.assert_outcome("sold");
         holder.resume().await;
     }
 }
@@ -142,7 +143,7 @@ async fn shops_may_share_lock_services() {
 #[test]
 fn prefix_with_special_characters_is_rejected() {
     for prefix in ["{shop}:", "shop*", "a shop:", &"x".repeat(65)] {
-        let said = refused(&["--redis-prefix", prefix]);
-        assert!(said.contains("--redis-prefix") && said.contains("such as shop:"), "{said}");
+        let stderr = usage_error(&["--redis-prefix", prefix]);
+        assert!(stderr.contains("--redis-prefix") && stderr.contains("such as shop:"), "{stderr}");
     }
 }

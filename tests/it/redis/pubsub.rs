@@ -13,7 +13,7 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     locklab_server::until,
-    pubsub_harness::{LONG, claim, connect, lock, publish, soon, start, subscribe},
+    pubsub_harness::{LONG, claim, connect, expect_wakeup, lock, publish, start, subscribe},
     redis_server::Redis,
     timeouts::BACKEND_TIMEOUT,
 };
@@ -24,19 +24,19 @@ async fn settle(redis: &Redis, client: &RedisClient) {
     let last = subscribe(client, "last").await;
     let notified = last.notified();
     publish(redis, "last").await;
-    soon(notified).await;
+    expect_wakeup(notified).await;
 }
 
 #[tokio::test]
 async fn a_confirmed_subscription_misses_nothing() {
     let (redis, client) = start().await;
-    let mut kept = Vec::new();
+    let mut subscriptions = Vec::new();
     for round in 0..50 {
         let channel = format!("c{round}");
         let subscription = subscribe(&client, &channel).await;
         assert_eq!(publish(&redis, &channel).await, 1, "right after it was confirmed");
-        soon(subscription.notified()).await;
-        kept.push(subscription);
+        expect_wakeup(subscription.notified()).await;
+        subscriptions.push(subscription);
     }
     let connections: String = redis.send(&["CLIENT", "LIST", "TYPE", "pubsub"]).await;
     assert_eq!(connections.lines().count(), 1, "one connection for all: {connections}");
@@ -53,7 +53,7 @@ async fn message_wakes_the_oldest_waiter() {
     }
     while !pending.is_empty() {
         assert_eq!(publish(&redis, "c").await, 1, "they share a subscription");
-        soon(pending.remove(0)).await;
+        expect_wakeup(pending.remove(0)).await;
         for waiter in &mut pending {
             assert!(waiter.now_or_never().is_none(), "one message wakes one");
         }
@@ -71,7 +71,7 @@ async fn the_wakeup_of_a_dropped_waiter_goes_to_the_next() {
     settle(&redis, &client).await;
     assert!((&mut second).now_or_never().is_none(), "the first has it");
     drop(first);
-    soon(second).await;
+    expect_wakeup(second).await;
 }
 
 /// Redis forgets who listened when a connection breaks, and drops what is published meanwhile.
@@ -86,11 +86,11 @@ async fn reconnect_wakes_one_waiter_per_channel() {
         let other = d.notified();
         let killed: u64 = redis.send(&["CLIENT", "KILL", "TYPE", "pubsub"]).await;
         assert_eq!(killed, 1);
-        soon(first).await;
-        soon(other).await;
+        expect_wakeup(first).await;
+        expect_wakeup(other).await;
         assert!(second.as_mut().now_or_never().is_none(), "one is enough");
         assert_eq!(publish(&redis, "c").await, 1);
-        soon(second).await;
+        expect_wakeup(second).await;
     }
 }
 
@@ -101,9 +101,9 @@ async fn last_waiter_unsubscribes() {
     let two = subscribe(&client, "c").await;
     drop(one);
     settle(&redis, &client).await;
-    assert_eq!(redis.listeners("c").await, 1);
+    assert_eq!(redis.subscriber_count("c").await, 1);
     drop(two);
-    until("nobody listens", async || redis.listeners("c").await == 0).await;
+    until("nobody listens", async || redis.subscriber_count("c").await == 0).await;
     assert!(format!("{:?}", client.subscriber()).contains("channels: 0"), "nothing is kept");
 }
 
@@ -124,8 +124,8 @@ async fn concurrent_subscribe_and_unsubscribe_converge() {
                 if rng.random_bool(0.3) {
                     // Dropped after its first poll, or after some commands.
                     let subscribe = client.subscriber().subscribe(channel);
-                    let soon = time::sleep(Duration::from_micros(rng.random_range(0..300)));
-                    tokio::select! { biased; _ = subscribe => {}, () = soon => {} }
+                    let delay = time::sleep(Duration::from_micros(rng.random_range(0..300)));
+                    tokio::select! { biased; _ = subscribe => {}, () = delay => {} }
                     continue;
                 }
                 let subscription = subscribe(&client, channel).await;
@@ -141,16 +141,16 @@ async fn concurrent_subscribe_and_unsubscribe_converge() {
         task.unwrap();
     }
     for channel in CHANNELS {
-        until("nobody listens", async || redis.listeners(channel).await == 0).await;
+        until("nobody listens", async || redis.subscriber_count(channel).await == 0).await;
         let subscription = subscribe(&client, channel).await;
         assert_eq!(publish(&redis, channel).await, 1);
-        soon(subscription.notified()).await;
+        expect_wakeup(subscription.notified()).await;
     }
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn a_redis_that_does_not_answer_is_unavailable() {
+async fn unresponsive_redis_is_unavailable() {
     let redis = Redis::start().await;
     let client = connect(redis.url(), Duration::from_secs(5)).await;
     let early = subscribe(&client, "early").await;
@@ -164,7 +164,7 @@ async fn a_redis_that_does_not_answer_is_unavailable() {
     redis.wake();
     until("it listens", async || client.subscriber().subscribe("c").await.is_ok()).await;
     // Its connection was given up.
-    soon(woken).await;
+    expect_wakeup(woken).await;
     assert_eq!(publish(&redis, "early").await, 1);
     drop(redis);
     let is_gone = async || {
@@ -214,7 +214,7 @@ async fn denied_channel_does_not_affect_the_others() {
     assert!(error.to_string().contains("NOPERM"), "{error}");
     for (waiter, channel) in [(one, "open:one"), (other, "open:other")] {
         assert_eq!(publish(&redis, channel).await, 1, "{channel}");
-        soon(waiter.notified()).await;
+        expect_wakeup(waiter.notified()).await;
     }
 }
 
@@ -223,6 +223,6 @@ async fn the_connection_ends_with_its_client() {
     let (redis, client) = start().await;
     let subscription = subscribe(&client, "c").await;
     drop(client);
-    until("nobody listens", async || redis.listeners("c").await == 0).await;
+    until("nobody listens", async || redis.subscriber_count("c").await == 0).await;
     drop(subscription);
 }

@@ -12,13 +12,13 @@ use serde_json::{Value, json};
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    backends::Farm,
-    lock_harness::Bench,
+    backends::Backends,
+    lock_harness::LockHarness,
     locklab_server::{Server, count, until},
     proxy::Proxy,
     redis_server::Redis,
-    redlock_nodes::{holding, votes},
-    simulated_shops::{NODES, Simulated, after, patience},
+    redlock_nodes::{nodes_holding, votes},
+    simulated_shops::{NODES, SimulatedShops, after, long_retry},
     timeouts::MEDIUM_TIMEOUT,
 };
 
@@ -38,25 +38,25 @@ async fn occupy(nodes: &[Redis]) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn tolerates_a_minority_of_nodes_down() {
-    let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", MEDIUM_TIMEOUT]);
+    let backends = Backends::with_dedicated_redlock().await;
+    let server = backends.server(&["--redlock-timeout", MEDIUM_TIMEOUT]);
     server.reset("p", 1_000).await;
     let buy = "/purchase?product=p&lock=redlock&ttl=60s";
     let sells = async |votes: Value| {
-        assert_eq!(server.post(buy).await.ended("sold").json["votes"], votes);
+        assert_eq!(server.post(buy).await.assert_outcome("sold").json["votes"], votes);
     };
-    server.has_voters(5).await;
+    server.wait_for_voters(5).await;
     sells(json!({"granted": 5, "refused": 0, "failed": 0})).await;
-    farm.nodes[..2].iter().for_each(Redis::hang);
+    backends.nodes[..2].iter().for_each(Redis::hang);
     sells(json!({"granted": 3, "refused": 0, "failed": 2})).await;
     until("whoever gets the alert finds out why", async || {
         let node = server.backend("redlock-2").await;
-        node["reason"].as_str().is_some_and(|why| why.contains("redlock-2 is not responding"))
+        node["reason"].as_str().is_some_and(|reason| reason.contains("redlock-2 is not responding"))
     })
     .await;
 
-    farm.nodes[2].hang();
-    let reply = server.post(buy).await.with_status(503).ended("unavailable");
+    backends.nodes[2].hang();
+    let reply = server.post(buy).await.with_status(503).assert_outcome("unavailable");
     assert!(reply.text.contains("2 of 5 nodes responded"), "{}", reply.text);
     until("the nodes are no longer asked, so nothing is unknown", async || {
         let before = attempts(&server, "error").await;
@@ -64,14 +64,16 @@ async fn tolerates_a_minority_of_nodes_down() {
         attempts(&server, "error").await > before
     })
     .await;
-    server.refuses("redlock").await;
+    server.wait_until_unavailable("redlock").await;
     assert_eq!(server.get("/readyz").await.status, 200, "the stock is there");
     assert_eq!(server.audit("p").await["sold"], 2);
 
-    farm.nodes[..3].iter().for_each(Redis::wake);
-    server.has_voters(5).await;
-    until("what they were told meanwhile is undone", async || holding(&farm.nodes, "p").await == 0)
-        .await;
+    backends.nodes[..3].iter().for_each(Redis::wake);
+    server.wait_for_voters(5).await;
+    until("what they were told meanwhile is undone", async || {
+        nodes_holding(&backends.nodes, "p").await == 0
+    })
+    .await;
     // The nodes' circuit breakers close one by one.
     until("all nodes vote again", async || {
         let reply = server.post(buy).await;
@@ -84,18 +86,22 @@ async fn tolerates_a_minority_of_nodes_down() {
 /// Whoever has the majority keeps others out, and a claim that lost leaves nothing behind.
 #[tokio::test]
 async fn majority_grants_the_lock() {
-    let farm = Farm::voting().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_redlock().await;
+    let server = backends.server(&[]);
     server.reset("p", 2).await;
-    occupy(&farm.nodes[..2]).await;
-    let reply = server.post("/purchase?product=p&lock=redlock").await.ended("sold");
+    occupy(&backends.nodes[..2]).await;
+    let reply = server.post("/purchase?product=p&lock=redlock").await.assert_outcome("sold");
     assert_eq!(reply.json["votes"], json!({"granted": 3, "refused": 2, "failed": 0}));
-    assert_eq!(holding(&farm.nodes, "p").await, 2, "a stranger's lock is not ours to free");
+    assert_eq!(
+        nodes_holding(&backends.nodes, "p").await,
+        2,
+        "a stranger's lock is not ours to free"
+    );
 
-    occupy(&farm.nodes[..3]).await;
-    let reply = server.post("/purchase?product=p&lock=redlock").await.ended("busy");
+    occupy(&backends.nodes[..3]).await;
+    let reply = server.post("/purchase?product=p&lock=redlock").await.assert_outcome("busy");
     assert_eq!(reply.json["votes"], json!({"granted": 2, "refused": 3, "failed": 0}));
-    assert_eq!(holding(&farm.nodes, "p").await, 3);
+    assert_eq!(nodes_holding(&backends.nodes, "p").await, 3);
     assert_eq!(
         (attempts(&server, "contended").await, attempts(&server, "split").await),
         (1.0, 0.0)
@@ -107,10 +113,10 @@ async fn majority_grants_the_lock() {
 /// tries would be used up at once.
 #[tokio::test(start_paused = true)]
 async fn failed_acquire_does_not_wake_itself() {
-    let shops = Simulated::selling(Redlock, 1).await;
+    let shops = SimulatedShops::with_stock(Redlock, 1).await;
     shops.occupy(&NODES[..3], "p", 600_000);
     for policy in [RetryPolicy::Notify, RetryPolicy::Fifo] {
-        let order = Order { patience: patience(policy), ..shops.order(5_000, 1) };
+        let order = Order { patience: long_retry(policy), ..shops.order(5_000, 1) };
         // At once, when it listens, and when its patience is over.
         assert_eq!(shops.buy(order, Outcome::Busy).await.retries, 2, "{policy:?}");
     }
@@ -119,7 +125,7 @@ async fn failed_acquire_does_not_wake_itself() {
 /// Nobody has a majority, and nobody can: that is no contention, and counted apart.
 #[tokio::test(start_paused = true)]
 async fn split_votes_are_counted_apart_from_contention() {
-    let shops = Simulated::selling(Redlock, 2).await;
+    let shops = SimulatedShops::with_stock(Redlock, 2).await;
     // From now on, the nodes know the scripts.
     shops.buy(shops.order(5_000, 1), Outcome::Sold).await;
     shops.cut(&NODES[..1], 60);
@@ -135,16 +141,16 @@ async fn split_votes_are_counted_apart_from_contention() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn unanswered_vote_is_released_later() {
-    let bench = Bench::new("redlock", RedisMode::Multiplexed).await;
-    let nodes = &bench.farm.nodes;
+    let harness = LockHarness::new("redlock", RedisMode::Multiplexed).await;
+    let nodes = &harness.backends.nodes;
     occupy(&nodes[2..]).await;
     for node in &nodes[1..] {
         node.send::<()>(&["SET", "lock:q", "a stranger"]).await;
     }
     let outvoted = async |product: &str| {
         let product = product.parse().unwrap();
-        let wish = bench.order(&product).lease_options();
-        let acquired = bench.manager.attempt(&product, &wish, None).await;
+        let options = harness.order(&product).lease_options();
+        let acquired = harness.manager.attempt(&product, &options, None).await;
         let Ok(Acquired::Outvoted { votes, .. }) = acquired else {
             panic!("three of five are a majority: {acquired:?}")
         };
@@ -158,10 +164,10 @@ async fn unanswered_vote_is_released_later() {
         let granted = if is_silent { [1, 0] } else { [2, 1] };
         assert_eq!(votes.map(|votes| votes.granted), granted, "{votes:?}");
         let unsettled = if is_silent { 2 } else { 0 };
-        assert_eq!(bench.orphans("unknown"), unsettled, "{votes:?}");
+        assert_eq!(harness.orphans("unknown"), unsettled, "{votes:?}");
     }
     nodes[0].wake();
-    let held = async || (holding(nodes, "p").await, holding(nodes, "q").await);
+    let held = async || (nodes_holding(nodes, "p").await, nodes_holding(nodes, "q").await);
     until("the late votes are taken back", async || held().await == (3, 4)).await;
 }
 
@@ -170,12 +176,12 @@ async fn unanswered_vote_is_released_later() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn release_outcome_is_unknown_with_a_silent_node() {
-    let bench = Bench::new("redlock", RedisMode::Multiplexed).await;
-    let nodes = &bench.farm.nodes;
+    let harness = LockHarness::new("redlock", RedisMode::Multiplexed).await;
+    let nodes = &harness.backends.nodes;
     for is_silent in [false, true] {
-        let claims = ["p", "q"].map(|product| bench.claim(&product.parse().unwrap()));
+        let claims = ["p", "q"].map(|product| harness.claim(&product.parse().unwrap()));
         for claim in &claims {
-            let attempt = bench.lock.attempt(claim).await;
+            let attempt = harness.lock.attempt(claim).await;
             assert!(matches!(attempt, Ok(Attempt::Granted(_))), "{attempt:?}");
         }
         for node in &nodes[3..] {
@@ -186,7 +192,7 @@ async fn release_outcome_is_unknown_with_a_silent_node() {
         }
         // Two or three nodes free `p`, and four or five free `q`.
         let (released, undone) =
-            tokio::join!(bench.lock.release(&claims[0]), bench.lock.undo(&claims[1]));
+            tokio::join!(harness.lock.release(&claims[0]), harness.lock.undo(&claims[1]));
         for answer in [released, undone] {
             match answer {
                 Ok(ReleaseOutcome::Released) => assert!(!is_silent),
@@ -201,26 +207,26 @@ async fn release_outcome_is_unknown_with_a_silent_node() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn late_votes_are_released() {
-    let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", MEDIUM_TIMEOUT]);
+    let backends = Backends::with_dedicated_redlock().await;
+    let server = backends.server(&["--redlock-timeout", MEDIUM_TIMEOUT]);
     server.reset("p", 1).await;
-    farm.nodes[4].hang();
-    server.post("/purchase?product=p&lock=redlock&ttl=60s").await.ended("sold");
-    farm.nodes[4].wake();
-    until("its late vote is undone", async || holding(&farm.nodes, "p").await == 0).await;
+    backends.nodes[4].hang();
+    server.post("/purchase?product=p&lock=redlock&ttl=60s").await.assert_outcome("sold");
+    backends.nodes[4].wake();
+    until("its late vote is undone", async || nodes_holding(&backends.nodes, "p").await == 0).await;
 }
 
 /// What is left of a lease when the round is over has to be something.
 #[tokio::test]
 async fn lease_without_validity_time_is_not_granted() {
-    let farm = Farm::voting().await;
+    let backends = Backends::with_redlock().await;
     let proxies =
-        join_all(farm.nodes.iter().map(async |node| Proxy::start(&node.url()).await)).await;
+        join_all(backends.nodes.iter().map(async |node| Proxy::start(&node.url()).await)).await;
     let urls: Vec<String> = proxies.iter().map(Proxy::url).collect();
-    let server = farm.server(&["--redlock-urls", &urls.join(",")]);
+    let server = backends.server(&["--redlock-urls", &urls.join(",")]);
     server.reset("p", 1).await;
-    let never = server.post("/purchase?product=p&lock=redlock&ttl=2ms").await.with_status(400);
-    assert!(never.text.contains("at least 3 ms"), "{}", never.text);
+    let too_short = server.post("/purchase?product=p&lock=redlock&ttl=2ms").await.with_status(400);
+    assert!(too_short.text.contains("at least 3 ms"), "{}", too_short.text);
     proxies.iter().for_each(|proxy| proxy.hold_at("lock:p"));
     let outlast_the_ttl = async {
         join_all(proxies.iter().map(Proxy::held)).await;
@@ -228,9 +234,9 @@ async fn lease_without_validity_time_is_not_granted() {
         proxies.iter().for_each(Proxy::pass);
     };
     server
-        .post_and("/purchase?product=p&lock=redlock&ttl=100ms", outlast_the_ttl)
+        .post_while("/purchase?product=p&lock=redlock&ttl=100ms", outlast_the_ttl)
         .await
-        .ended("busy");
+        .assert_outcome("busy");
     assert_eq!(attempts(&server, "late").await, 1.0);
 }
 
@@ -240,17 +246,17 @@ async fn databases_of_one_redis_are_not_separate_nodes() {
     let redis = Redis::start().await;
     let urls = ["/0", "/1", "/2"].map(|database| redis.url() + database).join(",");
     let server = redis.server(&["--redlock-urls", &urls]);
-    server.says_against("redlock", "is listed twice").await;
+    server.wait_for_reason("redlock", "is listed twice").await;
 }
 
 /// A lease that could outlast the memory of a node is not granted.
 #[tokio::test]
 async fn ttl_cannot_exceed_the_restart_delay() {
-    let farm = Farm::voting().await;
-    let server = farm.server(&["--redlock-restart-delay", "30s"]);
+    let backends = Backends::with_redlock().await;
+    let server = backends.server(&["--redlock-restart-delay", "30s"]);
     let reply = server.post("/purchase?lock=redlock&ttl=30001").await;
     assert_eq!((reply.status.as_u16(), &reply.json["parameter"]), (400, &json!("ttl")));
-    server.post("/purchase?lock=redlock&ttl=30s").await.ended("sold");
+    server.post("/purchase?lock=redlock&ttl=30s").await.assert_outcome("sold");
     assert_eq!(server.post("/purchase?lock=safe&ttl=30001").await.outcome(), "sold");
 }
 
@@ -258,8 +264,8 @@ async fn ttl_cannot_exceed_the_restart_delay() {
 /// what they are asked is counted.
 #[tokio::test]
 async fn handover_checks_the_nodes_for_remote_waiters() {
-    let farm = Farm::voting().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_redlock().await;
+    let server = backends.server(&[]);
     server.reset("p", 40).await;
     // A lease that is too old is not handed over.
     let query = "product=p&lock=redlock&retry=fifo&delay=0&wait=60s&ttl=60s";
@@ -267,14 +273,14 @@ async fn handover_checks_the_nodes_for_remote_waiters() {
     assert_eq!(count(&replies, "sold"), 40);
     until("each node has told who waits", async || {
         let metrics = server.get("/metrics").await.text;
-        let asked = metrics.lines().filter(|line| {
+        let requests = metrics.lines().filter(|line| {
             line.starts_with("locklab_backend_request_duration_seconds_count")
                 && line.contains("backend=\"redlock")
                 && line.contains("op=\"waiters\"")
                 && line.contains("outcome=\"ok\"")
                 && !line.ends_with(" 0")
         });
-        asked.count() == farm.nodes.len()
+        requests.count() == backends.nodes.len()
     })
     .await;
 }
@@ -283,13 +289,13 @@ async fn handover_checks_the_nodes_for_remote_waiters() {
 /// mark is that of a process that is no more.
 #[tokio::test]
 async fn marker_restored_from_a_snapshot_is_ignored() {
-    let farm = Farm::voting().await;
-    let server = farm.server(&["--redlock-restart-delay", "60s"]);
+    let backends = Backends::with_redlock().await;
+    let server = backends.server(&["--redlock-restart-delay", "60s"]);
     server.reset("p", 2).await;
     assert_eq!(server.post("/purchase?product=p&lock=redlock").await.outcome(), "sold");
-    for node in &farm.nodes[..3] {
+    for node in &backends.nodes[..3] {
         node.send::<()>(&["SET", "locklab:voter", "0123456789abcdef"]).await;
     }
-    let reply = server.post("/purchase?product=p&lock=redlock").await.ended("unavailable");
+    let reply = server.post("/purchase?product=p&lock=redlock").await.assert_outcome("unavailable");
     assert!(reply.text.contains("may have lost its data"), "{}", reply.text);
 }

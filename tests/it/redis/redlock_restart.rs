@@ -17,23 +17,23 @@ use locklab_simulator::network::Cut;
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::until,
-    redis_server::{Redis, lent_voters},
-    simulated_shops::{NODES, RESTART_DELAY, Simulated, after},
+    redis_server::{Redis, pooled_voters},
+    simulated_shops::{NODES, RESTART_DELAY, SimulatedShops, after},
     timeouts::{BACKEND_TIMEOUT, SHORT_TIMEOUT},
 };
 
 /// A node has lost its memory, and then something happens when half of its time is over. It votes
 /// again a whole delay after that, and not before.
-async fn waits_again_after(happen: impl FnOnce(&Simulated)) {
-    let shops = Simulated::selling(StrategyId::Redlock, 9).await;
+async fn assert_delay_restarts_after(event: impl FnOnce(&SimulatedShops)) {
+    let shops = SimulatedShops::with_stock(StrategyId::Redlock, 9).await;
     let voters =
         async || shops.buy(shops.order(5_000, 1), Outcome::Sold).await.votes.unwrap().granted;
     assert_eq!(voters().await, 5);
     shops.flush(NODES[0]);
     time::sleep(RESTART_DELAY / 2).await;
-    happen(&shops);
+    event(&shops);
     time::sleep(RESTART_DELAY).await;
     assert_eq!(voters().await, 4);
     assert_eq!(after(6_000, voters).await, 5);
@@ -43,7 +43,7 @@ async fn waits_again_after(happen: impl FnOnce(&Simulated)) {
 /// have voted, and lost its memory again.
 #[tokio::test(start_paused = true)]
 async fn restart_delay_begins_again_after_an_outage() {
-    waits_again_after(|shops| {
+    assert_delay_restarts_after(|shops| {
         let until_ms = shops.network.now_ms() + 2_000;
         (0..2).for_each(|host| shops.network.cut(Cut { host, server: NODES[0], until_ms }));
     })
@@ -54,24 +54,24 @@ async fn restart_delay_begins_again_after_an_outage() {
 /// when it has waited for long enough by that server's clock. So it has to wait again.
 #[tokio::test(start_paused = true)]
 async fn restart_delay_begins_again_after_data_loss() {
-    waits_again_after(|shops| shops.flush(NODES[0])).await;
+    assert_delay_restarts_after(|shops| shops.flush(NODES[0])).await;
 }
 
 /// Nodes that only wait must not be started again, for then they would have to wait again.
 #[tokio::test]
 #[ignore = "slow"]
 async fn delayed_nodes_are_reported_apart_from_down_nodes() {
-    let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", SHORT_TIMEOUT]);
-    server.has_voters(5).await;
-    farm.nodes[0].hang();
-    for node in &farm.nodes[1..3] {
+    let backends = Backends::with_dedicated_redlock().await;
+    let server = backends.server(&["--redlock-timeout", SHORT_TIMEOUT]);
+    server.wait_for_voters(5).await;
+    backends.nodes[0].hang();
+    for node in &backends.nodes[1..3] {
         node.send::<()>(&["FLUSHALL"]).await;
     }
     until("it is said of each why it does not vote", async || {
-        let reason = server.reason_against("redlock").await;
-        let told = ["redlock-1 is not responding", "redlock-2 may have", "redlock-3 may have"];
-        told.iter().all(|why| reason.contains(why))
+        let reason = server.unavailable_reason("redlock").await;
+        let reasons = ["redlock-1 is not responding", "redlock-2 may have", "redlock-3 may have"];
+        reasons.iter().all(|expected| reason.contains(expected))
     })
     .await;
 }
@@ -80,7 +80,7 @@ async fn delayed_nodes_are_reported_apart_from_down_nodes() {
 /// and lose, until its tries are used up.
 #[tokio::test]
 async fn non_voting_node_does_not_count_as_free() {
-    let (nodes, product) = (lent_voters().await, Product::default());
+    let (nodes, product) = (pooled_voters().await, Product::default());
     let options = RedlockOptions {
         urls: nodes.iter().map(Redis::url).collect(),
         tls: TlsFiles::default(),
@@ -89,8 +89,8 @@ async fn non_voting_node_does_not_count_as_free() {
         are_new: false,
         prefix: Prefix::default(),
     };
-    let asked = RedlockClient::connect(&options, &measure::nowhere()).await.unwrap();
-    let lock = RedlockLock::new(Arc::new(asked));
+    let connected = RedlockClient::connect(&options, &measure::nowhere()).await.unwrap();
+    let lock = RedlockLock::new(Arc::new(connected));
     let is_free = async || lock.time_left(&product).await.unwrap() == Some(Duration::ZERO);
     assert!(is_free().await);
     for node in &nodes[..3] {

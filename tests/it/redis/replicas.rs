@@ -24,17 +24,17 @@ use crate::support::{
     locklab_server::{Server, assert_sold, until},
     proxy::Proxy,
     redis_monitor::Monitor,
-    redis_server::{Redis, at_redis},
-    standalone_redis::{is_sold, is_unfit},
+    redis_server::{Redis, redis_strategies},
+    standalone_redis::{is_sold, wait_until_unusable},
     timeouts::{BACKEND_TIMEOUT, MEDIUM_TIMEOUT},
 };
 
-const SHORT: &str = "locklab_redis_ack_shortfalls_total";
+const SHORTFALLS: &str = "locklab_redis_ack_shortfalls_total";
 
 /// A Redis, and a replica that has everything.
 async fn pair() -> (Redis, Redis) {
     let (primary, replica) = tokio::join!(Redis::start(), Redis::start());
-    replica.follow(&primary).await;
+    replica.replicate_from(&primary).await;
     (primary, replica)
 }
 
@@ -49,17 +49,20 @@ fn server(redis: &Redis, timeout: &str) -> Server {
 async fn acknowledged_sale_is_on_the_replica() {
     let (primary, replica) = pair().await;
     let server = server(&primary, "20s");
-    for strategy in at_redis() {
+    for strategy in redis_strategies() {
         // Who has no fencing token is refused after one who had.
         server.reset("p", 5).await;
         for sold in 1..=5 {
-            server.post(&format!("/purchase?product=p&lock={}", strategy.name)).await.ended("sold");
-            let there: i64 = replica.send(&["HGET", "ledger:p", "sold"]).await;
-            assert_eq!(there, sold, "{}", strategy.name);
+            server
+                .post(&format!("/purchase?product=p&lock={}", strategy.name))
+                .await
+                .assert_outcome("sold");
+            let replicated: i64 = replica.send(&["HGET", "ledger:p", "sold"]).await;
+            assert_eq!(replicated, sold, "{}", strategy.name);
         }
     }
     assert_eq!(server.metric("locklab_redis_replicas_acked").await, 1.0);
-    assert_eq!(server.metric(SHORT).await, 0.0);
+    assert_eq!(server.metric(SHORTFALLS).await, 0.0);
 }
 
 /// The replica hangs: a lock is given back, and a sale that stands is told to nobody, however often
@@ -71,8 +74,10 @@ async fn unreplicated_write_is_not_acknowledged() {
     server.reset("p", 9).await;
     replica.hang();
     for lock in ["safe", "watchdog", "fenced"] {
-        let reply =
-            server.post(&format!("/purchase?product=p&lock={lock}&ttl=60s")).await.put_off();
+        let reply = server
+            .post(&format!("/purchase?product=p&lock={lock}&ttl=60s"))
+            .await
+            .assert_unavailable();
         assert!(
             reply.text.contains("0 of 1 replicas acknowledged the write within 200 ms"),
             "{}",
@@ -81,12 +86,12 @@ async fn unreplicated_write_is_not_acknowledged() {
         until("the lock is given back", async || !primary.is_locked("p").await).await;
     }
     assert_eq!(server.get("/stock/p").await.json["sold"], 0);
-    let buy = async || server.post_once("/purchase?product=p&lock=atomic", "one").await;
+    let buy = async || server.post_with_key("/purchase?product=p&lock=atomic", "one").await;
     for _ in 0..2 {
-        buy().await.put_off();
+        buy().await.assert_unavailable();
         assert_eq!(server.get("/stock/p").await.json["sold"], 1, "it stands at the primary");
     }
-    assert!(server.metric(SHORT).await >= 5.0);
+    assert!(server.metric(SHORTFALLS).await >= 5.0);
     replica.wake();
     until("he hears of it", async || buy().await.json["outcome"] == "sold").await;
     assert_sold(&server.audit("p").await, 1);
@@ -102,7 +107,7 @@ async fn queue_does_not_acknowledge_an_unreplicated_sale() {
     server.reset("p", 9).await;
     let purchase = server.hold("/purchase?product=p&lock=queue&ttl=60s&wait=60s", "work").await;
     replica.hang();
-    purchase.resume().await.put_off();
+    purchase.resume().await.assert_unavailable();
     assert_eq!(server.get("/stock/p").await.json["sold"], 1, "it stands at the primary");
 }
 
@@ -110,7 +115,7 @@ async fn queue_does_not_acknowledge_an_unreplicated_sale() {
 /// up, and the next one is served: when the write arrives at last, it does not undo that sale.
 #[tokio::test]
 #[ignore = "slow"]
-async fn a_late_write_of_a_consumer_undoes_no_sale() {
+async fn stale_consumer_write_reverts_no_sale() {
     let (primary, _replica) = pair().await;
     let proxy = Proxy::start(&primary.url()).await;
     // A write that is to be confirmed has a connection of its own, and holds up nobody else.
@@ -124,17 +129,17 @@ async fn a_late_write_of_a_consumer_undoes_no_sale() {
     let first = server.request(Method::POST, &format!("{buy}&quantity=2"));
     let first = tokio::spawn(first.header("idempotency-key", "one").send());
     proxy.held().await;
-    let hang_up = async {
+    let disconnect = async {
         let waiting = async || primary.send::<i64>(&["LLEN", "queue:p"]).await;
         until("the next one waits", async || waiting().await == 2).await;
         first.abort();
     };
-    server.post_and(buy, hang_up).await.ended("sold");
+    server.post_while(buy, disconnect).await.assert_outcome("sold");
     let mut monitor = Monitor::start(&primary).await;
     proxy.pass();
     until("the late write arrives", async || {
-        let told = monitor.told(&primary).await;
-        told.iter().any(|line| line.contains(r#"stock_after\":7"#))
+        let commands = monitor.commands(&primary).await;
+        commands.iter().any(|line| line.contains(r#"stock_after\":7"#))
     })
     .await;
     assert_sold(&server.audit("p").await, 1);
@@ -145,9 +150,9 @@ async fn a_late_write_of_a_consumer_undoes_no_sale() {
 async fn too_few_replicas_are_reported() {
     let (primary, replica) = tokio::join!(Redis::start(), Redis::start());
     let server = server(&primary, "20s");
-    is_unfit(&server, "0 online, but 1 must acknowledge each write").await;
-    server.post("/purchase").await.put_off();
-    replica.follow(&primary).await;
+    wait_until_unusable(&server, "0 online, but 1 must acknowledge each write").await;
+    server.post("/purchase").await.assert_unavailable();
+    replica.replicate_from(&primary).await;
     until("it can be reset", async || server.post("/reset?product=p&stock=9").await.status == 200)
         .await;
     is_sold(&server, "safe").await;
@@ -160,7 +165,7 @@ async fn only_writes_wait_for_replicas() {
     let server = server(&primary, "20s");
     server.reset("p", 9).await;
     replica.hang();
-    let meanwhile = async {
+    let concurrent = async {
         until("the buyer waits", async || primary.is_locked("p").await).await;
         for _ in 0..3 {
             assert_eq!(server.get("/stock/p").await.json["stock"], 9);
@@ -168,7 +173,10 @@ async fn only_writes_wait_for_replicas() {
         assert_eq!(server.in_flight().await, 1.0, "he has waited all the time");
         replica.wake();
     };
-    server.post_and("/purchase?product=p&lock=safe&ttl=60s", meanwhile).await.ended("sold");
+    server
+        .post_while("/purchase?product=p&lock=safe&ttl=60s", concurrent)
+        .await
+        .assert_outcome("sold");
 }
 
 /// Whoever gives up while the replicas are waited for leaves no lock behind, and no connection on
@@ -202,10 +210,10 @@ async fn cancelled_replica_wait_leaks_nothing() {
 }
 
 /// Leads nowhere.
-struct Nowhere;
+struct FailingConnector;
 
 #[async_trait]
-impl Connect for Nowhere {
+impl Connect for FailingConnector {
     async fn connect(&self) -> io::Result<Box<dyn Stream>> {
         Err(io::ErrorKind::ConnectionRefused.into())
     }
@@ -218,7 +226,8 @@ async fn dedicated_connections_fail_fast_during_an_outage() {
     let acks = Acks { replicas: 1, timeout: Duration::from_secs(1) };
     let options = RedisOptions { acks, ..RedisOptions::new("redis://in-memory/") };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
-    let client = RedisClient::connect_through(Arc::new(Nowhere), &options, metrics).await.unwrap();
+    let client =
+        RedisClient::connect_through(Arc::new(FailingConnector), &options, metrics).await.unwrap();
     let mut set = redis::cmd("SET");
     set.arg("lock:p").arg("me").arg("NX");
     for _ in 0..5 {

@@ -10,17 +10,17 @@ use redis::{FromRedisValue, RedisResult};
 use tempfile::TempDir;
 
 use crate::support::{
-    binary::{command_instead, output, text},
+    binary::{command_with_wrapper, output, text},
     cpu_budget::{Share, reserve},
     locklab_server::{Server, until},
     proxy::Port,
-    redis_cluster::lone_node,
+    redis_cluster::single_node_cluster,
     redis_server::connect,
-    standalone_redis::{Own, is_unfit},
+    standalone_redis::{StandaloneRedis, wait_until_unusable},
 };
 
 /// The private servers behind a `redis+sentinel://` URL.
-struct Watched {
+struct SentinelGroup {
     /// The user and the password, which all of them share.
     login: String,
     sentinel: String,
@@ -32,21 +32,19 @@ const NO_DETECTION: &str = r#"case "$*" in
 esac
 exec redis-server "$@""#;
 
-impl Watched {
+impl SentinelGroup {
     /// Starts a server whose Sentinels fail over only on command, never because of a stall.
     async fn start() -> (Server, Self, TempDir) {
         let (command, folder) =
-            command_instead("redis-server", NO_DETECTION, &["--embed", "sentinel"]);
-        let server = Server::run(command).unheard();
-        let watched = Self::of(&server);
+            command_with_wrapper("redis-server", NO_DETECTION, &["--embed", "sentinel"]);
+        let server = Server::run(command).discard_log();
+        let group = Self::of(&server);
         // After a stall of two seconds, a Sentinel would suspend its work for thirty.
-        watched
-            .send::<()>(&watched.sentinel, &["SENTINEL", "DEBUG", "tilt-trigger", "600000"])
-            .await;
-        assert_eq!(watched.about().await["down-after-milliseconds"], "600000");
-        watched.set("failover-timeout", "600000").await;
-        watched.until_complete("2").await;
-        (server, watched, folder)
+        group.send::<()>(&group.sentinel, &["SENTINEL", "DEBUG", "tilt-trigger", "600000"]).await;
+        assert_eq!(group.primary_info().await["down-after-milliseconds"], "600000");
+        group.set("failover-timeout", "600000").await;
+        group.until_complete("2").await;
+        (server, group, folder)
     }
 
     /// Changes a setting of the first Sentinel.
@@ -55,37 +53,37 @@ impl Watched {
     }
 
     fn of(server: &Server) -> Self {
-        let (login, place) = server.redis.rsplit_once('@').unwrap();
+        let (login, hosts) = server.redis.rsplit_once('@').unwrap();
         let login = login.strip_prefix("redis+sentinel://").unwrap().to_owned();
-        let sentinel = place.split(',').next().unwrap().to_owned();
+        let sentinel = hosts.split(',').next().unwrap().to_owned();
         Self { login, sentinel }
     }
 
-    async fn ask<T: FromRedisValue>(&self, address: &str, words: &[&str]) -> RedisResult<T> {
+    async fn try_send<T: FromRedisValue>(&self, address: &str, words: &[&str]) -> RedisResult<T> {
         let mut conn = connect(&format!("redis://{}@{address}", self.login)).await?;
         let mut command = redis::Cmd::new();
         command.arg(words).query_async(&mut conn).await
     }
 
     async fn send<T: FromRedisValue>(&self, address: &str, words: &[&str]) -> T {
-        self.ask(address, words).await.unwrap()
+        self.try_send(address, words).await.unwrap()
     }
 
     /// What the first Sentinel knows of the primary.
-    async fn about(&self) -> HashMap<String, String> {
+    async fn primary_info(&self) -> HashMap<String, String> {
         self.send(&self.sentinel, &["SENTINEL", "MASTER", "locklab"]).await
     }
 
     async fn primary(&self) -> String {
-        let about = self.about().await;
-        format!("{}:{}", about["ip"], about["port"])
+        let info = self.primary_info().await;
+        format!("{}:{}", info["ip"], info["port"])
     }
 
     /// Waits until the Sentinels could replace the primary.
     async fn until_complete(&self, replicas: &str) {
         until("the Sentinels know each other and the replicas", async || {
-            let about = self.about().await;
-            about["num-other-sentinels"] == "2" && about["num-slaves"] == replicas
+            let state = self.primary_info().await;
+            state["num-other-sentinels"] == "2" && state["num-slaves"] == replicas
         })
         .await;
         let primary = self.primary().await;
@@ -100,90 +98,90 @@ impl Watched {
 /// Whoever buys finds the new primary, whether the old one has died or answers on.
 #[tokio::test]
 #[ignore = "slow"]
-async fn the_new_primary_is_found() {
-    let (server, watched, _folder) = Watched::start().await;
+async fn new_primary_is_discovered() {
+    let (server, group, _folder) = SentinelGroup::start().await;
     server.reset("p", 1_000).await;
     let sells = async || server.post("/purchase?product=p&lock=safe").await.outcome() == "sold";
     assert!(sells().await);
-    let first = watched.primary().await;
+    let first = group.primary().await;
     let fail_over = ["SENTINEL", "FAILOVER", "locklab"];
     // It knows of the replicas before it has heard from them, and refuses until then.
     until("a Sentinel replaces the primary", async || {
-        watched.ask::<()>(&watched.sentinel, &fail_over).await.is_ok()
+        group.try_send::<()>(&group.sentinel, &fail_over).await.is_ok()
     })
     .await;
-    until("another server is the primary", async || watched.primary().await != first).await;
-    let second = watched.primary().await;
+    until("another server is the primary", async || group.primary().await != first).await;
+    let second = group.primary().await;
     until("the sales arrive there", async || {
         sells().await
-            && watched.send::<Option<i64>>(&second, &["HGET", "ledger:p", "sold"]).await > Some(1)
+            && group.send::<Option<i64>>(&second, &["HGET", "ledger:p", "sold"]).await > Some(1)
     })
     .await;
     let gaps = async || server.audit("p").await["gaps"].to_string();
-    let is_told = async || gaps().await.contains("restarted or replaced");
-    until("it is said that sales may be missing", is_told).await;
+    let is_reported = async || gaps().await.contains("restarted or replaced");
+    until("it is said that sales may be missing", is_reported).await;
     // The Sentinels would take up to half a minute to demote the old primary.
     let (host, port) = second.split_once(':').unwrap();
-    watched.send::<()>(&first, &["REPLICAOF", host, port]).await;
-    watched.until_complete("2").await;
-    let info: redis::InfoDict = watched.send(&second, &["INFO", "server"]).await;
+    group.send::<()>(&first, &["REPLICAOF", host, port]).await;
+    group.until_complete("2").await;
+    let info: redis::InfoDict = group.send(&second, &["INFO", "server"]).await;
     signal::kill(Pid::from_raw(info.get("process_id").unwrap()), Signal::SIGKILL).unwrap();
     // Only one Sentinel detects the failure, so the election cannot end in a split vote.
-    watched.set("quorum", "1").await;
-    watched.set("failover-timeout", "10000").await;
-    watched.set("down-after-milliseconds", "5000").await;
+    group.set("quorum", "1").await;
+    group.set("failover-timeout", "10000").await;
+    group.set("down-after-milliseconds", "5000").await;
     until("the next primary sells", async || sells().await).await;
     // Locklab asks all Sentinels, and this one may know it later.
-    until("it is another one", async || watched.primary().await != second).await;
+    until("it is another one", async || group.primary().await != second).await;
 }
 
 /// While a replica does not follow the new primary, the Sentinel that leads the failover goes on
 /// showing the old one, which still takes writes. What is sold there would vanish.
 #[tokio::test]
 async fn lagging_replica_does_not_pin_the_old_primary() {
-    let (server, watched, _folder) = Watched::start().await;
+    let (server, group, _folder) = SentinelGroup::start().await;
     server.reset("p", 1_000).await;
-    let first = watched.primary().await;
+    let first = group.primary().await;
     let replicas: Vec<HashMap<String, String>> =
-        watched.send(&watched.sentinel, &["SENTINEL", "REPLICAS", "locklab"]).await;
+        group.send(&group.sentinel, &["SENTINEL", "REPLICAS", "locklab"]).await;
     for replica in &replicas {
         let address = format!("{}:{}", replica["ip"], replica["port"]);
         // Whichever is promoted, the other one cannot follow it.
-        watched.send::<()>(&address, &["CONFIG", "SET", "masterauth", "wrong"]).await;
+        group.send::<()>(&address, &["CONFIG", "SET", "masterauth", "wrong"]).await;
     }
     until("a Sentinel replaces the primary", async || {
         let fail_over = ["SENTINEL", "FAILOVER", "locklab"];
-        watched.ask::<()>(&watched.sentinel, &fail_over).await.is_ok()
+        group.try_send::<()>(&group.sentinel, &fail_over).await.is_ok()
     })
     .await;
     let mut second = first.clone();
     until("another server is the primary", async || {
-        let ask = ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", "locklab"];
-        let (host, port): (String, u16) = watched.send(&watched.sentinel, &ask).await;
+        let query = ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", "locklab"];
+        let (host, port): (String, u16) = group.send(&group.sentinel, &query).await;
         second = format!("{host}:{port}");
         second != first
     })
     .await;
     until("the sales arrive there", async || {
         server.post("/purchase?product=p&lock=safe").await;
-        watched.send::<Option<i64>>(&second, &["HGET", "ledger:p", "sold"]).await > Some(0)
+        group.send::<Option<i64>>(&second, &["HGET", "ledger:p", "sold"]).await > Some(0)
     })
     .await;
-    assert_eq!(watched.primary().await, first, "the failover is still not over");
+    assert_eq!(group.primary().await, first, "the failover is still not over");
 }
 
 /// Many Sentinels have no password, although their Redis has one.
 #[tokio::test]
 async fn subscribes_to_sentinels_with_or_without_a_password() {
     let server = Server::start(&["--embed", "sentinel"]);
-    let watched = Watched::of(&server);
+    let group = SentinelGroup::of(&server);
     let listeners = async || {
-        let clients: String = watched.send(&watched.sentinel, &["CLIENT", "LIST"]).await;
+        let clients: String = group.send(&group.sentinel, &["CLIENT", "LIST"]).await;
         clients.matches(" sub=1 ").count()
     };
     until("one listens with a password", async || listeners().await == 1).await;
     let open = ["ACL", "SETUSER", "default", "nopass"];
-    watched.send::<()>(&watched.sentinel, &open).await;
+    group.send::<()>(&group.sentinel, &open).await;
     let _other = Server::start(&["--redis-url", &server.redis.replace("default:", ":")]);
     until("another one listens without", async || listeners().await == 2).await;
 }
@@ -192,17 +190,20 @@ async fn subscribes_to_sentinels_with_or_without_a_password() {
 /// which one it is, and who has named it.
 #[tokio::test]
 async fn unreachable_announced_address_is_reported() {
-    let (folder, nobody) = (tempfile::tempdir().unwrap(), Port::take());
-    let (path, port) = (folder.path().to_str().unwrap(), nobody.number().to_string());
+    let (folder, closed_port) = (tempfile::tempdir().unwrap(), Port::take());
+    let (path, port) = (folder.path().to_str().unwrap(), closed_port.number().to_string());
     let settings = folder.path().join("sentinel.conf");
     std::fs::write(&settings, format!("sentinel monitor main 127.0.0.1 {port} 1\n")).unwrap();
-    let sentinel = Own::start(&[settings.to_str().unwrap(), "--sentinel", "--dir", path]);
-    let (node, _bus) = lone_node(&["--dir", path, "--cluster-announce-port", &port]).await;
+    let sentinel =
+        StandaloneRedis::start(&[settings.to_str().unwrap(), "--sentinel", "--dir", path]);
+    let (node, _bus) =
+        single_node_cluster(&["--dir", path, "--cluster-announce-port", &port]).await;
     let sentinels = sentinel.url.replace("redis://", "redis+sentinel://") + "/main";
     let nodes = node.url.replace("redis://", "redis+cluster://");
-    for (url, who) in [(sentinels, "the Sentinels announce"), (nodes, "the cluster announces")] {
+    for (url, subject) in [(sentinels, "the Sentinels announce"), (nodes, "the cluster announces")]
+    {
         let server = Server::start(&["--redis-url", &url]);
-        is_unfit(&server, &format!("{who} 127.0.0.1:{port}: ")).await;
+        wait_until_unusable(&server, &format!("{subject} 127.0.0.1:{port}: ")).await;
     }
 }
 
@@ -213,17 +214,17 @@ async fn port_conflict_is_retried() {
     let _cpu = reserve(Share::Core).await;
     let script = "[ \"$1\" != --version ] && mkdir \"$0.tried\" && \
                   echo 'bind: Address already in use' && exit 1; exec redis-server \"$@\"";
-    let (command, _folder) = command_instead("redis-server", script, &["--embed", "sentinel"]);
-    let server = Server::run(command).unheard();
+    let (command, _folder) = command_with_wrapper("redis-server", script, &["--embed", "sentinel"]);
+    let server = Server::run(command).discard_log();
     until("somebody buys", async || server.post("/purchase").await.outcome() == "sold").await;
     // Scenarios start such servers one by one.
     for (scenario, part) in [("failover", "--part=atomic"), ("partition", "--part=ghost")] {
         let arguments = [scenario, "--json", part];
-        let (command, folder) = command_instead("redis-server", script, &arguments);
+        let (command, folder) = command_with_wrapper("redis-server", script, &arguments);
         let ended = output(command).await;
         assert!(folder.path().join("redis-server.tried").exists(), "its port was taken");
-        let said = text(&[ended.stdout, ended.stderr].concat());
-        assert!(!said.contains("already in use"), "{said}");
+        let printed = text(&[ended.stdout, ended.stderr].concat());
+        assert!(!printed.contains("already in use"), "{printed}");
     }
 }
 
@@ -238,12 +239,12 @@ exec redis-server "$@""#;
 /// It will do for Sentinels. Who wants a cluster is told what that needs.
 #[tokio::test]
 async fn old_redis_supports_sentinel_but_not_cluster() {
-    let start = |embed| command_instead("redis-server", OLD_REDIS, &["--embed", embed]);
+    let start = |embed| command_with_wrapper("redis-server", OLD_REDIS, &["--embed", embed]);
     let (command, _sentinels) = start("sentinel");
-    let server = Server::run(command).unheard();
-    Watched::of(&server).until_complete("2").await;
+    let server = Server::run(command).discard_log();
+    SentinelGroup::of(&server).until_complete("2").await;
     let (mut command, _cluster) = start("cluster");
     let output = command.env("LOCKLAB_LISTEN", "127.0.0.1:0").output().unwrap();
-    let said = text(&output.stderr);
-    assert!(output.status.code() == Some(1) && said.contains("needs Redis 7.0"), "{said}");
+    let printed = text(&output.stderr);
+    assert!(output.status.code() == Some(1) && printed.contains("needs Redis 7.0"), "{printed}");
 }

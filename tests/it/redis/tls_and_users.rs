@@ -8,19 +8,19 @@ use locklab_shop::strategy::{
 };
 
 use crate::support::{
-    certificates::{Authority, Signed, troubles_are_named},
+    certificates::{Authority, Certificate, assert_certificate_errors_are_reported},
     locklab_server::{Reply, Server, count, until},
     proxy::Port,
-    redis_server::{Redis, connect, refused, voters},
+    redis_server::{Redis, acl_denials, connect, voters},
     repository,
-    standalone_redis::is_unfit,
+    standalone_redis::wait_until_unusable,
     timeouts::SHORT_REDIS_TIMEOUT,
 };
 
 /// Has a Redis speak TLS as well, at a port of its own.
-async fn speak_tls(redis: &Redis, authority: &Authority, server: &Signed) -> u16 {
-    let kept = Port::take();
-    let (ca, port) = (authority.ca(), kept.number().to_string());
+async fn enable_tls(redis: &Redis, authority: &Authority, server: &Certificate) -> u16 {
+    let reserved = Port::take();
+    let (ca, port) = (authority.ca(), reserved.number().to_string());
     let set = [
         ["CONFIG", "SET"],
         ["tls-cert-file", &server.cert],
@@ -30,7 +30,7 @@ async fn speak_tls(redis: &Redis, authority: &Authority, server: &Signed) -> u16
         ["tls-port", &port],
     ];
     redis.send::<()>(&set.concat()).await;
-    kept.number()
+    reserved.number()
 }
 
 /// Ends every connection but the one that asks.
@@ -41,12 +41,16 @@ async fn end_connections(redis: &Redis) {
 }
 
 /// Every strategy sells that needs no servers but these, and its waiters are woken.
-async fn everything_sells(server: &Server, redis: &Redis, backends: &[Backend]) {
-    let is_meant = |row: &&Strategy| row.store == Store::Redis && backends.contains(&row.backend);
-    for row in STRATEGIES.iter().filter(is_meant) {
+async fn assert_all_sell(server: &Server, redis: &Redis, backends: &[Backend]) {
+    let is_selected =
+        |row: &&Strategy| row.store == Store::Redis && backends.contains(&row.backend);
+    for row in STRATEGIES.iter().filter(is_selected) {
         let name = row.name;
         server.reset(name, 5).await;
-        server.post(&format!("/purchase?product={name}&lock={name}&ttl=60s")).await.ended("sold");
+        server
+            .post(&format!("/purchase?product={name}&lock={name}&ttl=60s"))
+            .await
+            .assert_outcome("sold");
         let audit = server.audit(name).await;
         assert_eq!(audit["sold"], 1, "{name}: {audit}");
     }
@@ -58,44 +62,44 @@ async fn everything_sells(server: &Server, redis: &Redis, backends: &[Backend]) 
         !redis.send::<Vec<String>>(&["PUBSUB", "CHANNELS", "*released:safe"]).await.is_empty()
     })
     .await;
-    holder.resume().await.ended("sold");
-    Reply::to(waiter).await.ended("sold");
+    holder.resume().await.assert_outcome("sold");
+    Reply::to(waiter).await.assert_outcome("sold");
 }
 
 /// Over TLS, whatever is wrong with a certificate is said, and what to do.
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_certificate_error_is_explained() {
-    let (ours, redis) = (Authority::new(), Redis::start().await);
-    let good = ours.sign("127.0.0.1");
-    let port = speak_tls(&redis, &ours, &good).await;
+    let (authority, redis) = (Authority::new(), Redis::start().await);
+    let good = authority.sign("127.0.0.1");
+    let port = enable_tls(&redis, &authority, &good).await;
     let url = format!("rediss://127.0.0.1:{port}");
-    let trusting = ["--redis-url", &url, "--redis-tls-ca", &ours.ca()];
+    let trusting = ["--redis-url", &url, "--redis-tls-ca", &authority.ca()];
     let server = Server::start(&[&trusting, &SHORT_REDIS_TIMEOUT[..]].concat());
-    let show = async |signed: &Signed| {
+    let show = async |signed: &Certificate| {
         let files = ["tls-cert-file", &signed.cert, "tls-key-file", &signed.key];
         redis.send::<()>(&[["CONFIG", "SET"].as_slice(), &files].concat()).await;
         end_connections(&redis).await;
     };
-    troubles_are_named(&server, "safe", &ours, show).await;
+    assert_certificate_errors_are_reported(&server, "safe", &authority, show).await;
     // It is what readiness is about.
     redis.send::<()>(&["CONFIG", "SET", "tls-auth-clients", "yes"]).await;
     end_connections(&redis).await;
-    is_unfit(&server, "requires a client certificate").await;
+    wait_until_unusable(&server, "requires a client certificate").await;
 
     // The system does not trust our CA, unless verification is off.
     redis.send::<()>(&["CONFIG", "SET", "tls-auth-clients", "no"]).await;
     let server = Server::start(&["--redis-url", &url]);
-    server.says_against("safe", "signed by an unknown CA").await;
+    server.wait_for_reason("safe", "signed by an unknown CA").await;
     let server = Server::start(&["--redis-url", &format!("{url}#insecure")]);
-    server.offers("safe").await;
-    for (url, what) in [
+    server.wait_until_available("safe").await;
+    for (url, reason) in [
         (redis.url().replace("redis:", "rediss:"), "not use TLS"),
         (url.replace("rediss:", "redis:"), "the server requires TLS"),
     ] {
         // A server without TLS may never answer the handshake.
         let server = Server::start(&[["--redis-url", &url], SHORT_REDIS_TIMEOUT].concat());
-        server.says_against("safe", what).await;
+        server.wait_for_reason("safe", reason).await;
     }
 }
 
@@ -105,18 +109,19 @@ async fn every_certificate_error_is_explained() {
 async fn redis_and_redlock_work_over_tls() {
     let (authority, redis, nodes) = (Authority::new(), Redis::start().await, voters().await);
     let (certificate, page) = (authority.sign("localhost"), repository::read("docs/servers.md"));
-    let rights: Vec<&str> = page.lines().filter(|it| it.starts_with("ACL SETUSER node ")).collect();
-    assert!(!rights.is_empty());
+    let permissions: Vec<&str> =
+        page.lines().filter(|it| it.starts_with("ACL SETUSER node ")).collect();
+    assert!(!permissions.is_empty());
     let reach = async |redis: &Redis, user: &str| {
-        let port = speak_tls(redis, &authority, &certificate).await;
+        let port = enable_tls(redis, &authority, &certificate).await;
         redis.send::<()>(&["CONFIG", "SET", "tls-auth-clients", "yes"]).await;
         format!("rediss://{user}localhost:{port}?protocol=resp3")
     };
     let urls = join_all(nodes.iter().map(async |node| {
-        for line in &rights {
+        for line in &permissions {
             node.send::<()>(&line.split(' ').collect::<Vec<_>>()).await;
         }
-        node.may_vote("shop:locklab:voter").await;
+        node.mark_as_voter("shop:locklab:voter").await;
         reach(node, "node:PASSWORD@").await
     }))
     .await;
@@ -132,15 +137,15 @@ async fn redis_and_redlock_work_over_tls() {
         ]
         .concat(),
     );
-    everything_sells(&server, &redis, &[Backend::Redis, Backend::Redlock]).await;
+    assert_all_sell(&server, &redis, &[Backend::Redis, Backend::Redlock]).await;
     let waiting = "product=redlock&lock=redlock&ttl=60s&retry=fifo&delay=5ms&wait=60s";
     assert_eq!(count(&server.race(3, waiting).await, "sold"), 3);
     for node in &nodes {
-        assert_eq!(refused(node.send(&["ACL", "LOG"]).await), []);
+        assert_eq!(acl_denials(node.send(&["ACL", "LOG"]).await), []);
     }
-    let unsure = redis.server(&["--redlock-urls", &urls]);
-    unsure
-        .says_against(
+    let untrusting = redis.server(&["--redlock-urls", &urls]);
+    untrusting
+        .wait_for_reason(
             "redlock",
             "redlock-1 is unusable: the server certificate is signed by an unknown CA",
         )
@@ -157,9 +162,9 @@ async fn unix_socket_urls_work() {
     let path = socket.trim_start_matches("unix://");
     for url in [socket.clone(), format!("redis+unix://{path}?db=3&user=a%26b&pass=p%26w")] {
         let server = Server::start(&["--redis-url", &url]);
-        everything_sells(&server, &redis, &[Backend::Redis]).await;
-        let (shown, _) = url.split_once('?').unwrap_or((&url, ""));
-        assert_eq!(server.redis, shown, "no password is shown");
+        assert_all_sell(&server, &redis, &[Backend::Redis]).await;
+        let (displayed, _) = url.split_once('?').unwrap_or((&url, ""));
+        assert_eq!(server.redis, displayed, "no password is shown");
     }
     let server = Server::start(&["--redis-url", &format!("{}?db=5&family=0", redis.url())]);
     server.reset("p", 1).await;
@@ -167,10 +172,13 @@ async fn unix_socket_urls_work() {
     assert!(["db0:", "db3:", "db5:"].iter().all(|db| databases.contains(db)), "{databases}");
     let wrong = format!("{socket}?user=a%26b&pass=hunter2");
     let server = Server::start(&[["--redis-url", &wrong], SHORT_REDIS_TIMEOUT].concat());
-    server.says_against("safe", "password").await;
-    for told in [server.get("/readyz").await, server.post("/purchase").await] {
-        let told = told.with_status(503).text;
-        assert!(told.to_lowercase().contains("password") && !told.contains("hunter2"), "{told}");
+    server.wait_for_reason("safe", "password").await;
+    for response in [server.get("/readyz").await, server.post("/purchase").await] {
+        let response = response.with_status(503).text;
+        assert!(
+            response.to_lowercase().contains("password") && !response.contains("hunter2"),
+            "{response}"
+        );
     }
 }
 
@@ -178,7 +186,7 @@ async fn unix_socket_urls_work() {
 #[tokio::test]
 async fn embedded_redis_is_reached_by_unix_socket() {
     let server = Server::start(&[]);
-    server.post("/purchase").await.ended("sold");
+    server.post("/purchase").await.assert_outcome("sold");
     let mut conn = connect(&server.redis).await.unwrap();
     let list: String = redis::cmd("CLIENT").arg("LIST").query_async(&mut conn).await.unwrap();
     let (by_socket, by_port): (Vec<&str>, Vec<&str>) =

@@ -8,13 +8,13 @@ use locklab_locks::clients::{redis::RedisOptions, status::ServerStatus};
 use reqwest::StatusCode;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Server, count, until},
     memory_redis::MemoryRedis,
     proxy::{Port, Proxy},
-    redis_server::{Redis, at_redis, connect},
+    redis_server::{Redis, connect, redis_strategies},
     sql_servers::Postgres,
-    standalone_redis::{Own, UP, is_sold, is_unfit},
+    standalone_redis::{StandaloneRedis, UP, is_sold, wait_until_unusable},
     timeouts::SHORT_REDIS_TIMEOUT,
 };
 
@@ -29,18 +29,21 @@ async fn replica_is_unhealthy() {
         server.reset("p", 10).await;
         assert_eq!(server.metric(UP).await, 1.0);
         let () = redis.send(&["CONFIG", "SET", "replica-read-only", read_only]).await;
-        redis.follow(&primary).await;
+        redis.replicate_from(&primary).await;
         let (host, port) = primary.address();
-        is_unfit(
+        wait_until_unusable(
             &server,
             &format!("this is a read-only replica. Connect to its primary, {host}:{port}"),
         )
         .await;
-        for strategy in at_redis() {
-            server.post(&format!("/purchase?product=p&lock={}", strategy.name)).await.put_off();
+        for strategy in redis_strategies() {
+            server
+                .post(&format!("/purchase?product=p&lock={}", strategy.name))
+                .await
+                .assert_unavailable();
         }
         let () = redis.send(&["REPLICAOF", "NO", "ONE"]).await;
-        server.ready().await;
+        server.wait_until_ready().await;
         assert_eq!(server.metric(UP).await, 1.0);
     }
 }
@@ -67,27 +70,29 @@ async fn failover_behind_one_address_is_followed() {
         // Somebody who waits for messages.
         let () = old.send(&["SET", "lock:p", "a stranger", "PX", "600000"]).await;
         let fail_over = async {
-            until("somebody waits", async || old.listeners("released:p").await == 1).await;
-            new.follow(&old).await;
+            until("somebody waits", async || old.subscriber_count("released:p").await == 1).await;
+            new.replicate_from(&old).await;
             let () = new.send(&["REPLICAOF", "NO", "ONE"]).await;
-            proxy.lead_to(&new.url());
+            proxy.set_upstream(&new.url());
             if is_demoted {
-                old.follow(&new).await;
+                old.replicate_from(&new).await;
             } else {
                 // Only a new connection can tell.
                 server.race(60, "product=p&lock=optimistic&delay=1s").await;
             }
-            until("the waiter has come along", async || new.listeners("released:p").await == 1)
-                .await;
+            until("the waiter has come along", async || {
+                new.subscriber_count("released:p").await == 1
+            })
+            .await;
             new.release("p").await;
         };
         server
-            .post_and("/purchase?product=p&lock=safe&retry=notify&wait=60s", fail_over)
+            .post_while("/purchase?product=p&lock=safe&retry=notify&wait=60s", fail_over)
             .await
-            .ended("sold");
+            .assert_outcome("sold");
         until("nobody stays behind", async || clients(&old).await == 0).await;
         let sold = async |redis: &Redis| redis.send::<i64>(&["HGET", "ledger:p", "sold"]).await;
-        for strategy in at_redis() {
+        for strategy in redis_strategies() {
             let before = sold(&new).await;
             is_sold(&server, strategy.name).await;
             assert_eq!(sold(&new).await, before + 1, "{}", strategy.name);
@@ -117,9 +122,9 @@ async fn redis_that_rejects_writes_is_unhealthy() {
             let () = redis.send(&["BGSAVE"]).await;
         }
         set(setting, broken).await;
-        is_unfit(&server, words).await;
+        wait_until_unusable(&server, words).await;
         for lock in ["safe", "atomic", "optimistic", "fenced", "queue"] {
-            server.post(&format!("/purchase?product=p&lock={lock}")).await.put_off();
+            server.post(&format!("/purchase?product=p&lock={lock}")).await.assert_unavailable();
         }
         let reply = server.post("/reset?product=p&stock=10").await;
         if words.starts_with("OOM") {
@@ -134,7 +139,7 @@ async fn redis_that_rejects_writes_is_unhealthy() {
         set(setting, whole).await;
         // The consumer of `queue` may have a lease by now: who has no fencing token is refused.
         is_sold(&server, "atomic").await;
-        server.ready().await;
+        server.wait_until_ready().await;
     }
 }
 
@@ -148,11 +153,11 @@ async fn redis_busy_with_a_script_is_unhealthy() {
     let endless = tokio::spawn(async move {
         redis::cmd("EVAL").arg("while true do end").arg(0).query_async::<()>(&mut conn).await
     });
-    is_unfit(&server, "is busy running a script").await;
+    wait_until_unusable(&server, "is busy running a script").await;
     // It has answered, and is not said to be silent, when the first that it is asked is a database.
     let other = Server::start(&["--redis-url", &format!("{}/1", redis.url())]);
-    is_unfit(&other, "is busy running a script").await;
-    server.post("/purchase?product=p").await.put_off();
+    wait_until_unusable(&other, "is busy running a script").await;
+    server.post("/purchase?product=p").await.assert_unavailable();
     let () = redis.send(&["SCRIPT", "KILL"]).await;
     is_sold(&server, "safe").await;
     endless.abort();
@@ -164,9 +169,9 @@ async fn redis_busy_with_a_script_is_unhealthy() {
 async fn loading_redis_is_unhealthy() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().to_str().unwrap();
-    let redis = Own::start(&["--dir", path, "--enable-debug-command", "yes"]);
+    let redis = StandaloneRedis::start(&["--dir", path, "--enable-debug-command", "yes"]);
     let server = Server::start(&["--redis-url", &redis.url]);
-    server.ready().await;
+    server.wait_until_ready().await;
     server.reset("p", 10).await;
     let mut conn = connect(&redis.url).await.unwrap();
     for words in [
@@ -178,12 +183,12 @@ async fn loading_redis_is_unhealthy() {
         redis::Cmd::new().arg(words).exec_async(&mut conn).await.unwrap();
     }
     tokio::spawn(async move { redis::cmd("DEBUG").arg("RELOAD").exec_async(&mut conn).await });
-    is_unfit(&server, "is loading the dataset in memory").await;
-    server.post("/purchase?product=p").await.put_off();
+    wait_until_unusable(&server, "is loading the dataset in memory").await;
+    server.post("/purchase?product=p").await.assert_unavailable();
     until("it hurries", async || {
         let Ok(mut conn) = connect(&redis.url).await else { return false };
-        let hurry = ["CONFIG", "SET", "key-load-delay", "0"];
-        redis::Cmd::new().arg(&hurry).exec_async(&mut conn).await.is_ok()
+        let no_load_delay = ["CONFIG", "SET", "key-load-delay", "0"];
+        redis::Cmd::new().arg(&no_load_delay).exec_async(&mut conn).await.is_ok()
     })
     .await;
     is_sold(&server, "safe").await;
@@ -198,7 +203,7 @@ async fn replica_without_its_primary_is_unhealthy() {
     let () = redis.send(&["CONFIG", "SET", "replica-serve-stale-data", "no"]).await;
     let is_demoted = Cell::new(false);
     let demote = async {
-        redis.follow(&primary).await;
+        redis.replicate_from(&primary).await;
         drop(primary);
         until("it says nothing", async || {
             let reply: redis::RedisResult<String> =
@@ -220,10 +225,10 @@ async fn replica_without_its_primary_is_unhealthy() {
         .await;
     };
     tokio::join!(demote, buyers);
-    is_unfit(&server, "this is a read-only replica").await;
-    server.post("/purchase?product=p").await.put_off();
+    wait_until_unusable(&server, "this is a read-only replica").await;
+    server.post("/purchase?product=p").await.assert_unavailable();
     let () = redis.send(&["REPLICAOF", "NO", "ONE"]).await;
-    server.ready().await;
+    server.wait_until_ready().await;
 }
 
 /// What answers at the address and is not what is looked for is named.
@@ -235,11 +240,12 @@ async fn wrong_kind_of_server_is_reported() {
     // By default, it would also listen at a port that another test may have.
     let bus = Port::take();
     let cluster = ["--cluster-enabled", "yes", "--cluster-port", &bus.number().to_string()];
-    let nodes = Own::start(&[&["--dir", path], &cluster[..]].concat());
+    let nodes = StandaloneRedis::start(&[&["--dir", path], &cluster[..]].concat());
     let settings = folder.path().join("sentinel.conf");
     std::fs::write(&settings, "").unwrap();
-    let sentinel = Own::start(&[settings.to_str().unwrap(), "--sentinel", "--dir", path]);
-    let small = Own::start(&["--dir", path, "--databases", "1"]);
+    let sentinel =
+        StandaloneRedis::start(&[settings.to_str().unwrap(), "--sentinel", "--dir", path]);
+    let small = StandaloneRedis::start(&["--dir", path, "--databases", "1"]);
     let other = Server::start(&[]);
     let postgres = Postgres::shared().await;
     let postgres = reqwest::Url::parse(&postgres.url).unwrap();
@@ -265,10 +271,9 @@ async fn wrong_kind_of_server_is_reported() {
     ];
     join_all(cases.map(async |(url, words)| {
         let server =
-            Server::begin_to_serve(&[&["--redis-url", &url], &SHORT_REDIS_TIMEOUT[..]].concat())
-                .await;
-        is_unfit(&server, words).await;
-        server.post("/purchase").await.put_off();
+            Server::start_async(&[&["--redis-url", &url], &SHORT_REDIS_TIMEOUT[..]].concat()).await;
+        wait_until_unusable(&server, words).await;
+        server.post("/purchase").await.assert_unavailable();
         server.post("/reset?product=p").await.with_status(503);
     }))
     .await;
@@ -277,14 +282,17 @@ async fn wrong_kind_of_server_is_reported() {
 /// One that is too old is known by its version; the oldest that works is taken.
 #[tokio::test(start_paused = true)]
 async fn unsupported_redis_version_is_reported() {
-    for (version, is_fit) in [("4.0.14", false), ("5.0.0", true), ("7.2.4", true)] {
+    for (version, is_usable) in [("4.0.14", false), ("5.0.0", true), ("7.2.4", true)] {
         let server = MemoryRedis::start();
         server.with(|it| it.tell(&format!("redis_version:{version}\r\n")));
         let client = server.client(&RedisOptions::new("redis://in-memory/")).await;
         match client.health().status() {
-            ServerStatus::Fit => assert!(is_fit, "{version}"),
-            ServerStatus::Unfit(why) => {
-                assert!(!is_fit && why.contains("Use Redis 5.0 or later"), "{version}: {why}");
+            ServerStatus::Fit => assert!(is_usable, "{version}"),
+            ServerStatus::Unfit(reason) => {
+                assert!(
+                    !is_usable && reason.contains("Use Redis 5.0 or later"),
+                    "{version}: {reason}"
+                );
             }
             other => panic!("{version}: {other:?}"),
         }
@@ -295,16 +303,16 @@ async fn unsupported_redis_version_is_reported() {
 /// them, and so is a KeyDB that grants locks beside its primary.
 #[tokio::test(start_paused = true)]
 async fn redis_compatible_servers_are_recognized() {
-    for (about, told) in [
+    for (info, expected) in [
         ("server_mode:sentinel", "this is a Sentinel"),
         ("role:active-replica", "a lock that its primary has already granted"),
     ] {
         let server = MemoryRedis::start();
-        server.with(|it| it.tell(&format!("{about}\r\n")));
+        server.with(|it| it.tell(&format!("{info}\r\n")));
         let client = server.client(&RedisOptions::new("redis://in-memory/")).await;
-        let standing = client.health().status();
-        let is_named = matches!(&standing, ServerStatus::Unfit(why) if why.contains(told));
-        assert!(is_named, "{standing:?}");
+        let status = client.health().status();
+        let is_named = matches!(&status, ServerStatus::Unfit(reason) if reason.contains(expected));
+        assert!(is_named, "{status:?}");
     }
 }
 
@@ -312,22 +320,23 @@ async fn redis_compatible_servers_are_recognized() {
 /// says.
 #[tokio::test]
 async fn read_only_redlock_node_does_not_vote() {
-    let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_dedicated_redlock().await;
+    let server = backends.server(&[]);
     server.reset("p", 10).await;
-    server.has_voters(5).await;
-    let () = farm.nodes[0].send(&["CONFIG", "SET", "replica-read-only", "no"]).await;
-    farm.nodes[0].follow(&farm.nodes[1]).await;
-    let () = farm.nodes[2].send(&["CONFIG", "SET", "maxmemory", "1"]).await;
-    server.has_voters(3).await;
-    let reply = server.post("/purchase?product=p&lock=redlock&ttl=60s").await.ended("sold");
+    server.wait_for_voters(5).await;
+    let () = backends.nodes[0].send(&["CONFIG", "SET", "replica-read-only", "no"]).await;
+    backends.nodes[0].replicate_from(&backends.nodes[1]).await;
+    let () = backends.nodes[2].send(&["CONFIG", "SET", "maxmemory", "1"]).await;
+    server.wait_for_voters(3).await;
+    let reply =
+        server.post("/purchase?product=p&lock=redlock&ttl=60s").await.assert_outcome("sold");
     assert_eq!(reply.json["votes"]["granted"], 3, "{}", reply.text);
-    let () = farm.nodes[3].send(&["CONFIG", "SET", "maxmemory", "1"]).await;
+    let () = backends.nodes[3].send(&["CONFIG", "SET", "maxmemory", "1"]).await;
     until("it is said why there is no majority", async || {
-        let reason = server.reason_against("redlock").await;
+        let reason = server.unavailable_reason("redlock").await;
         reason.contains("2 of 5 nodes can vote")
             && reason.contains("redlock-1 is unusable: this is a read-only replica")
     })
     .await;
-    server.post("/purchase?product=p&lock=redlock").await.put_off();
+    server.post("/purchase?product=p&lock=redlock").await.assert_unavailable();
 }

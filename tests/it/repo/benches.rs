@@ -16,7 +16,7 @@ async fn database_bench_finds_all_sql_strategies() {
     let mut shell = Command::new("sh");
     shell.args(["-c", &format!("url() {{ echo {}; }}; echo {find}", server.url)]);
     let found = text(&shell.output().unwrap().stdout);
-    let of_databases = STRATEGIES.iter().filter(|row| row.store != Store::Redis);
-    let names: Vec<&str> = of_databases.map(|row| row.name).collect();
+    let sql_strategies = STRATEGIES.iter().filter(|row| row.store != Store::Redis);
+    let names: Vec<&str> = sql_strategies.map(|row| row.name).collect();
     assert_eq!(found.split_whitespace().collect::<Vec<_>>(), names);
 }

@@ -77,21 +77,21 @@ fn every_volume_is_declared_and_used() {
     let mounts = services.values().filter_map(|service| service.get("volumes"));
     let mounts = mounts.flat_map(|mounts| mounts.as_array().unwrap());
     let sources = mounts.map(|mount| mount.as_str().unwrap().split(':').next().unwrap().to_owned());
-    let named: BTreeSet<String> = sources.filter(|source| !source.starts_with('.')).collect();
-    assert_eq!(declared, named);
+    let names: BTreeSet<String> = sources.filter(|source| !source.starts_with('.')).collect();
+    assert_eq!(declared, names);
 }
 
 /// The hosts of the URLs that a Locklab is given, in all the forms that these have.
 fn hosts(app: &Map<String, Value>) -> BTreeSet<String> {
     let environment = merged(&app["environment"]);
     let urls = environment.iter().filter(|(name, _)| !name.starts_with("LOCKLAB_"));
-    let places = urls.flat_map(|(_, urls)| urls.as_str().unwrap().split(','));
-    let host = |place: &str| {
-        let place = place.split_once("://").map_or(place, |(_, place)| place);
-        let place = place.split_once('@').map_or(place, |(_, place)| place);
-        place.split([':', '/']).next().unwrap().to_owned()
+    let addresses = urls.flat_map(|(_, urls)| urls.as_str().unwrap().split(','));
+    let host = |address: &str| {
+        let address = address.split_once("://").map_or(address, |(_, address)| address);
+        let address = address.split_once('@').map_or(address, |(_, address)| address);
+        address.split([':', '/']).next().unwrap().to_owned()
     };
-    places.map(host).collect()
+    addresses.map(host).collect()
 }
 
 /// Whoever starts a Locklab, as `docker compose run k6` does, finds every server healthy that its
@@ -191,8 +191,8 @@ fn the_admin_token_comes_from_the_shell() {
 fn documented_settings_pass_through_from_the_shell() {
     let documents = [read("docs/alerts.md"), read("docs/experiments.md")].concat();
     let words = documents.split(|letter: char| letter.is_whitespace() || letter == '`');
-    let named = words.filter_map(|word| word.split_once('=')).map(|(name, _)| name);
-    let mut settings: BTreeSet<&str> = named.filter(|name| name.starts_with("LOCKLAB_")).collect();
+    let names = words.filter_map(|word| word.split_once('=')).map(|(name, _)| name);
+    let mut settings: BTreeSet<&str> = names.filter(|name| name.starts_with("LOCKLAB_")).collect();
     assert!(settings.remove("LOCKLAB_NOFILE"), "{settings:?}");
     assert!(settings.len() > 3, "{settings:?}");
     let services = services();

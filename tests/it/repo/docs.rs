@@ -25,7 +25,7 @@ const PROMPT: &str = "$ locklab";
 const WRITE: &str = "LOCKLAB_DOCS";
 
 /// A command of a page, and what the page says that it prints.
-struct Shown {
+struct Example {
     command: String,
     printed: String,
     /// The image that follows the command's block, relative to `docs/`.
@@ -50,24 +50,28 @@ async fn print(line: &str, binary: Option<&str>) -> String {
 }
 
 /// The commands of a page.
-fn shown(page: &str) -> Vec<Shown> {
-    let mut shown: Vec<Shown> = Vec::new();
+fn examples(page: &str) -> Vec<Example> {
+    let mut documented: Vec<Example> = Vec::new();
     let mut is_inside = false;
     for line in page.lines() {
         if line.starts_with("```") {
             is_inside = line == "```console";
         } else if is_inside && line.starts_with(PROMPT) {
-            shown.push(Shown { command: line.to_owned(), printed: String::new(), image: None });
-        } else if let (true, Some(last)) = (is_inside, shown.last_mut()) {
+            documented.push(Example {
+                command: line.to_owned(),
+                printed: String::new(),
+                image: None,
+            });
+        } else if let (true, Some(last)) = (is_inside, documented.last_mut()) {
             last.printed += line;
             last.printed.push('\n');
         } else if let Some((_, image)) = line.strip_prefix("![").and_then(|it| it.split_once("]("))
-            && let Some(last) = shown.last_mut()
+            && let Some(last) = documented.last_mut()
         {
             last.image = image.strip_suffix(')').map(str::to_owned);
         }
     }
-    shown
+    documented
 }
 
 /// The same page with what is printed now.
@@ -90,16 +94,16 @@ fn rewritten(page: &str, printed: &[String]) -> String {
 
 /// The part of the output that a page shows: beside an image, the verdict and the exit code;
 /// otherwise, the paragraphs that begin like those on the page.
-fn excerpt(Shown { printed: shown, image, .. }: &Shown, printed: &str) -> String {
+fn excerpt(Example { printed: documented, image, .. }: &Example, printed: &str) -> String {
     if image.is_some() {
         let (verdict, _) = printed.split_once("\n\n").unwrap();
         let lines = verdict.lines().chain(exit_code(printed));
         return lines.flat_map(|line| [line, "\n"]).collect();
     }
-    let begin = |paragraph: &str| paragraph.lines().next().unwrap_or_default().to_owned();
-    let wanted: Vec<String> = shown.split("\n\n").map(begin).collect();
-    let kept = printed.split("\n\n").filter(|it| wanted.contains(&begin(it)));
-    kept.collect::<Vec<_>>().join("\n\n")
+    let beginning = |paragraph: &str| paragraph.lines().next().unwrap_or_default().to_owned();
+    let beginnings: Vec<String> = documented.split("\n\n").map(beginning).collect();
+    let retained = printed.split("\n\n").filter(|it| beginnings.contains(&beginning(it)));
+    retained.collect::<Vec<_>>().join("\n\n")
 }
 
 /// The line with the exit code, unless it is 0.
@@ -129,7 +133,7 @@ fn first_chart(report: &str) -> String {
 }
 
 /// What a chart must show in every run: its title, and the events that decide the verdict.
-fn gist(chart: &str) -> (&str, [bool; 3]) {
+fn chart_essentials(chart: &str) -> (&str, [bool; 3]) {
     let title = &chart[chart.find("<title>").unwrap()..chart.find("</title>").unwrap()];
     (title, [">oversold<", ">write rejected<", "class=\"pause\""].map(|it| chart.contains(it)))
 }
@@ -141,22 +145,22 @@ fn skeleton(printed: &str) -> String {
     for paragraph in printed.split("\n\n") {
         // Which of several was fastest is chance, and so is whether one of them clearly was. Either
         // is told in one sentence, which may take several lines.
-        let (told, mut is_chance) = (["Winner", "No clear winner"], false);
+        let (verdicts, mut is_random) = (["Winner", "No clear winner"], false);
         let is_kept = |line: &&str| {
-            is_chance |= told.iter().any(|begin| line.starts_with(begin));
-            let is_kept = !line.is_empty() && !is_chance;
-            is_chance &= !line.ends_with('.');
+            is_random |= verdicts.iter().any(|beginning| line.starts_with(beginning));
+            let is_kept = !line.is_empty() && !is_random;
+            is_random &= !line.ends_with('.');
             is_kept
         };
         let lines: Vec<&str> = paragraph.lines().filter(is_kept).collect();
         let is_drawn = |line: &&&str| line.contains("──") || line.trim_end().ends_with('|');
-        let kept = match lines.iter().any(|line| is_drawn(&line)) {
+        let retained = match lines.iter().any(|line| is_drawn(&line)) {
             true => &lines[..1],
             false => &lines[..],
         };
         // From there on, it is where it ran.
-        let is_where = |line: &&&str| line.starts_with("seed: ") || line.starts_with("locklab ");
-        let words = kept.iter().take_while(|line| !is_where(line));
+        let is_location = |line: &&&str| line.starts_with("seed: ") || line.starts_with("locklab ");
+        let words = retained.iter().take_while(|line| !is_location(line));
         let code = lines.iter().filter(|line| line.starts_with("(exit code "));
         let text = words.chain(code).copied().collect::<Vec<_>>().join(" ");
         let mut last = [String::new(), String::new()];
@@ -188,7 +192,7 @@ fn without_figures(word: &str) -> String {
 }
 
 /// Runs a command of a page, and compares or rewrites its image. Returns its output.
-async fn run_with_image(Shown { command, image, .. }: &Shown, binary: Option<&str>) -> String {
+async fn run_with_image(Example { command, image, .. }: &Example, binary: Option<&str>) -> String {
     let Some(image) = image else { return print(command, binary).await };
     let folder = tempfile::tempdir().unwrap();
     let report = folder.path().join("report.html");
@@ -199,7 +203,11 @@ async fn run_with_image(Shown { command, image, .. }: &Shown, binary: Option<&st
         fs::write(image, chart).unwrap();
     } else {
         let old = fs::read_to_string(&image).unwrap();
-        assert_eq!(gist(&old), gist(&chart), "{image} is out of date; run `make docs`");
+        assert_eq!(
+            chart_essentials(&old),
+            chart_essentials(&chart),
+            "{image} is out of date; run `make docs`"
+        );
     }
     printed
 }
@@ -209,26 +217,31 @@ async fn check(name: &str) {
     let _cpu = reserve(Share::Core).await;
     let path = format!("{DOCS}/{name}");
     let page = fs::read_to_string(&path).unwrap();
-    let shown = shown(&page);
-    assert!(!shown.is_empty(), "{name} shows nothing");
+    let documented = examples(&page);
+    assert!(!documented.is_empty(), "{name} shows nothing");
     let binary = std::env::var(WRITE).ok();
     let mut printed = Vec::new();
-    for command in &shown {
+    for command in &documented {
         printed.push(run_with_image(command, binary.as_deref()).await);
     }
     if binary.is_some() {
         let printed: Vec<String> =
-            shown.iter().zip(&printed).map(|(old, new)| excerpt(old, new)).collect();
+            documented.iter().zip(&printed).map(|(old, new)| excerpt(old, new)).collect();
         return fs::write(&path, rewritten(&page, &printed)).unwrap();
     }
-    for (shown, printed) in shown.iter().zip(&printed) {
-        let now = excerpt(shown, printed);
-        assert_eq!(exit_code(&shown.printed), exit_code(&now), "{name}: {}", shown.command);
-        let (old, new) = (skeleton(&shown.printed), skeleton(&now));
+    for (documented, printed) in documented.iter().zip(&printed) {
+        let now = excerpt(documented, printed);
+        assert_eq!(
+            exit_code(&documented.printed),
+            exit_code(&now),
+            "{name}: {}",
+            documented.command
+        );
+        let (old, new) = (skeleton(&documented.printed), skeleton(&now));
         assert_eq!(
             old, new,
             "{name}: `{}` prints something else now; `make docs`?\n{printed}",
-            shown.command
+            documented.command
         );
     }
 }
@@ -256,7 +269,7 @@ async fn screens() {
             page.send().await.unwrap().text().await.unwrap().contains("race-summary")
         })
         .await;
-        browser.shoot(&server.url, 776, "race").await;
+        browser.screenshot(&server.url, 776, "race").await;
     }
     let picture = fs::read(format!("{DOCS}/images/race.png")).expect("make docs draws it");
     assert!(picture.starts_with(b"\x89PNG\r\n\x1a\n"));
@@ -265,14 +278,14 @@ async fn screens() {
 /// A seed of the simulation does the same on every machine: the manual has what it did on another.
 #[test]
 fn simulation_seed_reproduces_the_manuals_output() {
-    let (strategy, troubles) = (StrategyId::Safe, Cow::Borrowed(&[FaultKind::Pauses][..]));
-    let case = Case { strategy, troubles, processes: 2, is_hasty: false };
-    let told = locklab_simulator::explain(&case, 1, None).unwrap();
-    let (story, _) = told.split_once("  Lock timeline:").unwrap();
-    let lines = story.trim_end().lines().map(|line| line.strip_prefix("  ").unwrap_or(line));
-    let story = lines.collect::<Vec<_>>().join("\n");
+    let (strategy, faults) = (StrategyId::Safe, Cow::Borrowed(&[FaultKind::Pauses][..]));
+    let case = Case { strategy, troubles: faults, processes: 2, is_hasty: false };
+    let explanation = locklab_simulator::explain(&case, 1, None).unwrap();
+    let (trace, _) = explanation.split_once("  Lock timeline:").unwrap();
+    let lines = trace.trim_end().lines().map(|line| line.strip_prefix("  ").unwrap_or(line));
+    let trace = lines.collect::<Vec<_>>().join("\n");
     let page = fs::read_to_string("docs/simulation.md").unwrap();
-    assert!(page.contains(&format!("```\n{story}\n```")), "{story}");
+    assert!(page.contains(&format!("```\n{trace}\n```")), "{trace}");
 
     let timeline = timeline(&case, 1, &shrink(&case, 1, None).unwrap(), None).unwrap().unwrap();
     let chart = first_chart(&html::timeline(&timeline, 556).into_string());

@@ -23,17 +23,17 @@ fn below(title: &str) -> Vec<&'static str> {
 
 /// A command as the page writes it. There, `<names>` stand for values, each always for the same
 /// one, and `…` stands for all that follows.
-fn as_listed<'a>(told: &str, listed: &'a str, values: &mut HashMap<&'a str, String>) -> String {
-    let (mut listed, mut shown) = (listed.split(' '), Vec::new());
-    for word in words(told) {
+fn as_listed<'a>(commands: &str, listed: &'a str, values: &mut HashMap<&'a str, String>) -> String {
+    let (mut listed, mut rendered) = (listed.split(' '), Vec::new());
+    for word in words(commands) {
         let expected = listed.next().unwrap_or_default();
         if expected == "…" {
-            shown.push(expected.to_owned());
+            rendered.push(expected.to_owned());
             break;
         }
         let is_value = expected.starts_with('<')
             && *values.entry(expected).or_insert_with(|| word.clone()) == word;
-        shown.push(if is_value {
+        rendered.push(if is_value {
             expected.to_owned()
         } else if word.is_empty() {
             "\"\"".to_owned()
@@ -41,7 +41,7 @@ fn as_listed<'a>(told: &str, listed: &'a str, values: &mut HashMap<&'a str, Stri
             word
         });
     }
-    shown.join(" ")
+    rendered.join(" ")
 }
 
 /// How many messages to Redis purchases have waited for so far.
@@ -59,15 +59,15 @@ async fn buy(server: &Server, redis: &Redis, monitor: &mut Monitor, lock: &str) 
     // The lease outlasts any pause of a busy machine.
     let path = format!("/purchase?product=tickets&lock={lock}&ttl=600s");
     assert_eq!(server.post(&path).await.outcome(), "sold", "{lock}");
-    let mut told = Vec::<String>::new();
+    let mut commands = Vec::<String>::new();
     until("the purchase is recorded", async || {
-        told.extend(monitor.told(redis).await);
-        told.iter().any(|line| line.contains("\"history:tickets\""))
+        commands.extend(monitor.commands(redis).await);
+        commands.iter().any(|line| line.contains("\"history:tickets\""))
     })
     .await;
     // What a script does is part of one command.
-    told.retain(|line| line.contains(":tickets\"") && !line.contains(" lua] "));
-    told
+    commands.retain(|line| line.contains(":tickets\"") && !line.contains(" lua] "));
+    commands
 }
 
 #[tokio::test]
@@ -79,7 +79,7 @@ async fn redis_commands_match_the_architecture_page() {
         // Redis learns the scripts from the first purchase.
         buy(&server, &redis, &mut monitor, lock).await;
         let before = awaited(&server).await;
-        let told = buy(&server, &redis, &mut monitor, lock).await;
+        let commands = buy(&server, &redis, &mut monitor, lock).await;
         let messages = awaited(&server).await - before;
 
         let listed = [below(&format!("lock={lock}")), below(RECORD)].concat();
@@ -89,9 +89,9 @@ async fn redis_commands_match_the_architecture_page() {
         let listed: Vec<&str> =
             listed.into_iter().map(|line| line.trim_start_matches(is_number)).collect();
         let mut values = HashMap::new();
-        let told = told.iter().enumerate().map(|(at, line)| {
+        let commands = commands.iter().enumerate().map(|(at, line)| {
             as_listed(line, listed.get(at).copied().unwrap_or_default(), &mut values)
         });
-        assert_eq!(told.collect::<Vec<String>>(), listed, "{lock}");
+        assert_eq!(commands.collect::<Vec<String>>(), listed, "{lock}");
     }
 }

@@ -44,10 +44,10 @@ fn exported(text: &str) -> BTreeMap<&str, Labels<'_>> {
     for series in text.lines().filter(|line| !line.starts_with('#') && !line.is_empty()) {
         let (series, _) = series.rsplit_once(' ').unwrap();
         let (name, labels) = series.split_once('{').unwrap_or((series, ""));
-        let of_name = exported.entry(name).or_default();
+        let series_labels = exported.entry(name).or_default();
         for label in labels.trim_end_matches('}').split("\",").filter(|label| !label.is_empty()) {
             let (label, value) = label.split_once("=\"").unwrap();
-            of_name.entry(label).or_default().insert(value.trim_end_matches('"'));
+            series_labels.entry(label).or_default().insert(value.trim_end_matches('"'));
         }
     }
     exported

@@ -9,7 +9,7 @@ use locklab_shop::{
     strategy::{Family, table::STRATEGIES},
 };
 
-use self::imports::{circle, imports};
+use self::imports::{find_cycle, imports};
 use crate::support::repository::{files, read, root};
 
 /// The sources of all packages of the program.
@@ -32,7 +32,7 @@ fn only_allowed_files_read_the_environment() {
 /// Cargo sees to it between packages, and this test within each.
 #[test]
 fn no_import_cycles() {
-    assert_eq!(circle(&imports(&sources())), None, "these files import each other");
+    assert_eq!(find_cycle(&imports(&sources())), None, "these files import each other");
 }
 
 /// What two test files share belongs in `support`, which has no tests itself.
@@ -59,17 +59,17 @@ fn import_cycle_is_detected() {
     let mut sources: Vec<(String, String)> =
         sources().into_iter().map(|(file, _)| (file, String::new())).collect();
     let mut add = |file: &str, text: &str| {
-        let (_, there) = sources.iter_mut().find(|(name, _)| name == file).unwrap();
-        there.push_str(text);
+        let (_, source) = sources.iter_mut().find(|(name, _)| name == file).unwrap();
+        source.push_str(text);
     };
     add("crates/shop/src/audit/leases.rs", "use super::sales;");
     add("crates/shop/src/audit/sales.rs", "use crate::audit::{leases::{self}};");
-    assert!(circle(&imports(&sources)).is_some_and(|files| files.len() > 1));
+    assert!(find_cycle(&imports(&sources)).is_some_and(|files| files.len() > 1));
 }
 
 /// The image is built from a copy of this folder that lacks what `.dockerignore` names.
 #[test]
-fn the_image_has_what_the_program_embeds() {
+fn image_contains_the_embedded_files() {
     let ignored = read(".dockerignore");
     for (name, text) in sources() {
         for path in text.split("include_str!(\"").skip(1).filter_map(|it| it.split('"').next()) {

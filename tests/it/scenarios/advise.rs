@@ -13,7 +13,7 @@ use std::process::{Command, Output};
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, found, list, measured, output, read, refused, text},
+    binary::{command, expect_report, list, measured, output, read, text, usage_error},
     cpu_budget::{Share, reserve},
     sql_servers::Postgres,
 };
@@ -31,7 +31,7 @@ async fn advise(arguments: &[&str]) -> Output {
 
 /// The advice on a case, in which everything is as expected.
 async fn report(load: &[&str], case: &[&str]) -> Value {
-    found(advise_command(&[&["--json"], load, case].concat())).await
+    expect_report(advise_command(&[&["--json"], load, case].concat())).await
 }
 
 /// The first cells of the rows of a part's table.
@@ -55,16 +55,16 @@ fn titles(report: &Value) -> Vec<&str> {
 async fn counter_gets_lock_free_advice() {
     let _cpu = reserve(Share::Core).await;
     let case = ["--change", "counter", "--double-sale", "forbidden"];
-    let there = ["--processes", "many", "--have", "redis"];
-    let report = report(&LOAD, &[case, there].concat()).await;
+    let available = ["--processes", "many", "--have", "redis"];
+    let report = report(&LOAD, &[case, available].concat()).await;
     let parts = list(&report, "parts");
     assert!(answer(&report).starts_with("No lock needed: use one atomic update"));
     assert_eq!(names(&parts[1]), ["atomic", "optimistic", "queue", "fenced"]);
     assert!(names(&parts[2]).contains(&"safe"));
-    let (side_by_side, shown) = parts[3..].split_last().unwrap();
-    assert_eq!(shown.len(), 4);
+    let (side_by_side, printed) = parts[3..].split_last().unwrap();
+    assert_eq!(printed.len(), 4);
     assert_eq!(list(&parts[0], "evidence")[0]["double_sale"], "forbidden");
-    for part in shown {
+    for part in printed {
         let [race, pause, ..] = list(part, "evidence") else { panic!("{part:#}") };
         assert!(race["sold"].as_i64().unwrap() > 0 && race["ok"] == true, "{race:#}");
         assert_eq!((&race["lost_updates"], &race["oversold"]), (&0.into(), &0.into()));
@@ -84,8 +84,8 @@ async fn row_gets_database_advice_first() {
     let _cpu = reserve(Share::Core).await;
     let postgres = Postgres::shared().await;
     let case = ["--change", "row", "--double-sale", "costly", "--processes", "one"];
-    let there = ["--have", "postgres", "--postgres-url", &postgres.url];
-    let report = report(&LOAD, &[&case[..], &there].concat()).await;
+    let available = ["--have", "postgres", "--postgres-url", &postgres.url];
+    let report = report(&LOAD, &[&case[..], &available].concat()).await;
     let parts = list(&report, "parts");
     assert!(answer(&report).starts_with("No lock needed: use one atomic update"));
     let fits = ["postgres-atomic", "mutex", "postgres-row", "postgres-optimistic"];
@@ -159,15 +159,15 @@ async fn missing_server_is_not_measured() {
 async fn summary_reports_the_test_of_its_advice() {
     for (case, result) in [("counter", "Test: No oversell in "), ("outside", "Test: As expected")] {
         let output = measured(advise_command(&["--change", case])).await;
-        let shown = text(&output.stdout);
-        assert!(output.status.success() && shown.contains(result), "{shown}");
-        assert!(shown.lines().count() <= 25, "{shown}");
+        let printed = text(&output.stdout);
+        assert!(output.status.success() && printed.contains(result), "{printed}");
+        assert!(printed.lines().count() <= 25, "{printed}");
     }
 }
 
 /// Without a `PATH`, no backend starts, and the advice is printed at once.
 #[tokio::test]
-async fn details_and_html_have_the_rest() {
+async fn details_and_html_show_the_full_report() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("advice.html");
     let run = async |more: &[&str]| {
@@ -191,23 +191,23 @@ async fn payment_is_never_made_under_a_lock() {
                 --worst 3s --work-when before-sale --failover no --have redis,postgres";
     let mut command = advise_command(&case.split_whitespace().collect::<Vec<_>>());
     command.env("PATH", "/nowhere");
-    let shown = text(&output(command).await.stdout).replace('\n', " ");
-    assert!(shown.starts_with("No lock needed: reserve the unit, then charge"), "{shown}");
+    let printed = text(&output(command).await.stdout).replace('\n', " ");
+    assert!(printed.starts_with("No lock needed: reserve the unit, then charge"), "{printed}");
     for part in ["3.3 sales a second", "200 concurrent requests waits 60 s", "docs/charging.md"] {
-        assert!(shown.contains(part), "{part}: {shown}");
+        assert!(printed.contains(part), "{part}: {printed}");
     }
 }
 
 #[test]
 fn invalid_flags_are_explained() {
-    let said = |arguments: &[&str]| refused(&[&["advise"], arguments].concat());
-    let none = said(&[]);
+    let error_of = |arguments: &[&str]| usage_error(&[&["advise"], arguments].concat());
+    let none = error_of(&[]);
     for flags in ["  --change row --have mysql ", "  --change counter ", "  --change outside "] {
         assert!(none.lines().any(|line| line.starts_with(flags)), "{flags}: {none}");
     }
-    let less = said(&["--change", "row", "--work", "2s", "--worst", "1s"]);
+    let less = error_of(&["--change", "row", "--work", "2s", "--worst", "1s"]);
     assert!(less.contains("--worst (1s) must be at least --work (2s)"), "{less}");
-    assert!(said(&["--local-work", "--work-when", "once"]).contains("cannot be used with"));
-    assert!(said(&["--change", "mail"]).contains("outside"));
-    assert!(said(&["--have", "oracle"]).contains("zookeeper"));
+    assert!(error_of(&["--local-work", "--work-when", "once"]).contains("cannot be used with"));
+    assert!(error_of(&["--change", "mail"]).contains("outside"));
+    assert!(error_of(&["--have", "oracle"]).contains("zookeeper"));
 }

@@ -13,7 +13,7 @@ use serde_json::Value;
 use sqlx::Executor;
 
 use crate::support::{
-    binary::{command, found, list, output, read, refused},
+    binary::{command, expect_report, list, output, read, usage_error},
     cpu_budget::{Share, reserve},
     held_purchase::hold_at,
     locklab_server::{Server, until},
@@ -36,8 +36,8 @@ async fn anomaly(arguments: &[&str]) -> (i32, Value) {
 }
 
 /// What was sent to the database, with the answers.
-fn answers<'a>(case: &'a Value, who: &'a str, sql: &'a str) -> Vec<&'a Value> {
-    let steps = list(case, "steps").iter().filter(|step| step["who"] == who);
+fn answers<'a>(case: &'a Value, actor: &'a str, sql: &'a str) -> Vec<&'a Value> {
+    let steps = list(case, "steps").iter().filter(|step| step["who"] == actor);
     let sent = steps.filter(|step| step["sql"].as_str().unwrap().contains(sql));
     sent.map(|step| &step["answer"]).collect()
 }
@@ -47,7 +47,7 @@ fn answers<'a>(case: &'a Value, who: &'a str, sql: &'a str) -> Vec<&'a Value> {
 #[ignore = "slow"]
 async fn every_anomaly_is_shown_beside_its_controls() {
     let _cpu = reserve(Share::Core).await;
-    let report = found(anomaly_command(&["--json"])).await;
+    let report = expect_report(anomaly_command(&["--json"])).await;
     let parts = list(&report, "parts");
     for (part, name) in parts.iter().zip(names()) {
         assert!(part["title"].as_str().unwrap().starts_with(&format!("{name}: ")), "{part:#}");
@@ -99,9 +99,10 @@ async fn external_servers_are_used_and_cleaned_up() {
     .await;
     assert_eq!(code, 0, "{report:#}");
     assert_eq!(dropped().await, before + 4, "a privilege check and a cleanup for each anomaly");
-    let left = "SELECT COUNT(*) FROM information_schema.tables WHERE table_name LIKE '%anomaly%'";
-    assert_eq!(postgres.fetch::<i64>(left).await, 0);
-    assert_eq!(mysql.fetch::<i64>(left).await, 0);
+    let remaining =
+        "SELECT COUNT(*) FROM information_schema.tables WHERE table_name LIKE '%anomaly%'";
+    assert_eq!(postgres.fetch::<i64>(remaining).await, 0);
+    assert_eq!(mysql.fetch::<i64>(remaining).await, 0);
 }
 
 /// A Postgres whose transactions are serializable and write nothing, unless they say otherwise.
@@ -131,8 +132,9 @@ async fn interrupt_leaves_no_tables() {
     signal::kill(Pid::from_raw(child.id().try_into().unwrap()), Signal::SIGINT).unwrap();
     let ended = tokio::task::spawn_blocking(move || child.wait().unwrap()).await.unwrap();
     assert_eq!(ended.code(), Some(130));
-    let left = "SELECT COUNT(*) FROM information_schema.tables WHERE table_name LIKE '%anomaly%'";
-    assert_eq!(postgres.fetch::<i64>(left).await, 0);
+    let remaining =
+        "SELECT COUNT(*) FROM information_schema.tables WHERE table_name LIKE '%anomaly%'";
+    assert_eq!(postgres.fetch::<i64>(remaining).await, 0);
 }
 
 /// What could not be measured is not called a success, nor a failure; and what cannot be used does
@@ -150,18 +152,18 @@ async fn without_a_server_nothing_is_measured() {
     ])
     .await;
     assert_eq!(code, 2, "{report:#}");
-    let [absent, shown] = list(&report, "parts") else { panic!("{report:#}") };
+    let [absent, part] = list(&report, "parts") else { panic!("{report:#}") };
     let checks = list(absent, "checks");
     assert_eq!((checks.len(), &checks[0]["met"]), (1, &"unknown".into()), "{report:#}");
     assert!(checks[0]["seen"].as_str().unwrap().contains("mysql is down"), "{report:#}");
-    assert!(list(shown, "checks").iter().all(|check| check["met"] == "yes"), "{report:#}");
+    assert!(list(part, "checks").iter().all(|check| check["met"] == "yes"), "{report:#}");
 }
 
 #[test]
 fn unknown_anomaly_lists_the_valid_names() {
-    let told = refused(&["anomaly", "nosuch"]);
+    let message = usage_error(&["anomaly", "nosuch"]);
     for name in names() {
-        assert!(told.contains(&name), "{told}");
+        assert!(message.contains(&name), "{message}");
     }
 }
 
@@ -184,13 +186,13 @@ async fn no_pooled_connection_keeps_a_lock() {
         let buy = format!("/purchase?product=p&lock={lock}");
         for fault in ["", "&fault=crash@after-acquire", "&fault=drop-reply@acquire"] {
             server.post(&format!("{buy}{fault}")).await;
-            let what = format!("nobody has the lock: {lock}{fault}");
-            until(&what, async || !is_locked().await).await;
+            let description = format!("nobody has the lock: {lock}{fault}");
+            until(&description, async || !is_locked().await).await;
         }
         // A holder whose client disconnects completes its purchase.
         let earlier = server.pauses().await;
         let is_held = until("the holder is paused", async || server.pauses().await > earlier);
-        server.hang_up_after(&format!("{buy}&ttl=60s&{}", hold_at("work")), is_held).await;
+        server.disconnect_after(&format!("{buy}&ttl=60s&{}", hold_at("work")), is_held).await;
         server.end_pauses();
         until("nobody has the lock", async || !is_locked().await).await;
         assert_eq!(server.post(&buy).await.outcome(), "sold", "{lock}");
@@ -220,7 +222,7 @@ async fn locked_rows_are_counted_and_waited_for() {
             }
         }
         assert_eq!(server.audit("p").await["sold"], 1, "{lock}");
-        let stranger = async {
+        let foreign_session = async {
             let waits = "SELECT COUNT(*) FROM information_schema.processlist \
                          WHERE id <> CONNECTION_ID() AND info LIKE '%product = _p_ FOR UPDATE'";
             let waits_in_postgres = "SELECT COUNT(*) FROM pg_stat_activity WHERE \
@@ -242,7 +244,7 @@ async fn locked_rows_are_counted_and_waited_for() {
                 }
             }
         };
-        server.post_and(&buy, stranger).await.ended("sold_out");
+        server.post_while(&buy, foreign_session).await.assert_outcome("sold_out");
         assert_eq!(server.audit("p").await["sold"], 1, "{lock}");
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::support::{
-    binary::{command, found, list},
+    binary::{command, expect_report, list},
     shared_servers,
 };
 
@@ -12,8 +12,8 @@ use crate::support::{
 async fn every_unit_is_paid_for_or_back_in_stock() {
     let servers = shared_servers::servers(&["postgres-atomic", "mysql-atomic"]).await.unwrap();
     let mut charge = command(&["charge", "--seed=7", "--json"]);
-    shared_servers::tell(&mut charge, &servers);
-    let report = found(charge).await;
+    shared_servers::set_backend_urls(&mut charge, &servers);
+    let report = expect_report(charge).await;
     let parts = list(&report, "parts");
     assert_eq!(parts.len(), 3, "{report:#}");
     for (part, store) in parts.iter().zip(["postgres", "mysql", "redis"]) {

@@ -35,7 +35,7 @@ fn measured(flags: &[&str], input: &str) -> (i32, Value) {
 }
 
 /// What was seen of each check whose claim contains this, and the verdict on it.
-fn seen<'a>(part: &'a Value, claim: &str) -> Vec<(&'a str, &'a str)> {
+fn observations<'a>(part: &'a Value, claim: &str) -> Vec<(&'a str, &'a str)> {
     let checks = list(part, "checks").iter();
     let checks = checks.filter(|check| check["claim"].as_str().unwrap().contains(claim));
     checks.map(|it| (it["met"].as_str().unwrap(), it["seen"].as_str().unwrap())).collect()
@@ -49,18 +49,21 @@ fn samples<'a>(part: &'a Value, figure: &str) -> &'a [Value] {
 
 /// Asserts that all five TTLs were tested: half of the p50, three quantiles, and the recommended
 /// one. A TTL above the cap on simulated work, which one slow sample can cause, is only listed.
-fn assert_ttls_were_tested(tried: &Value) {
-    let rows = list(&tried["tables"][0], "rows");
+fn assert_ttls_were_tested(validation: &Value) {
+    let rows = list(&validation["tables"][0], "rows");
     let tested = rows.iter().filter(|row| !row[3].as_str().unwrap().starts_with("not tested"));
-    let counts = [list(tried, "evidence").len(), seen(tried, "as often as predicted").len()];
-    assert_eq!((rows.len(), counts), (5, [tested.count(); 2]), "{tried:#}");
-    assert!(counts[0] >= 2, "{tried:#}");
+    let counts = [
+        list(validation, "evidence").len(),
+        observations(validation, "as often as predicted").len(),
+    ];
+    assert_eq!((rows.len(), counts), (5, [tested.count(); 2]), "{validation:#}");
+    assert!(counts[0] >= 2, "{validation:#}");
 }
 
 /// Asserts that work beyond the shortest TTL is detected, and oversells if it is common. How common
 /// it is depends on the measured hold times, which include backend latency.
-fn assert_control_is_violated(tried: &Value) {
-    let control = &tried["evidence"][0];
+fn assert_control_is_violated(validation: &Value) {
+    let control = &validation["evidence"][0];
     let purchases = list(control, "purchases");
     let outlasts_ttl = |it: &&Value| it["work_ms"].as_f64() > control["ttl_ms"].as_f64();
     let too_long: Vec<&Value> = purchases.iter().filter(outlasts_ttl).collect();
@@ -82,7 +85,7 @@ const QUICK: [&str; 5] =
 fn recommended_ttl_is_validated() {
     let (code, report) = measured(&[&QUICK[..], &["--seed", "11"]].concat(), "");
     assert_eq!((code, &report["seed"]), (0, &Value::from(11)), "{report:#}");
-    let [held, risks, tried] = list(&report, "parts") else { panic!("{report:#}") };
+    let [held, risks, validation] = list(&report, "parts") else { panic!("{report:#}") };
     let (holds, works) = (samples(held, "hold time"), samples(held, "simulated work"));
     assert_eq!((holds.len(), works.len()), (400, 400));
     let sum = |samples: &[Value]| samples.iter().filter_map(Value::as_f64).sum::<f64>();
@@ -91,15 +94,15 @@ fn recommended_ttl_is_validated() {
     assert!(rows[3][2].as_str().unwrap().contains("needs 2995 samples"), "the p99.9: {rows:?}");
     assert_eq!(list(&risks["tables"][0], "rows").len(), 8);
     assert_eq!(list(&risks["pictures"][0], "lines").len(), 3);
-    let recommended = seen(risks, "at most 1.0% of purchases exceed");
+    let recommended = observations(risks, "at most 1.0% of purchases exceed");
     assert!(recommended[0].1.contains("only fencing makes them harmless"), "{recommended:?}");
     assert!(report["answer"].as_str().unwrap().starts_with("Recommended TTL: "), "{report:#}");
-    assert_ttls_were_tested(tried);
-    let evidence = list(tried, "evidence");
+    assert_ttls_were_tested(validation);
+    let evidence = list(validation, "evidence");
     let violated =
         |it: &Value| list(it, "purchases").iter().filter(|it| it["violated"] == true).count();
-    assert_control_is_violated(tried);
-    assert!(violated(&evidence[0]) > violated(evidence.last().unwrap()), "{tried:#}");
+    assert_control_is_violated(validation);
+    assert!(violated(&evidence[0]) > violated(evidence.last().unwrap()), "{validation:#}");
 }
 
 /// Every lock that nobody renews. Redlock takes a part of each ttl for the drift of clocks.
@@ -112,9 +115,9 @@ fn every_unrenewed_lock_is_validated() {
     for lock in ["naive", "redlock"] {
         let (code, report) = measured(&[&few[..], &work, &["--lock", lock]].concat(), "");
         assert_eq!(code, 0, "{lock}: {report:#}");
-        let tried = &report["parts"][2];
-        assert_ttls_were_tested(tried);
-        assert_control_is_violated(tried);
+        let validation = &report["parts"][2];
+        assert_ttls_were_tested(validation);
+        assert_control_is_violated(validation);
     }
 }
 
@@ -122,17 +125,17 @@ fn every_unrenewed_lock_is_validated() {
 #[test]
 #[ignore = "slow"]
 fn same_seed_generates_the_same_work() {
-    let drawn = |seed: &str| {
+    let generate = |seed: &str| {
         let few = ["--samples", "20", "--purchases", "20", "--risk", "0.5", "--seed", seed];
         let flags = [&few[..], &["--work-p50", "40ms", "--work-p99", "240ms"]].concat();
         let (code, report) = measured(&flags, "");
         assert_eq!(code, 0, "{report:#}");
         samples(&report["parts"][0], "simulated work").to_vec()
     };
-    let first = drawn("5");
+    let first = generate("5");
     assert_eq!(first.len(), 20);
-    assert_eq!(first, drawn("5"));
-    assert_ne!(first, drawn("6"));
+    assert_eq!(first, generate("5"));
+    assert_ne!(first, generate("6"));
 }
 
 /// Hold times of another system, from a file and from a pipe. Work is drawn from them.
@@ -147,13 +150,13 @@ fn hold_times_are_read_from_a_file_or_pipe() {
         let flags = ["--holds", path, "--risk", "0.01", "--purchases", "40", "--seed", "3"];
         let (code, report) = measured(&flags, input);
         assert_eq!(code, 0, "{report:#}");
-        let [held, risks, tried] = list(&report, "parts") else { panic!("{report:#}") };
+        let [held, risks, validation] = list(&report, "parts") else { panic!("{report:#}") };
         let rows = list(&held["tables"][0], "rows");
         let quantiles: Vec<_> = rows.iter().map(|row| row[1].as_str().unwrap()).collect();
         assert_eq!(quantiles, ["80.0", "92.0", "94.7", "95.0", "95.0"]);
         assert_eq!(samples(held, "hold time").len(), 300);
         // The p99 is 94.7 ms, and lock services count whole ones: none of 300 outlasts that.
-        let recommended = seen(risks, "at most 1.0% of purchases exceed");
+        let recommended = observations(risks, "at most 1.0% of purchases exceed");
         let expected = "the recommended TTL is 95ms (1 × p99). 0 of 300";
         assert!(recommended[0].1.starts_with(expected), "{recommended:?}");
         // What a purchase adds is in the samples already.
@@ -165,7 +168,9 @@ fn hold_times_are_read_from_a_file_or_pipe() {
             let held_us = ((work + median) * 1e3).round();
             [-1.0, 0.0, 1.0].iter().any(|off| lines.contains(&format!("{}us\n", held_us + off)))
         };
-        for purchase in list(tried, "evidence").iter().flat_map(|tried| list(tried, "purchases")) {
+        for purchase in
+            list(validation, "evidence").iter().flat_map(|validation| list(validation, "purchases"))
+        {
             let work = purchase["work_ms"].as_f64().unwrap();
             assert!(work == 0.0 || is_given(work), "{purchase}, {median} added");
         }
@@ -177,17 +182,18 @@ fn hold_times_are_read_from_a_file_or_pipe() {
 fn insufficient_data_is_reported_as_unknown() {
     let (code, few) = report(&["--holds", "-", "--purchases", "20"], "12ms\n15ms\n9ms\n");
     assert_eq!(code, 2, "{few:#}");
-    let [(met, told)] = seen(&few["parts"][1], "at most 0.10% of purchases exceed")[..] else {
+    let [(met, detail)] = observations(&few["parts"][1], "at most 0.10% of purchases exceed")[..]
+    else {
         panic!("{few:#}")
     };
     assert_eq!(met, "unknown");
-    assert!(told.contains("Too few samples (3). Collect at least 2995"), "{told}");
+    assert!(detail.contains("Too few samples (3). Collect at least 2995"), "{detail}");
     let (code, long) = report(&["--holds", "-", "--risk", "0.5"], &"90s\n".repeat(10));
     assert_eq!(code, 2, "{long:#}");
-    let [(met, told)] = seen(&long["parts"][2], "a TTL below the p50")[..] else {
+    let [(met, detail)] = observations(&long["parts"][2], "a TTL below the p50")[..] else {
         panic!("{long:#}")
     };
-    assert!(met == "unknown" && told.contains("1s"), "{told}");
+    assert!(met == "unknown" && detail.contains("1s"), "{detail}");
 }
 
 /// The holds are too long to be tried out, which keeps this quick.
@@ -217,7 +223,7 @@ async fn hold_times_are_read_from_a_history() {
     let server = Server::start(&[]);
     server.reset("p", 1).await;
     let reply = server.post("/purchase?lock=safe&product=p&delay=2100ms&ttl=60s").await;
-    let hold_ms = reply.ended("sold").json["hold_ms"].as_f64().unwrap();
+    let hold_ms = reply.assert_outcome("sold").json["hold_ms"].as_f64().unwrap();
     let history = async || server.get("/history/p").await.text;
     until("the release is recorded", async || history().await.contains("\"released\"")).await;
     let (_, report) = report(&["--holds", "-"], &history().await);
@@ -228,7 +234,7 @@ async fn hold_times_are_read_from_a_history() {
 
 #[test]
 fn bad_input_is_rejected_with_its_line_number() {
-    for (flags, input, told) in [
+    for (flags, input, detail) in [
         (&["--holds", "-"][..], "12ms\nsoon\n", "line 2 (\"soon\"): expected a positive duration"),
         (&["--holds", "-"], "", "contains no hold times"),
         (&["--holds", "-"], "a,b\n1,2\n", "1 \"a\", 2 \"b\". Select a column with --column"),
@@ -247,8 +253,8 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--samples", "1"], "", "a whole number from 20 to 1000000"),
     ] {
         let output = run(flags, input);
-        let shown = text(&output.stderr);
-        assert_eq!(output.status.code(), Some(64), "{flags:?}: {shown}");
-        assert!(shown.contains(told), "{flags:?}: {shown}");
+        let stderr = text(&output.stderr);
+        assert_eq!(output.status.code(), Some(64), "{flags:?}: {stderr}");
+        assert!(stderr.contains(detail), "{flags:?}: {stderr}");
     }
 }

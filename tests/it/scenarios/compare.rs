@@ -8,7 +8,7 @@ use serde_json::Value;
 use strum::VariantArray;
 
 use crate::support::{
-    binary::{command, found, list, output, read, refused},
+    binary::{command, expect_report, list, output, read, usage_error},
     cpu_budget::{Share, reserve},
     locklab_server::until,
     redis_server::Redis,
@@ -26,7 +26,7 @@ async fn compare(arguments: &[&str]) -> Output {
 
 /// The report of a run that ends as expected.
 async fn report(arguments: &[&str]) -> Value {
-    found(seeded(&[&["--json"], arguments].concat())).await
+    expect_report(seeded(&[&["--json"], arguments].concat())).await
 }
 
 /// Each run of each combination is kept as it was measured; `none` loses updates, and nobody else
@@ -148,7 +148,7 @@ async fn a_store_that_hangs_ends_the_race() {
 /// Nor is a single buyer.
 #[tokio::test]
 async fn run_without_contention_proves_nothing() {
-    for (load, why) in [
+    for (load, reason) in [
         (["--retry", "fifo", "--concurrency", "8"], "another --retry"),
         (["--retry", "notify", "--concurrency", "1"], "Raise --concurrency"),
     ] {
@@ -157,7 +157,7 @@ async fn run_without_contention_proves_nothing() {
         assert_eq!(code, 2, "{report:#}");
         for part in &list(&report, "parts")[..2] {
             let check = &list(part, "checks")[0];
-            assert!(check["seen"].as_str().unwrap().contains(why), "{check:#}");
+            assert!(check["seen"].as_str().unwrap().contains(reason), "{check:#}");
         }
     }
 }
@@ -176,12 +176,12 @@ async fn text_fits_a_terminal() {
 
 #[test]
 fn bad_input_lists_the_valid_values() {
-    let said = |arguments: &[&str]| refused(&[&["compare"], arguments].concat());
-    let locks = said(&["--lock", "safe,sfe"]);
+    let error_of = |arguments: &[&str]| usage_error(&[&["compare"], arguments].concat());
+    let locks = error_of(&["--lock", "safe,sfe"]);
     assert!(StrategyId::names().iter().all(|name| locks.contains(name)), "{locks}");
-    let policies = said(&["--retry", "patiently"]);
+    let policies = error_of(&["--retry", "patiently"]);
     assert!(RetryPolicy::VARIANTS.iter().all(|it| policies.contains(it.name())), "{policies}");
-    assert!(said(&["--duration", "1ms"]).contains("from 50ms to 20s"));
-    assert!(said(&["--concurrency", "0"]).contains("a whole number from 1 to 200"));
-    assert!(said(&["--ttl", "1500us"]).contains("from 1ms to 600s in whole milliseconds"));
+    assert!(error_of(&["--duration", "1ms"]).contains("from 50ms to 20s"));
+    assert!(error_of(&["--concurrency", "0"]).contains("a whole number from 1 to 200"));
+    assert!(error_of(&["--ttl", "1500us"]).contains("from 1ms to 600s in whole milliseconds"));
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::support::{
-    binary::{command, found, list},
+    binary::{command, expect_report, list},
     cpu_budget::{Share, reserve},
     timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };
@@ -12,7 +12,7 @@ use crate::support::{
 async fn run_part(name: &str, flags: &[&str], checks: usize) -> Value {
     let _cpu = reserve(Share::Core).await;
     let failover = command(&[&["failover", "--json", "--part", name], flags].concat());
-    let part = found(failover).await["parts"][0].take();
+    let part = expect_report(failover).await["parts"][0].take();
     assert_eq!(list(&part, "checks").len(), checks, "{part:#}");
     part
 }
@@ -23,10 +23,10 @@ async fn run_part(name: &str, flags: &[&str], checks: usize) -> Value {
 async fn failover_loses_an_unreplicated_lock() {
     let part = run_part("lost-lock", &[], 2).await;
     assert_eq!(part["locks"], json!({ "safe": "sold_twice" }));
-    let audits = part["evidence"].as_array().unwrap().iter().map(|meeting| &meeting["audit"]);
-    let judged = audits.map(|audit| (&audit["sold"], &audit["overlaps"]["grants"]));
-    let [sold_twice, kept] = [(&json!(2), &json!(1)), (&json!(1), &json!(0))];
-    assert!(judged.eq([sold_twice, kept]), "{part:#}");
+    let audits = part["evidence"].as_array().unwrap().iter().map(|run| &run["audit"]);
+    let verdicts = audits.map(|audit| (&audit["sold"], &audit["overlaps"]["grants"]));
+    let [oversold, correct] = [(&json!(2), &json!(1)), (&json!(1), &json!(0))];
+    assert!(verdicts.eq([oversold, correct]), "{part:#}");
     let lanes = part["pictures"][0]["lanes"].as_array().unwrap().iter();
     let lanes: Vec<&str> = lanes.map(|lane| lane["name"].as_str().unwrap()).collect();
     assert_eq!(lanes, ["redis 1", "redis 2", "redis 3", "first buyer", "second buyer"]);

@@ -10,7 +10,7 @@ use tokio::time::{Duration, Instant};
 use crate::support::{
     binary::{command, list, measured, output, read},
     cpu_budget::{Share, reserve},
-    lock_harness::Bench,
+    lock_harness::LockHarness,
     locklab_server::until,
     process_tree::{children, words},
     shared_servers,
@@ -21,8 +21,8 @@ use crate::support::{
 async fn leader(flags: &[&str], strategies: &[&str]) -> (i32, Value) {
     let mut command = command(&[&["leader", "--json"], flags].concat());
     let servers = shared_servers::servers(strategies).await;
-    if let Some(farm) = &servers {
-        shared_servers::tell(&mut command, farm);
+    if let Some(backends) = &servers {
+        shared_servers::set_backend_urls(&mut command, backends);
     }
     // Without servers, nothing can be measured.
     let ended = if servers.is_some() { measured(command).await } else { output(command).await };
@@ -90,12 +90,12 @@ async fn leaders_are_elected_under_faults() {
 /// each time.
 #[tokio::test]
 async fn fenced_candidate_backs_off() {
-    let bench = Bench::new("fenced", RedisMode::Multiplexed).await;
-    let (shop, product) = (bench.shop(), Product::default());
-    shop.reset(&product, 1, Some(bench.strategy)).await.unwrap();
-    let redis = &bench.farm.redis;
+    let harness = LockHarness::new("fenced", RedisMode::Multiplexed).await;
+    let (shop, product) = (harness.shop(), Product::default());
+    shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
+    let redis = &harness.backends.redis;
     redis.send::<()>(&["HSET", "ledger:default", "bar", "1000000"]).await;
-    let (manager, order) = (shop.leader_lock(bench.strategy).unwrap(), bench.order(&product));
+    let (manager, order) = (shop.leader_lock(harness.strategy).unwrap(), harness.order(&product));
     let since = Instant::now();
     let elections = async || redis.send::<Option<u64>>(&["GET", "fence:default"]).await;
     tokio::select! {
@@ -128,8 +128,8 @@ async fn killing_the_command_leaves_no_candidate() {
     // The first leader is soon killed. The other two then wait for its lease to expire.
     until("the candidates run with that timeout", async || {
         candidates = children(parent.id(), "buyers");
-        let told = "LOCKLAB_COMMAND_TIMEOUT=7000000us";
-        candidates.retain(|pid| words(pid, "environ").iter().any(|it| it == told));
+        let variable = "LOCKLAB_COMMAND_TIMEOUT=7000000us";
+        candidates.retain(|pid| words(pid, "environ").iter().any(|it| it == variable));
         candidates.len() >= 2
     })
     .await;

@@ -15,18 +15,18 @@ use nix::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, command_of, found, list, output, read},
+    binary::{command, command_of, expect_report, list, output, read},
     cpu_budget::{Share, reserve},
     process_tree::descendants,
 };
 
 /// Runs it with these flags; its exit code, and its only part.
 async fn nemesis(flags: &[&str]) -> (i32, Value) {
-    told(command(&[&["nemesis", "--json"], flags].concat())).await
+    commands(command(&[&["nemesis", "--json"], flags].concat())).await
 }
 
 /// Runs this command; its exit code, and its only part.
-async fn told(command: Command) -> (i32, Value) {
+async fn commands(command: Command) -> (i32, Value) {
     let (code, report) = read(&output(command).await);
     (code, report["parts"][0].clone())
 }
@@ -40,7 +40,7 @@ async fn guarantees_hold_under_faults() {
     let locks = ["atomic", "optimistic", "postgres-row", "mysql-atomic"];
     let mut nemesis = command(&["nemesis", "--json", "--for=1ms", "--seed=1", "--rate=60"]);
     nemesis.args(["--lock", &locks.join(","), "--fault=locklabs-kill,postgres-sessions"]);
-    let report = found(nemesis).await;
+    let report = expect_report(nemesis).await;
     let part = &report["parts"][0];
     for lock in locks {
         let claim = format!("`{lock}` does not oversell while its guarantee applies");
@@ -86,15 +86,15 @@ async fn run_without_faults_is_inconclusive() {
 async fn uninstalled_servers_are_skipped() {
     let (folder, path) = (tempfile::tempdir().unwrap(), env::var_os("PATH").unwrap());
     for program in ["env", "redis-server", "rm", "sh", "valkey-server"] {
-        let mut places = env::split_paths(&path).map(|folder| folder.join(program));
-        if let Some(place) = places.find(|place| place.exists()) {
-            symlink(place, folder.path().join(program)).unwrap();
+        let mut candidates = env::split_paths(&path).map(|folder| folder.join(program));
+        if let Some(candidate) = candidates.find(|candidate| candidate.exists()) {
+            symlink(candidate, folder.path().join(program)).unwrap();
         }
     }
     let flags = ["--for", "1ms", "--rate", "50", "--lock", "atomic,etcd", "--fault=redis-scripts"];
     let mut command = command(&[&["nemesis", "--json"], &flags[..]].concat());
     command.env("PATH", folder.path());
-    let (code, part) = told(command).await;
+    let (code, part) = commands(command).await;
     assert_eq!(code, 2, "{part:#}");
     let checks = part["checks"].as_array().unwrap();
     let find = |claim: &str| checks.iter().find(|it| it["claim"] == claim).unwrap();
@@ -102,8 +102,8 @@ async fn uninstalled_servers_are_skipped() {
     assert_eq!(missing["met"], "unknown");
     assert!(missing["seen"].as_str().unwrap().contains("etcd"), "{missing}");
     assert_eq!(find("every strategy recovers after every fault")["met"], "yes", "{part:#}");
-    let is_of_etcd = |check: &Value| check["claim"].as_str().unwrap().starts_with("`etcd`");
-    assert!(!checks.iter().any(is_of_etcd), "{checks:#?}");
+    let is_etcd_check = |check: &Value| check["claim"].as_str().unwrap().starts_with("`etcd`");
+    assert!(!checks.iter().any(is_etcd_check), "{checks:#?}");
 }
 
 /// A server that dies for good ends the run. What was found until then is told all the same.
@@ -115,11 +115,11 @@ async fn partial_results_are_reported_after_an_error() {
     let mut command = command(&[&["nemesis", "--json"], &flags[..]].concat());
     let run = move || {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-        let mut said = BufReader::new(child.stderr.take().unwrap()).lines().map_while(Result::ok);
+        let mut stderr = BufReader::new(child.stderr.take().unwrap()).lines().map_while(Result::ok);
         // Products are judged before the first fault. There may be a whole one between two lines.
         let is_later =
             |line: String| line.contains("Injecting fault ") && !line.contains("fault 1:");
-        assert!(said.any(is_later), "there was no second fault");
+        assert!(stderr.any(is_later), "there was no second fault");
         for process in descendants(child.id().try_into().unwrap()) {
             let name = process.stat().map(|stat| stat.comm).unwrap_or_default();
             if ["redis-server", "valkey-server"].contains(&&*name) {
@@ -127,15 +127,15 @@ async fn partial_results_are_reported_after_an_error() {
             }
         }
         // Nobody can go on who writes to a pipe that is full.
-        thread::spawn(|| said.for_each(drop));
+        thread::spawn(|| stderr.for_each(drop));
         child.wait_with_output().unwrap()
     };
     let (_, report) = read(&tokio::task::spawn_blocking(run).await.unwrap());
     let checks = report["parts"][0]["checks"].as_array().unwrap();
     let find = |claim: &str| checks.iter().find(|it| it["claim"] == claim).unwrap();
     assert_eq!(find("the scenario runs to completion")["met"], "unknown", "{checks:#?}");
-    let told = "every response is valid, and the only server error is 503";
-    assert_eq!(find(told)["met"], "yes", "{checks:#?}");
+    let expected_claim = "every response is valid, and the only server error is 503";
+    assert_eq!(find(expected_claim)["met"], "yes", "{checks:#?}");
 }
 
 /// It runs for hours if it is told to, and meanwhile somebody may build another version.

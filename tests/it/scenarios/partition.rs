@@ -5,7 +5,9 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::support::{
-    binary::{command, command_instead, found, list, measured, read, refused, text},
+    binary::{
+        command, command_with_wrapper, expect_report, list, measured, read, text, usage_error,
+    },
     cpu_budget::{Share, reserve},
     timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };
@@ -16,13 +18,13 @@ fn partition(flags: &[&str]) -> Command {
 }
 
 /// What was found out about a part that is as expected.
-async fn shown(flags: &[&str]) -> Value {
+async fn expected_report(flags: &[&str]) -> Value {
     let _cpu = reserve(Share::Core).await;
-    found(partition(flags)).await["parts"][0].clone()
+    expect_report(partition(flags)).await["parts"][0].clone()
 }
 
 /// The verdict on each check, by what its claim contains.
-fn met<'a>(part: &'a Value, claim: &str) -> Vec<&'a str> {
+fn verdicts<'a>(part: &'a Value, claim: &str) -> Vec<&'a str> {
     let checks = list(part, "checks").iter();
     let checks = checks.filter(|check| check["claim"].as_str().unwrap().contains(claim));
     checks.map(|check| check["met"].as_str().unwrap()).collect()
@@ -31,8 +33,8 @@ fn met<'a>(part: &'a Value, claim: &str) -> Vec<&'a str> {
 /// What was recorded of a product, under conditions that have this value.
 fn recorded<'a>(part: &'a Value, condition: &str, value: &Value) -> &'a Value {
     let mut evidence = list(part, "evidence").iter();
-    let is_meant = |it: &&Value| &it["conditions"][condition] == value;
-    evidence.find(is_meant).unwrap_or_else(|| panic!("{condition} = {value}: {part:#}"))
+    let is_selected = |it: &&Value| &it["conditions"][condition] == value;
+    evidence.find(is_selected).unwrap_or_else(|| panic!("{condition} = {value}: {part:#}"))
 }
 
 /// How many orders of a history have an event of that type.
@@ -55,13 +57,13 @@ fn failed(recorded: &Value, outcome: &str) -> usize {
 #[ignore = "slow"]
 async fn minority_of_nodes_down() {
     let flags = ["--part", "minority", "--via", "proxy", "--purchases", "12"];
-    let part = &shown(&flags).await;
-    for how in ["paused", "killed", "partitioned"] {
-        let claim = format!("purchases continue with 2 of 5 nodes {how}");
-        assert_eq!(met(part, &claim), ["yes"], "{how}");
+    let part = &expected_report(&flags).await;
+    for fault in ["paused", "killed", "partitioned"] {
+        let claim = format!("purchases continue with 2 of 5 nodes {fault}");
+        assert_eq!(verdicts(part, &claim), ["yes"], "{fault}");
     }
-    assert_eq!(met(part, "3 nodes granted the lock and 2 nodes failed"), ["yes"; 3]);
-    assert_eq!(met(part, "control: nothing is sold with 3 of 5 nodes"), ["yes"; 3]);
+    assert_eq!(verdicts(part, "3 nodes granted the lock and 2 nodes failed"), ["yes"; 3]);
+    assert_eq!(verdicts(part, "control: nothing is sold with 3 of 5 nodes"), ["yes"; 3]);
     let evidence = list(part, "evidence");
     assert_eq!(evidence[0]["cut_by"], "a proxy");
     for recorded in &evidence[1..] {
@@ -75,16 +77,16 @@ async fn minority_of_nodes_down() {
 #[ignore = "slow"]
 async fn majority_of_nodes_down() {
     let flags = ["--part", "majority", "--via", "proxy", "--purchases", "12"];
-    let part = &shown(&flags).await;
-    assert_eq!(met(part, "every purchase is `unavailable`"), ["yes"; 3]);
-    assert_eq!(met(part, "after recovery, every unit is sold exactly once"), ["yes"; 3]);
+    let part = &expected_report(&flags).await;
+    assert_eq!(verdicts(part, "every purchase is `unavailable`"), ["yes"; 3]);
+    assert_eq!(verdicts(part, "after recovery, every unit is sold exactly once"), ["yes"; 3]);
     let figures = list(part, "figures");
     assert_eq!(figures.len(), 3, "{figures:#?}");
     let killed = figures.iter().find(|it| it["name"].as_str().unwrap().contains("killed")).unwrap();
     assert!(killed["samples"][0].as_f64().unwrap() >= 3_000.0, "the restart delay: {killed}");
     for recorded in &list(part, "evidence")[1..] {
-        let tried = failed(recorded, "unavailable") + orders(recorded, "unknown");
-        assert!(tried >= 20, "{tried} of the purchases that were watched");
+        let attempts = failed(recorded, "unavailable") + orders(recorded, "unknown");
+        assert!(attempts >= 20, "{attempts} of the purchases that were watched");
         assert_eq!((orders(recorded, "written"), &recorded["audit"]["oversold"]), (12, &json!(0)));
     }
 }
@@ -103,8 +105,8 @@ async fn nodes_run_in_network_namespaces() {
         assert!(!output.stderr.is_empty() && output.stdout.is_empty());
         return;
     }
-    let part = &shown(&flags).await;
-    assert_eq!(met(part, "every purchase is `unavailable`"), ["yes"; 2], "one for each run");
+    let part = &expected_report(&flags).await;
+    assert_eq!(verdicts(part, "every purchase is `unavailable`"), ["yes"; 2], "one for each run");
     assert_eq!(part["evidence"][0]["cut_by"], "namespaces");
     assert_eq!(list(&part["figures"][0], "samples").len(), 2);
 }
@@ -114,9 +116,9 @@ async fn nodes_run_in_network_namespaces() {
 #[ignore = "slow"]
 async fn node_restarts_without_its_data() {
     let flags = ["--part", "restart", "--via", "proxy", "--ttl", "30s", "--restart-delay", "30s"];
-    let part = &shown(&flags).await;
-    assert_eq!(met(part, "control: without a restart delay, two buyers"), ["yes"]);
-    assert_eq!(met(part, "the second buyer cannot acquire the lock"), ["yes"]);
+    let part = &expected_report(&flags).await;
+    assert_eq!(verdicts(part, "control: without a restart delay, two buyers"), ["yes"]);
+    assert_eq!(verdicts(part, "the second buyer cannot acquire the lock"), ["yes"]);
     let control = recorded(part, "restart_delay_ms", &json!(0));
     assert_eq!((orders(control, "granted"), orders(control, "written")), (2, 2), "of one unit");
     assert_eq!(control["audit"]["overlaps"]["grants"], 1);
@@ -133,24 +135,25 @@ async fn missing_restart_delay_fails_the_expectation() {
     let (code, report) = read(&measured(partition(&flags)).await);
     assert_eq!(code, 1, "{report:#}");
     let part = &report["parts"][0];
-    assert_eq!(met(part, "control: without a restart delay, two buyers"), ["yes"]);
-    assert_eq!(met(part, "the second buyer cannot acquire the lock"), ["no"]);
+    assert_eq!(verdicts(part, "control: without a restart delay, two buyers"), ["yes"]);
+    assert_eq!(verdicts(part, "the second buyer cannot acquire the lock"), ["no"]);
 }
 
 /// A whole server is stopped: without fencing, its late write lands; with it, it is refused.
 #[tokio::test]
 #[ignore = "slow"]
 async fn paused_server_oversells_without_fencing() {
-    let part = &shown(&["--part=pause", "--via=proxy", "--zookeeper-session-timeout=5s"]).await;
-    assert_eq!(met(part, "`safe` (no fencing), the stale write is accepted"), ["yes"]);
-    assert_eq!(met(part, "`redlock` (no fencing), the stale write is accepted"), ["yes"]);
+    let part =
+        &expected_report(&["--part=pause", "--via=proxy", "--zookeeper-session-timeout=5s"]).await;
+    assert_eq!(verdicts(part, "`safe` (no fencing), the stale write is accepted"), ["yes"]);
+    assert_eq!(verdicts(part, "`redlock` (no fencing), the stale write is accepted"), ["yes"]);
     for lock in ["safe", "redlock"] {
         let recorded = recorded(part, "lock", &json!(lock));
         assert_eq!((orders(recorded, "written"), failed(recorded, "fenced")), (2, 0), "{lock}");
         assert_eq!(recorded["audit"]["oversold"], 1, "{lock}");
     }
     for lock in ["fenced", "etcd", "zookeeper"] {
-        assert_eq!(met(part, &format!("`{lock}`, the stale write is rejected")), ["yes"]);
+        assert_eq!(verdicts(part, &format!("`{lock}`, the stale write is rejected")), ["yes"]);
         let recorded = recorded(part, "lock", &json!(lock));
         assert_eq!((orders(recorded, "written"), failed(recorded, "fenced")), (1, 1), "{lock}");
         assert_eq!(recorded["conditions"]["reply"]["outcome"], "fenced");
@@ -162,10 +165,10 @@ async fn paused_server_oversells_without_fencing() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn delayed_write_oversells_without_fencing() {
-    let part = &shown(&[&["--part", "ghost"][..], &SHORT_REDIS_TIMEOUT].concat()).await;
-    assert_eq!(met(part, "the stale write is accepted and oversells"), ["yes"; 2]);
-    assert_eq!(met(part, "the stale write is rejected"), ["yes"]);
-    assert_eq!(met(part, "the write never arrives"), ["yes"]);
+    let part = &expected_report(&[&["--part", "ghost"][..], &SHORT_REDIS_TIMEOUT].concat()).await;
+    assert_eq!(verdicts(part, "the stale write is accepted and oversells"), ["yes"; 2]);
+    assert_eq!(verdicts(part, "the stale write is rejected"), ["yes"]);
+    assert_eq!(verdicts(part, "the write never arrives"), ["yes"]);
 }
 
 /// The clock of one node steps, and its key ends early: two holders. The store refuses the older
@@ -174,10 +177,10 @@ async fn delayed_write_oversells_without_fencing() {
 #[ignore = "slow"]
 async fn clock_jump_gives_two_holders() {
     let flags = ["--part", "clock", "--via", "proxy", "--ttl", "30s", "--restart-delay", "0"];
-    let part = &shown(&flags).await;
-    assert_eq!(met(part, "when one node's clock jumps by 35000 ms, two buyers"), ["yes"]);
+    let part = &expected_report(&flags).await;
+    assert_eq!(verdicts(part, "when one node's clock jumps by 35000 ms, two buyers"), ["yes"]);
     assert_eq!(
-        met(part, "control: without a clock jump, the second buyer cannot acquire"),
+        verdicts(part, "control: without a clock jump, the second buyer cannot acquire"),
         ["yes"]
     );
     let stepped = recorded(part, "step_ms", &json!(35_000));
@@ -197,14 +200,14 @@ async fn clock_jump_gives_two_holders() {
 async fn assert_minority_is_tolerated(flags: &[&str], claim: &str, states: &[&str]) {
     // A lease must outlast an election.
     let common = ["--purchases=12", "--ttl=10s", "--restart-delay=10s"];
-    let part = &shown(&[flags, &common].concat()).await;
+    let part = &expected_report(&[flags, &common].concat()).await;
     for state in states {
-        for who in ["the connected server", "the leader"] {
-            assert_eq!(met(part, &format!("when {who} is {state}, ")), ["yes"; 2]);
+        for subject in ["the connected server", "the leader"] {
+            assert_eq!(verdicts(part, &format!("when {subject} is {state}, ")), ["yes"; 2]);
         }
     }
-    assert_eq!(met(part, claim), vec!["yes"; 2 * states.len()]);
-    assert_eq!(met(part, "control: "), vec!["yes"; states.len()]);
+    assert_eq!(verdicts(part, claim), vec!["yes"; 2 * states.len()]);
+    assert_eq!(verdicts(part, "control: "), vec!["yes"; states.len()]);
     assert_eq!(list(part, "figures").len(), 2 * states.len());
     for recorded in &list(part, "evidence")[1..] {
         assert_eq!(orders(recorded, "written"), 12, "{recorded:#}");
@@ -239,20 +242,21 @@ async fn exhaustive_zookeeper_tolerates_a_paused_server() {
 async fn partial_results_are_reported_after_an_error() {
     let parts = ["partition", "--json", "--part=restart", "--part=etcd-member"];
     let flags = ["--via=proxy", "--ttl=30s", "--restart-delay=30s"];
-    let (partition, _folder) = command_instead("etcd", "exit 1", &[&parts[..], &flags].concat());
+    let (partition, _folder) =
+        command_with_wrapper("etcd", "exit 1", &[&parts[..], &flags].concat());
     let (code, report) = read(&measured(partition).await);
-    let [shown, failed] = list(&report, "parts") else { panic!("{report:#}") };
-    assert_eq!(met(shown, ""), ["yes"; 2], "{shown:#}");
-    assert_eq!(met(failed, "the scenario runs to completion"), ["unknown"], "{failed:#}");
+    let [completed, failed] = list(&report, "parts") else { panic!("{report:#}") };
+    assert_eq!(verdicts(completed, ""), ["yes"; 2], "{completed:#}");
+    assert_eq!(verdicts(failed, "the scenario runs to completion"), ["unknown"], "{failed:#}");
     assert_eq!(code, 2);
 }
 
 /// What is not installed is not measured; what makes no sense is refused.
 #[test]
 fn exit_codes() {
-    let nothing = command(&["partition"]).env("PATH", "/nowhere").output().unwrap();
-    assert_eq!(nothing.status.code(), Some(2));
-    assert!(text(&nothing.stderr).contains("redis-server"), "{nothing:?}");
+    let no_servers = command(&["partition"]).env("PATH", "/nowhere").output().unwrap();
+    assert_eq!(no_servers.status.code(), Some(2));
+    assert!(text(&no_servers.stderr).contains("redis-server"), "{no_servers:?}");
     for flags in [
         &["--part", "nonsense"][..],
         &["--how", "nicely"],
@@ -264,6 +268,6 @@ fn exit_codes() {
         &["--ttl", "31s", "--restart-delay", "0"],
         &["--restart-delay", "31s"],
     ] {
-        refused(&[&["partition"], flags].concat());
+        usage_error(&[&["partition"], flags].concat());
     }
 }

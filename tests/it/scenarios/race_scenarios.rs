@@ -9,8 +9,8 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
-    backends::Farm,
-    binary::{command, list, measured, output, read, refused, text},
+    backends::Backends,
+    binary::{command, list, measured, output, read, text, usage_error},
     cpu_budget::{Share, reserve},
     locklab_server::until,
     shared_servers,
@@ -18,10 +18,10 @@ use crate::support::{
 };
 
 /// A subcommand, and the servers that it is told to use.
-async fn prepared(flags: &[&str]) -> (Command, Option<Farm>) {
+async fn prepared(flags: &[&str]) -> (Command, Option<Backends>) {
     let (mut command, servers) = (command(flags), shared_servers::servers(flags).await);
-    if let Some(farm) = &servers {
-        shared_servers::tell(&mut command, farm);
+    if let Some(backends) = &servers {
+        shared_servers::set_backend_urls(&mut command, backends);
     }
     (command, servers)
 }
@@ -39,7 +39,7 @@ async fn report(flags: &[&str]) -> (i32, Value) {
 }
 
 /// The report of one that ends as expected.
-async fn shown(flags: &[&str]) -> Value {
+async fn expected_report(flags: &[&str]) -> Value {
     let (code, report) = report(flags).await;
     assert_eq!(code, 0, "{:#?}", checks(&report).collect::<Vec<_>>());
     report
@@ -91,8 +91,8 @@ async fn expectation_decides_the_exit_code() {
         (&["--all", "--lock=safe"], 64),
     ] {
         let (code, output) = run(&[&["oversell", "--quiet"], flags].concat()).await;
-        let shown = text(&output.stdout);
-        assert_eq!(code, expected, "{flags:?}: {shown} {}", text(&output.stderr));
+        let printed = text(&output.stdout);
+        assert_eq!(code, expected, "{flags:?}: {printed} {}", text(&output.stderr));
     }
 }
 
@@ -102,9 +102,9 @@ async fn the_export_keeps_the_fields_of_the_php_lab() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("deep/result.json");
     let output = format!("--output={}", path.display());
-    let shown = shown(&["oversell", "--lock=safe", "--stock=3", &output]).await;
+    let printed = expected_report(&["oversell", "--lock=safe", "--stock=3", &output]).await;
     let written: Value = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
-    for report in [&shown, &written] {
+    for report in [&printed, &written] {
         assert_eq!(report["strategy"], "safe");
         assert_eq!((&report["initial_stock"], &report["total_attempts"]), (&3.into(), &50.into()));
         assert_eq!(report["oversold"], false);
@@ -143,8 +143,8 @@ async fn scenario_does_not_touch_the_default_product() {
 async fn several_exports_get_separate_files() {
     let folder = tempfile::tempdir().unwrap();
     let output = format!("--output={}", folder.path().join("r.json").display());
-    let shown = shown(&["oversell", "--lock=naive,safe", "--runs=2", &output]).await;
-    assert_eq!(list(&shown, "runs").len(), 4);
+    let printed = expected_report(&["oversell", "--lock=naive,safe", "--runs=2", &output]).await;
+    assert_eq!(list(&printed, "runs").len(), 4);
     let names: BTreeSet<String> = fs::read_dir(folder.path())
         .unwrap()
         .map(|entry| entry.unwrap().file_name().into_string().unwrap())
@@ -176,7 +176,7 @@ async fn every_strategy_behaves_as_registered() {
     for processes in ["1", "3"] {
         let flags =
             ["oversell", "--all", "--concurrency=12", "--delay=50ms", "--processes", processes];
-        let report = shown(&flags).await;
+        let report = expected_report(&flags).await;
         let runs = list(&report, "runs");
         assert_eq!(runs.len(), locklab_shop::strategy::StrategyId::names().len());
         for run in runs {
@@ -261,16 +261,16 @@ async fn too_short_lease_is_not_a_failure() {
 async fn opposite_lock_order_deadlocks_and_sorted_does_not() {
     let _cpu = reserve(Share::Core).await;
     let locks = "--lock=safe,fenced,postgres-row,mysql-row,optimistic";
-    shown(&["deadlock", "--ttl=1000", locks]).await;
-    shown(&["deadlock", "--lock=atomic,postgres-atomic"]).await;
-    let sorted = shown(&["deadlock", "--ttl=30000", "--mitigate", locks]).await;
-    let five = shown(&["deadlock", "--ttl=30000", "--mitigate", "--processes=5"]).await;
+    expected_report(&["deadlock", "--ttl=1000", locks]).await;
+    expected_report(&["deadlock", "--lock=atomic,postgres-atomic"]).await;
+    let sorted = expected_report(&["deadlock", "--ttl=30000", "--mitigate", locks]).await;
+    let five = expected_report(&["deadlock", "--ttl=30000", "--mitigate", "--processes=5"]).await;
     for run in list(&sorted, "runs").iter().chain(list(&five, "runs")) {
         assert!(list(run, "entries").iter().all(|entry| entry["success"] == true), "{run:#}");
     }
-    let three = shown(&["deadlock", "--ttl=1000", "--processes=3"]).await;
+    let three = expected_report(&["deadlock", "--ttl=1000", "--processes=3"]).await;
     assert_eq!(list(&three, "entries").len(), 3);
-    assert!(refused(&["deadlock", "--lock=queue"]).contains("postgres-row"));
+    assert!(usage_error(&["deadlock", "--lock=queue"]).contains("postgres-row"));
 }
 
 /// A holder that is killed keeps others out until its lease is over, unless its server sees it go.
@@ -279,10 +279,10 @@ async fn opposite_lock_order_deadlocks_and_sorted_does_not() {
 async fn dead_holder_blocks_until_its_lease_expires() {
     let locks = "--lock=safe,naive,watchdog,redlock,etcd,postgres-advisory,mysql-row,atomic,queue";
     // The lease has to last until two others have come.
-    let report = shown(&["crash", "--ttl=2000", locks]).await;
+    let report = expected_report(&["crash", "--ttl=2000", locks]).await;
     let part = |lock: &str| {
-        let of_lock = |part: &&Value| part["title"].as_str().unwrap().starts_with(lock);
-        list(&report, "parts").iter().find(of_lock).unwrap()
+        let is_for_lock = |part: &&Value| part["title"].as_str().unwrap().starts_with(lock);
+        list(&report, "parts").iter().find(is_for_lock).unwrap()
     };
     // The same kill, in one run: what the ttl costs.
     for (lock, claimed) in [
@@ -309,7 +309,7 @@ async fn dead_holder_blocks_until_its_lease_expires() {
 #[ignore = "slow"]
 async fn work_outlasting_its_lease_oversells_unless_fenced() {
     let locks = "--lock=safe,watchdog,fenced,mutex,postgres-advisory";
-    let report = shown(&["crash", "--ttl-edge", "--ttl=500", "--work=1000", locks]).await;
+    let report = expected_report(&["crash", "--ttl-edge", "--ttl=500", "--work=1000", locks]).await;
     let sold = |lock: &str| {
         let run = list(&report, "runs").iter().find(|run| run["strategy"] == lock).unwrap();
         run["sold"].as_i64().unwrap()
@@ -322,13 +322,15 @@ async fn work_outlasting_its_lease_oversells_unless_fenced() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn stale_holder_writes_unless_fenced() {
-    let report = shown(&["pause", "--lock=safe,watchdog,redlock,fenced,etcd,layered,atomic"]).await;
+    let report =
+        expected_report(&["pause", "--lock=safe,watchdog,redlock,fenced,etcd,layered,atomic"])
+            .await;
     for run in list(&report, "runs") {
-        let [ghost, other] = list(run, "entries") else { panic!("{run:#}") };
-        assert_ne!(ghost["pid"], other["pid"]);
+        let [stale_holder, other] = list(run, "entries") else { panic!("{run:#}") };
+        assert_ne!(stale_holder["pid"], other["pid"]);
         match run["strategy"].as_str().unwrap() {
             "safe" | "watchdog" | "redlock" => assert_eq!(run["units_oversold"], 1, "{run:#}"),
-            "fenced" | "etcd" => assert_eq!(ghost["outcome"], "fenced", "{run:#}"),
+            "fenced" | "etcd" => assert_eq!(stale_holder["outcome"], "fenced", "{run:#}"),
             _ => assert_eq!(run["sold"], 1, "{run:#}"),
         }
     }
@@ -337,7 +339,8 @@ async fn stale_holder_writes_unless_fenced() {
 #[tokio::test]
 async fn retry_policies_are_compared() {
     let flags = ["retry", "--concurrency=8", "--stock=4", "--max-retries=4", "--runs=2"];
-    let report = shown(&[&flags[..], &["--retry=fixed,jitter,notify,fifo"]].concat()).await;
+    let report =
+        expected_report(&[&flags[..], &["--retry=fixed,jitter,notify,fifo"]].concat()).await;
     assert_eq!(list(&report, "runs").len(), 8);
     let answer = report["answer"].as_str().unwrap();
     assert!(answer.to_lowercase().contains("winner") && answer.contains("retry="), "{answer}");
@@ -372,7 +375,7 @@ async fn fifo_run_proves_nothing_about_the_lock() {
 async fn all_php_lab_simulations_are_reproduced() {
     let folder = tempfile::tempdir().unwrap();
     let output = format!("--output={}", folder.path().display());
-    let report = shown(&["run-all", &output]).await;
+    let report = expected_report(&["run-all", &output]).await;
     for name in ["none", "naive", "safe"] {
         let path = folder.path().join(format!("oversell_{name}.json"));
         let export: Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();

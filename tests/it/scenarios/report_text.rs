@@ -7,7 +7,7 @@ use std::{
     process::{Command, Output, Stdio},
 };
 
-use crate::support::binary::{command, measured, measured_by, refused, text};
+use crate::support::binary::{command, measured, measured_by, text, usage_error};
 
 /// A scenario that has soon found out that it cannot be done, for there is no such database.
 const SCENARIO: [&str; 4] =
@@ -37,32 +37,33 @@ fn run_on_terminal(variables: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn a_pipe_gets_no_colours_unless_it_asks_for_them() {
+fn piped_output_has_no_colours_unless_forced() {
     for variables in [&[][..], &[("NO_COLOR", "1")]] {
         let output = run(&[], variables);
-        let shown = text(&output.stdout);
+        let stdout = text(&output.stdout);
         assert!(
-            shown.contains("\n  not measured: the scenario runs to completion\n    "),
-            "{shown}"
+            stdout.contains("\n  not measured: the scenario runs to completion\n    "),
+            "{stdout}"
         );
-        assert!(!shown.contains('\x1b'), "{variables:?}: {shown:?}");
+        assert!(!stdout.contains('\x1b'), "{variables:?}: {stdout:?}");
         // A run of more than two seconds prints progress lines.
-        let said = text(&output.stderr);
-        assert!(said.lines().all(|line| line.starts_with("locklab: ")), "{said:?}");
-        assert!(!said.contains('\x1b'), "{said:?}");
+        let stderr = text(&output.stderr);
+        assert!(stderr.lines().all(|line| line.starts_with("locklab: ")), "{stderr:?}");
+        assert!(!stderr.contains('\x1b'), "{stderr:?}");
     }
-    let shown = text(&run(&[], &[("CLICOLOR_FORCE", "1")]).stdout);
-    assert!(shown.contains(COLOURED), "{shown:?}");
+    let stdout = text(&run(&[], &[("CLICOLOR_FORCE", "1")]).stdout);
+    assert!(stdout.contains(COLOURED), "{stdout:?}");
     let json = text(&run(&["--json"], &[("CLICOLOR_FORCE", "1")]).stdout);
     assert!(!json.contains('\x1b'), "{json:?}");
 }
 
 #[test]
 fn a_terminal_gets_colours_and_progress() {
-    let shown = run_on_terminal(&[]);
-    assert!(shown.contains(COLOURED), "{shown:?}");
-    let (progress, report) = shown.split_once("anomaly: \x1b[33m0 of 1 check as expected").unwrap();
-    assert!(progress.contains("Starting the databases"), "{shown:?}");
+    let stdout = run_on_terminal(&[]);
+    assert!(stdout.contains(COLOURED), "{stdout:?}");
+    let (progress, report) =
+        stdout.split_once("anomaly: \x1b[33m0 of 1 check as expected").unwrap();
+    assert!(progress.contains("Starting the databases"), "{stdout:?}");
     assert!(progress.ends_with("\x1b[2K"), "cleared before the report: {progress:?}");
     assert!(!report.contains("\x1b[2K") && report.contains("locklab 0."), "{report:?}");
     // Without colours, there are still sequences that clear the line of the progress.
@@ -94,8 +95,8 @@ fn failure_to_write_the_report_is_an_error() {
         let race = ["oversell", "--lock=atomic", form];
         let full = File::options().write(true).open("/dev/full").unwrap();
         let lost = command(&race).stdout(full).output().unwrap();
-        let said = text(&lost.stderr);
-        assert!(said.contains("cannot write the report: No space left"), "{form}: {said}");
+        let stderr = text(&lost.stderr);
+        assert!(stderr.contains("cannot write the report: No space left"), "{form}: {stderr}");
         assert_eq!(lost.status.code(), Some(2), "{form}");
         let read = measured_by(|| {
             let mut race = command(&race);
@@ -111,10 +112,10 @@ fn failure_to_write_the_report_is_an_error() {
 #[test]
 fn unwritable_html_path_is_rejected_before_the_run() {
     let folder = tempfile::tempdir().unwrap();
-    let places = ["/dev/null/page.html", "/dev/null", ""].map(Path::new);
-    for path in [folder.path()].into_iter().chain(places) {
-        let said = refused(&[&SCENARIO[..], &["--html", path.to_str().unwrap()]].concat());
-        assert!(said.contains("--html") && said.contains(path.to_str().unwrap()), "{said}");
+    let paths = ["/dev/null/page.html", "/dev/null", ""].map(Path::new);
+    for path in [folder.path()].into_iter().chain(paths) {
+        let stderr = usage_error(&[&SCENARIO[..], &["--html", path.to_str().unwrap()]].concat());
+        assert!(stderr.contains("--html") && stderr.contains(path.to_str().unwrap()), "{stderr}");
     }
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 0, "nothing is left behind");
 }
@@ -148,19 +149,22 @@ async fn oversell(flags: &[&str]) -> Output {
 #[tokio::test]
 async fn intended_oversell_is_as_expected_and_never_passed() {
     let output = oversell(&["--delay=300ms", "--expect=oversell"]).await;
-    let shown = text(&output.stdout);
-    assert_eq!(output.status.code(), Some(0), "{shown}");
+    let stdout = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(0), "{stdout}");
     let verdict = "OVERSOLD without a lock: 2 sold, stock 1\noversell: 1 of 1 check as expected\n";
-    assert!(shown.starts_with(verdict) && !shown.contains("pass"), "{shown}");
+    assert!(stdout.starts_with(verdict) && !stdout.contains("pass"), "{stdout}");
 }
 
 #[tokio::test]
 async fn unexpected_oversell_explains_its_exit_code() {
     let output = oversell(&["--delay=300ms"]).await;
-    let shown = text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
-    assert_eq!(output.status.code(), Some(1), "{shown}");
-    assert!(shown.starts_with("FAIL: the product was oversold, so the exit code is 1."), "{shown}");
-    assert!(shown.ends_with("add --expect=oversell."), "{shown}");
+    let stdout = text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
+    assert_eq!(output.status.code(), Some(1), "{stdout}");
+    assert!(
+        stdout.starts_with("FAIL: the product was oversold, so the exit code is 1."),
+        "{stdout}"
+    );
+    assert!(stdout.ends_with("add --expect=oversell."), "{stdout}");
 }
 
 /// The race takes longer than two progress intervals.
@@ -168,8 +172,8 @@ async fn unexpected_oversell_explains_its_exit_code() {
 #[ignore = "slow"]
 async fn progress_is_not_repeated_and_quiet_has_none() {
     let progress = async |form: &str| {
-        let said = text(&oversell(&["--delay=5s", "--ttl=60s", form]).await.stderr);
-        let lines = said.lines().filter(|line| line.starts_with("locklab: "));
+        let stderr = text(&oversell(&["--delay=5s", "--ttl=60s", form]).await.stderr);
+        let lines = stderr.lines().filter(|line| line.starts_with("locklab: "));
         lines.map(str::to_owned).collect::<Vec<_>>()
     };
     let (lines, quiet) = tokio::join!(progress("--json"), progress("--quiet"));

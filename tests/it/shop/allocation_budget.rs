@@ -23,20 +23,23 @@ const PURCHASES: usize = 51;
 
 /// The most that a purchase may take under a strategy, from its request to its record in the
 /// history: allocations, and commands to Redis that name the product.
-const MOST: [(&str, u64, u64); 2] = [("safe", 110, 8), ("atomic", 69, 2)];
+const BUDGETS: [(&str, u64, u64); 2] = [("safe", 110, 8), ("atomic", 69, 2)];
 /// The most bytes that the future of a purchase may have. It is the same for all strategies.
-const FUTURE_MOST: u64 = 2_400;
+const FUTURE_BYTES_MAX: u64 = 2_400;
 
 /// What is wrong with a figure: it has grown, or its bound has more than a tenth of slack, in which
 /// the next growth would not be seen.
-fn judge(what: &str, is: u64, most: u64, cause: &str) -> Option<String> {
-    if is > most {
+fn check_budget(description: &str, actual: u64, budget: u64, cause: &str) -> Option<String> {
+    if actual > budget {
         Some(format!(
-            "{what}: {is} now, more than {most}. To find the change that did it: `git bisect run \
+            "{description}: {actual} now, more than {budget}. To find the change that did it: `git bisect run \
              cargo test --test it allocation_budget::`. {cause}"
         ))
-    } else if is < most - most / 10 {
-        Some(format!("{what}: {is} now, far less than {most}. Lower the bound in {}.", file!()))
+    } else if actual < budget - budget / 10 {
+        Some(format!(
+            "{description}: {actual} now, far less than {budget}. Lower the bound in {}.",
+            file!()
+        ))
     } else {
         None
     }
@@ -63,49 +66,59 @@ async fn buy(service: &Service, lab: &HttpLab, product: &Product, lock: &str) {
 fn purchase_stays_within_its_budget() {
     // Allocations are counted by thread, so everything is done in this one.
     let runtime = runtime::Builder::new_current_thread().enable_all().build().unwrap();
-    let _here = runtime.enter();
+    let _guard = runtime.enter();
     let product: Product = PRODUCT.parse().unwrap();
     let (redis, lab) = runtime.block_on(async {
         let (redis, lab) = open().await;
         lab.shop().reset(&product, 1_000_000, None).await.unwrap();
         (redis, lab)
     });
-    let (service, mut wrong) = (lab.service(), Vec::new());
+    let (service, mut violations) = (lab.service(), Vec::new());
 
-    for (lock, allocations_most, commands_most) in MOST {
+    for (lock, allocations_max, commands_max) in BUDGETS {
         let count =
             || measure(|| runtime.block_on(buy(&service, &lab, &product, lock))).count_total;
         let mut allocations: Vec<u64> = (0..PURCHASES).map(|_| count()).collect();
         allocations.sort_unstable();
         let cause = "`allocation_counter::measure` says how many a part of the code makes.";
-        let what = format!("allocations of a purchase under `{lock}`");
-        wrong.extend(judge(&what, allocations[PURCHASES / 2], allocations_most, cause));
+        let description = format!("allocations of a purchase under `{lock}`");
+        violations.extend(check_budget(
+            &description,
+            allocations[PURCHASES / 2],
+            allocations_max,
+            cause,
+        ));
 
         let commands = runtime.block_on(async {
             let mut monitor = Monitor::start(&redis).await;
             buy(&service, &lab, &product, lock).await;
-            let mut told = monitor.told(&redis).await;
+            let mut monitored = monitor.commands(&redis).await;
             // What a script does is part of one command.
             let key = format!(":{PRODUCT}\"");
-            told.retain(|line| line.contains(&key) && !line.contains(" lua] "));
-            told
+            monitored.retain(|line| line.contains(&key) && !line.contains(" lua] "));
+            monitored
         });
-        let what = format!("commands of a purchase under `{lock}`");
+        let description = format!("commands of a purchase under `{lock}`");
         let cause = format!("They are:\n  {}", commands.join("\n  "));
-        wrong.extend(judge(&what, commands.len() as u64, commands_most, &cause));
+        violations.extend(check_budget(&description, commands.len() as u64, commands_max, &cause));
     }
 
-    let order = Order::of(MOST[0].0.parse().unwrap(), product.clone());
+    let order = Order::of(BUDGETS[0].0.parse().unwrap(), product.clone());
     let future = size_of_val(&*lab.shop().purchase(&order)) as u64;
     let cause = "It has room for what lives across an await, and for each future that is awaited \
                  without a Box: `cargo +nightly rustc --lib -- -Zprint-type-sizes` lists them.";
-    wrong.extend(judge("bytes of the future of a purchase", future, FUTURE_MOST, cause));
+    violations.extend(check_budget(
+        "bytes of the future of a purchase",
+        future,
+        FUTURE_BYTES_MAX,
+        cause,
+    ));
 
     // What was refused takes less than what was sold.
     let tally = runtime.block_on(lab.shop().tally(&product, Store::Redis)).unwrap().unwrap();
-    assert_eq!(tally.sold as usize, MOST.len() * (PURCHASES + 1), "every purchase sold a unit");
+    assert_eq!(tally.sold as usize, BUDGETS.len() * (PURCHASES + 1), "every purchase sold a unit");
     assert!(runtime.block_on(lab.close(Instant::now() + Duration::from_secs(60))));
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(violations.is_empty(), "{}", violations.join("\n"));
 }
 
 /// Purchases that are under way at the same time put their commands into common messages. Redis

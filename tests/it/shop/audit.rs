@@ -15,7 +15,7 @@ use tokio::task::JoinSet;
 
 use crate::support::{
     held_purchase::hold_at,
-    lock_harness::{Bench, TTL},
+    lock_harness::{LockHarness, TTL},
     locklab_server::{Server, assert_sold, count, until},
     metrics::value,
     proxy::Proxy,
@@ -43,9 +43,9 @@ async fn history_writes_cause_no_conflicts() {
     let server = Server::start(&[]);
     server.reset("p", 5).await;
     let buyer = server.hold("/purchase?product=p&lock=optimistic", "before-write").await;
-    server.post("/purchase?product=p&lock=safe&fault=crash@read").await.ended("error");
+    server.post("/purchase?product=p&lock=safe&fault=crash@read").await.assert_outcome("error");
     assert!(!history(&server, "p").await.is_empty(), "it changes nothing, and is recorded");
-    buyer.resume().await.ended("sold");
+    buyer.resume().await.assert_outcome("sold");
 }
 
 /// A sale step by step, whatever the strategy; the reply names the order that the history is about.
@@ -90,23 +90,23 @@ async fn a_purchase_is_recorded_step_by_step() {
 /// distinguishes locks. Without fencing, both sell the one unit.
 #[tokio::test]
 async fn stale_holders_are_detected_across_servers() {
-    let (redis, [here, there]) = Redis::with_two_servers().await;
+    let (redis, [local, remote]) = Redis::with_two_servers().await;
     for (lock, ok) in [("safe", false), ("naive", false), ("fenced", true)] {
-        here.reset(lock, 1).await;
+        local.reset(lock, 1).await;
         let buy = format!("/purchase?product={lock}&lock={lock}");
         // With a retry policy, a grant that arrives after its TTL is requested again.
-        let ghost =
-            here.hold(&format!("{buy}&ttl=500ms&retry=fixed&wait=60s"), "before-write").await;
+        let stale_holder =
+            local.hold(&format!("{buy}&ttl=500ms&retry=fixed&wait=60s"), "before-write").await;
         until("its lease has expired", async || !redis.is_locked(lock).await).await;
-        let next = there.post(&format!("{buy}&ttl=60s")).await;
-        let ghost = ghost.resume().await;
+        let next = remote.post(&format!("{buy}&ttl=60s")).await;
+        let stale_holder = stale_holder.resume().await;
         // An audit flushes the records of its own server only.
-        there.audit(lock).await;
+        remote.audit(lock).await;
         assert_eq!(next.json["ttl_violated"], false, "{lock}: {}", next.text);
-        let ghost_ends = if ok { "fenced" } else { "sold" };
-        assert_eq!((ghost.outcome(), next.outcome()), (ghost_ends, "sold"), "{lock}");
-        assert!(ok || ghost.json["ttl_violated"] == true, "{lock}: {}", ghost.text);
-        for server in [&here, &there] {
+        let stale_outcome = if ok { "fenced" } else { "sold" };
+        assert_eq!((stale_holder.outcome(), next.outcome()), (stale_outcome, "sold"), "{lock}");
+        assert!(ok || stale_holder.json["ttl_violated"] == true, "{lock}: {}", stale_holder.text);
+        for server in [&local, &remote] {
             let audit = server.audit(lock).await;
             let effects = u64::from(!ok);
             assert_eq!((&audit["ok"], overlaps(&audit)), (&ok.into(), [0, 1, effects]), "{audit}");
@@ -115,7 +115,7 @@ async fn stale_holders_are_detected_across_servers() {
             assert!(evidence.iter().any(|line| line.as_str().unwrap().starts_with("stale holder")));
         }
         let servers: std::collections::BTreeSet<String> =
-            history(&here, lock).await.iter().map(|event| event["server"].to_string()).collect();
+            history(&local, lock).await.iter().map(|event| event["server"].to_string()).collect();
         assert_eq!(servers.len(), 2, "{lock}: both servers recorded");
     }
 }
@@ -123,15 +123,15 @@ async fn stale_holders_are_detected_across_servers() {
 /// A mutex promises to two servers' buyers that each is alone: its grants overlap.
 #[tokio::test]
 async fn mutexes_of_two_servers_give_double_grants() {
-    let (_redis, [here, there]) = Redis::with_two_servers().await;
-    here.reset("p", 9).await;
+    let (_redis, [local, remote]) = Redis::with_two_servers().await;
+    local.reset("p", 9).await;
     let buy = "/purchase?product=p&lock=mutex&ttl=60s";
-    let first = here.hold(buy, "before-write").await;
-    there.post(buy).await.ended("sold");
-    first.resume().await.ended("sold");
+    let first = local.hold(buy, "before-write").await;
+    remote.post(buy).await.assert_outcome("sold");
+    first.resume().await.assert_outcome("sold");
     // Each brings to the store what it has recorded when it is asked.
-    here.audit("p").await;
-    let audit = there.audit("p").await;
+    local.audit("p").await;
+    let audit = remote.audit("p").await;
     assert_eq!((&audit["ok"], overlaps(&audit)), (&false.into(), [1, 1, 1]), "{audit}");
 }
 
@@ -152,13 +152,13 @@ async fn the_history_agrees_with_the_ledger() {
         } else {
             let query = format!("{query}&{}", hold_at("before-write"));
             let resume = async {
-                server.stands_still(BUYERS as u32).await;
+                server.wait_for_paused(BUYERS as u32).await;
                 server.end_pauses();
             };
             tokio::join!(server.race(BUYERS, &query), resume).0
         };
         let events = history(&server, name).await;
-        let ended = |how: &str| events.iter().filter(|event| event["type"] == how).count();
+        let ended = |kind: &str| events.iter().filter(|event| event["type"] == kind).count();
         assert_eq!(ended("invoke"), BUYERS, "{name}");
         assert_eq!(ended("ok"), count(&replies, "sold"), "{name}");
         assert_eq!(ended("ok") + ended("fail"), BUYERS, "{name}: nothing is unknown");
@@ -173,10 +173,10 @@ async fn the_history_agrees_with_the_ledger() {
 /// A lost reply and a killed server are unknown, and the verdict holds either way.
 #[tokio::test]
 async fn unknown_outcome_is_not_a_failure() {
-    let (redis, [dying, other]) = Redis::with_two_servers().await;
+    let (redis, [victim, other]) = Redis::with_two_servers().await;
     other.reset("p", 9).await;
     let path = "/purchase?product=p&lock=safe&ttl=60s&fault=drop-reply@write";
-    other.post(path).await.ended("unavailable");
+    other.post(path).await.assert_outcome("unavailable");
     let audit = other.audit("p").await;
     assert_eq!((&audit["unknown"], &audit["sold"]), (&1.into(), &1.into()), "{audit}");
     assert_eq!(audit["ok"], true, "it was sold, and nobody was told otherwise: {audit}");
@@ -186,7 +186,7 @@ async fn unknown_outcome_is_not_a_failure() {
         let events = history(&other, "p").await;
         events.iter().filter(|event| event["type"] == "granted").count() == 2
     };
-    dying.killed_during(path, until("its grant is recorded", granted)).await;
+    victim.kill_during(path, until("its grant is recorded", granted)).await;
     let audit = other.audit("p").await;
     assert_eq!((&audit["unknown"], &audit["ok"]), (&2.into(), &true.into()), "{audit}");
 }
@@ -255,12 +255,12 @@ async fn histories_are_bounded_in_number() {
         assert!(gap.contains(records), "{gap}");
         // Now that there is known to be no place, further records are only counted.
         use_all().await;
-        server.post("/purchase?product=p100&lock=atomic").await.ended("sold");
+        server.post("/purchase?product=p100&lock=atomic").await.assert_outcome("sold");
     }
     let () = redis.send(&["ZADD", "histories", "0", "history:p7"]).await;
     assert_eq!(buy(101).await, 3);
-    let kept: Vec<String> = redis.send(&["KEYS", "history:*"]).await;
-    assert_eq!((kept.len(), kept.contains(&"history:p7".to_owned())), (100, false));
+    let histories: Vec<String> = redis.send(&["KEYS", "history:*"]).await;
+    assert_eq!((histories.len(), histories.contains(&"history:p7".to_owned())), (100, false));
     use_all().await;
     until("one has rested before the clock has caught up", async || buy(102).await > 0).await;
 }
@@ -271,12 +271,12 @@ async fn records_are_retried_until_stored() {
     let redis = Redis::start().await;
     let proxy = Proxy::start(&redis.url()).await;
     let mode = RedisMode::Multiplexed;
-    let bench = Bench::reaching(redis.clone(), proxy.url(), "safe", mode).await;
+    let harness = LockHarness::with_url(redis.clone(), proxy.url(), "safe", mode).await;
     let product = Product::default();
-    let order = bench.order(&product);
-    let (recorder, tasks) = recorder::channel(true, bench.exporter.registry());
-    let stocks = Arc::new(Stocks::new(&bench.backends, 9, TTL));
-    let backends = Arc::new(bench.backends);
+    let order = harness.order(&product);
+    let (recorder, tasks) = recorder::channel(true, harness.exporter.registry());
+    let stocks = Arc::new(Stocks::new(&harness.clients, 9, TTL));
+    let backends = Arc::new(harness.clients);
     let tasks = tasks.into_iter().map(|it| it.run(Arc::clone(&stocks), Arc::clone(&backends)));
     let _tasks: JoinSet<()> = tasks.collect();
     stocks.of(Store::Redis).unwrap().open(&product, 1).await.unwrap();
@@ -293,7 +293,7 @@ async fn records_are_retried_until_stored() {
     for _ in 0..2 {
         drop(recorder.begin(&order));
     }
-    let dropped = || value(&bench.exporter.render(), "locklab_history_dropped_records_total");
+    let dropped = || value(&harness.exporter.render(), "locklab_history_dropped_records_total");
     until("both are counted", async || dropped() == 2.0).await;
 }
 
@@ -338,7 +338,7 @@ async fn early_release_is_not_an_overlap() {
         server.reset(lock, 9).await;
         let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&wait=60s&retry=notify");
         server.post(&format!("{buy}&fault={fault}")).await;
-        server.post(&buy).await.ended("sold");
+        server.post(&buy).await.assert_outcome("sold");
         let audit = server.audit(lock).await;
         assert_eq!((&audit["ok"], overlaps(&audit)), (&true.into(), [0, 0, 0]), "{lock}: {audit}");
     }

@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 /// Runs the command in its arguments with the file `$0` as the id of the machine's last start.
-const ELSEWHERE: &str = "mount --bind \"$0\" /proc/sys/kernel/random/boot_id && exec \"$@\"";
+const WITH_BOOT_ID: &str = "mount --bind \"$0\" /proc/sys/kernel/random/boot_id && exec \"$@\"";
 
 /// Starts `locklab` in namespaces in which the machine seems to have been started long before, and
 /// with another id. The file has that id.
@@ -31,12 +31,12 @@ fn on_another_machine(redis: &Redis) -> (Server, NamedTempFile) {
     }
     command.args(["--mount", "--time", "--monotonic=1000000", "--boottime=1000000"]);
     command.args(["--fork", "--kill-child"]);
-    command.args(["sh", "-c", ELSEWHERE, file]).arg(plain.get_program()).args(plain.get_args());
-    (Server::run(command).unheard(), boot_id)
+    command.args(["sh", "-c", WITH_BOOT_ID, file]).arg(plain.get_program()).args(plain.get_args());
+    (Server::run(command).discard_log(), boot_id)
 }
 
 /// What an audit cannot tell because clocks could not be compared.
-fn untold(audit: &Value) -> usize {
+fn clock_warnings(audit: &Value) -> usize {
     let gaps = audit["gaps"].as_array().unwrap().iter();
     gaps.filter(|gap| gap.as_str().unwrap().contains("those clocks are unknown")).count()
 }
@@ -46,33 +46,33 @@ fn untold(audit: &Value) -> usize {
 #[ignore = "slow"]
 async fn leases_of_two_machines_are_compared() {
     let redis = Redis::start().await;
-    let here = redis.server(&[]);
-    let (there, _boot_id) = on_another_machine(&redis);
+    let local = redis.server(&[]);
+    let (remote, _boot_id) = on_another_machine(&redis);
     for (lock, is_exclusive) in [("mutex", false), ("safe", true)] {
         let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&retry=notify&wait=60s");
         let mut audit = Value::Null;
         // Each server measures the store's clock in the background, every 2 s. The audit compares
         // only leases from after a measurement, and only to its precision.
         until("both servers have measured the store's clock", async || {
-            here.reset(lock, 1_000).await;
-            let first = here.hold(&buy, "work").await;
+            local.reset(lock, 1_000).await;
+            let first = local.hold(&buy, "work").await;
             let second = format!("{buy}&delay=300ms");
             if is_exclusive {
-                let second = there.begin(&second);
-                there.has_waiters(lock, 1).await;
-                first.resume().await.ended("sold");
-                Reply::to(second).await.ended("sold");
+                let second = remote.begin(&second);
+                remote.wait_for_waiters(lock, 1).await;
+                first.resume().await.assert_outcome("sold");
+                Reply::to(second).await.assert_outcome("sold");
             } else {
-                there.post(&second).await.ended("sold");
-                first.resume().await.ended("sold");
+                remote.post(&second).await.assert_outcome("sold");
+                first.resume().await.assert_outcome("sold");
             }
             // Each server brings its own records when it is asked.
-            there.audit(lock).await;
-            audit = here.audit(lock).await;
-            untold(&audit) == 0 && (is_exclusive || audit["overlaps"]["grants"] != 0)
+            remote.audit(lock).await;
+            audit = local.audit(lock).await;
+            clock_warnings(&audit) == 0 && (is_exclusive || audit["overlaps"]["grants"] != 0)
         })
         .await;
-        let history = here.get(&format!("/history/{lock}")).await.text;
+        let history = local.get(&format!("/history/{lock}")).await.text;
         let events = history.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
         let clocks: BTreeSet<String> = events.map(|event| event["clock"].to_string()).collect();
         assert_eq!(clocks.len(), 2, "{history}");
@@ -86,20 +86,20 @@ async fn leases_of_two_machines_are_compared() {
 async fn leases_are_not_compared_across_a_clock_jump() {
     let mut clock = Clock::new().expect("the tests need libfaketime; `make test` installs it");
     let redis = Redis::with_clock(&clock).await;
-    let here = redis.server(&[]);
-    let (there, _boot_id) = on_another_machine(&redis);
+    let local = redis.server(&[]);
+    let (remote, _boot_id) = on_another_machine(&redis);
     let buy = async || {
-        for server in [&here, &there] {
+        for server in [&local, &remote] {
             assert_eq!(server.post("/purchase?product=p&lock=safe").await.outcome(), "sold");
         }
-        here.audit("p").await
+        local.audit("p").await
     };
     until("both machines have read the store's clock", async || {
-        here.reset("p", 1_000_000).await;
-        untold(&buy().await) == 0
+        local.reset("p", 1_000_000).await;
+        clock_warnings(&buy().await) == 0
     })
     .await;
     clock.step(Duration::from_secs(3_600)).unwrap();
-    until("it is told", async || untold(&buy().await) == 1).await;
-    assert_eq!(here.audit("p").await["overlaps"]["grants"], 0);
+    until("it is told", async || clock_warnings(&buy().await) == 1).await;
+    assert_eq!(local.audit("p").await["overlaps"]["grants"], 0);
 }

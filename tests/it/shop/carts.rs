@@ -11,10 +11,10 @@ use serde_json::{Value, json};
 
 use crate::support::{
     locklab_server::{Reply, Server},
-    simulated_shops::{REDIS, Simulated, after, ms, patience},
+    simulated_shops::{REDIS, SimulatedShops, after, long_retry, ms},
 };
 
-fn sellers_of_carts() -> impl Iterator<Item = &'static Strategy> {
+fn cart_strategies() -> impl Iterator<Item = &'static Strategy> {
     STRATEGIES.iter().filter(|strategy| strategy.sells_carts)
 }
 
@@ -25,7 +25,7 @@ async fn buy(server: &Server, products: &[&str], query: &str) -> Reply {
     server.post_json(&format!("/purchase?{query}"), &json!({ "items": items })).await
 }
 
-async fn left(server: &Server, product: &str) -> i64 {
+async fn stock_of(server: &Server, product: &str) -> i64 {
     server.get(&format!("/stock/{product}")).await.json["stock"].as_i64().unwrap()
 }
 
@@ -34,7 +34,7 @@ async fn left(server: &Server, product: &str) -> i64 {
 #[ignore = "slow"]
 async fn all_or_nothing() {
     let server = Server::full(&[]).await;
-    for strategy in sellers_of_carts() {
+    for strategy in cart_strategies() {
         let lock = format!("lock={}", strategy.name);
         let [a, b, c] = ["a", "b", "c"].map(|product| format!("{product}-{}", strategy.name));
         let (a, b, c) = (a.as_str(), b.as_str(), c.as_str());
@@ -43,11 +43,17 @@ async fn all_or_nothing() {
         }
         for cart in [[a, b, c], [c, b, a]] {
             for order in ["sorted", "given"] {
-                buy(&server, &cart, &format!("{lock}&order={order}")).await.ended("sold_out");
-                assert_eq!((left(&server, a).await, left(&server, b).await), (5, 5), "{lock}");
+                buy(&server, &cart, &format!("{lock}&order={order}"))
+                    .await
+                    .assert_outcome("sold_out");
+                assert_eq!(
+                    (stock_of(&server, a).await, stock_of(&server, b).await),
+                    (5, 5),
+                    "{lock}"
+                );
             }
         }
-        let reply = buy(&server, &[b, a], &lock).await.ended("sold");
+        let reply = buy(&server, &[b, a], &lock).await.assert_outcome("sold");
         let items = reply.json["items"].as_array().unwrap();
         let names: Vec<&Value> = items.iter().map(|item| &item["product_id"]).collect();
         assert_eq!(names, [a, b], "{lock}: sorted by name");
@@ -71,7 +77,7 @@ async fn aborted_cart_sells_nothing() {
         let stock = server.get(&format!("/stock/{product}?lock={lock}")).await.json;
         stock["sold"].as_i64().unwrap()
     };
-    for strategy in sellers_of_carts() {
+    for strategy in cart_strategies() {
         let name = strategy.name;
         let [a, b] = ["a", "b"].map(|product| format!("{product}-{name}"));
         let (a, b) = (a.as_str(), b.as_str());
@@ -93,7 +99,7 @@ async fn overlapping_carts_do_not_oversell() {
     const BUYERS: usize = 8;
     let server = Server::full(&[]).await;
     let exact = |strategy: &&Strategy| strategy.expected != Expected::Oversells;
-    for strategy in sellers_of_carts().filter(exact) {
+    for strategy in cart_strategies().filter(exact) {
         let [a, b, c] = ["a", "b", "c"].map(|product| format!("{product}-{}", strategy.name));
         let (a, b, c) = (a.as_str(), b.as_str(), c.as_str());
         for product in [a, b, c] {
@@ -126,23 +132,25 @@ async fn overlapping_carts_do_not_oversell() {
 async fn opposite_orders_deadlock_until_the_ttl() {
     for policy in [RetryPolicy::Jitter, RetryPolicy::Fifo] {
         for (second, is_deadlock) in [(["a", "b"], false), (["b", "a"], true)] {
-            let shops = Simulated::selling(StrategyId::Safe, 1).await;
+            let shops = SimulatedShops::with_stock(StrategyId::Safe, 1).await;
             shops.reset(&["a", "b"], 2).await;
             let buy = async |products: [&str; 2], ttl_ms| {
                 // The pause before each lock gives both buyers the time to take their first one.
-                let (faults, patience) = (shops.fault("pause:400ms@acquire"), patience(policy));
-                let cart = Order { faults, patience, ..shops.cart(&products, ttl_ms, 1) };
+                let (faults, retry_options) =
+                    (shops.fault("pause:400ms@acquire"), long_retry(policy));
+                let cart =
+                    Order { faults, patience: retry_options, ..shops.cart(&products, ttl_ms, 1) };
                 shops.buy(cart, Outcome::Sold).await
             };
             let (one, other) = tokio::join!(buy(["a", "b"], 5_000), buy(second, 10_000));
-            let given_up = "locklab_lock_ttl_violations_total{lock=\"safe\",stage=\"acquire\"}";
-            assert_eq!(shops.metric(given_up) > 0.0, is_deadlock, "{policy:?}");
+            let violations = "locklab_lock_ttl_violations_total{lock=\"safe\",stage=\"acquire\"}";
+            assert_eq!(shops.metric(violations) > 0.0, is_deadlock, "{policy:?}");
             for receipt in [one, other] {
                 assert_eq!(receipt.wait >= ms(5_000), is_deadlock, "{policy:?}: {receipt:?}");
                 assert!(receipt.wait < ms(20_000), "{policy:?}: {receipt:?}");
             }
-            shops.has_sold("a", 2).await;
-            shops.has_sold("b", 2).await;
+            shops.assert_sold("a", 2).await;
+            shops.assert_sold("b", 2).await;
         }
     }
 }
@@ -151,39 +159,39 @@ async fn opposite_orders_deadlock_until_the_ttl() {
 /// for: if it does not, the cart begins again.
 #[tokio::test(start_paused = true)]
 async fn the_first_lease_of_a_cart_lasts_for_the_work() {
-    let shops = Simulated::selling(StrategyId::Safe, 1).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Safe, 1).await;
     shops.reset(&["a", "b"], 9).await;
     // When it is free, the lease of `a` is shorter than the work.
     shops.occupy(&[REDIS], "b", 5_000);
     let order = |products, work_ms| Order {
-        patience: patience(RetryPolicy::Fixed),
+        patience: long_retry(RetryPolicy::Fixed),
         ..shops.cart(products, 10_000, work_ms)
     };
     let rival = after(100, async || shops.buy_from(1, order(&["a"], 1_000), Outcome::Sold).await);
     let (cart, rival) = tokio::join!(shops.buy(order(&["a", "b"], 6_000), Outcome::Sold), rival);
     assert_eq!((cart.violation, rival.violation), (None, None));
-    shops.has_sold("a", 2).await;
-    shops.has_sold("b", 1).await;
+    shops.assert_sold("a", 2).await;
+    shops.assert_sold("b", 1).await;
 }
 
 /// A cart is sold only while all its locks are held: that one of them was lost is enough.
 #[tokio::test(start_paused = true)]
 async fn a_cart_that_has_lost_a_lock_is_not_sold() {
-    let shops = Simulated::selling(StrategyId::Watchdog, 1).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Watchdog, 1).await;
     shops.reset(&["a", "b"], 1).await;
     let steal = after(100, async || shops.occupy(&[REDIS], "b", 60_000));
     let faults = shops.fault("pause:10s@before-write");
     let cart = Order { faults, ..shops.cart(&["a", "b"], 20_000, 1) };
     let (lost, ()) = tokio::join!(shops.buy(cart, Outcome::Lost), steal);
     assert_eq!(lost.violation, None, "no lease has run out");
-    shops.has_sold("a", 0).await;
-    shops.has_sold("b", 0).await;
+    shops.assert_sold("a", 0).await;
+    shops.assert_sold("b", 0).await;
 }
 
 /// From when a cart reads the stock, the store rejects older holders of each of its products.
 #[tokio::test(start_paused = true)]
 async fn every_product_of_a_cart_is_fenced() {
-    let shops = Simulated::selling(StrategyId::Fenced, 1).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Fenced, 1).await;
     shops.reset(&["a", "b"], 9).await;
     // The stale holder writes while the cart still works.
     let stale = shops.buy(shops.cart(&["b"], 1_000, 5_000), Outcome::Fenced);
@@ -194,13 +202,14 @@ async fn every_product_of_a_cart_is_fenced() {
 /// One deadline over all locks of a cart, not one for each.
 #[tokio::test(start_paused = true)]
 async fn one_deadline_over_all_locks() {
-    let shops = Simulated::selling(StrategyId::Safe, 1).await;
+    let shops = SimulatedShops::with_stock(StrategyId::Safe, 1).await;
     shops.reset(&["a", "b", "c"], 1).await;
     shops.occupy(&[REDIS], "c", 60_000);
     // Three locks, each behind a pause of 400 ms, within 600 ms: the last is only tried once.
     let faults = shops.fault("pause:400ms@acquire");
-    let patience = RetryOptions { wait: ms(600), base: ms(1), ..patience(RetryPolicy::Fixed) };
-    let cart = Order { faults, patience, ..shops.cart(&["a", "b", "c"], 60_000, 1) };
+    let retry_options =
+        RetryOptions { wait: ms(600), base: ms(1), ..long_retry(RetryPolicy::Fixed) };
+    let cart = Order { faults, patience: retry_options, ..shops.cart(&["a", "b", "c"], 60_000, 1) };
     assert_eq!(shops.buy(cart, Outcome::Busy).await.retries, 0);
     // The other locks were released.
     shops.buy_from(1, shops.cart(&["a", "b"], 60_000, 1), Outcome::Sold).await;
@@ -212,14 +221,14 @@ async fn one_deadline_over_all_locks() {
 async fn duplicate_cart_items_are_merged() {
     let server = Server::start(&[]);
     server.reset_each(&["a", "b"], 5).await;
-    let twice = json!({"items": [{"product": "a"}, {"product_id": "b"}, {"product_id": "a"}]});
-    server.post_json("/purchase", &twice).await.ended("sold");
-    assert_eq!((left(&server, "a").await, left(&server, "b").await), (3, 4));
-    let reply = server.post_json("/purchase?lock=queue", &twice).await.with_status(400);
+    let duplicate = json!({"items": [{"product": "a"}, {"product_id": "b"}, {"product_id": "a"}]});
+    server.post_json("/purchase", &duplicate).await.assert_outcome("sold");
+    assert_eq!((stock_of(&server, "a").await, stock_of(&server, "b").await), (3, 4));
+    let reply = server.post_json("/purchase?lock=queue", &duplicate).await.with_status(400);
     assert!(reply.json["valid"].as_str().unwrap().contains("one product"), "{}", reply.text);
     let by_url = "/purchase?items=%7B%22product%22:%22a%22%7D&items=%7B%22product%22:%22b%22%7D";
     assert_eq!(server.get(by_url).await.outcome(), "sold");
-    assert_eq!((left(&server, "a").await, left(&server, "b").await), (2, 3));
+    assert_eq!((stock_of(&server, "a").await, stock_of(&server, "b").await), (2, 3));
     let many: Vec<Value> = (0..17).map(|n| json!({"product_id": format!("p{n}")})).collect();
     let large = json!({"product_id": "a", "quantity": 600});
     for bad in [
@@ -240,5 +249,5 @@ async fn duplicate_cart_items_are_merged() {
         let reply = server.post_json("/purchase", &bad).await.with_status(400);
         assert!(!reply.json["valid"].is_null(), "{bad} says what is valid: {}", reply.text);
     }
-    assert_eq!((left(&server, "a").await, left(&server, "b").await), (2, 3));
+    assert_eq!((stock_of(&server, "a").await, stock_of(&server, "b").await), (2, 3));
 }

@@ -9,7 +9,7 @@ use serde_json::json;
 use sqlx::Executor;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     held_purchase::hold_at,
     idempotent_purchase::buy,
     locklab_server::{Reply, Server, until},
@@ -17,7 +17,7 @@ use crate::support::{
 };
 
 /// What an answer consists of; times belong to each request.
-const ANSWER: [&str; 9] = [
+const RESULT_MEMBERS: [&str; 9] = [
     "success",
     "lock_acquired",
     "stock_before",
@@ -30,12 +30,12 @@ const ANSWER: [&str; 9] = [
 ];
 
 fn assert_same(first: &Reply, second: &Reply) {
-    for member in ANSWER {
+    for member in RESULT_MEMBERS {
         assert_eq!(first.json[member], second.json[member], "{member}: {}", second.text);
     }
 }
 
-fn was_repeated(reply: &Reply) -> bool {
+fn was_replayed(reply: &Reply) -> bool {
     reply.header("idempotency-replayed") == "true"
 }
 
@@ -49,8 +49,8 @@ async fn expire_claims(redis: &Redis) {
     let markers: Vec<String> = redis.send(&["KEYS", "answer:*"]).await;
     assert_eq!(markers.len(), 1, "{markers:?}");
     for key in [&markers[0], "lock:p"] {
-        let left: i64 = redis.send(&["PTTL", key]).await;
-        assert!((1..=60_001).contains(&left), "{key} expires in {left} ms");
+        let pttl: i64 = redis.send(&["PTTL", key]).await;
+        assert!((1..=60_001).contains(&pttl), "{key} expires in {pttl} ms");
         let () = redis.send(&["DEL", key]).await;
     }
 }
@@ -59,21 +59,21 @@ async fn expire_claims(redis: &Redis) {
 /// was faster before is no answer any more.
 #[tokio::test]
 async fn retry_after_a_disconnect_may_buy() {
-    let each = ["safe", "queue"].map(async |lock| {
+    let tasks = ["safe", "queue"].map(async |lock| {
         let server = Server::start(&[]);
         server.reset(lock, 5).await;
         let query = format!("product={lock}&lock={lock}&retry=notify&wait=60s&ttl=60s");
         let holder = server.hold(&format!("/purchase?{query}"), "work").await;
         tokio::select! {
             reply = buy(&server, &query, "key") => panic!("it has waited: {}", reply.text),
-            () = server.has_in_flight(2) => {}
+            () = server.wait_for_in_flight(2) => {}
         }
-        server.has_in_flight(1).await;
-        holder.resume().await.ended("sold");
-        buy(&server, &query, "key").await.ended("sold");
+        server.wait_for_in_flight(1).await;
+        holder.resume().await.assert_outcome("sold");
+        buy(&server, &query, "key").await.assert_outcome("sold");
         assert_eq!(sold(&server, lock).await, 2);
     });
-    join_all(each).await;
+    join_all(tasks).await;
 }
 
 /// Sent twice, bought once; another key, or a reset, buys again.
@@ -84,21 +84,21 @@ async fn same_key_replays_the_same_result() {
         let name = strategy.name;
         server.reset_for(name, name, 5).await;
         let query = format!("product={name}&lock={name}&quantity=2");
-        let first = buy(&server, &query, "one").await.ended("sold");
-        assert!(!was_repeated(&first));
-        let again = buy(&server, &query, "one").await;
-        assert!(was_repeated(&again), "{name}");
-        assert_same(&first, &again);
-        assert!(again.json["ttl_violated"].is_null(), "that is no part of the answer");
+        let first = buy(&server, &query, "one").await.assert_outcome("sold");
+        assert!(!was_replayed(&first));
+        let retry = buy(&server, &query, "one").await;
+        assert!(was_replayed(&retry), "{name}");
+        assert_same(&first, &retry);
+        assert!(retry.json["ttl_violated"].is_null(), "that is no part of the answer");
         assert_eq!(sold(&server, name).await, 2, "{name}");
         let quoted = buy(&server, &query, "\"one\"").await;
         assert_same(&first, &quoted);
         assert_eq!(buy(&server, &query, "two").await.outcome(), "sold");
         assert_eq!(sold(&server, name).await, 4, "{name}");
-        let short = buy(&server, &query, "three").await.ended("sold_out");
+        let short = buy(&server, &query, "three").await.assert_outcome("sold_out");
         assert_same(&short, &buy(&server, &query, "three").await);
         server.reset_for(name, name, 5).await;
-        assert!(!was_repeated(&buy(&server, &query, "one").await), "{name}: a reset forgets");
+        assert!(!was_replayed(&buy(&server, &query, "one").await), "{name}: a reset forgets");
         assert_eq!(sold(&server, name).await, 2, "{name}");
     }
     let series = "locklab_purchases_repeated_total";
@@ -122,10 +122,14 @@ async fn retry_after_a_lost_reply_gets_the_stored_result() {
         } else {
             assert_eq!(lost.outcome(), "unavailable", "{name}: {}", lost.text);
         }
-        let found = buy(&server, &query, "k").await;
-        assert!(found.outcome() == "sold" && was_repeated(&found), "{name}: {}", found.text);
-        assert_eq!(found.json["stock_after"], 4, "{name}");
-        assert_same(&found, &buy(&server, &query, "k").await);
+        let replayed = buy(&server, &query, "k").await;
+        assert!(
+            replayed.outcome() == "sold" && was_replayed(&replayed),
+            "{name}: {}",
+            replayed.text
+        );
+        assert_eq!(replayed.json["stock_after"], 4, "{name}");
+        assert_same(&replayed, &buy(&server, &query, "k").await);
         assert_eq!(sold(&server, name).await, 1, "{name}");
     }
 }
@@ -133,8 +137,8 @@ async fn retry_after_a_lost_reply_gets_the_stored_result() {
 /// Sent at the same instant to two servers: one of them sells, and all get its answer.
 #[tokio::test]
 async fn concurrent_requests_with_one_key_sell_once() {
-    let farm = Farm::start().await;
-    let servers = ["a", "b"].map(|_| farm.server(&[]));
+    let backends = Backends::start().await;
+    let servers = ["a", "b"].map(|_| backends.server(&[]));
     for strategy in STRATEGIES {
         let name = strategy.name;
         servers[0].reset_for(name, name, 20).await;
@@ -144,7 +148,7 @@ async fn concurrent_requests_with_one_key_sell_once() {
             assert_eq!(reply.outcome(), "sold", "{name}: {}", reply.text);
             assert_same(&replies[0], reply);
         }
-        let first = replies.iter().filter(|reply| !was_repeated(reply)).count();
+        let first = replies.iter().filter(|reply| !was_replayed(reply)).count();
         assert_eq!((first, sold(&servers[1], name).await), (1, 1), "{name}");
     }
 }
@@ -152,8 +156,8 @@ async fn concurrent_requests_with_one_key_sell_once() {
 /// The server dies after the sale and before its reply: another one knows the answer.
 #[tokio::test]
 async fn result_survives_a_server_crash() {
-    let farm = Farm::start().await;
-    let (dying, other) = (farm.server(&[]), farm.server(&[]));
+    let backends = Backends::start().await;
+    let (victim, other) = (backends.server(&[]), backends.server(&[]));
     let mut requests = Vec::new();
     for strategy in STRATEGIES {
         let after = [Step::AfterWrite, Step::AfterTake];
@@ -162,13 +166,13 @@ async fn result_survives_a_server_crash() {
         other.reset_for(name, name, 5).await;
         let path =
             format!("/purchase?product={name}&lock={name}&ttl=60s&wait=60s&{}", hold_at(step));
-        requests.push(dying.request(Method::POST, &path).header("idempotency-key", "k").send());
+        requests.push(victim.request(Method::POST, &path).header("idempotency-key", "k").send());
     }
     let kill = async {
         for strategy in STRATEGIES {
             until("it is sold", async || sold(&other, strategy.name).await == 1).await;
         }
-        dying.signal(Signal::SIGKILL);
+        victim.signal(Signal::SIGKILL);
     };
     let (replies, ()) = tokio::join!(join_all(requests), kill);
     for (strategy, reply) in STRATEGIES.iter().zip(replies) {
@@ -177,8 +181,12 @@ async fn result_survives_a_server_crash() {
         // found it before the server died.
         assert!(reply.is_err() || name == "queue", "{name}: the server died");
         let query = format!("product={name}&lock={name}");
-        let found = buy(&other, &query, "k").await;
-        assert!(found.outcome() == "sold" && was_repeated(&found), "{name}: {}", found.text);
+        let replayed = buy(&other, &query, "k").await;
+        assert!(
+            replayed.outcome() == "sold" && was_replayed(&replayed),
+            "{name}: {}",
+            replayed.text
+        );
         assert_eq!(sold(&other, name).await, 1, "{name}");
     }
 }
@@ -187,20 +195,20 @@ async fn result_survives_a_server_crash() {
 /// purchase would have been over.
 #[tokio::test]
 async fn key_of_a_crashed_purchase_becomes_free() {
-    let (redis, [dying, other]) = Redis::with_two_servers().await;
+    let (redis, [victim, other]) = Redis::with_two_servers().await;
     other.reset("p", 5).await;
     let path = "/purchase?product=p&ttl=60s&fault=pause:60s@before-write";
-    let request = dying.request(Method::POST, path).header("idempotency-key", "k").send();
+    let request = victim.request(Method::POST, path).header("idempotency-key", "k").send();
     let kill = async {
-        until("it has the key", async || dying.pauses().await == 1.0).await;
-        dying.signal(Signal::SIGKILL);
+        until("it has the key", async || victim.pauses().await == 1.0).await;
+        victim.signal(Signal::SIGKILL);
     };
     let (reply, ()) = tokio::join!(request, kill);
     assert!(reply.is_err(), "the server died");
     buy(&other, "product=p&wait=50ms", "k").await.with_status(409);
     expire_claims(&redis).await;
-    let again = buy(&other, "product=p", "k").await;
-    assert!(again.outcome() == "sold" && !was_repeated(&again), "{}", again.text);
+    let retry = buy(&other, "product=p", "k").await;
+    assert!(retry.outcome() == "sold" && !was_replayed(&retry), "{}", retry.text);
     assert_eq!(sold(&other, "p").await, 1);
 }
 
@@ -211,11 +219,11 @@ async fn unsuccessful_result_is_replayed() {
     server.reset("p", 5).await;
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let query = "product=p&lock=safe";
-    let first = buy(&server, query, "k").await.ended("busy");
+    let first = buy(&server, query, "k").await.assert_outcome("busy");
     let () = redis.send(&["DEL", "lock:p"]).await;
-    let again = buy(&server, query, "k").await;
-    assert!(was_repeated(&again));
-    assert_same(&first, &again);
+    let retry = buy(&server, query, "k").await;
+    assert!(was_replayed(&retry));
+    assert_same(&first, &retry);
     assert_eq!(buy(&server, query, "another").await.outcome(), "sold");
 }
 
@@ -224,16 +232,18 @@ async fn unsuccessful_result_is_replayed() {
 async fn outage_is_not_stored_as_a_result() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 5).await;
-    buy(&server, "product=p&lock=safe&fault=drop-reply@acquire", "k").await.ended("unavailable");
+    buy(&server, "product=p&lock=safe&fault=drop-reply@acquire", "k")
+        .await
+        .assert_outcome("unavailable");
     until("the claim is released", async || !redis.is_locked("p").await).await;
-    let again = buy(&server, "product=p&lock=safe", "k").await;
-    assert!(again.outcome() == "sold" && !was_repeated(&again), "{}", again.text);
+    let retry = buy(&server, "product=p&lock=safe", "k").await;
+    assert!(retry.outcome() == "sold" && !was_replayed(&retry), "{}", retry.text);
 }
 
 /// Redis may have noted that an order is under way although it reports a failure. No such order
 /// keeps the next one waiting.
 #[tokio::test]
-async fn an_order_that_could_not_begin_frees_its_key() {
+async fn failed_begin_frees_the_idempotency_key() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 5).await;
     // It is no list, so the script fails after its first write.
@@ -242,7 +252,7 @@ async fn an_order_that_could_not_begin_frees_its_key() {
     let first = buy(&server, query, "k").await;
     assert_ne!(first.status, StatusCode::OK, "{}", first.text);
     let () = redis.send(&["DEL", "answers:p"]).await;
-    buy(&server, query, "k").await.ended("sold");
+    buy(&server, query, "k").await.assert_outcome("sold");
 }
 
 /// A key that is in use, one that names another order, and what is no key at all.
@@ -251,15 +261,15 @@ async fn in_flight_reused_and_invalid_keys_are_rejected() {
     let server = Server::start(&[]);
     server.reset("p", 5).await;
     let slow = buy(&server, "product=p&lock=safe&ttl=60s&fault=pause:60s@work", "k");
-    let impatient = async {
-        server.stands_still(1).await;
+    let short_wait = async {
+        server.wait_for_paused(1).await;
         let reply = buy(&server, "product=p&lock=safe&wait=50ms", "k").await;
         server.end_pauses();
         reply
     };
-    let (slow, impatient) = tokio::join!(slow, impatient);
-    assert_eq!((slow.outcome(), impatient.status), ("sold", StatusCode::CONFLICT));
-    assert!(!impatient.header("retry-after").is_empty(), "{}", impatient.text);
+    let (slow, short_wait) = tokio::join!(slow, short_wait);
+    assert_eq!((slow.outcome(), short_wait.status), ("sold", StatusCode::CONFLICT));
+    assert!(!short_wait.header("retry-after").is_empty(), "{}", short_wait.text);
     for other in ["product=p&lock=safe&quantity=2", "product=p&lock=fenced"] {
         let reply = buy(&server, other, "k").await.with_status(422);
         assert!(reply.json["detail"].as_str().unwrap().contains("safe: 1 p"), "{}", reply.text);
@@ -269,8 +279,8 @@ async fn in_flight_reused_and_invalid_keys_are_rejected() {
         assert_eq!(reply.json["parameter"], "Idempotency-Key");
     }
     let request = server.request(Method::POST, "/purchase?product=p");
-    let twice = request.header("idempotency-key", "a").header("idempotency-key", "b");
-    assert_eq!(server.exchange(twice).await.status, StatusCode::BAD_REQUEST);
+    let duplicate = request.header("idempotency-key", "a").header("idempotency-key", "b");
+    assert_eq!(server.exchange(duplicate).await.status, StatusCode::BAD_REQUEST);
     assert_eq!(sold(&server, "p").await, 1);
 }
 
@@ -291,11 +301,11 @@ async fn cart_has_one_stored_result() {
             let request = server.request(Method::POST, &path).json(&json!({ "items": items }));
             server.exchange(request.header("idempotency-key", "k")).await
         };
-        let first = send([b, a], "given").await.ended("sold");
-        let again = send([b, a], "given").await;
-        assert!(was_repeated(&again), "{name}");
-        assert_same(&first, &again);
-        assert_eq!(first.json["items"], again.json["items"], "{name}");
+        let first = send([b, a], "given").await.assert_outcome("sold");
+        let retry = send([b, a], "given").await;
+        assert!(was_replayed(&retry), "{name}");
+        assert_same(&first, &retry);
+        assert_eq!(first.json["items"], retry.json["items"], "{name}");
         // It is another order.
         send([a, b], "sorted").await.with_status(422);
         assert_eq!((sold(&server, a).await, sold(&server, b).await), (1, 1), "{name}");
@@ -307,27 +317,27 @@ async fn cart_has_one_stored_result() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn locked_result_is_not_reported_as_unsold() {
-    let farm = Farm::with_mysql().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_mysql().await;
+    let server = backends.server(&[]);
     let product = "locked-answer";
     server.reset(product, 5).await;
     let query = format!("product={product}&lock=mysql-atomic");
-    let first = buy(&server, &query, "one").await.ended("sold");
-    let mut other = farm.mysql.connect().await;
+    let first = buy(&server, &query, "one").await.assert_outcome("sold");
+    let mut other = backends.mysql.connect().await;
     let lock = format!(
         "SELECT answer FROM locklab_answers WHERE answer LIKE '%{}%' FOR UPDATE",
         first.json["order_id"].as_str().unwrap()
     );
     other.execute("BEGIN").await.unwrap();
     assert_eq!(other.fetch_all(sqlx::AssertSqlSafe(&*lock)).await.unwrap().len(), 1);
-    let meanwhile = buy(&server, &format!("{query}&wait=300ms"), "one").await;
+    let concurrent = buy(&server, &format!("{query}&wait=300ms"), "one").await;
     // The key is in use, or the store timed out. Neither claims that nothing was sold.
-    let honest = [StatusCode::CONFLICT, StatusCode::SERVICE_UNAVAILABLE];
-    assert!(honest.contains(&meanwhile.status), "{}", meanwhile.text);
+    let acceptable = [StatusCode::CONFLICT, StatusCode::SERVICE_UNAVAILABLE];
+    assert!(acceptable.contains(&concurrent.status), "{}", concurrent.text);
     other.execute("ROLLBACK").await.unwrap();
-    let again = buy(&server, &query, "one").await;
-    assert!(was_repeated(&again), "{}", again.text);
-    assert_same(&first, &again);
+    let retry = buy(&server, &query, "one").await;
+    assert!(was_replayed(&retry), "{}", retry.text);
+    assert_same(&first, &retry);
 }
 
 /// While others have all connections, nobody knows what became of an earlier request: it is not
@@ -335,14 +345,14 @@ async fn locked_result_is_not_reported_as_unsold() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn pool_exhaustion_is_not_reported_as_unsold() {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&["--postgres-pool-size", "1"]);
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&["--postgres-pool-size", "1"]);
     server.reset("p", 9).await;
     let query = "product=p&lock=postgres-row";
-    buy(&server, query, "one").await.ended("sold");
+    buy(&server, query, "one").await.assert_outcome("sold");
     let _holder = server.hold(&format!("/purchase?{query}&wait=60s"), "work").await;
-    let again = buy(&server, &format!("{query}&wait=100ms"), "one").await;
-    assert_ne!(again.json["outcome"], "busy", "{}", again.text);
+    let retry = buy(&server, &format!("{query}&wait=100ms"), "one").await;
+    assert_ne!(retry.json["outcome"], "busy", "{}", retry.text);
 }
 
 /// An order that takes longer than anybody expected has lost its claim to the key. Another order
@@ -354,16 +364,16 @@ async fn key_takeover_keeps_one_result() {
     let query = format!("product=p&ttl=60s&{}", hold_at("before-write"));
     let larger = format!("{query}&quantity=5");
     let takeover = async {
-        server.stands_still(1).await;
+        server.wait_for_paused(1).await;
         expire_claims(&redis).await;
         buy(&other, &larger, "k").await
     };
     let slow = async {
         let resume = async {
-            other.stands_still(1).await;
+            other.wait_for_paused(1).await;
             server.end_pauses();
         };
-        tokio::join!(buy(&server, &query, "k"), resume).0.ended("sold");
+        tokio::join!(buy(&server, &query, "k"), resume).0.assert_outcome("sold");
         other.end_pauses();
     };
     tokio::join!(takeover, slow).0.with_status(422);

@@ -9,7 +9,7 @@ use crate::support::{
     binary::command,
     cpu_budget::{Share, reserve},
     locklab_server::{Server, assert_sold, until},
-    redis_server::{Redis, at_redis},
+    redis_server::{Redis, redis_strategies},
 };
 
 async fn limit(redis: &Redis, spare: u64) {
@@ -26,11 +26,11 @@ async fn reset_frees_memory_in_a_full_redis() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 1_000_000).await;
     let buy = "/purchase?product=p&lock=atomic";
-    assert_eq!(server.post_once(buy, "first").await.outcome(), "sold");
+    assert_eq!(server.post_with_key(buy, "first").await.outcome(), "sold");
     limit(&redis, 500_000).await;
     let mut sold = 1;
     let refused = loop {
-        let reply = server.post_once(buy, &format!("{sold}")).await;
+        let reply = server.post_with_key(buy, &format!("{sold}")).await;
         if reply.status != StatusCode::OK {
             break reply;
         }
@@ -58,22 +58,22 @@ async fn reset_frees_memory_in_a_full_redis() {
     assert_eq!(server.post("/reset?product=p&stock=9").await.status, StatusCode::OK);
     let answers: Vec<String> = redis.send(&["KEYS", "answer*"]).await;
     assert_eq!(answers, [""; 0]);
-    server.ready().await;
-    assert_eq!(server.post_once(buy, "first").await.outcome(), "sold");
+    server.wait_until_ready().await;
+    assert_eq!(server.post_with_key(buy, "first").await.outcome(), "sold");
 }
 
 /// What fills it is none of ours: products are put on sale nevertheless.
 #[tokio::test]
 async fn reset_works_in_a_full_redis() {
     let (redis, server) = Redis::with_server(&[]).await;
-    for strategy in at_redis() {
+    for strategy in redis_strategies() {
         server.reset(strategy.name, 3).await;
         let buy = format!("/purchase?product={0}&lock={0}", strategy.name);
         assert_eq!(server.post(&buy).await.outcome(), "sold");
     }
     let () = redis.send(&["SET", "somebody's", &"x".repeat(1_000_000)]).await;
     let () = redis.send(&["CONFIG", "SET", "maxmemory", "1000000"]).await;
-    for strategy in at_redis() {
+    for strategy in redis_strategies() {
         let name = strategy.name;
         server.post(&format!("/reset?product={name}&stock=2&lock={name}")).await.with_status(200);
         assert_eq!(server.get(&format!("/stock/{name}")).await.json["stock"], 2, "{name}");
@@ -81,8 +81,8 @@ async fn reset_works_in_a_full_redis() {
     }
     let () = redis.send(&["DEL", "somebody's"]).await;
     let () = redis.send(&["CONFIG", "SET", "maxmemory", "0"]).await;
-    server.ready().await;
-    for strategy in at_redis() {
+    server.wait_until_ready().await;
+    for strategy in redis_strategies() {
         let buy = format!("/purchase?product={0}&lock={0}&retry=jitter&wait=60s", strategy.name);
         assert_eq!(server.post(&buy).await.outcome(), "sold", "{}", strategy.name);
     }
@@ -100,12 +100,12 @@ async fn idle_products_expire() {
         assert_eq!(server.post(&buy).await.outcome(), "sold");
     }
     until("it is forgotten", async || {
-        server.post("/purchase?product=wanted&lock=safe").await.ended("sold_out");
+        server.post("/purchase?product=wanted&lock=safe").await.assert_outcome("sold_out");
         server.get("/stock/unwanted").await.status == StatusCode::NOT_FOUND
     })
     .await;
-    let left: Vec<String> = redis.send(&["KEYS", "*unwanted"]).await;
-    assert_eq!(left, [""; 0]);
+    let remaining: Vec<String> = redis.send(&["KEYS", "*unwanted"]).await;
+    assert_eq!(remaining, [""; 0]);
     assert_eq!(server.audit("wanted").await["sold"], 1);
     assert_eq!(server.post("/purchase").await.outcome(), "sold", "newcomers find something");
 }
@@ -116,7 +116,7 @@ async fn idle_products_expire() {
 async fn expired_default_product_is_recreated() {
     let (redis, server) = Redis::with_server(&[]).await;
     // It is put on sale in the background.
-    server.sells("/purchase").await;
+    server.wait_for_sale("/purchase").await;
     let () = redis.send(&["DEL", "inventory:default", "ledger:default"]).await;
     let is_restocked = async || server.post("/purchase").await.json["stock_before"] == 100;
     until("it sells from the initial stock again", is_restocked).await;
@@ -142,7 +142,7 @@ fn on_a_small_disk(folder: &str) -> (Server, PathBuf) {
     };
     command.arg(plain.get_program()).args(plain.get_args());
     // While the disk is full, there is much to be told.
-    let server = Server::run(command).unheard();
+    let server = Server::run(command).discard_log();
     let disk = PathBuf::from(format!("/proc/{}/root{folder}", server.pid()));
     (server, disk)
 }

@@ -21,22 +21,22 @@ use crate::support::{
     locklab_server::{assert_sold, count, until},
     raw_client::Client,
     redis_server::Redis,
-    simulated_shops::{REDIS, Simulated, after, ms},
+    simulated_shops::{REDIS, SimulatedShops, after, ms},
 };
 
 const ELECTIONS: &str = "locklab_queue_elections_total";
 const WAITING: &str = "locklab_queue_waiting";
 
 /// An order whose buyer waits for so many ms.
-fn waiting(shops: &Simulated, wait_ms: u64, ttl_ms: u64, work_ms: u64) -> Order {
-    let patience = RetryOptions { wait: ms(wait_ms), ..RetryOptions::default() };
-    Order { patience, ..shops.order(ttl_ms, work_ms) }
+fn waiting(shops: &SimulatedShops, wait_ms: u64, ttl_ms: u64, work_ms: u64) -> Order {
+    let retry_options = RetryOptions { wait: ms(wait_ms), ..RetryOptions::default() };
+    Order { patience: retry_options, ..shops.order(ttl_ms, work_ms) }
 }
 
 /// A lease is not renewed for ever, so the consumer takes one that lasts for the work.
 #[tokio::test(start_paused = true)]
 async fn consumer_lease_covers_long_work() {
-    let shops = Simulated::selling(Queue, 5).await;
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
     shops.buy(waiting(&shops, 60_000, 100, 25_000), Outcome::Sold).await;
 }
 
@@ -44,7 +44,7 @@ async fn consumer_lease_covers_long_work() {
 /// have left: it would never again be in time for anybody.
 #[tokio::test(start_paused = true)]
 async fn consumer_skips_tickets_that_would_time_out() {
-    let shops = Simulated::selling(Queue, 100).await;
+    let shops = SimulatedShops::with_stock(Queue, 100).await;
     let (sold, end) = (Cell::new(0), Instant::now() + ms(60_000));
     let buyers = (0..3).map(async |_| {
         while Instant::now() < end {
@@ -116,10 +116,10 @@ async fn ticket_that_would_time_out_is_rejected() {
         assert!(rejected.text.contains("in the queue as 1 × `delay`"), "{}", rejected.text);
         // The estimate uses the purchase's own delay: a quick one is admitted, and times out.
         let quick = "/purchase?product=p&lock=queue&delay=1ms&wait=500ms";
-        server.post(quick).await.with_status(200).ended("busy");
+        server.post(quick).await.with_status(200).assert_outcome("busy");
         redis.release("p").await;
     };
-    server.post_and(&format!("{buy}&wait=60s"), second).await.ended("sold");
+    server.post_while(&format!("{buy}&wait=60s"), second).await.assert_outcome("sold");
 }
 
 /// A server stands for election until the last of its buyers has left.
@@ -133,11 +133,11 @@ async fn server_stays_a_candidate_while_it_has_waiters() {
         until("the first waits", async || server.metric(WAITING).await == 1.0).await;
         let client = Client::send(&server, buy).await;
         until("both wait", async || server.metric(WAITING).await == 2.0).await;
-        client.hang_up().await;
+        client.disconnect().await;
         until("one has left", async || server.metric(WAITING).await == 1.0).await;
         redis.release("p").await;
     };
-    server.post_and(buy, other).await.ended("sold");
+    server.post_while(buy, other).await.assert_outcome("sold");
 }
 
 /// Two servers, one consumer: whoever it is serves the tickets of both, one after the other.
@@ -165,42 +165,43 @@ async fn one_consumer_serves_two_servers() {
 /// no longer. The dead server's ticket is served too, once.
 #[tokio::test(start_paused = true)]
 async fn a_killed_consumer_costs_one_lease() {
-    let shops = Simulated::selling(Queue, 5).await;
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
     let order = || waiting(&shops, 60_000, 5_000, 1);
-    let dying = Order { faults: shops.fault("pause:20s@work"), ..order() };
+    let victim = Order { faults: shops.fault("pause:20s@work"), ..order() };
     let other = after(500, async || {
         // To all others, a process that is cut off for ever is dead.
         shops.cut(&[REDIS], 600_000);
         shops.buy_from(1, order(), Outcome::Sold).await
     });
-    let (_, other) = tokio::join!(shops.purchase(0, dying), other);
+    let (_, other) = tokio::join!(shops.purchase(0, victim), other);
     assert!((ms(4_400)..ms(4_700)).contains(&other.wait), "{other:?}");
-    shops.has_sold("p", 2).await;
+    shops.assert_sold("p", 2).await;
 }
 
 /// A buyer's server dies, and another one works on its ticket past the buyer's deadline. The dead
 /// server cannot cancel the ticket, and still nothing is sold for it.
 #[tokio::test(start_paused = true)]
 async fn dead_servers_ticket_expires_during_the_work() {
-    let shops = Simulated::selling(Queue, 5).await;
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
     // No consumer is elected before that server is dead.
     shops.occupy(&[REDIS], "p", 1_000);
-    let dying = Order { faults: shops.fault("pause:5s@work"), ..waiting(&shops, 5_000, 60_000, 1) };
+    let victim =
+        Order { faults: shops.fault("pause:5s@work"), ..waiting(&shops, 5_000, 60_000, 1) };
     let other = after(500, async || {
         shops.cut(&[REDIS], 600_000);
         shops.buy_from(1, waiting(&shops, 60_000, 60_000, 1), Outcome::Sold).await
     });
-    tokio::join!(shops.purchase(0, dying), other);
+    tokio::join!(shops.purchase(0, victim), other);
     let pauses = shops.metric("locklab_faults_injected_total{fault=\"pause\"}");
     assert_eq!(pauses, 1.0, "the work started in time");
-    shops.has_sold("p", 1).await;
+    shops.assert_sold("p", 1).await;
 }
 
 /// The consumer is partitioned past its lease, just before its write. The next consumer serves the
 /// ticket with a newer fencing token, and the stale write changes nothing.
 #[tokio::test(start_paused = true)]
 async fn paused_consumer_is_fenced() {
-    let shops = Simulated::selling(Queue, 5).await;
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
     let order = || waiting(&shops, 60_000, 600, 1);
     let stale = Order { faults: shops.fault("pause:5s@write"), ..order() };
     let next = after(100, async || {
@@ -210,7 +211,7 @@ async fn paused_consumer_is_fenced() {
     });
     let (first, _) = tokio::join!(shops.buy(stale, Outcome::Sold), next);
     assert!(first.lines[0].fencing_token >= Some(2), "{first:?}");
-    after(10_000, async || shops.has_sold("p", 2).await).await;
+    after(10_000, async || shops.assert_sold("p", 2).await).await;
 }
 
 /// A fault strikes the consumer at the first delivery of a ticket: the ticket is delivered again,
@@ -220,10 +221,10 @@ async fn redelivered_ticket_is_sold_once() {
     for fault in
         ["crash@before-write", "crash@after-write", "drop-reply@write", "drop-reply@enqueue"]
     {
-        let shops = Simulated::selling(Queue, 5).await;
+        let shops = SimulatedShops::with_stock(Queue, 5).await;
         let order = Order { faults: shops.fault(fault), ..waiting(&shops, 60_000, 300, 1) };
         shops.buy(order, Outcome::Sold).await;
-        after(10_000, async || shops.has_sold("p", 1).await).await;
+        after(10_000, async || shops.assert_sold("p", 1).await).await;
     }
 }
 
@@ -234,16 +235,16 @@ async fn cancelled_ticket_is_not_sold() {
     server.reset("p", 5).await;
     // Nobody can be elected, so nobody is served.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
-    server.post("/purchase?product=p&lock=queue&wait=200ms").await.ended("busy");
+    server.post("/purchase?product=p&lock=queue&wait=200ms").await.assert_outcome("busy");
     let waiting = async || redis.send::<i64>(&["LLEN", "queue:p"]).await;
     assert_eq!(waiting().await, 0, "whoever gives up takes nobody's place");
     let others = async {
         until("it waits", async || waiting().await == 1).await;
         server.post("/purchase?product=p&lock=queue&wait=200ms").await;
-        let left: i64 = redis.send(&["PTTL", "queue:p"]).await;
-        assert!(left > 30_000, "{left} ms: the queue lasts for those who wait longer");
+        let pttl: i64 = redis.send(&["PTTL", "queue:p"]).await;
+        assert!(pttl > 30_000, "{pttl} ms: the queue lasts for those who wait longer");
     };
-    server.hang_up_after("/purchase?product=p&lock=queue&wait=60s", others).await;
+    server.disconnect_after("/purchase?product=p&lock=queue&wait=60s", others).await;
     until("nobody waits", async || server.metric(WAITING).await == 0.0).await;
     assert_eq!(waiting().await, 0, "nor does whoever hangs up");
     let () = redis.send(&["DEL", "lock:p"]).await;
@@ -265,7 +266,7 @@ async fn lost_enqueue_reply_is_not_reported_as_rejected() {
         redis.release("p").await;
     };
     let path = "/purchase?product=p&lock=queue&ttl=60s&wait=60s&fault=drop-reply@enqueue";
-    server.post_and(path, serve).await.with_status(200).ended("sold");
+    server.post_while(path, serve).await.with_status(200).assert_outcome("sold");
     assert_sold(&server.audit("p").await, 1);
 }
 
@@ -273,24 +274,24 @@ async fn lost_enqueue_reply_is_not_reported_as_rejected() {
 /// their time is over, and then it is not.
 #[tokio::test(start_paused = true)]
 async fn tickets_of_a_dead_server_expire() {
-    let shops = Simulated::selling(Queue, 5).await;
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
     // Nobody is elected while they are in time.
     shops.occupy(&[REDIS], "p", 8_200);
     let buy = async |process| shops.purchase(process, waiting(&shops, 8_000, 5_000, 1)).await;
     let other = after(500, async || {
         // To all others, a process that is cut off for ever is dead.
         shops.cut(&[REDIS], 600_000);
-        let turned_away = after(7_000, async || buy(1).await).await;
-        assert!(matches!(turned_away.failure, Some(Failure::QueueFull(_))), "{turned_away:?}");
+        let rejected = after(7_000, async || buy(1).await).await;
+        assert!(matches!(rejected.failure, Some(Failure::QueueFull(_))), "{rejected:?}");
         assert_eq!(after(1_000, async || buy(1).await).await.outcome, Outcome::Sold);
     });
     tokio::join!(join_all((0..QUEUE_MAX).map(|_| buy(0))), other);
-    shops.has_sold("p", 1).await;
+    shops.assert_sold("p", 1).await;
 }
 
 /// A server that stops in the middle of a ticket resigns: its lease is released.
 #[tokio::test]
-async fn a_server_that_stops_resigns() {
+async fn server_resigns_on_shutdown() {
     let (redis, server) = Redis::with_server(&["--drain-timeout", "200ms"]).await;
     server.reset("p", 5).await;
     // Work that took as long as the wait would be answered "busy" at once.
@@ -301,7 +302,7 @@ async fn a_server_that_stops_resigns() {
         server.signal(Signal::SIGTERM);
     };
     let (_, ()) = tokio::join!(request, stop);
-    server.ended().await;
+    server.wait().await;
     assert!(!redis.is_locked("p").await, "the lease was released");
 }
 
@@ -314,14 +315,14 @@ async fn malformed_entry_does_not_block_the_queue() {
     let add = "return redis.call('RPUSH', 'queue:p', \
                '\\255', '99999999999999999999999 \\255', 'no ticket')";
     assert_eq!(redis.send::<i64>(&["EVAL", add, "0"]).await, 3);
-    server.post("/purchase?product=p&lock=queue&wait=60s").await.ended("sold");
+    server.post("/purchase?product=p&lock=queue&wait=60s").await.assert_outcome("sold");
     until("nothing is left", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 0).await;
 }
 
 /// A queue that has lost its tickets is looked at again, but not in a frenzy.
 #[tokio::test(start_paused = true)]
 async fn empty_queue_is_not_busy_polled() {
-    let shops = Simulated::selling(Queue, 5).await;
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
     shops.occupy(&[REDIS], "p", 60_000);
     let lose = after(100, async || {
         shops.send(&[REDIS], &["DEL", "queue:p", "lock:p"]);

@@ -20,11 +20,11 @@ use tokio::time::{self, Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     cpu_budget::{Share, reserve},
     idempotent_purchase::buy,
     in_process_lab::{PAUSE, open, paused, product, resume},
-    lock_harness::{Bench, TTL},
+    lock_harness::{LockHarness, TTL},
     locklab_server::{Reply, Server, assert_sold, count, until},
     redis_server::Redis,
 };
@@ -33,8 +33,8 @@ use crate::support::{
 #[tokio::test]
 #[ignore = "slow"]
 async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
-    let farm = Farm::start().await;
-    let lab = open(&farm).await;
+    let backends = Backends::start().await;
+    let lab = open(&backends).await;
     for row in STRATEGIES.iter().filter(|it| it.family == Family::Lock) {
         let product = product(&lab, row.id, 7).await;
         // Other holders pause after their last check, so no renewal detects the reset first.
@@ -81,7 +81,7 @@ async fn a_key_from_before_a_reset_sells_nothing() {
     };
     let (first, ()) = tokio::join!(buy(&server, query, "k"), reset);
     assert_eq!(first.outcome(), "conflict", "{}", first.text);
-    buy(&server, query, "k").await.ended("sold");
+    buy(&server, query, "k").await.assert_outcome("sold");
     assert_eq!(server.audit("p").await["sold"], 1);
 }
 
@@ -107,8 +107,8 @@ async fn a_key_from_before_a_reset_sells_nothing_without_a_lock() {
 /// there is another reset, for leases may have been forgotten already.
 #[tokio::test]
 async fn interrupted_reset_keeps_the_product_closed() {
-    let farm = Farm::start().await;
-    let server = farm.server(&[]);
+    let backends = Backends::start().await;
+    let server = backends.server(&[]);
     for strategy in STRATEGIES {
         let name = strategy.name;
         server.reset_for(name, name, 9).await;
@@ -118,14 +118,14 @@ async fn interrupted_reset_keeps_the_product_closed() {
         match strategy.store {
             Store::Redis => {
                 let ledger = format!("ledger:{name}");
-                let () = farm.redis.send(&["HSET", &ledger, "generation", ""]).await;
+                let () = backends.redis.send(&["HSET", &ledger, "generation", ""]).await;
             }
-            Store::Postgres => farm.postgres.run(&closed).await,
-            Store::MySql => farm.mysql.run(&closed).await,
+            Store::Postgres => backends.postgres.run(&closed).await,
+            Store::MySql => backends.mysql.run(&closed).await,
         }
         assert_eq!(server.post(&buy).await.outcome(), "conflict", "{name}");
         // Each product has keys of its own.
-        assert_eq!(server.post_once(&buy, "key").await.outcome(), "conflict", "{name}");
+        assert_eq!(server.post_with_key(&buy, "key").await.outcome(), "conflict", "{name}");
         let audit = server.audit_for(name, name).await;
         assert_eq!(audit["sold"], 0, "{name}");
         server.reset_for(name, name, 9).await;
@@ -136,13 +136,13 @@ async fn interrupted_reset_keeps_the_product_closed() {
 /// A reset waits for the row of its product. A cart that has locked it does not wait for others.
 #[tokio::test]
 async fn cart_does_not_block_a_reset() {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
     for product in ["a", "z"] {
         server.reset_for("postgres-row", product, 9).await;
     }
-    farm.postgres.run("UPDATE locklab_products SET generation = '' WHERE product = 'a'").await;
-    let mut other = farm.postgres.connect().await;
+    backends.postgres.run("UPDATE locklab_products SET generation = '' WHERE product = 'a'").await;
+    let mut other = backends.postgres.connect().await;
     for sql in ["BEGIN", "SELECT stock FROM locklab_products WHERE product = 'z' FOR UPDATE"] {
         other.execute(sql).await.unwrap();
     }
@@ -161,8 +161,8 @@ async fn a_reset_empties_the_queue() {
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let early = server.race(BUYERS, "product=p&lock=queue&delay=1s&wait=60s");
     let late = async {
-        let are_there = async || redis.send::<usize>(&["LLEN", "queue:p"]).await == BUYERS;
-        until("they wait", are_there).await;
+        let are_queued = async || redis.send::<usize>(&["LLEN", "queue:p"]).await == BUYERS;
+        until("they wait", are_queued).await;
         server.reset("p", 9).await;
         server.post("/purchase?product=p&lock=queue&wait=20s").await
     };
@@ -179,12 +179,12 @@ async fn lock_service_outage_affects_no_other_strategy() {
     let redis = Redis::start().await;
     let server = redis.server(&["--etcd-endpoints", "http://127.0.0.1:1"]);
     server.reset("p", 9).await;
-    server.post("/purchase?product=p&lock=safe").await.ended("sold");
+    server.post("/purchase?product=p&lock=safe").await.assert_outcome("sold");
     let reply = server.post("/reset?product=p&stock=2&lock=etcd").await.with_status(503);
     let detail = reply.json["detail"].as_str().unwrap();
     assert!(detail.contains("etcd") && detail.contains("was reset anyway"), "{detail}");
     for outcome in ["sold", "sold", "sold_out"] {
-        server.post("/purchase?product=p&lock=safe").await.ended(outcome);
+        server.post("/purchase?product=p&lock=safe").await.assert_outcome(outcome);
     }
     assert_sold(&server.audit("p").await, 2);
 }
@@ -193,30 +193,30 @@ async fn lock_service_outage_affects_no_other_strategy() {
 /// with their records, and then nothing else tells of it.
 #[tokio::test]
 async fn replaced_store_is_reported() {
-    let farm = Farm::start().await;
-    let server = farm.server(&[]);
+    let backends = Backends::start().await;
+    let server = backends.server(&[]);
     for name in ["atomic", "postgres-atomic", "mysql-atomic"] {
         server.reset_for(name, name, 9).await;
-        let found = server.audit_for(name, name).await;
-        assert_eq!(found["gaps"], json!([]), "{name}: {found}");
+        let audit = server.audit_for(name, name).await;
+        assert_eq!(audit["gaps"], json!([]), "{name}: {audit}");
         // The mark of the server is at the end. If it had none, another digit would change nothing.
         let other = format!(
             "UPDATE locklab_products SET generation = CONCAT(generation, '0') \
              WHERE product = '{name}'"
         );
         match name {
-            "postgres-atomic" => farm.postgres.run(&other).await,
-            "mysql-atomic" => farm.mysql.run(&other).await,
+            "postgres-atomic" => backends.postgres.run(&other).await,
+            "mysql-atomic" => backends.mysql.run(&other).await,
             _ => {
                 let ledger = format!("ledger:{name}");
-                let now: String = farm.redis.send(&["HGET", &ledger, "generation"]).await;
+                let now: String = backends.redis.send(&["HGET", &ledger, "generation"]).await;
                 let other = format!("{now}0");
-                let () = farm.redis.send(&["HSET", &ledger, "generation", &other]).await;
+                let () = backends.redis.send(&["HSET", &ledger, "generation", &other]).await;
             }
         }
-        let found = server.audit_for(name, name).await;
-        let gap = found["gaps"][0].as_str().unwrap_or_default();
-        assert!(found["ok"] == true && gap.contains("restarted or replaced"), "{name}: {found}");
+        let audit = server.audit_for(name, name).await;
+        let gap = audit["gaps"][0].as_str().unwrap_or_default();
+        assert!(audit["ok"] == true && gap.contains("restarted or replaced"), "{name}: {audit}");
     }
 }
 
@@ -273,20 +273,20 @@ async fn no_lease_is_handed_over_across_a_reset() {
     proxy.held().await;
     other.reset("p", 1).await;
     let after = buy(1);
-    server.has_waiters("safe", 1).await;
+    server.wait_for_waiters("safe", 1).await;
     proxy.pass();
     for (buyer, outcome) in [(before, "sold_out"), (after, "sold")] {
-        Reply::to(buyer).await.ended(outcome);
+        Reply::to(buyer).await.assert_outcome(outcome);
     }
 }
 
 /// A reset ends the session that holds the lock, and not those that wait for it.
 #[tokio::test]
 async fn reset_ends_the_holder_and_spares_waiters() {
-    let bench = Bench::new("postgres-advisory", RedisMode::Multiplexed).await;
-    let (lock, product) = (&bench.lock, Product::default());
-    let _holder = bench.acquire(&product).await.expect("nobody holds it");
-    let (claim, gone) = (bench.claim(&product), CancellationToken::new());
+    let harness = LockHarness::new("postgres-advisory", RedisMode::Multiplexed).await;
+    let (lock, product) = (&harness.lock, Product::default());
+    let _holder = harness.acquire(&product).await.expect("nobody holds it");
+    let (claim, cancel) = (harness.claim(&product), CancellationToken::new());
     let reset = async {
         let names = [product.clone()];
         until("somebody waits", async || {
@@ -296,7 +296,7 @@ async fn reset_ends_the_holder_and_spares_waiters() {
         .await;
         lock.clear(&product).await.unwrap();
     };
-    let limit = WaitLimit { until: Instant::now() + TTL, gone: &gone };
+    let limit = WaitLimit { until: Instant::now() + TTL, gone: &cancel };
     let (next, ()) = tokio::join!(lock.queue(&claim, limit), reset);
     assert!(matches!(next, Ok(Attempt::Granted(_))), "{next:?}");
 }
@@ -304,14 +304,14 @@ async fn reset_ends_the_holder_and_spares_waiters() {
 /// Other programs may share the lock of a product. A reset ends the sessions of all of them.
 #[tokio::test]
 async fn reset_ends_all_holders_of_a_shared_lock() {
-    let bench = Bench::new("postgres-advisory", RedisMode::Multiplexed).await;
-    let (postgres, product) = (&bench.farm.postgres, Product::default());
+    let harness = LockHarness::new("postgres-advisory", RedisMode::Multiplexed).await;
+    let (postgres, product) = (&harness.backends.postgres, Product::default());
     let share = format!("SELECT pg_advisory_lock_shared({})", Advisory::key(&product));
     let mut sharers = [postgres.connect().await, postgres.connect().await];
     for sharer in &mut sharers {
         sharer.execute(sqlx::AssertSqlSafe(&*share)).await.unwrap();
     }
-    bench.lock.clear(&product).await.unwrap();
+    harness.lock.clear(&product).await.unwrap();
     for sharer in &mut sharers {
         sharer.execute("SELECT 1").await.expect_err("its session was ended");
     }
@@ -321,12 +321,12 @@ async fn reset_ends_all_holders_of_a_shared_lock() {
 /// be in the next one, and a reset here must not end its sessions.
 #[tokio::test]
 async fn a_reset_leaves_other_databases_alone() {
-    let bench = || Bench::new("postgres-advisory", RedisMode::Multiplexed);
-    let (here, there) = tokio::join!(bench(), bench());
+    let harness = || LockHarness::new("postgres-advisory", RedisMode::Multiplexed);
+    let (local, remote) = tokio::join!(harness(), harness());
     let product = Product::default();
-    let ours = here.acquire(&product).await.expect("nobody holds it");
-    let theirs = there.acquire(&product).await.expect("it is another lock");
-    here.lock.clear(&product).await.unwrap();
+    let ours = local.acquire(&product).await.expect("nobody holds it");
+    let theirs = remote.acquire(&product).await.expect("it is another lock");
+    local.lock.clear(&product).await.unwrap();
     assert!(!ours.confirm().await, "the reset has ended this session");
     assert_eq!(theirs.release().await, ReleaseOutcome::Released);
 }

@@ -6,7 +6,7 @@ use locklab_shop::strategy::{StrategyId, server::Backend, table::STRATEGIES};
 use strum::EnumCount;
 use tokio::time::{self, Duration};
 
-use crate::support::{backends::Farm, locklab_server::Server, proxy::Proxy};
+use crate::support::{backends::Backends, locklab_server::Server, proxy::Proxy};
 
 /// The requests of one purchase to its lock service and its store, pings included. Under a lock, a
 /// purchase first reads the product's generation, so that a reset can reject its write.
@@ -56,15 +56,15 @@ const PURCHASES_MAX: usize = 300;
 const QUIET: Duration = Duration::from_millis(15);
 
 /// A server without a history, which reaches every backend through one of these proxies.
-async fn server_behind_proxies(farm: &Farm) -> (Server, Vec<(Backend, Proxy)>) {
-    let mysql = format!("{}?ssl-mode=DISABLED", farm.mysql.url);
+async fn server_behind_proxies(backends: &Backends) -> (Server, Vec<(Backend, Proxy)>) {
+    let mysql = format!("{}?ssl-mode=DISABLED", backends.mysql.url);
     let (mut arguments, mut proxies) = (vec!["--history=0".to_owned()], Vec::new());
     for (backend, flag, url) in [
-        (Backend::Redis, "redis-url", farm.redis.url()),
-        (Backend::Redlock, "redlock-urls", farm.redlock_urls()),
-        (Backend::Etcd, "etcd-endpoints", farm.etcd.endpoints()),
-        (Backend::ZooKeeper, "zookeeper-hosts", farm.zookeeper.hosts.clone()),
-        (Backend::Postgres, "postgres-url", farm.postgres.url.clone()),
+        (Backend::Redis, "redis-url", backends.redis.url()),
+        (Backend::Redlock, "redlock-urls", backends.redlock_urls()),
+        (Backend::Etcd, "etcd-endpoints", backends.etcd.endpoints()),
+        (Backend::ZooKeeper, "zookeeper-hosts", backends.zookeeper.hosts.clone()),
+        (Backend::Postgres, "postgres-url", backends.postgres.url.clone()),
         (Backend::MySql, "mysql-url", mysql),
     ] {
         let address = url.split(['@', '/', ',']).find(|part| part.contains("127.0.0.1:")).unwrap();
@@ -90,7 +90,7 @@ async fn assert_mode(
     let mut others: BTreeMap<usize, usize> = BTreeMap::new();
     for _ in 0..PURCHASES_MAX {
         let before = requests();
-        server.post(&path).await.ended("sold");
+        server.post(&path).await.assert_outcome("sold");
         let mut after = before;
         while after != requests() {
             after = requests();
@@ -113,11 +113,11 @@ async fn assert_mode(
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_strategy_takes_its_exact_number_of_round_trips() {
-    let farm = Farm::start().await;
-    let (server, proxies) = server_behind_proxies(&farm).await;
+    let backends = Backends::start().await;
+    let (server, proxies) = server_behind_proxies(&backends).await;
     for (row, (lock, expected)) in STRATEGIES.iter().zip(ROUND_TRIPS) {
         assert_eq!(row.name, lock);
-        server.offers(lock).await;
+        server.wait_until_available(lock).await;
         server.reset_for(lock, lock, PURCHASES_MAX as u64).await;
         let used = [row.backend, Backend::from(row.store)];
         let used = proxies.iter().filter(|(backend, _)| used.contains(backend));

@@ -33,12 +33,13 @@ use crate::support::{
     redis_server::Redis,
     sql_servers::{MySql, Postgres},
     stock_driver::{
-        At::{Kept, Never, Now},
-        Do::{
-            self, Abandon, AbandonAsAnother, Add, Begin, BeginAgain, BeginBriefly, Close, Conclude,
-            Evidence, Keep, Open, Raise, Read, Reset, Take, TakeOnce, Tally, Write, WriteOnce,
+        GenerationRef::{Kept, Never, Now},
+        Operation::{
+            self, Abandon, AbandonAsAnother, Add, Begin, BeginAfterExpiry, BeginExpiring, Close,
+            Conclude, Evidence, Keep, Open, Raise, Read, Reset, Take, TakeOnce, Tally, Write,
+            WriteOnce,
         },
-        Driven, product,
+        StockDriver, product,
     },
     timeouts::BACKEND_TIMEOUT,
 };
@@ -46,7 +47,7 @@ use crate::support::{
 const RECORDS_MAX: u32 = 4;
 
 /// What is done, one after the other, and what each store has to answer.
-const TABLE: &[(Do, &str)] = &[
+const TABLE: &[(Operation, &str)] = &[
     // Nothing is on sale.
     (Keep("a"), "none"),
     (Read("a"), "none"),
@@ -159,10 +160,10 @@ const TABLE: &[(Do, &str)] = &[
     (Conclude("m", Outcome::SoldOut), "sold_out"),
     (Conclude("m", Outcome::Busy), "sold_out"),
     (TakeOnce("m", &[("a", 1)], Now), "repeated sold_out"),
-    (BeginBriefly("brief"), "first"),
-    (BeginAgain("brief"), "first"),
+    (BeginExpiring("brief"), "first"),
+    (BeginAfterExpiry("brief"), "first"),
     // The answer to a sale outlives what was begun.
-    (BeginBriefly("late"), "first"),
+    (BeginExpiring("late"), "first"),
     (TakeOnce("late", &[("a", 1)], Now), "sold 1-0:3"),
     (Begin("late"), "answered sold 1-0"),
     (Keep("a"), "some"),
@@ -197,7 +198,7 @@ const TABLE: &[(Do, &str)] = &[
 ];
 
 /// The stores, and servers that have to outlive them.
-async fn stores() -> ((Redis, MySql), Vec<Driven>) {
+async fn stores() -> ((Redis, MySql), Vec<StockDriver>) {
     let (redis, postgres, mysql) =
         tokio::join!(Redis::start(), Postgres::shared(), MySql::shared());
     let metrics = Exporter::default();
@@ -208,28 +209,28 @@ async fn stores() -> ((Redis, MySql), Vec<Driven>) {
     let in_redis = RedisStock::new(Arc::new(client), RECORDS_MAX);
     let in_postgres = SqlStock::new(postgres.open(&metrics).await.unwrap().stock, RECORDS_MAX);
     let in_mysql = SqlStock::new(mysql.open(&metrics).await.unwrap().stock, RECORDS_MAX);
-    let driven = vec![
-        Driven::new(Box::new(in_redis), Store::Redis),
-        Driven::new(Box::new(in_postgres), Store::Postgres),
-        Driven::new(Box::new(in_mysql), Store::MySql),
+    let drivers = vec![
+        StockDriver::new(Box::new(in_redis), Store::Redis),
+        StockDriver::new(Box::new(in_postgres), Store::Postgres),
+        StockDriver::new(Box::new(in_mysql), Store::MySql),
     ];
-    ((redis, mysql), driven)
+    ((redis, mysql), drivers)
 }
 
 #[tokio::test]
 async fn all_stores_behave_the_same() {
-    let (_servers, driven) = stores().await;
+    let (_servers, drivers) = stores().await;
     // An async closure makes rustc 1.95 panic here when it compiles what has changed.
-    join_all(driven.into_iter().map(|mut it| async move {
-        for (place, (what, expected)) in TABLE.iter().enumerate() {
-            let mut answer = it.carry_out(*what).await;
-            if matches!(answer, Err(BackendError::Undone { .. })) {
+    join_all(drivers.into_iter().map(|mut it| async move {
+        for (position, (operation, expected)) in TABLE.iter().enumerate() {
+            let mut result = it.execute(*operation).await;
+            if matches!(result, Err(BackendError::Undone { .. })) {
                 // It has met the deletion of expired answers, and changed nothing. The next one is
                 // a second away.
-                answer = it.carry_out(*what).await;
+                result = it.execute(*operation).await;
             }
-            let answer = answer.unwrap_or_else(|error| error.to_string());
-            assert_eq!(answer, *expected, "{:?}, {place}: {what:?}", it.store);
+            let result = result.unwrap_or_else(|error| error.to_string());
+            assert_eq!(result, *expected, "{:?}, {position}: {operation:?}", it.store);
         }
     }))
     .await;
@@ -240,21 +241,21 @@ async fn all_stores_behave_the_same() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
 async fn records_of_several_servers_are_all_counted() {
-    let (_servers, driven) = stores().await;
-    for it in &driven {
+    let (_servers, drivers) = stores().await;
+    for it in &drivers {
         for round in 0..5 {
             let name = format!("p{round}");
             it.stock.reset(&product(&name), 1).await.unwrap();
-            let bring = [1, 2, 3, 4].map(async |many| {
+            let writers = [1, 2, 3, 4].map(async |count| {
                 for _ in 0..5 {
-                    let notes = it.notes(&name, many, None);
+                    let records = it.pending_records(&name, count, None);
                     // As the recorder does, until the store has them.
-                    while let Err(error) = it.stock.record(&notes).await {
+                    while let Err(error) = it.stock.record(&records).await {
                         assert!(error.is_transient(), "{error}");
                     }
                 }
             });
-            let all = tokio::time::timeout(Duration::from_secs(60), join_all(bring)).await;
+            let all = tokio::time::timeout(Duration::from_secs(60), join_all(writers)).await;
             assert!(all.is_ok(), "{:?} refuses records for ever", it.store);
             let evidence = it.stock.evidence(&product(&name)).await.unwrap().unwrap();
             assert_eq!(evidence.recorded, 50, "{:?}, {name}", it.store);
@@ -274,51 +275,51 @@ async fn long_sql_histories_are_read_in_chunks() {
         (postgres.open(&metrics).await, Store::Postgres),
         (mysql.open(&metrics).await, Store::MySql),
     ] {
-        let it = Driven::new(Box::new(SqlStock::new(opened.unwrap().stock, KEPT)), store);
+        let it = StockDriver::new(Box::new(SqlStock::new(opened.unwrap().stock, KEPT)), store);
         it.stock.reset(&product("p"), 1).await.unwrap();
         let labels = format!("backend=\"{}\",op=\"tally\",outcome=\"ok\"", store.name());
         let series = format!("locklab_backend_request_duration_seconds_count{{{labels}}}");
-        let asked = || value(&metrics.render(), &series);
+        let requests = || value(&metrics.render(), &series);
         let mut questions = Vec::new();
         for batches in 1..=8_u32 {
-            it.stock.record(&it.notes("p", BATCH, None)).await.unwrap();
-            let before = asked();
+            it.stock.record(&it.pending_records("p", BATCH, None)).await.unwrap();
+            let before = requests();
             let evidence = it.stock.evidence(&product("p")).await.unwrap().unwrap();
-            questions.push(asked() - before);
+            questions.push(requests() - before);
             let all = batches * BATCH;
             let expected = (all.saturating_sub(KEPT)..all).map(|number| u64::from(number % BATCH));
             let read = evidence.history.iter().map(|record| record.events[0].at_ns);
             assert!(read.eq(expected), "{store:?} does not give the last of {all} records");
             assert_eq!(evidence.recorded, u64::from(all), "{store:?}");
         }
-        let more: Vec<f64> = questions.iter().map(|asked| asked - questions[0]).collect();
+        let more: Vec<f64> = questions.iter().map(|requests| requests - questions[0]).collect();
         assert_eq!(more, [0.0, 0.0, 1.0, 1.0, 1.0, 2.0, 2.0, 2.0], "{store:?}: a thousand at once");
     }
     let count = "SELECT COUNT(*) FROM locklab_records";
-    let left: [i64; 2] = [postgres.fetch(count).await, mysql.fetch(count).await];
-    assert_eq!(left, [7; 2], "the first of eight batches is too old");
+    let remaining: [i64; 2] = [postgres.fetch(count).await, mysql.fetch(count).await];
+    assert_eq!(remaining, [7; 2], "the first of eight batches is too old");
 }
 
 /// Redis is brought the records of many products together. If it refuses those of one, it has the
 /// others nevertheless, and forgets each history with its product.
 #[tokio::test]
 async fn records_of_many_products_are_batched() {
-    let ((redis, _mysql), driven) = stores().await;
-    let (it, names) = (&driven[0], (10..50).map(|number| format!("p{number}")));
-    let (names, mut notes): (Vec<String>, _) = (names.collect(), Vec::new());
+    let ((redis, _mysql), drivers) = stores().await;
+    let (it, names) = (&drivers[0], (10..50).map(|number| format!("p{number}")));
+    let (names, mut records): (Vec<String>, _) = (names.collect(), Vec::new());
     for name in &names {
         it.stock.reset_for(&product(name), 1, Duration::from_secs(3_600)).await.unwrap();
-        notes.extend(it.notes(name, 2, None));
+        records.extend(it.pending_records(name, 2, None));
     }
     let () = redis.send(&["SET", "history:p20", "broken"]).await;
-    let refused = it.stock.record(&notes).await.unwrap_err();
+    let refused = it.stock.record(&records).await.unwrap_err();
     assert!(!refused.is_transient(), "{refused}");
     for name in names.iter().filter(|name| *name != "p20") {
         let evidence = it.stock.evidence(&product(name)).await.unwrap().unwrap();
         assert_eq!((evidence.history.len(), evidence.recorded), (2, 2), "{name}");
         for key in ["history", "recorded"] {
-            let left: i64 = redis.send(&["PTTL", &format!("{key}:{name}")]).await;
-            assert!(left > 0, "{key} of {name} stays for ever");
+            let remaining: i64 = redis.send(&["PTTL", &format!("{key}:{name}")]).await;
+            assert!(remaining > 0, "{key} of {name} stays for ever");
         }
     }
 }
@@ -337,11 +338,11 @@ async fn stock_and_ledger_are_read_in_one_snapshot() {
     server.send(&["HSET", "ledger:default", "sold", "0"]);
 
     let sent = Arc::<Mutex<Vec<String>>>::default();
-    let (seen, sells) = (Arc::clone(&sent), Arc::<AtomicBool>::default());
+    let (observed, sells) = (Arc::clone(&sent), Arc::<AtomicBool>::default());
     let is_selling = Arc::clone(&sells);
     server.with(|server| {
         server.before = Some(Box::new(move |store, command| {
-            seen.lock().push(command[0].clone());
+            observed.lock().push(command[0].clone());
             if command[0] == "GET" && is_selling.load(Relaxed) {
                 for words in [
                     &["DECR", "inventory:default"][..],
@@ -354,14 +355,14 @@ async fn stock_and_ledger_are_read_in_one_snapshot() {
     });
     let times = |name: &str| sent.lock().iter().filter(|sent| *sent == name).count();
     let product = Product::default();
-    let seen = stock.read(&product).await.unwrap().unwrap();
-    assert_eq!((seen.stock, seen.sold), (INITIAL, 0));
+    let observed = stock.read(&product).await.unwrap().unwrap();
+    assert_eq!((observed.stock, observed.sold), (INITIAL, 0));
     assert_eq!((times("GET"), times("EXEC")), (1, 0), "nothing is sold: one try is enough");
 
     sent.lock().clear();
     sells.store(true, Relaxed);
-    let seen = stock.read(&product).await.unwrap().unwrap();
-    assert_eq!(seen.stock + seen.sold, INITIAL, "both are of one instant");
+    let observed = stock.read(&product).await.unwrap().unwrap();
+    assert_eq!(observed.stock + observed.sold, INITIAL, "both are of one instant");
     let tries = READS_MAX as usize;
     assert_eq!((times("GET"), times("EXEC")), (tries + 1, 1), "the last one in a transaction");
 }

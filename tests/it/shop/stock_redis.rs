@@ -13,24 +13,24 @@ use crate::support::{
     locklab_server::until,
     proxy::Proxy,
     redis_server::Redis,
-    stock_driver::{Driven, product},
+    stock_driver::{StockDriver, product},
     timeouts::BACKEND_TIMEOUT,
 };
 
-async fn driven(url: String) -> Driven {
+async fn driver(url: String) -> StockDriver {
     let options = RedisOptions { timeout: BACKEND_TIMEOUT, ..RedisOptions::new(url) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
     let client = RedisClient::connect(&options, metrics).await.unwrap();
-    Driven::new(Box::new(RedisStock::new(Arc::new(client), 1_000)), Store::Redis)
+    StockDriver::new(Box::new(RedisStock::new(Arc::new(client), 1_000)), Store::Redis)
 }
 
 /// A product that is kept for longer is kept with its history.
 #[tokio::test]
 async fn product_and_history_expire_together() {
     let redis = Redis::start().await;
-    let it = driven(redis.url()).await;
+    let it = driver(redis.url()).await;
     it.stock.reset(&product("p"), 1).await.unwrap();
-    it.stock.record(&it.notes("p", 1, None)).await.unwrap();
+    it.stock.record(&it.pending_records("p", 1, None)).await.unwrap();
     let keys = ["inventory:p", "ledger:p", "history:p", "recorded:p"];
     for key in keys {
         assert_eq!(redis.send::<i64>(&["EXPIRE", key, "1000"]).await, 1, "{key} is there");
@@ -45,7 +45,7 @@ async fn product_and_history_expire_together() {
 #[tokio::test]
 async fn expiry_refresh_rarely_modifies_the_product() {
     let redis = Redis::start().await;
-    let it = driven(redis.url()).await;
+    let it = driver(redis.url()).await;
     it.stock.reset_for(&product("p"), 1, Duration::from_secs(3_600)).await.unwrap();
     until("it has time to spare", async || {
         it.stock.keep(&[product("p")]).await.unwrap();
@@ -69,9 +69,9 @@ async fn expiry_refresh_rarely_modifies_the_product() {
 #[tokio::test]
 async fn malformed_record_does_not_hide_the_history() {
     let redis = Redis::start().await;
-    let (it, product) = (driven(redis.url()).await, product("p"));
+    let (it, product) = (driver(redis.url()).await, product("p"));
     it.stock.reset(&product, 1).await.unwrap();
-    it.stock.record(&it.notes("p", 1, None)).await.unwrap();
+    it.stock.record(&it.pending_records("p", 1, None)).await.unwrap();
     let add = "return redis.call('RPUSH', 'history:p', '\\255')";
     assert_eq!(redis.send::<i64>(&["EVAL", add, "0"]).await, 2);
     let evidence = it.stock.evidence(&product).await.unwrap().unwrap();
@@ -83,9 +83,9 @@ async fn malformed_record_does_not_hide_the_history() {
 async fn no_history_is_read_across_a_reset() {
     let redis = Redis::start().await;
     let proxy = Proxy::start(&redis.url()).await;
-    let (it, product) = (driven(proxy.url()).await, product("p"));
+    let (it, product) = (driver(proxy.url()).await, product("p"));
     it.stock.reset(&product, 1).await.unwrap();
-    it.stock.record(&it.notes("p", 300, None)).await.unwrap();
+    it.stock.record(&it.pending_records("p", 300, None)).await.unwrap();
     // Only who reads a history sends this, once for each piece.
     proxy.hold_after(1, "LRANGE");
     let reset = async {
@@ -95,6 +95,6 @@ async fn no_history_is_read_across_a_reset() {
     };
     let (evidence, ()) = tokio::join!(it.stock.evidence(&product), reset);
     let evidence = evidence.unwrap().unwrap();
-    let told = (evidence.tally.initial, evidence.recorded, evidence.history.len());
-    assert_eq!(told, (2, 0, 0));
+    let actual = (evidence.tally.initial, evidence.recorded, evidence.history.len());
+    assert_eq!(actual, (2, 0, 0));
 }

@@ -14,28 +14,28 @@ use locklab_shop::{
 use tokio::time::Duration;
 
 use crate::support::{
-    lock_harness::{Bench, drop_after},
+    lock_harness::{LockHarness, drop_after},
     locklab_server::until,
     sql_bench::SQL_STORES,
-    sql_servers::{row_lockers, sellers},
+    sql_servers::{native_sql_strategies, row_lock_strategies},
     timeouts::{BACKEND_TIMEOUT, DEADLINE},
 };
 
 /// Transactions that are open, in work or idle.
-async fn open(bench: &Bench) -> i64 {
-    if bench.farm.mysql.url.is_empty() {
+async fn open(bench: &LockHarness) -> i64 {
+    if bench.backends.mysql.url.is_empty() {
         let open = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() \
                     AND pid <> pg_backend_pid() \
                     AND (xact_start IS NOT NULL OR state LIKE 'idle in transaction%')";
-        return bench.farm.postgres.fetch(open).await;
+        return bench.backends.postgres.fetch(open).await;
     }
-    bench.farm.mysql.open_transactions().await
+    bench.backends.mysql.open_transactions().await
 }
 
-fn order(bench: &Bench, strategy: StrategyId, product: &Product) -> Order {
-    let patience = RetryOptions { wait: DEADLINE, ..RetryOptions::default() };
+fn order(bench: &LockHarness, strategy: StrategyId, product: &Product) -> Order {
+    let retry_options = RetryOptions { wait: DEADLINE, ..RetryOptions::default() };
     let delay = Duration::from_millis(5);
-    Order { strategy, delay, patience, ..bench.order(product) }
+    Order { strategy, delay, patience: retry_options, ..bench.order(product) }
 }
 
 /// Without contention for the row.
@@ -43,10 +43,12 @@ fn order(bench: &Bench, strategy: StrategyId, product: &Product) -> Order {
 #[ignore = "slow"]
 async fn a_dropped_purchase_leaves_no_transaction() {
     for store in SQL_STORES {
-        let mut bench = Bench::for_store(store).await;
+        let mut bench = LockHarness::for_store(store).await;
         bench.replace_sql_client(20, BACKEND_TIMEOUT).await;
         let shop = bench.shop();
-        for &Strategy { id, name: strategy, .. } in sellers().filter(|row| row.store == store) {
+        for &Strategy { id, name: strategy, .. } in
+            native_sql_strategies().filter(|row| row.store == store)
+        {
             let dropped = bench.at_every_await(async |product, polls| {
                 shop.reset(&product, 2, Some(id)).await.unwrap();
                 drop_after(polls, shop.purchase(&order(&bench, id, &product))).await
@@ -75,12 +77,12 @@ async fn a_dropped_purchase_leaves_no_transaction() {
 #[ignore = "slow"]
 async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
     join_all(SQL_STORES.map(async |store| {
-        let mut bench = Bench::for_store(store).await;
+        let mut bench = LockHarness::for_store(store).await;
         let shop = bench.shop();
         // The last await points follow a timeout. It does not matter which one ends a purchase.
         bench.replace_sql_client(20, Duration::from_secs(1)).await;
         let short_timeout_shop = bench.shop();
-        for row in sellers().filter(|row| row.store == store) {
+        for row in native_sql_strategies().filter(|row| row.store == store) {
             let dropped = bench.at_every_await(async |product, polls| {
                 shop.reset(&product, 1, Some(row.id)).await.unwrap();
                 let mut purchase = order(&bench, row.id, &product);
@@ -105,8 +107,8 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
 /// A connection that is checked out for a cancelled waiter goes to the next one.
 #[tokio::test]
 async fn dropped_pool_waiter_passes_its_connection_on() {
-    for &Strategy { id, name: strategy, store, .. } in row_lockers() {
-        let mut bench = Bench::for_store(store).await;
+    for &Strategy { id, name: strategy, store, .. } in row_lock_strategies() {
+        let mut bench = LockHarness::for_store(store).await;
         bench.replace_sql_client(1, BACKEND_TIMEOUT).await;
         let shop = bench.shop();
         let (product, other) = (Product::default(), "other".parse::<Product>().unwrap());

@@ -14,10 +14,10 @@ use sqlx::Executor;
 use tokio::task::JoinSet;
 
 use crate::support::{
-    lock_harness::{Bench, TTL},
+    lock_harness::{LockHarness, TTL},
     locklab_server::until,
     sql_servers::Postgres,
-    stock_driver::{Driven, product},
+    stock_driver::{StockDriver, product},
 };
 
 /// A history is deleted to make room while another server adds to it. Nothing of it is left: it
@@ -26,11 +26,11 @@ use crate::support::{
 async fn evicted_history_leaves_no_rows() {
     let postgres = Postgres::shared().await;
     let database = postgres.open(&Exporter::default()).await.unwrap();
-    let it = Driven::new(Box::new(SqlStock::new(database.stock, 9)), Store::Postgres);
+    let it = StockDriver::new(Box::new(SqlStock::new(database.stock, 9)), Store::Postgres);
     for name in ["old", "new"] {
         it.stock.reset(&product(name), 1).await.unwrap();
     }
-    it.stock.record(&it.notes("old", 1, None)).await.unwrap();
+    it.stock.record(&it.pending_records("old", 1, None)).await.unwrap();
     // With these, there are as many as there may be.
     let others = "UPDATE locklab_histories SET added_ms = 0; \
                   INSERT INTO locklab_histories (product, generation, recorded, added_ms) \
@@ -42,7 +42,7 @@ async fn evicted_history_leaves_no_rows() {
     }
     let record = async {
         // As the recorder does, until the store has it.
-        while let Err(error) = it.stock.record(&it.notes("new", 1, None)).await {
+        while let Err(error) = it.stock.record(&it.pending_records("new", 1, None)).await {
             assert!(error.is_transient(), "{error}");
         }
     };
@@ -59,8 +59,8 @@ async fn evicted_history_leaves_no_rows() {
         }
     };
     tokio::join!(record, add);
-    let left = "SELECT COUNT(*) FROM locklab_records WHERE product = 'old'";
-    assert_eq!(postgres.fetch::<i64>(left).await, 0);
+    let remaining = "SELECT COUNT(*) FROM locklab_records WHERE product = 'old'";
+    assert_eq!(postgres.fetch::<i64>(remaining).await, 0);
 }
 
 /// After the clock of a database was set back, histories seem to have been used later than now.
@@ -70,13 +70,13 @@ async fn evicted_history_leaves_no_rows() {
 async fn clock_set_back_does_not_block_new_histories() {
     let postgres = Postgres::shared().await;
     let database = postgres.open(&Exporter::default()).await.unwrap();
-    let it = Driven::new(Box::new(SqlStock::new(database.stock, 9)), Store::Postgres);
+    let it = StockDriver::new(Box::new(SqlStock::new(database.stock, 9)), Store::Postgres);
     it.stock.reset(&product("new"), 1).await.unwrap();
     let all = "INSERT INTO locklab_histories (product, generation, recorded, added_ms) \
                SELECT CONCAT('h', n), 'g', 0, 9000000000000 FROM generate_series(1, 100) n";
     postgres.run(all).await;
     until("another product has a history", async || {
-        it.stock.record(&it.notes("new", 1, None)).await.unwrap();
+        it.stock.record(&it.pending_records("new", 1, None)).await.unwrap();
         let its = "SELECT COUNT(*) FROM locklab_histories WHERE product = 'new'";
         postgres.fetch::<i64>(its).await == 1
     })
@@ -87,19 +87,19 @@ async fn clock_set_back_does_not_block_new_histories() {
 #[tokio::test]
 async fn oversized_record_batch_is_split() {
     const RECORDS: i64 = 200;
-    let bench = Bench::new("postgres-advisory", RedisMode::Multiplexed).await;
-    let stocks = Arc::new(Stocks::new(&bench.backends, 1_000, TTL));
+    let harness = LockHarness::new("postgres-advisory", RedisMode::Multiplexed).await;
+    let stocks = Arc::new(Stocks::new(&harness.clients, 1_000, TTL));
     let product = Product::default();
     stocks.of(Store::Postgres).unwrap().open(&product, 1).await.unwrap();
-    let postgres = bench.farm.postgres.clone();
+    let postgres = harness.backends.postgres.clone();
     // What is refused here would take too long elsewhere.
     postgres.run("ALTER TABLE locklab_records ADD CHECK (length(batch) < 10000)").await;
-    let (recorder, tasks) = recorder::channel(true, bench.exporter.registry());
-    let order = bench.order(&product);
+    let (recorder, tasks) = recorder::channel(true, harness.exporter.registry());
+    let order = harness.order(&product);
     for _ in 0..RECORDS {
         drop(recorder.begin(&order));
     }
-    let backends = Arc::new(bench.backends);
+    let backends = Arc::new(harness.clients);
     let tasks = tasks.into_iter().map(|it| it.run(Arc::clone(&stocks), Arc::clone(&backends)));
     let _tasks: JoinSet<()> = tasks.collect();
     let recorded = "SELECT CAST(COALESCE(SUM(recorded), 0) AS BIGINT) FROM locklab_histories";

@@ -3,74 +3,75 @@
 use sqlx::Executor;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Server, until},
 };
 
 const BUY: &str = "/purchase?product=p&lock=postgres-row";
 
 /// A server that sells a product from a Postgres.
-async fn shop() -> (Farm, Server) {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&[]);
+async fn shop() -> (Backends, Server) {
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
     server.reset_for("postgres-row", "p", 9).await;
-    (farm, server)
+    (backends, server)
 }
 
 /// Keeps so many answers until that time, in milliseconds since 1970.
-async fn keep(farm: &Farm, many: u32, until_ms: &str) {
-    let kept = format!(
+async fn insert_results(backends: &Backends, count: u32, until_ms: &str) {
+    let insert = format!(
         "INSERT INTO locklab_answers (generation, name, claim, answer, until_ms) \
          SELECT 'other', number::text, 'nobody', '{{}}', {until_ms} \
-         FROM generate_series(1, {many}) number"
+         FROM generate_series(1, {count}) number"
     );
-    farm.postgres.run(&kept).await;
+    backends.postgres.run(&insert).await;
 }
 
 /// How many answers the server has looked at, to find those that have expired.
-async fn looked_at(farm: &Farm, server: Server) -> i64 {
+async fn rows_scanned(backends: &Backends, server: Server) -> i64 {
     let expired = "INSERT INTO locklab_answers (generation, name, claim, answer, until_ms) \
                    SELECT 'expired', 'k', 'nobody', '{}', EXTRACT(EPOCH FROM now()) * 1000";
-    farm.postgres.run(expired).await;
+    backends.postgres.run(expired).await;
     // It is looked for by its name: the server alone looks for the time.
-    let left = "SELECT count(*) FROM locklab_answers WHERE generation = 'expired' AND name = 'k'";
+    let remaining =
+        "SELECT count(*) FROM locklab_answers WHERE generation = 'expired' AND name = 'k'";
     until("what has expired is deleted", async || {
-        server.post_once(BUY, "last").await.ended("sold");
-        farm.postgres.fetch::<i64>(left).await == 0
+        server.post_with_key(BUY, "last").await.assert_outcome("sold");
+        backends.postgres.fetch::<i64>(remaining).await == 0
     })
     .await;
     // A session says what it has done when it ends.
-    server.stopped().await;
-    farm.postgres.end_sessions("true").await;
-    let seen = "SELECT idx_tup_read FROM pg_stat_user_indexes \
+    server.terminate().await;
+    backends.postgres.end_sessions("true").await;
+    let scanned = "SELECT idx_tup_read FROM pg_stat_user_indexes \
                 WHERE indexrelname = 'locklab_answers_by_end'";
-    farm.postgres.fetch(seen).await
+    backends.postgres.fetch(scanned).await
 }
 
 /// Servers delete answers that have expired. They must find these without looking at the others:
 /// there are as many as orders in an hour.
 #[tokio::test]
 async fn cleanup_does_not_scan_live_results() {
-    let (farm, server) = shop().await;
-    keep(&farm, 10_000, "9e15").await;
-    server.post_once(BUY, "k").await.ended("sold");
-    let seen = looked_at(&farm, server).await;
-    assert!((1..100).contains(&seen), "it has looked at {seen} answers");
+    let (backends, server) = shop().await;
+    insert_results(&backends, 10_000, "9e15").await;
+    server.post_with_key(BUY, "k").await.assert_outcome("sold");
+    let scanned = rows_scanned(&backends, server).await;
+    assert!((1..100).contains(&scanned), "it has looked at {scanned} answers");
 }
 
 /// As long as a backup takes, Postgres keeps what was deleted since it began. Only the first order
 /// at a server may have that looked at.
 #[tokio::test]
 async fn cleanup_does_not_rescan_deleted_results() {
-    let (farm, server) = shop().await;
-    keep(&farm, 10_000, "1").await;
-    let mut backup = farm.postgres.connect().await;
+    let (backends, server) = shop().await;
+    insert_results(&backends, 10_000, "1").await;
+    let mut backup = backends.postgres.connect().await;
     backup.execute("BEGIN ISOLATION LEVEL REPEATABLE READ").await.unwrap();
     backup.execute("SELECT count(*) FROM locklab_products").await.unwrap();
-    farm.postgres.run("DELETE FROM locklab_answers").await;
+    backends.postgres.run("DELETE FROM locklab_answers").await;
     for key in ["a", "b", "c", "d", "e"] {
-        server.post_once(BUY, key).await.ended("sold");
+        server.post_with_key(BUY, key).await.assert_outcome("sold");
     }
-    let seen = looked_at(&farm, server).await;
-    assert!((1..30_000).contains(&seen), "it has looked at {seen} answers");
+    let scanned = rows_scanned(&backends, server).await;
+    assert!((1..30_000).contains(&scanned), "it has looked at {scanned} answers");
 }

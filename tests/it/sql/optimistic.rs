@@ -12,25 +12,25 @@ use sqlx::{Connection, Executor};
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     held_purchase::hold_at,
     locklab_server::{Reply, Server, assert_sold, count, until},
     metrics::value,
-    sql_servers::{MySql, Postgres, client, row_lockers, sellers},
+    sql_servers::{MySql, Postgres, client, native_sql_strategies, row_lock_strategies},
 };
 
 /// The strategies that lock nothing at the read, and compare versions at the write.
-fn comparers() -> impl Iterator<Item = &'static Strategy> {
-    sellers().filter(|row| row.steps.contains(&Step::Read) && !row.locks_rows())
+fn optimistic_strategies() -> impl Iterator<Item = &'static Strategy> {
+    native_sql_strategies().filter(|row| row.steps.contains(&Step::Read) && !row.locks_rows())
 }
 
 /// Of five buyers that have read the same version, one buys and four get a conflict. With retries,
 /// all of them buy.
 #[tokio::test]
 async fn conflicts_are_reported_and_retried() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&[]);
-    for Strategy { name: lock, .. } in comparers() {
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
+    for Strategy { name: lock, .. } in optimistic_strategies() {
         let query = format!("product=p&lock={lock}&wait=60s&{}", hold_at("before-write"));
         server.reset_for(lock, "p", 5).await;
         let replies = server.in_lockstep(5, 1, server.race(5, &query)).await;
@@ -51,23 +51,23 @@ async fn conflicts_are_reported_and_retried() {
 /// conflict. So is a reset to the same number.
 #[tokio::test]
 async fn aba_change_is_a_conflict() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
     let change_and_revert = "UPDATE locklab_products SET stock = stock - 1, version = version + 1; \
                              UPDATE locklab_products SET stock = stock + 1, version = version + 1";
-    for &Strategy { name: lock, store, .. } in comparers() {
+    for &Strategy { name: lock, store, .. } in optimistic_strategies() {
         let path = format!("/purchase?product=p&lock={lock}");
         server.reset_for(lock, "p", 5).await;
         let purchase = server.hold(&path, "before-write").await;
         match store {
-            Store::MySql => farm.mysql.run(change_and_revert).await,
-            _ => farm.postgres.run(change_and_revert).await,
+            Store::MySql => backends.mysql.run(change_and_revert).await,
+            _ => backends.postgres.run(change_and_revert).await,
         }
-        purchase.resume().await.ended("conflict");
+        purchase.resume().await.assert_outcome("conflict");
         assert_eq!(server.audit_for(lock, "p").await["sold"], 0, "{lock}: after a change");
         let purchase = server.hold(&path, "before-write").await;
         server.reset_for(lock, "p", 5).await;
-        purchase.resume().await.ended("conflict");
+        purchase.resume().await.assert_outcome("conflict");
         assert_eq!(server.audit_for(lock, "p").await["sold"], 0, "{lock}: after a reset");
     }
 }
@@ -77,9 +77,9 @@ async fn aba_change_is_a_conflict() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn work_does_not_count_against_the_wait_timeout() {
-    let farm = Farm::with_databases().await;
-    join_all(comparers().map(async |&Strategy { name: lock, store, .. }| {
-        let server = farm.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
+    let backends = Backends::with_databases().await;
+    join_all(optimistic_strategies().map(async |&Strategy { name: lock, store, .. }| {
+        let server = backends.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
         for product in ["p", "q"] {
             server.reset_for(lock, product, 1).await;
         }
@@ -89,21 +89,21 @@ async fn work_does_not_count_against_the_wait_timeout() {
         time::sleep(wait).await;
         // Another buyer takes the only connection. It is held twice, so it still has the
         // connection when the first buyer resumes.
-        let row_lock = row_lockers().find(|row| row.store == store).unwrap().name;
+        let row_lock = row_lock_strategies().find(|row| row.store == store).unwrap().name;
         let path = format!("/purchase?product=q&lock={row_lock}&{}", hold_at("before-write"));
         let other = server.hold(&path, "work").await;
         server.end_pauses();
         until("the other buyer is held again", async || server.pauses().await == 3.0).await;
-        server.stands_still(1).await;
-        other.resume().await.ended("sold");
-        purchase.reply().await.ended("sold");
+        server.wait_for_paused(1).await;
+        other.resume().await.assert_outcome("sold");
+        purchase.reply().await.assert_outcome("sold");
     }))
     .await;
 }
 
 /// Postgres undoes the first write to a row, as after a deadlock. Each that follows finds no row to
 /// change, as if another transaction had just changed it.
-const MEDDLE: &str = "CREATE SEQUENCE writes; \
+const CONFLICT_TRIGGER: &str = "CREATE SEQUENCE writes; \
     CREATE FUNCTION meddle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN \
         IF nextval('writes') = 1 THEN RAISE 'a deadlock' USING ERRCODE = '40P01'; END IF; \
         RETURN NULL; \
@@ -115,16 +115,16 @@ const MEDDLE: &str = "CREATE SEQUENCE writes; \
 /// told why the last try failed, and not why one before it did.
 #[tokio::test]
 async fn last_attempts_error_is_reported() {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&[]);
-    let lock = comparers().find(|row| row.store == Store::Postgres).unwrap().name;
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
+    let lock = optimistic_strategies().find(|row| row.store == Store::Postgres).unwrap().name;
     server.reset_for(lock, "p", 5).await;
-    farm.postgres.run(MEDDLE).await;
-    for (retry, why) in [("none", "a deadlock"), ("fixed&max_retries=1", "write conflict")] {
-        farm.postgres.run("ALTER SEQUENCE writes RESTART").await;
+    backends.postgres.run(CONFLICT_TRIGGER).await;
+    for (retry, reason) in [("none", "a deadlock"), ("fixed&max_retries=1", "write conflict")] {
+        backends.postgres.run("ALTER SEQUENCE writes RESTART").await;
         let buy = format!("/purchase?product=p&lock={lock}&retry={retry}");
-        let reply = server.post(&buy).await.ended("conflict");
-        assert!(reply.text.contains(why), "retry={retry}: {}", reply.text);
+        let reply = server.post(&buy).await.assert_outcome("conflict");
+        assert!(reply.text.contains(reason), "retry={retry}: {}", reply.text);
     }
 }
 
@@ -132,16 +132,17 @@ async fn last_attempts_error_is_reported() {
 /// conflict, and they are not sold out.
 #[tokio::test]
 async fn available_stock_is_not_reported_as_sold_out() {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&[]);
-    let mut in_one_step = sellers().filter(|row| row.steps.contains(&Step::Take));
-    let lock = in_one_step.find(|row| row.store == Store::Postgres).unwrap().name;
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
+    let mut atomic_strategies =
+        native_sql_strategies().filter(|row| row.steps.contains(&Step::Take));
+    let lock = atomic_strategies.find(|row| row.store == Store::Postgres).unwrap().name;
     server.reset_for(lock, "p", 5).await;
-    farm.postgres.run(MEDDLE).await;
+    backends.postgres.run(CONFLICT_TRIGGER).await;
     let buy = format!("/purchase?product=p&lock={lock}");
-    for why in ["a deadlock", "was reset"] {
-        let reply = server.post(&buy).await.ended("conflict");
-        assert!(reply.text.contains(why), "{}", reply.text);
+    for reason in ["a deadlock", "was reset"] {
+        let reply = server.post(&buy).await.assert_outcome("conflict");
+        assert!(reply.text.contains(reason), "{}", reply.text);
     }
 }
 
@@ -155,13 +156,13 @@ async fn transient_errors_are_retryable() {
     for (code, is_undone) in [(3101, true), (1412, true), (1615, true), (1047, false)] {
         let mut session = client.session_soon().await.unwrap();
         let refuse = format!("SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = {code}, MESSAGE_TEXT = ''");
-        let told = session.run(Op::Commit, &refuse).await.unwrap_err();
-        let is_meant = match told {
+        let result = session.run(Op::Commit, &refuse).await.unwrap_err();
+        let is_expected = match result {
             BackendError::Undone { .. } => is_undone,
             BackendError::Unavailable { .. } => !is_undone,
             _ => false,
         };
-        assert!(is_meant, "{code}: {told:?}");
+        assert!(is_expected, "{code}: {result:?}");
     }
 }
 
@@ -177,8 +178,8 @@ async fn connections(server: &Server) -> [f64; 2] {
 /// The metrics show the connections in use, the waits for one, and the waits that timed out.
 #[tokio::test]
 async fn pool_usage_appears_in_metrics() {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&["--postgres-pool-size", "3"]);
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&["--postgres-pool-size", "3"]);
     let waits = "locklab_pool_wait_seconds_count{backend=\"postgres\"}";
     let seconds = "locklab_pool_wait_seconds_sum{backend=\"postgres\"}";
     let timeouts = "locklab_pool_timeouts_total{backend=\"postgres\"}";
@@ -186,7 +187,7 @@ async fn pool_usage_appears_in_metrics() {
     server.reset_each(&["p", "q", "r", "s", "t"], 1).await;
     let buy = |product, wait| format!("/purchase?product={product}&lock=postgres-row&wait={wait}");
     assert_eq!(server.metric(timeouts).await, 0.0);
-    let began = Instant::now();
+    let start = Instant::now();
     let waits_before = server.metric(waits).await;
     let seconds_before = server.metric(seconds).await;
     let mut holders = Vec::new();
@@ -195,20 +196,20 @@ async fn pool_usage_appears_in_metrics() {
     }
     until("all connections are in use", async || connections(&server).await[0] == 3.0).await;
     let queued = server.begin(&buy("s", "60s"));
-    server.has_in_flight(4).await;
-    let reply = server.post(&buy("t", "300ms")).await.ended("busy");
+    server.wait_for_in_flight(4).await;
+    let reply = server.post(&buy("t", "300ms")).await.assert_outcome("busy");
     assert!(reply.text.contains("the connection pool is exhausted"), "{}", reply.text);
     assert!(server.metric(timeouts).await >= 1.0);
     server.end_pauses();
     for holder in holders {
-        holder.reply().await.ended("sold");
+        holder.reply().await.assert_outcome("sold");
     }
-    Reply::to(queued).await.ended("sold");
+    Reply::to(queued).await.assert_outcome("sold");
     let waited = server.metric(seconds).await - seconds_before;
     let times = server.metric(waits).await - waits_before;
     assert!(times >= 5.0, "{times} waits");
     assert!(waited >= 0.3, "{waited} s");
-    assert!(waited <= times * began.elapsed().as_secs_f64(), "{waited} s is not in seconds");
+    assert!(waited <= times * start.elapsed().as_secs_f64(), "{waited} s is not in seconds");
     until("all connections are idle", async || {
         let [used, idle] = connections(&server).await;
         used == 0.0 && idle >= 1.0
@@ -230,10 +231,10 @@ async fn connection_and_row_share_one_wait_timeout() {
     };
     let (begun, ()) = tokio::join!(Transaction::begin_until(&client, until), busy);
     let transaction = begun.unwrap();
-    let told = "SELECT substring(query FROM 'lock_timeout\\D+([0-9]+)') FROM pg_stat_activity \
+    let timeout_sql = "SELECT substring(query FROM 'lock_timeout\\D+([0-9]+)') FROM pg_stat_activity \
                 WHERE datname = current_database() AND state = 'idle in transaction'";
-    let left: String = postgres.fetch(told).await;
-    assert!(left.parse::<u32>().unwrap() <= 599_900, "{left} ms");
+    let remaining: String = postgres.fetch(timeout_sql).await;
+    assert!(remaining.parse::<u32>().unwrap() <= 599_900, "{remaining} ms");
     transaction.give_up().await;
 }
 
@@ -245,23 +246,23 @@ async fn rows_of_a_cart_share_one_wait_timeout() {
     let products = "INSERT INTO locklab_products (product, generation, initial, stock) \
                     VALUES ('a', 'first', 1, 1), ('b', 'first', 1, 1)";
     postgres.run(products).await;
-    let mut keeper = postgres.connect().await;
-    let mut row = keeper.begin().await.unwrap();
+    let mut blocker = postgres.connect().await;
+    let mut row = blocker.begin().await.unwrap();
     row.execute("SELECT stock FROM locklab_products WHERE product = 'a' FOR UPDATE").await.unwrap();
     let until = Instant::now() + Duration::from_secs(600);
     let mut transaction = Transaction::begin_until(&client, until).await.unwrap();
-    let [kept, free]: [Product; 2] = ["a", "b"].map(|name| name.parse().unwrap());
+    let [locked, free]: [Product; 2] = ["a", "b"].map(|name| name.parse().unwrap());
     let leave = async {
         time::sleep(Duration::from_millis(100)).await;
         row.rollback().await.unwrap();
     };
-    let (read, ()) = tokio::join!(transaction.read(&kept, ReadMode::ForUpdate), leave);
+    let (read, ()) = tokio::join!(transaction.read(&locked, ReadMode::ForUpdate), leave);
     assert!(read.unwrap().is_some());
     assert!(transaction.read(&free, ReadMode::ForUpdate).await.unwrap().is_some());
-    let told = "SELECT substring(query FROM 'lock_timeout\\D+([0-9]+)') FROM pg_stat_activity \
+    let result = "SELECT substring(query FROM 'lock_timeout\\D+([0-9]+)') FROM pg_stat_activity \
                 WHERE datname = current_database() AND state = 'idle in transaction' \
                 AND query LIKE '%FOR UPDATE'";
-    let left: String = postgres.fetch(told).await;
-    assert!(left.parse::<u32>().unwrap() <= 599_900, "{left} ms");
+    let remaining: String = postgres.fetch(result).await;
+    assert!(remaining.parse::<u32>().unwrap() <= 599_900, "{remaining} ms");
     transaction.give_up().await;
 }

@@ -17,7 +17,7 @@ use tokio::time::{self, Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    binary::refused,
+    binary::usage_error,
     cpu_budget::{Share, reserve},
     frozen_clock::FrozenClock,
     lock_harness::{TTL, claim},
@@ -32,18 +32,20 @@ const PASSWORD: &str = "hunter2";
 
 /// Nothing is sold under these strategies, buyers are told why and to come again; and everything
 /// else goes on.
-async fn assert_away(server: &Server, database: &Database) {
+async fn assert_down(server: &Server, database: &Database) {
     let name = database.name();
     let is_rejected = async |lock: &str| {
-        let reply =
-            server.post(&format!("/purchase?product=p&lock={lock}&wait=60s")).await.put_off();
+        let reply = server
+            .post(&format!("/purchase?product=p&lock={lock}&wait=60s"))
+            .await
+            .assert_unavailable();
         let detail = reply.json["detail"].as_str().unwrap();
         assert!(detail.contains(name), "{lock}: {detail}");
     };
     // This purchase arrives before the health check has noticed the outage.
     is_rejected(&format!("{name}-row")).await;
     for lock in database.strategies() {
-        let reason = server.refuses(lock).await;
+        let reason = server.wait_until_unavailable(lock).await;
         assert!(reason.contains(&format!("{name} is not responding")), "{lock}: {reason}");
         assert!(reason.contains(database.flag()), "{lock}: {reason}");
         is_rejected(lock).await;
@@ -51,7 +53,7 @@ async fn assert_away(server: &Server, database: &Database) {
     let product = format!("safe-without-{name}");
     server.post(&format!("/reset?product={product}&stock=2&lock=safe")).await.with_status(200);
     for _ in 0..2 {
-        server.post(&format!("/purchase?product={product}&lock=safe")).await.ended("sold");
+        server.post(&format!("/purchase?product={product}&lock=safe")).await.assert_outcome("sold");
     }
     assert_sold(&server.audit_for("safe", &product).await, 2);
     let history = server.get(&format!("/history/{product}?lock=safe")).await.text;
@@ -61,7 +63,7 @@ async fn assert_away(server: &Server, database: &Database) {
     assert_eq!(orders.len(), 2, "{history}");
 }
 
-async fn assert_back(server: &Server, database: &Database) {
+async fn assert_recovered(server: &Server, database: &Database) {
     for lock in database.strategies() {
         until("it is back", async || {
             let reset = format!("/reset?product=p&stock=2&lock={lock}");
@@ -69,7 +71,7 @@ async fn assert_back(server: &Server, database: &Database) {
                 && server.strategy(lock).await["available"] == true
         })
         .await;
-        server.post(&format!("/purchase?product=p&lock={lock}")).await.ended("sold");
+        server.post(&format!("/purchase?product=p&lock={lock}")).await.assert_outcome("sold");
     }
     assert_sold(&server.audit_for(database.strategies()[0], "p").await, 1);
 }
@@ -88,15 +90,15 @@ async fn recovers_after_a_database_hang() {
         let proxy = Proxy::start(database.address()).await;
         let url = next.url().replace(next.address(), &proxy.address);
         let server = redis.server(&[database.flag(), &url]);
-        assert_back(&server, &database).await;
+        assert_recovered(&server, &database).await;
         database.signal(Signal::SIGSTOP);
-        assert_away(&server, &database).await;
+        assert_down(&server, &database).await;
         database.signal(Signal::SIGCONT);
-        assert_back(&server, &database).await;
+        assert_recovered(&server, &database).await;
         database.signal(Signal::SIGKILL);
-        assert_away(&server, &database).await;
-        proxy.lead_to(next.address());
-        assert_back(&server, &next).await;
+        assert_down(&server, &database).await;
+        proxy.set_upstream(next.address());
+        assert_recovered(&server, &next).await;
     }))
     .await;
 }
@@ -116,33 +118,33 @@ async fn concurrent_startup_creates_the_tables_once() {
             .collect();
         let servers: Vec<Server> = starts.into_iter().map(|start| start.join().unwrap()).collect();
         for server in &servers {
-            assert_back(server, &database).await;
-            assert_eq!(server.reason_against(database.strategies()[0]).await, "");
+            assert_recovered(server, &database).await;
+            assert_eq!(server.unavailable_reason(database.strategies()[0]).await, "");
         }
     }
 }
 
 /// What a server says, on all ways, of a URL that leads nowhere: why, and never the password.
-async fn assert_told(redis: &Redis, database: &Database, url: &str, told: &str) {
+async fn assert_reported(redis: &Redis, database: &Database, url: &str, expected: &str) {
     let flag = database.flag();
     let flags = ["--redis-url", &redis.url(), flag, url];
-    let mut server = Server::start_unread(&flags);
+    let mut server = Server::start_with_log(&flags);
     let mut log = server.log.take().unwrap();
     let lock = database.strategies()[0];
     let purchase = server.post(&format!("/purchase?product=p&lock={lock}")).await.with_status(503);
     let detail = purchase.json["detail"].as_str().unwrap();
-    assert!(detail.contains(told), "{detail}");
-    let reason = server.reason_against(lock).await;
-    assert!(reason.contains(told), "{reason}");
+    assert!(detail.contains(expected), "{detail}");
+    let reason = server.unavailable_reason(lock).await;
+    assert!(reason.contains(expected), "{reason}");
     for path in ["/strategies", "/readyz", "/metrics", "/"] {
         let reply = server.request(reqwest::Method::GET, path).send().await.unwrap();
         assert!(!reply.text().await.unwrap().contains(PASSWORD), "{path}");
     }
     drop(server);
-    let mut said = String::new();
-    log.read_to_string(&mut said).unwrap();
-    assert!(said.contains(told), "{said}");
-    for text in [&purchase.text, &reason, &said] {
+    let mut printed = String::new();
+    log.read_to_string(&mut printed).unwrap();
+    assert!(printed.contains(expected), "{printed}");
+    for text in [&purchase.text, &reason, &printed] {
         assert!(!text.contains(PASSWORD), "{text}");
     }
 }
@@ -161,26 +163,27 @@ async fn wrong_database_or_password_is_reported() {
     let user = "'locked'@'127.0.0.1'";
     mysql.run(&format!("CREATE USER {user} IDENTIFIED BY '{PASSWORD}'")).await;
     mysql.run(&format!("GRANT ALL ON *.* TO {user}")).await;
-    let nowhere = at(&postgres, "postgres", "nowhere");
-    assert_told(&redis, &postgres, &nowhere, "database \"nowhere\" does not exist").await;
-    assert_told(&redis, &mysql, &at(&mysql, "mysql", "nowhere"), "Unknown database 'nowhere'")
+    let unknown_database = at(&postgres, "postgres", "nowhere");
+    assert_reported(&redis, &postgres, &unknown_database, "database \"nowhere\" does not exist")
+        .await;
+    assert_reported(&redis, &mysql, &at(&mysql, "mysql", "nowhere"), "Unknown database 'nowhere'")
         .await;
     mysql.run(&format!("SET PASSWORD FOR {user} = PASSWORD('another')")).await;
-    assert_told(&redis, &mysql, &at(&mysql, "mysql", "locklab"), "Access denied").await;
+    assert_reported(&redis, &mysql, &at(&mysql, "mysql", "locklab"), "Access denied").await;
     // TCP clients need a password from now on.
     let Database::Postgres(server) = &postgres else { unreachable!() };
     let rules: String = server.fetch("SHOW hba_file").await;
     let rule = "host all all 127.0.0.1/32 scram-sha-256";
     postgres.run(&format!("COPY (SELECT '{rule}') TO '{rules}'; SELECT pg_reload_conf()")).await;
-    let barred = at(&postgres, "postgres", "locklab");
+    let denied = at(&postgres, "postgres", "locklab");
     // The server reads its rules a moment after it was told to.
-    until("the rule holds", async || PgConnection::connect(&barred).await.is_err()).await;
-    assert_told(&redis, &postgres, &barred, "password authentication failed").await;
-    let kept = Port::take();
-    let here = format!("127.0.0.1:{}", kept.number());
+    until("the rule holds", async || PgConnection::connect(&denied).await.is_err()).await;
+    assert_reported(&redis, &postgres, &denied, "password authentication failed").await;
+    let reserved = Port::take();
+    let address = format!("127.0.0.1:{}", reserved.number());
     for (database, scheme) in [(&postgres, "postgres"), (&mysql, "mysql")] {
-        let url = format!("{scheme}://locked:{PASSWORD}@{here}/locklab");
-        assert_told(&redis, database, &url, "refused").await;
+        let url = format!("{scheme}://locked:{PASSWORD}@{address}/locklab");
+        assert_reported(&redis, database, &url, "refused").await;
     }
 }
 
@@ -195,9 +198,12 @@ fn invalid_url_is_a_usage_error() {
             format!("{scheme}://u:{PASSWORD}@/:0/d?{scheme}={PASSWORD}"),
             PASSWORD.to_owned(),
         ] {
-            let said = refused(&[flag, &url]);
-            assert!(said.contains(flag) && said.contains(&format!("{scheme}://")), "{url}: {said}");
-            assert!(!said.contains(PASSWORD), "{said}");
+            let printed = usage_error(&[flag, &url]);
+            assert!(
+                printed.contains(flag) && printed.contains(&format!("{scheme}://")),
+                "{url}: {printed}"
+            );
+            assert!(!printed.contains(PASSWORD), "{printed}");
         }
     }
 }
@@ -225,16 +231,16 @@ async fn failover_behind_one_address_is_followed() {
     let (old, new) = (Database::Postgres(old), Database::Postgres(new));
     let proxy = Proxy::start(old.address()).await;
     let client = old.open(&proxy).await.stock;
-    let leads_to = async |database: &Database| {
+    let connects_to = async |database: &Database| {
         let Ok(mut session) = client.session_soon().await else { return false };
         let port: Result<Vec<(String,)>, _> = session.rows(Op::Read, "SHOW port", &[]).await;
         port.is_ok_and(|rows| database.address().ends_with(&rows[0].0))
     };
-    assert!(leads_to(&old).await);
-    proxy.lead_to(new.address());
+    assert!(connects_to(&old).await);
+    proxy.set_upstream(new.address());
     // It is no longer fit.
     old.run("ALTER TABLE locklab_orders SET UNLOGGED").await;
-    until("the other one is used", async || leads_to(&new).await).await;
+    until("the other one is used", async || connects_to(&new).await).await;
 }
 
 /// A pooled connection whose server has vanished is replaced.
@@ -251,7 +257,7 @@ async fn vanished_server_does_not_hold_a_pool_slot() {
     drop(clock);
     old.signal(Signal::SIGSTOP);
     drop(session);
-    proxy.lead_to(new.address());
+    proxy.set_upstream(new.address());
     until("there is another one", async || {
         let Ok(mut session) = client.session_soon().await else { return false };
         session.run(Op::Read, "SELECT 1").await.is_ok()
@@ -270,7 +276,7 @@ async fn a_restart_ends_all_waiters() {
         time::sleep(Duration::from_secs(2)).await;
         MySql::start().await
     };
-    assert_ends_no_other(MySql::start().await, restart).await;
+    assert_kills_no_other_session(MySql::start().await, restart).await;
 }
 
 /// A MySQL that takes over gives the same numbers to others too, and has been up for longer than
@@ -279,20 +285,20 @@ async fn a_restart_ends_all_waiters() {
 async fn a_failover_ends_all_waiters() {
     let settings = ["--server-id=2"];
     let (old, new) = tokio::join!(MySql::start(), MySql::start_with(&settings));
-    assert_ends_no_other(old, async || new).await;
+    assert_kills_no_other_session(old, async || new).await;
 }
 
 /// A client waits for a lock when the server dies. The next one comes to its address, and has a
 /// session of the same number, which stays.
-async fn assert_ends_no_other(old: MySql, next: impl AsyncFnOnce() -> MySql) {
+async fn assert_kills_no_other_session(old: MySql, next: impl AsyncFnOnce() -> MySql) {
     let (database, product) = (Database::MySql(old.clone()), Product::default());
     let proxy = Proxy::start(database.address()).await;
     let lock = SessionLock::<MySqlNamedLock>::new(database.open(&proxy).await.locks);
     lock.attempt(&claim(&product)).await.unwrap();
     // More than the other one needs to start.
     join_all((0..100).map(|_| old.connect())).await;
-    let (waiter, since, gone) = (claim(&product), Instant::now(), CancellationToken::new());
-    let limit = WaitLimit { until: since + TTL, gone: &gone };
+    let (waiter, since, cancel) = (claim(&product), Instant::now(), CancellationToken::new());
+    let limit = WaitLimit { until: since + TTL, gone: &cancel };
     let mut number = 0;
     tokio::select! {
         answer = lock.queue(&waiter, limit) => panic!("it is held: {answer:?}"),
@@ -308,7 +314,7 @@ async fn assert_ends_no_other(old: MySql, next: impl AsyncFnOnce() -> MySql) {
     }
     assert_eq!(session(&mut other).await, number);
     old.signal(Signal::SIGKILL);
-    proxy.lead_to(Database::MySql(new.clone()).address());
+    proxy.set_upstream(Database::MySql(new.clone()).address());
     until("the wait is undone", async || lock.undo(&waiter).await.is_ok()).await;
     assert_eq!(session(&mut other).await, number, "it is still there");
 }
@@ -316,7 +322,7 @@ async fn assert_ends_no_other(old: MySql, next: impl AsyncFnOnce() -> MySql) {
 /// A process pauses from the moment at which it is granted a lock until its connection is
 /// closed. Others get in by then, so it has no lock when it goes on.
 #[tokio::test]
-async fn a_lock_that_is_lost_before_its_holder_knows_is_not_granted() {
+async fn lock_lost_before_the_grant_arrives_is_not_granted() {
     let mysql = MySql::shared().await;
     let database = Database::MySql(mysql.clone());
     let proxy = Proxy::start(database.address()).await;
@@ -328,8 +334,8 @@ async fn a_lock_that_is_lost_before_its_holder_knows_is_not_granted() {
         assert_eq!(mysql.end_sessions("id = IS_USED_LOCK('locklab:default')").await, 1);
         proxy.pass();
     };
-    let (claim, gone) = (claim(&Product::default()), CancellationToken::new());
-    let limit = WaitLimit { until: Instant::now() + TTL, gone: &gone };
+    let (claim, cancel) = (claim(&Product::default()), CancellationToken::new());
+    let limit = WaitLimit { until: Instant::now() + TTL, gone: &cancel };
     let (attempt, ()) = tokio::join!(lock.queue(&claim, limit), close);
     assert!(matches!(attempt, Ok(Attempt::Busy)), "{attempt:?}");
 }

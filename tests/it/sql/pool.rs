@@ -77,7 +77,7 @@ async fn a_hung_handshake_does_not_block_the_next() {
 }
 
 #[tokio::test]
-async fn a_wait_for_a_row_ends_when_the_database_vanishes() {
+async fn row_wait_ends_when_the_database_is_unreachable() {
     let (proxy, url) = behind_proxy().await;
     let client = client(&url, POOL_SIZE, BACKEND_TIMEOUT).await;
     let mut session = client.session_soon().await.unwrap();

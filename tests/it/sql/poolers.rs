@@ -19,21 +19,21 @@ use tokio::{
 
 use crate::support::{
     locklab_server::Server,
-    proxy::{ASIDE, listen},
+    proxy::{PROXY_RUNTIME, listen},
     redis_server::Redis,
-    sql_database::{Database, assert_exact, locklab, refused},
+    sql_database::{Database, assert_exact, expect_unavailable, locklab},
     sql_servers::{Postgres, client},
 };
 
 /// A locklab at a pooler with so many sessions, which lives as long as the other part.
-async fn behind(
+async fn server_behind_pooler(
     redis: &Redis,
     database: &Database,
     sessions: u32,
-    lends: PoolMode,
+    pool_mode: PoolMode,
 ) -> (Server, locklab_embedded::Embedded) {
     let Database::Postgres(postgres) = database else { unreachable!() };
-    let pooler = pgbouncer::start(postgres.embedded(), sessions, lends).await;
+    let pooler = pgbouncer::start(postgres.embedded(), sessions, pool_mode).await;
     let pooler = pooler.expect("the tests need a real PgBouncer; `make test` installs it");
     (locklab(redis, database, &pooler.url()), pooler)
 }
@@ -46,15 +46,15 @@ async fn behind(
 async fn transaction_pooling_disables_session_locks() {
     let (redis, postgres) = tokio::join!(Redis::start(), Postgres::start());
     let database = Database::Postgres(postgres);
-    for (sessions, lends) in [
+    for (sessions, pool_mode) in [
         (1, PoolMode::Transaction),
         (3, PoolMode::Transaction),
         (50, PoolMode::Session),
         (3, PoolMode::Statement),
     ] {
-        let (server, _pooler) = behind(&redis, &database, sessions, lends).await;
+        let (server, _pooler) = server_behind_pooler(&redis, &database, sessions, pool_mode).await;
         for lock in database.strategies() {
-            let sells = match lends {
+            let sells = match pool_mode {
                 PoolMode::Session => true,
                 PoolMode::Transaction => lock != "postgres-advisory",
                 PoolMode::Statement => false,
@@ -63,7 +63,7 @@ async fn transaction_pooling_disables_session_locks() {
                 assert_exact(&server, lock, "20ms").await;
                 assert_exact(&server, lock, "20ms").await;
             } else {
-                let reason = refused(&server, lock).await;
+                let reason = expect_unavailable(&server, lock).await;
                 assert!(reason.contains("pooler"), "{lock}: {reason}");
                 if lock == "postgres-advisory" {
                     // The alert is about these sessions.
@@ -77,8 +77,12 @@ async fn transaction_pooling_disables_session_locks() {
 
 /// How many statements a session of this URL has prepared after it ran a frequent one.
 async fn prepared_statements(url: &str) -> i64 {
-    let needs = Requirements::Tables(tables::of(Dialect::Postgres));
-    let options = SqlOptions { needs, timeout: Duration::from_secs(60), ..SqlOptions::new(url) };
+    let requirements = Requirements::Tables(tables::of(Dialect::Postgres));
+    let options = SqlOptions {
+        needs: requirements,
+        timeout: Duration::from_secs(60),
+        ..SqlOptions::new(url)
+    };
     let metrics = BackendMetrics::noop(BackendKind::SqlStock, "postgres");
     let stock = Arc::new(SqlClient::connect(Dialect::Postgres, &options, metrics).await.unwrap());
     let mut session = stock.session_soon().await.unwrap();
@@ -104,7 +108,7 @@ async fn statements_are_prepared_unless_a_pooler_shares_sessions() {
 
 /// As when a pooler is switched to transaction mode: one statement fails, and has no effect.
 #[tokio::test]
-async fn a_lost_prepared_statement_ends_preparing() {
+async fn lost_prepared_statement_disables_preparation() {
     let stock = Postgres::shared().await.open(&Exporter::default()).await.unwrap().stock;
     let select = async |session: &mut Session| {
         let values = [7_i64.into()];
@@ -116,8 +120,12 @@ async fn a_lost_prepared_statement_ends_preparing() {
         session.begin(Op::Begin, Isolation::ReadCommitted, Duration::from_secs(60)).await.unwrap();
         assert_eq!(select(&mut session).await.unwrap(), [(7,)]);
         session.run(Op::Read, "DEALLOCATE ALL").await.unwrap();
-        let again = select(&mut session).await;
-        assert_eq!(matches!(again, Err(BackendError::Unavailable { .. })), is_first, "{again:?}");
+        let repeated = select(&mut session).await;
+        assert_eq!(
+            matches!(repeated, Err(BackendError::Unavailable { .. })),
+            is_first,
+            "{repeated:?}"
+        );
     }
 }
 
@@ -135,9 +143,9 @@ async fn pooler_losing_its_server_has_unknown_outcome() {
         let url = refuses_commits(severity, code).await;
         let client = client(&url, 1, Duration::from_secs(60)).await;
         let mut session = client.session_soon().await.unwrap();
-        let told = session.run(Op::Commit, "COMMIT").await.unwrap_err();
-        assert_eq!(told.is_unknown(), is_unknown, "{severity} {code}: {told}");
-        assert!(is_unknown || matches!(told, BackendError::Refused { .. }), "{told:?}");
+        let error = session.run(Op::Commit, "COMMIT").await.unwrap_err();
+        assert_eq!(error.is_unknown(), is_unknown, "{severity} {code}: {error}");
+        assert!(is_unknown || matches!(error, BackendError::Refused { .. }), "{error:?}");
     }
 }
 
@@ -145,7 +153,7 @@ async fn pooler_losing_its_server_has_unknown_outcome() {
 async fn refuses_commits(severity: &'static str, code: &'static str) -> String {
     let listener = listen().await;
     let address = listener.local_addr().unwrap();
-    ASIDE.spawn(async move {
+    PROXY_RUNTIME.spawn(async move {
         while let Ok((client, _)) = listener.accept().await {
             let error = format!("S{severity}\0V{severity}\0C{code}\0Mthe server has gone\0\0");
             tokio::spawn(async move { answer(client, &error).await.ok() });
@@ -163,12 +171,12 @@ async fn answer(mut client: TcpStream, error: &str) -> io::Result<()> {
     loop {
         let kind = client.read_u8().await?;
         read_rest(&mut client, &mut text).await?;
-        let answer = match kind {
+        let response = match kind {
             b'Q' if text.starts_with(b"COMMIT") => message(b'E', error.as_bytes()),
             b'Q' => message(b'C', b"SELECT 0\0"),
             _ => Vec::new(),
         };
-        client.write_all(&[answer, ready.clone()].concat()).await?;
+        client.write_all(&[response, ready.clone()].concat()).await?;
     }
 }
 

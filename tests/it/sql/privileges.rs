@@ -9,8 +9,8 @@ use crate::support::{
     locklab_server::{assert_sold, until},
     proxy::Proxy,
     redis_server::Redis,
-    sql_database::{Database, assert_all_exact, assert_exact, locklab, refused},
-    sql_users::{documented, newcomer},
+    sql_database::{Database, assert_all_exact, assert_exact, expect_unavailable, locklab},
+    sql_users::{create_user, documented_statements},
 };
 
 async fn both() -> [(Database, &'static str); 2] {
@@ -25,28 +25,28 @@ async fn both() -> [(Database, &'static str); 2] {
 async fn documented_privileges_are_minimal_and_sufficient() {
     let redis = Redis::start().await;
     join_all(both().await.map(async |(database, section)| {
-        let (maker, name) = newcomer(&database, section).await;
-        let (clerk, _) = newcomer(&database, section).await;
+        let (owner, name) = create_user(&database, section).await;
+        let (restricted, _) = create_user(&database, section).await;
         if let Database::MySql(_) = database {
             // Without any right, he does not come in.
-            database.run(&documented(section, "GRANT SELECT", &maker, &name)).await;
+            database.run(&documented_statements(section, "GRANT SELECT", &owner, &name)).await;
         }
-        let server = locklab(&redis, &database, &database.url_of(&maker));
+        let server = locklab(&redis, &database, &database.url_of(&owner));
         let lock = database.strategies()[0];
-        server.says_against(lock, "GRANT").await;
-        let reason = refused(&server, database.strategies().last().unwrap()).await;
+        server.wait_for_reason(lock, "GRANT").await;
+        let reason = expect_unavailable(&server, database.strategies().last().unwrap()).await;
         let (_, grant) = reason.split_once(": GRANT ").unwrap();
         database.run(&format!("GRANT {grant}")).await;
         assert_all_exact(&server, &database, "10ms").await;
         // Only to use what is there.
-        database.run(&documented(section, "GRANT SELECT", &clerk, &name)).await;
-        let server = locklab(&redis, &database, &database.url_of(&clerk));
+        database.run(&documented_statements(section, "GRANT SELECT", &restricted, &name)).await;
+        let server = locklab(&redis, &database, &database.url_of(&restricted));
         for lock in database.strategies() {
             assert_exact(&server, lock, "10ms").await;
             let path = format!("/purchase?product=k&lock={lock}");
             server.post(&format!("/reset?product=k&stock=5&lock={lock}")).await;
             for _ in 0..2 {
-                server.post_once(&path, "k").await.ended("sold");
+                server.post_with_key(&path, "k").await.assert_outcome("sold");
             }
         }
         // A right that is taken away is missed at once, and by its name. MySQL revokes it only
@@ -54,12 +54,12 @@ async fn documented_privileges_are_minimal_and_sufficient() {
         if let Database::Postgres(_) = database {
             let hide = "ALTER TABLE locklab_orders";
             database.run(&format!("{hide} ENABLE ROW LEVEL SECURITY")).await;
-            let reason = refused(&server, lock).await;
+            let reason = expect_unavailable(&server, lock).await;
             assert!(reason.contains("locklab_orders is under row-level security"), "{reason}");
             database.run(&format!("{hide} DISABLE ROW LEVEL SECURITY")).await;
             assert_exact(&server, lock, "10ms").await;
-            database.run(&format!("REVOKE DELETE ON locklab_answers FROM {clerk}")).await;
-            let reason = refused(&server, lock).await;
+            database.run(&format!("REVOKE DELETE ON locklab_answers FROM {restricted}")).await;
+            let reason = expect_unavailable(&server, lock).await;
             assert!(
                 reason.contains("locklab_answers") && reason.contains("GRANT SELECT"),
                 "{reason}"
@@ -73,23 +73,23 @@ async fn documented_privileges_are_minimal_and_sufficient() {
 #[tokio::test]
 async fn the_documented_statements_delete_a_product() {
     let redis = Redis::start().await;
-    let delete = documented("PostgreSQL", "DELETE", "clerk", "shop");
+    let delete = documented_statements("PostgreSQL", "DELETE", "clerk", "shop");
     join_all(both().await.map(async |(database, _)| {
         let server = locklab(&redis, &database, database.url());
-        let [gone, stays, ..] = database.strategies()[..] else { unreachable!() };
-        for lock in [gone, stays] {
+        let [deleted, retained, ..] = database.strategies()[..] else { unreachable!() };
+        for lock in [deleted, retained] {
             assert_exact(&server, lock, "1ms").await;
         }
-        database.run(&delete.replace("'old'", &format!("'{gone}'"))).await;
-        server.get(&format!("/stock/{gone}?lock={gone}")).await.with_status(404);
-        let orders = format!("SELECT COUNT(*) FROM locklab_orders WHERE product = '{gone}'");
-        let left: i64 = match &database {
+        database.run(&delete.replace("'old'", &format!("'{deleted}'"))).await;
+        server.get(&format!("/stock/{deleted}?lock={deleted}")).await.with_status(404);
+        let orders = format!("SELECT COUNT(*) FROM locklab_orders WHERE product = '{deleted}'");
+        let remaining: i64 = match &database {
             Database::Postgres(postgres) => postgres.fetch(&orders).await,
             Database::MySql(mysql) => mysql.fetch(&orders).await,
         };
-        assert_eq!(left, 0, "{gone}");
-        assert_sold(&server.audit_for(stays, stays).await, 1);
-        assert_exact(&server, gone, "1ms").await;
+        assert_eq!(remaining, 0, "{deleted}");
+        assert_sold(&server.audit_for(retained, retained).await, 1);
+        assert_exact(&server, deleted, "1ms").await;
     }))
     .await;
 }
@@ -101,8 +101,8 @@ async fn the_documented_statements_delete_a_product() {
 async fn rejected_login_is_retried_with_backoff() {
     let redis = Redis::start().await;
     join_all(both().await.map(async |(database, section)| {
-        let (user, name) = newcomer(&database, section).await;
-        let (turn_away, let_in) = match &database {
+        let (user, name) = create_user(&database, section).await;
+        let (deny_login, allow_login) = match &database {
             Database::Postgres(_) => (
                 format!("ALTER USER {user} CONNECTION LIMIT 0"),
                 format!(
@@ -114,12 +114,12 @@ async fn rejected_login_is_retried_with_backoff() {
                 format!("GRANT ALL ON {name}.* TO {user}; ALTER USER {user} ACCOUNT UNLOCK"),
             ),
         };
-        database.run(&turn_away).await;
+        database.run(&deny_login).await;
         let proxy = Proxy::start(database.address()).await;
         let url = database.url_of(&user).replace(database.address(), &proxy.address);
         let server = locklab(&redis, &database, &url);
         let lock = database.strategies()[0];
-        let reason = refused(&server, lock).await;
+        let reason = expect_unavailable(&server, lock).await;
         assert!(!reason.contains("is not responding"), "{reason}");
         let started = Instant::now();
         let before = proxy.clients();
@@ -128,7 +128,7 @@ async fn rejected_login_is_retried_with_backoff() {
         // There are two clients. Without backoff, each would try 10 times a second.
         let seconds = started.elapsed().as_secs_f64();
         assert!(logins as f64 <= 4.0 * seconds, "{logins} logins in {seconds} s");
-        database.run(&let_in).await;
+        database.run(&allow_login).await;
         // It is asked sooner if a purchase arrives.
         until("he comes in", async || {
             server.post(&format!("/purchase?product=p&lock={lock}")).await;
@@ -147,7 +147,7 @@ async fn rejected_login_is_retried_with_backoff() {
 async fn pool_adapts_to_the_servers_connection_limit() {
     let redis = Redis::start().await;
     join_all(both().await.map(async |(database, section)| {
-        let (user, name) = newcomer(&database, section).await;
+        let (user, name) = create_user(&database, section).await;
         // Two supervisors, and what each of them needs when it looks.
         let few = match &database {
             Database::Postgres(_) => format!(

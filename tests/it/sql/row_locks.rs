@@ -13,14 +13,14 @@ use sqlx::{Executor, MySqlConnection, PgConnection};
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     frozen_clock::FrozenClock,
     held_purchase::hold_at,
-    lock_harness::Bench,
+    lock_harness::LockHarness,
     locklab_server::{Reply, Server, count, until},
     proxy::Proxy,
     sql_bench::SQL_STORES,
-    sql_servers::{row_lockers, sellers},
+    sql_servers::{native_sql_strategies, row_lock_strategies},
 };
 
 const POOLS: [&str; 4] = ["--postgres-pool-size", "30", "--mysql-pool-size", "30"];
@@ -36,16 +36,16 @@ fn error(reply: &Reply) -> &str {
 
 /// The control: with the row lock left out, the same transactions oversell.
 #[tokio::test]
-async fn without_the_row_lock_they_oversell() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&POOLS);
-    for Strategy { name: lock, .. } in row_lockers() {
+async fn skipping_the_row_lock_oversells() {
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&POOLS);
+    for Strategy { name: lock, .. } in row_lock_strategies() {
         server.reset_for(lock, "p", 1).await;
         let query = format!("product=p&lock={lock}&wait=60s");
         let first = server.hold(&format!("/purchase?{query}"), "work").await;
         let resume = async {
-            server.has_in_flight(5).await;
-            first.resume().await.ended("sold");
+            server.wait_for_in_flight(5).await;
+            first.resume().await.assert_outcome("sold");
         };
         let (replies, ()) = tokio::join!(server.race(4, &query), resume);
         assert_eq!(count(&replies, "sold_out"), 4, "{lock}");
@@ -60,10 +60,11 @@ async fn without_the_row_lock_they_oversell() {
 }
 
 /// Another program keeps the row of `p` in both databases, until it ends these transactions.
-async fn keep_row(farm: &Farm) -> (PgConnection, MySqlConnection) {
-    let (mut postgres, mut mysql) = join(farm.postgres.connect(), farm.mysql.connect()).await;
-    let keep = "SELECT stock FROM locklab_products WHERE product = 'p' FOR UPDATE";
-    for statement in ["BEGIN", keep] {
+async fn lock_row(backends: &Backends) -> (PgConnection, MySqlConnection) {
+    let (mut postgres, mut mysql) =
+        join(backends.postgres.connect(), backends.mysql.connect()).await;
+    let lock_sql = "SELECT stock FROM locklab_products WHERE product = 'p' FOR UPDATE";
+    for statement in ["BEGIN", lock_sql] {
         postgres.execute(statement).await.unwrap();
         mysql.execute(statement).await.unwrap();
     }
@@ -74,24 +75,24 @@ async fn keep_row(farm: &Farm) -> (PgConnection, MySqlConnection) {
 /// waiting.
 #[tokio::test]
 async fn externally_locked_row_is_busy() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
     server.reset("p", 2).await;
-    let (mut postgres, mut mysql) = keep_row(&farm).await;
-    for row in sellers().filter(|row| row.locks_rows()) {
+    let (mut postgres, mut mysql) = lock_row(&backends).await;
+    for row in native_sql_strategies().filter(|row| row.locks_rows()) {
         let buy = format!("/purchase?product=p&lock={}&wait=100ms&ttl=60s", row.name);
-        let reply = server.post(&buy).await.with_status(200).ended("busy");
+        let reply = server.post(&buy).await.with_status(200).assert_outcome("busy");
         assert_eq!(reply.json["lock_acquired"], row.family == Family::Lock, "{}", reply.text);
     }
-    for lock in row_lockers().map(|row| row.name) {
+    for lock in row_lock_strategies().map(|row| row.name) {
         let path = format!("/purchase?product=p&lock={lock}&wait=60s");
-        server.hang_up_after(&path, server.has_in_flight(1)).await;
-        server.idle().await;
+        server.disconnect_after(&path, server.wait_for_in_flight(1)).await;
+        server.wait_until_idle().await;
     }
     postgres.execute("ROLLBACK").await.unwrap();
     mysql.execute("ROLLBACK").await.unwrap();
-    for lock in row_lockers().map(|row| row.name) {
-        server.post(&format!("/purchase?product=p&lock={lock}")).await.ended("sold");
+    for lock in row_lock_strategies().map(|row| row.name) {
+        server.post(&format!("/purchase?product=p&lock={lock}")).await.assert_outcome("sold");
     }
 }
 
@@ -102,20 +103,20 @@ async fn externally_locked_row_is_busy() {
 async fn a_wait_for_a_locked_row_times_out_in_the_database() {
     let product = Product::default();
     for store in SQL_STORES {
-        let mut bench = Bench::for_store(store).await;
-        let shop = bench.shop();
-        shop.reset(&product, 9, Some(bench.strategy)).await.unwrap();
-        let rows = || sellers().filter(|row| row.store == store);
+        let mut harness = LockHarness::for_store(store).await;
+        let shop = harness.shop();
+        shop.reset(&product, 9, Some(harness.strategy)).await.unwrap();
+        let rows = || native_sql_strategies().filter(|row| row.store == store);
         // The client's timeouts cannot expire, so only the database ends a wait.
         let clock = FrozenClock::new();
         let wait = Duration::from_millis(100);
-        bench.replace_sql_client(20, wait).await;
-        let short_timeout_shop = bench.shop();
+        harness.replace_sql_client(20, wait).await;
+        let short_timeout_shop = harness.shop();
         let purchases = async {
             for row in rows() {
                 let policies = [RetryPolicy::None, RetryPolicy::Jitter];
                 for &policy in &policies[..if row.locks_rows() { 2 } else { 1 }] {
-                    let mut order = Order { strategy: row.id, ..bench.order(&product) };
+                    let mut order = Order { strategy: row.id, ..harness.order(&product) };
                     order.patience.wait = wait;
                     order.patience.policy = policy;
                     let receipt = short_timeout_shop.purchase(&order).await;
@@ -126,10 +127,11 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
                 }
             }
         };
-        bench.with_locked_rows(purchases).await;
+        harness.with_locked_rows(purchases).await;
         drop(clock);
         for (row, sold) in rows().zip(1..) {
-            let receipt = shop.purchase(&Order { strategy: row.id, ..bench.order(&product) }).await;
+            let receipt =
+                shop.purchase(&Order { strategy: row.id, ..harness.order(&product) }).await;
             assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", row.name);
             assert_eq!(shop.tally(&product, store).await.unwrap().unwrap().sold, sold);
         }
@@ -140,15 +142,15 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
 /// are not longer than the whole. The same holds for `optimistic`, which has no rows.
 #[tokio::test]
 async fn pause_does_not_count_as_row_wait() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&[]);
-    let all = sellers().chain([StrategyId::Optimistic.row()]);
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
+    let all = native_sql_strategies().chain([StrategyId::Optimistic.row()]);
     join_all(all.filter(|row| row.steps.contains(&Step::Read)).map(async |row| {
         // Each has a product of its own, so no row is contended.
         let (lock, step) = (row.name, row.steps[0].name());
         server.reset_for(lock, lock, 9).await;
         let path = format!("/purchase?product={lock}&lock={lock}&ttl=60s&fault=pause:200ms@{step}");
-        let reply = server.post(&path).await.ended("sold");
+        let reply = server.post(&path).await.assert_outcome("sold");
         let timing = reply.header("server-timing");
         let parts = timing.split(", ").filter_map(|part| part.split_once("dur="));
         let parts: f64 = parts.map(|(_, ms)| ms.parse::<f64>().unwrap()).sum();
@@ -163,14 +165,14 @@ async fn pause_does_not_count_as_row_wait() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn row_wait_timeout_under_contention_is_busy() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
     server.reset("p", 20).await;
-    for Strategy { name: lock, .. } in row_lockers() {
+    for Strategy { name: lock, .. } in row_lock_strategies() {
         let query = format!("product=p&lock={lock}&delay=200ms&wait=500ms");
         let holder = server.hold(&format!("/purchase?product=p&lock={lock}"), "work").await;
         assert_eq!(count(&server.race(8, &query).await, "busy"), 8, "{lock}");
-        holder.resume().await.ended("sold");
+        holder.resume().await.assert_outcome("sold");
         // The row now changes hands during the waits.
         let replies = server.race(8, &query).await;
         assert_eq!(count(&replies, "sold") + count(&replies, "busy"), 8, "{lock}: {replies:?}");
@@ -191,16 +193,16 @@ async fn carts(server: &Server, rounds: u32, parameters: &str) -> Vec<Reply> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn carts_deadlock_as_given_and_never_sorted() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&POOLS);
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&POOLS);
     server.reset_each(&["p", "q"], 9).await;
-    for row in row_lockers() {
+    for row in row_lock_strategies() {
         let lock = row.name;
         let code = if row.store == Store::MySql { "1213" } else { "40P01" };
         let replies = carts(&server, 2, &format!("lock={lock}&order=given")).await;
         assert_eq!(count(&replies, "sold"), 1, "{lock}: {replies:?}");
         let victim = replies.into_iter().find(|reply| reply.outcome() != "sold").unwrap();
-        let victim = victim.with_status(200).ended("conflict");
+        let victim = victim.with_status(200).assert_outcome("conflict");
         assert!(error(&victim).contains(code), "{lock}: {}", victim.text);
         let retrying = format!("lock={lock}&order=given&retry=jitter&max_retries=1000");
         let replies = carts(&server, 2, &retrying).await;
@@ -217,44 +219,46 @@ async fn carts_deadlock_as_given_and_never_sorted() {
 
 /// The session that has locked a row, or 0 while there are several: the history writer locks rows
 /// too, briefly.
-async fn row_holder(farm: &Farm, store: Store) -> i64 {
+async fn row_holder(backends: &Backends, store: Store) -> i64 {
     if store == Store::MySql {
         // InnoDB caches this table until it has not been read for 100 ms.
         time::sleep(Duration::from_millis(110)).await;
         let holder = "SELECT CAST(IF(COUNT(*) = 1, MAX(trx_mysql_thread_id), 0) AS SIGNED) \
                       FROM information_schema.innodb_trx WHERE trx_rows_locked > 0";
-        return farm.mysql.fetch(holder).await;
+        return backends.mysql.fetch(holder).await;
     }
     let holder = "SELECT CAST(CASE COUNT(DISTINCT pid) WHEN 1 THEN MAX(pid) ELSE 0 END AS BIGINT) \
                   FROM pg_locks WHERE mode = 'RowShareLock' \
                   AND database = (SELECT oid FROM pg_database WHERE datname = current_database())";
-    farm.postgres.fetch(holder).await
+    backends.postgres.fetch(holder).await
 }
 
 /// The connection is killed between the read and the commit: nothing is sold, and the row is free.
 #[tokio::test]
 async fn a_connection_killed_before_its_commit_sells_nothing() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&[]);
-    for &Strategy { name: lock, store, .. } in sellers().filter(|row| row.locks_rows()) {
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
+    for &Strategy { name: lock, store, .. } in
+        native_sql_strategies().filter(|row| row.locks_rows())
+    {
         server.reset_for(lock, "p", 1).await;
         let path = format!("/purchase?product=p&lock={lock}&ttl=60s");
         let purchase = server.hold(&path, "work").await;
         let mut holder = 0;
         until("only the purchase locks a row", async || {
-            holder = row_holder(&farm, store).await;
+            holder = row_holder(&backends, store).await;
             holder > 0
         })
         .await;
         let killed = match store {
-            Store::MySql => farm.mysql.end_sessions(&format!("id = {holder}")).await,
-            _ => farm.postgres.end_sessions(&format!("pid = {holder}")).await as usize,
+            Store::MySql => backends.mysql.end_sessions(&format!("id = {holder}")).await,
+            _ => backends.postgres.end_sessions(&format!("pid = {holder}")).await as usize,
         };
         assert_eq!(killed, 1, "{lock}");
-        purchase.resume().await.put_off();
+        purchase.resume().await.assert_unavailable();
         let audit = server.audit_for(lock, "p").await;
         assert_eq!([&audit["sold"], &audit["stock"], &audit["unknown"]], [0, 1, 0], "{lock}");
-        server.post(&format!("{path}&retry=notify&wait=30s")).await.ended("sold");
+        server.post(&format!("{path}&retry=notify&wait=30s")).await.assert_outcome("sold");
     }
 }
 
@@ -263,26 +267,27 @@ async fn a_connection_killed_before_its_commit_sells_nothing() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
 async fn a_commit_without_a_reply_is_unknown() {
-    let farm = Farm::with_databases().await;
-    let (redis, direct) = (farm.redis.url(), farm.server(&[]));
+    let backends = Backends::with_databases().await;
+    let (redis, direct) = (backends.redis.url(), backends.server(&[]));
     // Of these, one step in Postgres is one statement, which commits by itself.
     let is_one = |row: &Strategy| row.steps.contains(&Step::Take);
-    let commits = sellers().filter(|row| !(is_one(row) && row.store == Store::Postgres));
+    let commits =
+        native_sql_strategies().filter(|row| !(is_one(row) && row.store == Store::Postgres));
     for row in commits {
         let (lock, step) = (row.name, if is_one(row) { "take" } else { "write" });
         // As it goes over the wire, where READ COMMITTED is no COMMIT.
         let (flag, url, commit) = match row.store {
-            Store::MySql => ("--mysql-url", &farm.mysql.url, "\x03COMMIT"),
-            _ => ("--postgres-url", &farm.postgres.url, "\x0bCOMMIT\0"),
+            Store::MySql => ("--mysql-url", &backends.mysql.url, "\x03COMMIT"),
+            _ => ("--postgres-url", &backends.postgres.url, "\x0bCOMMIT\0"),
         };
         let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
         let proxy = Proxy::start(address).await;
-        let behind = url.replace(address, &proxy.address);
-        let arguments = ["--redis-url", &redis, flag, &behind];
+        let proxied_url = url.replace(address, &proxy.address);
+        let arguments = ["--redis-url", &redis, flag, &proxied_url];
         let server = Server::start(&arguments);
         let buy = format!("/purchase?product=p&lock={lock}&ttl=60s");
         let dropped = format!("&fault=drop-reply@{step}");
-        for (how, fault) in [("on demand", dropped.as_str()), ("in the network", "")] {
+        for (mode, fault) in [("on demand", dropped.as_str()), ("in the network", "")] {
             direct.reset_for(lock, "p", 2).await;
             if fault.is_empty() {
                 proxy.hold_reply_to(commit);
@@ -292,19 +297,23 @@ async fn a_commit_without_a_reply_is_unknown() {
                 until("the sale is committed", is_sold).await;
                 proxy.cut();
             };
-            let reply = server.post_and(&format!("{buy}{fault}"), cut).await;
+            let reply = server.post_while(&format!("{buy}{fault}"), cut).await;
             proxy.pass();
-            let reply = reply.with_status(503).ended("unavailable");
-            assert!(error(&reply).contains("unknown"), "{lock}, {how}: {}", reply.text);
+            let reply = reply.with_status(503).assert_outcome("unavailable");
+            assert!(error(&reply).contains("unknown"), "{lock}, {mode}: {}", reply.text);
             // What happened is in the ledger at once; the history comes when the database answers
             // again.
             until("the history says that it is not known", async || {
-                let seen = server.audit_for(lock, "p").await;
-                seen["sold"] == 1 && seen["unknown"] == 1
+                let audit = server.audit_for(lock, "p").await;
+                audit["sold"] == 1 && audit["unknown"] == 1
             })
             .await;
-            let seen = direct.audit_for(lock, "p").await;
-            assert_eq!((&seen["stock"], &seen["ok"]), (&1.into(), &true.into()), "{lock}: {seen}");
+            let audit = direct.audit_for(lock, "p").await;
+            assert_eq!(
+                (&audit["stock"], &audit["ok"]),
+                (&1.into(), &true.into()),
+                "{lock}: {audit}"
+            );
         }
     }
 }

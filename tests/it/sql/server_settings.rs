@@ -23,14 +23,14 @@ use crate::support::{
     locklab_server::until,
     proxy::Proxy,
     redis_server::Redis,
-    sql_database::{Database, assert_all_exact, assert_exact, locklab, refused},
+    sql_database::{Database, assert_all_exact, assert_exact, expect_unavailable, locklab},
     sql_servers::{MySql, Postgres},
     timeouts::BACKEND_TIMEOUT,
 };
 
 /// Defaults under which a promise would break: no transactions, or some that begin at their end;
 /// nothing committed by itself, or nothing written; and limits.
-const OF_MYSQL: &[&str] = &[
+const MYSQL_SETTINGS: &[&str] = &[
     "default_storage_engine = MyISAM",
     "autocommit = 0",
     "completion_type = 2",
@@ -55,7 +55,7 @@ const MYSQL_TIMEOUTS: [&str; 6] = [
 ];
 
 /// Such defaults in Postgres, and tables in another schema. Timeouts have a test of their own.
-const OF_POSTGRES: &[&str] = &[
+const POSTGRES_SETTINGS: &[&str] = &[
     "search_path = shop",
     "default_transaction_isolation = serializable",
     "default_transaction_deferrable = on",
@@ -72,12 +72,12 @@ async fn mysql_with_other_defaults_does_not_oversell() {
     let mut session = mysql.connect().await;
     let mut set = 0;
     let timeouts = MYSQL_TIMEOUTS.map(|name| format!("{name} = 98765"));
-    for setting in OF_MYSQL.iter().copied().chain(timeouts.iter().map(String::as_str)) {
+    for setting in MYSQL_SETTINGS.iter().copied().chain(timeouts.iter().map(String::as_str)) {
         // MySQL and MariaDB have other names for some.
-        let told = sqlx::raw_sql(sqlx::AssertSqlSafe(format!("SET GLOBAL {setting}")))
+        let statements = sqlx::raw_sql(sqlx::AssertSqlSafe(format!("SET GLOBAL {setting}")))
             .execute(&mut session)
             .await;
-        set += u32::from(told.is_ok());
+        set += u32::from(statements.is_ok());
     }
     assert!(set > 10, "{set}");
     let clients = mysql.open(&Exporter::default()).await.unwrap();
@@ -95,9 +95,9 @@ async fn mysql_with_other_defaults_does_not_oversell() {
         assert_exact(&server, lock, "20ms").await;
         // A session with defaults sees what is committed, and nothing else.
         let stock = format!("SELECT stock FROM locklab_products WHERE product = '{lock}'");
-        let left: i64 =
+        let remaining: i64 =
             sqlx::query_scalar(sqlx::AssertSqlSafe(&*stock)).fetch_one(&mut session).await.unwrap();
-        assert_eq!(left, 0, "{lock}");
+        assert_eq!(remaining, 0, "{lock}");
     }
     until("no transaction is open", async || {
         // InnoDB caches this table until it has not been read for 100 ms.
@@ -115,13 +115,13 @@ async fn postgres_with_other_defaults_does_not_oversell() {
     let name: String = postgres.fetch("SELECT CAST(current_database() AS TEXT)").await;
     // What follows does not change a session that is there.
     let mut session = postgres.connect().await;
-    let settings = OF_POSTGRES.iter().map(|it| format!("ALTER DATABASE {name} SET {it};"));
+    let settings = POSTGRES_SETTINGS.iter().map(|it| format!("ALTER DATABASE {name} SET {it};"));
     postgres.run(&settings.collect::<String>()).await;
     let database = Database::Postgres(postgres.clone());
     let server = locklab(&redis, &database, database.url());
     assert_all_exact(&server, &database, "20ms").await;
-    let there = "SELECT count(*) FROM pg_tables WHERE schemaname = 'shop'";
-    let tables: i64 = sqlx::query_scalar(there).fetch_one(&mut session).await.unwrap();
+    let count_sql = "SELECT count(*) FROM pg_tables WHERE schemaname = 'shop'";
+    let tables: i64 = sqlx::query_scalar(count_sql).fetch_one(&mut session).await.unwrap();
     assert_eq!(tables, 5);
 }
 
@@ -139,16 +139,17 @@ async fn no_postgres_timeout_applies_to_lock_sessions_or_transactions() {
     postgres.run(&postgres.fetch::<String>(&alter).await).await;
     let database = postgres.open(&Exporter::default()).await.unwrap();
     let inherited = format!("SELECT name {timeouts} AND setting = '98765'");
-    let mut of_lock = database.locks.session_soon().await.unwrap();
-    assert_eq!(of_lock.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
-    let mut of_row = database.stock.session_soon().await.unwrap();
-    assert_eq!(of_row.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
-    let prepared = of_row.rows_prepared::<(String,)>(Duration::ZERO, Op::Read, &inherited, &[]);
+    let mut lock_session = database.locks.session_soon().await.unwrap();
+    assert_eq!(lock_session.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
+    let mut row_session = database.stock.session_soon().await.unwrap();
+    assert_eq!(row_session.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
+    let prepared =
+        row_session.rows_prepared::<(String,)>(Duration::ZERO, Op::Read, &inherited, &[]);
     assert_eq!(prepared.await.unwrap(), []);
-    of_row.begin(Op::Begin, Isolation::ReadCommitted, BACKEND_TIMEOUT).await.unwrap();
+    row_session.begin(Op::Begin, Isolation::ReadCommitted, BACKEND_TIMEOUT).await.unwrap();
     // A session in a transaction is not idle.
     let inherited = format!("{inherited} AND name <> 'idle_session_timeout'");
-    assert_eq!(of_row.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
+    assert_eq!(row_session.rows::<(String,)>(Op::Read, &inherited, &[]).await.unwrap(), []);
 }
 
 /// Tables that an earlier version made where MyISAM was the default: it sold 3 of 1 from them. They
@@ -161,20 +162,20 @@ async fn non_transactional_tables_are_rejected() {
     mysql.run(&format!("SET default_storage_engine = MyISAM; {tables}")).await;
     let database = Database::MySql(mysql.clone());
     let server = locklab(&redis, &database, database.url());
-    let reason = refused(&server, "mysql-row").await;
+    let reason = expect_unavailable(&server, "mysql-row").await;
     assert!(reason.contains("is MyISAM"), "{reason}");
     let (_, fix) = reason.split_once("Run ").unwrap();
     mysql.run(fix.split_once(" and ").unwrap().0).await;
     assert_all_exact(&server, &database, "20ms").await;
     // What is changed while it runs is noticed as well.
     mysql.run("ALTER TABLE locklab_orders ENGINE=MyISAM").await;
-    assert!(refused(&server, "mysql-atomic").await.contains("locklab_orders is MyISAM"));
+    assert!(expect_unavailable(&server, "mysql-atomic").await.contains("locklab_orders is MyISAM"));
     mysql
         .run("ALTER TABLE locklab_orders ENGINE=InnoDB, DROP INDEX locklab_orders_by_product")
         .await;
     assert_exact(&server, "mysql-row", "20ms").await;
     mysql.run("ALTER TABLE locklab_products DROP CONSTRAINT locklab_stock_not_negative").await;
-    let reason = refused(&server, "mysql-row").await;
+    let reason = expect_unavailable(&server, "mysql-row").await;
     assert!(reason.contains("CHECK constraint locklab_stock_not_negative"), "{reason}");
 }
 
@@ -207,13 +208,13 @@ async fn unenforced_check_constraint_is_rejected() {
              ADD CONSTRAINT {check} CHECK (stock >= 0)"
         );
         database.run(&format!("{replace} {option}")).await;
-        let reason = refused(&server, &lock).await;
+        let reason = expect_unavailable(&server, &lock).await;
         assert!(
             reason.contains(&format!("CHECK constraint {check} is missing or not enforced")),
             "{reason}"
         );
         database.run(&replace).await;
-        server.offers(&lock).await;
+        server.wait_until_available(&lock).await;
     }
 }
 
@@ -225,7 +226,7 @@ async fn unlogged_tables_are_rejected() {
     let server = locklab(&redis, &database, database.url());
     assert_exact(&server, "postgres-row", "20ms").await;
     postgres.run("ALTER TABLE locklab_orders SET UNLOGGED").await;
-    let reason = refused(&server, "postgres-row").await;
+    let reason = expect_unavailable(&server, "postgres-row").await;
     assert!(reason.contains("locklab_orders is unlogged"), "{reason}");
     let (_, fix) = reason.split_once("Run ").unwrap();
     postgres.run(fix.split_once(" and ").unwrap().0).await;
@@ -246,15 +247,15 @@ async fn read_only_mysql_is_unhealthy() {
     assert_exact(&server, "mysql-row", "20ms").await;
     assert_eq!(server.metric(up).await, 1.0);
     mysql.run("SET GLOBAL read_only = 1").await;
-    let reason = refused(&server, "mysql-row").await;
+    let reason = expect_unavailable(&server, "mysql-row").await;
     assert!(reason.contains("read-only") && reason.contains("1290"), "{reason}");
     for lock in ["mysql-row", "mysql-lock"] {
-        let reason = refused(&admin, lock).await;
+        let reason = expect_unavailable(&admin, lock).await;
         assert!(reason.contains("read_only is on"), "{reason}");
     }
     assert_eq!(server.metric(up).await, 0.0);
     mysql.run("SET GLOBAL read_only = 0").await;
-    server.offers("mysql-row").await;
+    server.wait_until_available("mysql-row").await;
     assert_exact(&server, "mysql-row", "20ms").await;
 }
 
@@ -267,18 +268,18 @@ async fn read_only_mysql_grants_no_lock() {
     let locks = mysql.open(&Exporter::default()).await.unwrap().locks;
     let (releases, _task) = release::channel();
     let manager = LockManager::without_metrics(SessionLock::<MySqlNamedLock>::new(locks), releases);
-    let (options, patience) =
+    let (options, retry_options) =
         (LeaseOptions::with_ttl(Duration::from_secs(60)), RetryOptions::default());
     let (one, other) = ("one".parse().unwrap(), "other".parse().unwrap());
-    let Ok(Acquired::Lease(lease)) = manager.acquire(&one, &options, &patience).await else {
+    let Ok(Acquired::Lease(lease)) = manager.acquire(&one, &options, &retry_options).await else {
         panic!("the lock is free")
     };
     assert!(lease.confirm().await);
     mysql.run("SET GLOBAL read_only = 1").await;
     assert!(!lease.confirm().await, "the holder finds out before it writes");
     for policy in [RetryPolicy::None, RetryPolicy::Notify] {
-        let patience = RetryOptions { policy, ..RetryOptions::default() };
-        let refused = manager.acquire(&other, &options, &patience).await;
+        let retry_options = RetryOptions { policy, ..RetryOptions::default() };
+        let refused = manager.acquire(&other, &options, &retry_options).await;
         assert!(refused.is_err(), "{policy:?}: {refused:?}");
     }
 }
@@ -292,7 +293,7 @@ async fn named_lock_is_rejected_with_multiple_writers() {
     let (redis, mysql) = tokio::join!(Redis::start(), MySql::shared());
     let database = Database::MySql(mysql);
     let is_off = "%".repeat(32) + "flush";
-    for (asked, instead) in
+    for (variable, replacement) in
         [("wsrep_on", "autoco%t"), ("group_replication_single_primary_mode", &*is_off)]
     {
         let proxy = Proxy::start(database.address()).await;
@@ -300,12 +301,12 @@ async fn named_lock_is_rejected_with_multiple_writers() {
         // MySQL offers TLS by default, through which the proxy could not replace anything.
         let server = locklab(&redis, &database, &format!("{url}?ssl-mode=DISABLED"));
         assert_exact(&server, "mysql-lock", "20ms").await;
-        proxy.replace(asked, instead);
-        let reason = refused(&server, "mysql-lock").await;
-        assert!(reason.contains("two of them could grant the same lock"), "{asked}: {reason}");
+        proxy.replace(variable, replacement);
+        let reason = expect_unavailable(&server, "mysql-lock").await;
+        assert!(reason.contains("two of them could grant the same lock"), "{variable}: {reason}");
         assert_exact(&server, "mysql-row", "20ms").await;
         proxy.pass();
-        server.offers("mysql-lock").await;
+        server.wait_until_available("mysql-lock").await;
     }
 }
 
@@ -345,14 +346,14 @@ async fn a_url_is_not_filled_from_the_environment() {
 async fn sessions_enable_tcp_keepalive() {
     let postgres = Postgres::shared().await;
     let database = postgres.open(&Exporter::default()).await.unwrap();
-    let of_lock = database.locks.session_soon().await.unwrap();
-    let mut of_row = database.stock.session_soon().await.unwrap();
-    of_row.begin(Op::Begin, Isolation::ReadCommitted, BACKEND_TIMEOUT).await.unwrap();
-    for (what, mut session) in [("lock", of_lock), ("row", of_row)] {
+    let lock_session = database.locks.session_soon().await.unwrap();
+    let mut row_session = database.stock.session_soon().await.unwrap();
+    row_session.begin(Op::Begin, Isolation::ReadCommitted, BACKEND_TIMEOUT).await.unwrap();
+    for (description, mut session) in [("lock", lock_session), ("row", row_session)] {
         for (setting, value) in [("tcp_keepalives_idle", "5"), ("tcp_user_timeout", "20000")] {
             let sql = format!("SHOW {setting}");
             let rows: Vec<(String,)> = session.rows(Op::Read, &sql, &[]).await.unwrap();
-            assert_eq!(rows, [(value.to_owned(),)], "{what}: {setting}");
+            assert_eq!(rows, [(value.to_owned(),)], "{description}: {setting}");
         }
     }
 }
@@ -366,24 +367,24 @@ async fn different_timeouts_use_the_same_statement() {
     let postgres = Postgres::start_with(&[setting]).await;
     postgres.run("CREATE EXTENSION pg_stat_statements").await;
     let database = postgres.open(&Exporter::default()).await.unwrap();
-    let mut of_lock = database.locks.session_soon().await.unwrap();
-    of_lock.holds(true);
+    let mut lock_session = database.locks.session_soon().await.unwrap();
+    lock_session.holds(true);
     let waits = 0..30;
     for more in waits.clone() {
         let wait = Duration::from_secs(60 + more);
-        let mut of_row = database.stock.session_soon().await.unwrap();
-        of_row.begin(Op::Begin, Isolation::ReadCommitted, 2 * wait).await.unwrap();
-        of_row.wait_less(Op::Begin, Instant::now() + wait).await.unwrap();
+        let mut row_session = database.stock.session_soon().await.unwrap();
+        row_session.begin(Op::Begin, Isolation::ReadCommitted, 2 * wait).await.unwrap();
+        row_session.wait_less(Op::Begin, Instant::now() + wait).await.unwrap();
         let sql = "SELECT stock FROM locklab_products";
-        let rows: Vec<(i64,)> = of_row.rows(Op::Read, sql, &[]).await.unwrap();
+        let rows: Vec<(i64,)> = row_session.rows(Op::Read, sql, &[]).await.unwrap();
         assert!(rows.is_empty(), "nothing is on sale, and the settings are no row: {rows:?}");
-        let granted = Advisory::queue(&mut of_lock, &1, wait).await.unwrap();
+        let granted = Advisory::queue(&mut lock_session, &1, wait).await.unwrap();
         assert_eq!(granted, Some(1));
     }
-    let told = "SELECT query FROM pg_stat_statements WHERE query LIKE '%lock_timeout%'";
-    let told: Vec<String> =
-        sqlx::query_scalar(told).fetch_all(&mut postgres.connect().await).await.unwrap();
-    assert!(told.len() < waits.count(), "{told:?}");
+    let statements = "SELECT query FROM pg_stat_statements WHERE query LIKE '%lock_timeout%'";
+    let statements: Vec<String> =
+        sqlx::query_scalar(statements).fetch_all(&mut postgres.connect().await).await.unwrap();
+    assert!(statements.len() < waits.count(), "{statements:?}");
 }
 
 /// From MariaDB 12.0.1 on, `read_only` is one of several texts, as `delay_key_write` is in every

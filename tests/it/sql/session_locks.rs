@@ -17,7 +17,7 @@ use crate::support::{
     locklab_server::{count, until},
     proxy::Proxy,
     raw_client::Client,
-    sql_admin::Side,
+    sql_admin::SqlAdmin,
     sql_database::Database,
 };
 
@@ -33,19 +33,20 @@ fn verdict(audit: &Value) -> (i64, i64, bool) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_connection_killed_during_the_work() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
-        for (how, step) in [("ttl=9s&delay=60s", "work"), ("ttl=600s", "before-write")] {
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server =
+            admin.backends.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
+        for (parameters, step) in [("ttl=9s&delay=60s", "work"), ("ttl=600s", "before-write")] {
             server.reset("p", 1).await;
-            let purchase = server.hold(&side.buy(how), step).await;
-            assert_eq!(side.kill_holder().await, 1, "{}", side.lock);
-            until("it is free", async || !side.is_locked().await).await;
-            let reply = purchase.resume().await.ended("lost");
+            let purchase = server.hold(&admin.buy(parameters), step).await;
+            assert_eq!(admin.kill_holder().await, 1, "{}", admin.lock);
+            until("it is free", async || !admin.is_locked().await).await;
+            let reply = purchase.resume().await.assert_outcome("lost");
             let hold = reply.json["hold_ms"].as_f64().unwrap();
             assert!(hold < 60_000.0, "the work was completed: {}", reply.text);
-            assert_eq!(verdict(&server.audit("p").await), (0, 0, true), "{how}");
-            assert_eq!(server.post(&side.buy("")).await.outcome(), "sold", "{how}");
-            assert_eq!(verdict(&server.audit("p").await), (1, 0, true), "{how}");
+            assert_eq!(verdict(&server.audit("p").await), (0, 0, true), "{parameters}");
+            assert_eq!(server.post(&admin.buy("")).await.outcome(), "sold", "{parameters}");
+            assert_eq!(verdict(&server.audit("p").await), (1, 0, true), "{parameters}");
         }
     }))
     .await;
@@ -55,18 +56,18 @@ async fn a_connection_killed_during_the_work() {
 /// gets in, and both sell the same unit. No lock without fencing can prevent that.
 #[tokio::test]
 async fn a_connection_killed_during_the_write_oversells() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&[]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server = admin.backends.server(&[]);
         server.reset("p", 1).await;
-        let first = server.hold(&side.buy("ttl=600s"), "write").await;
-        assert_eq!(side.kill_holder().await, 1);
-        until("it is free", async || !side.is_locked().await).await;
-        let second = server.post(&side.buy("ttl=600s")).await;
+        let first = server.hold(&admin.buy("ttl=600s"), "write").await;
+        assert_eq!(admin.kill_holder().await, 1);
+        until("it is free", async || !admin.is_locked().await).await;
+        let second = server.post(&admin.buy("ttl=600s")).await;
         let first = first.resume().await;
         assert_eq!(second.outcome(), "sold", "{}", second.text);
-        assert_eq!(first.outcome(), "sold", "{} was not caught overselling", side.lock);
-        assert_eq!(verdict(&server.audit("p").await), (2, 1, false), "{}", side.lock);
-        let row = STRATEGIES.iter().find(|row| row.name == side.lock).unwrap();
+        assert_eq!(first.outcome(), "sold", "{} was not caught overselling", admin.lock);
+        assert_eq!(verdict(&server.audit("p").await), (2, 1, false), "{}", admin.lock);
+        let row = STRATEGIES.iter().find(|row| row.name == admin.lock).unwrap();
         assert_eq!(
             row.fails,
             "If the connection that holds the lock drops during the write, a second request gets \
@@ -80,18 +81,18 @@ async fn a_connection_killed_during_the_write_oversells() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn lock_covers_work_longer_than_the_ttl() {
-    join_all(Side::both().await.map(async |side| {
-        let servers = [side.farm.server(&[]), side.farm.server(&[])];
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let servers = [admin.backends.server(&[]), admin.backends.server(&[])];
         servers[0].reset("p", 2).await;
-        let path = side.buy("ttl=9s&retry=fifo&wait=60s");
+        let path = admin.buy("ttl=9s&retry=fifo&wait=60s");
         let holder = servers[0].hold(&path, "work").await;
         let query = path.trim_start_matches("/purchase?");
         let waiters = join_all(servers.iter().map(|server| server.race(3, query)));
         let outlast_ttl = async {
             // A lease is renewed after each third of its TTL.
-            let renewals = async || servers[0].lock_total(side.lock, "renewals", "renewed").await;
+            let renewals = async || servers[0].lock_total(admin.lock, "renewals", "renewed").await;
             until("the first TTL has passed", async || renewals().await >= 4.0).await;
-            holder.resume().await.ended("sold");
+            holder.resume().await.assert_outcome("sold");
         };
         let (replies, ()) = tokio::join!(waiters, outlast_ttl);
         let replies: Vec<_> = replies.into_iter().flatten().collect();
@@ -109,19 +110,19 @@ async fn lock_covers_work_longer_than_the_ttl() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn paused_server_keeps_its_lock() {
-    join_all(Side::both().await.map(async |side| {
-        let (server, other) = (side.farm.server(&[]), side.farm.server(&[]));
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let (server, other) = (admin.backends.server(&[]), admin.backends.server(&[]));
         server.reset("p", 1).await;
-        let purchase = server.hold(&side.buy("ttl=6s"), "work").await;
+        let purchase = server.hold(&admin.buy("ttl=6s"), "work").await;
         server.signal(Signal::SIGSTOP);
         // Longer than the TTL.
-        let reply = other.post(&side.buy("retry=fifo&wait=7s")).await;
-        let is_locked = side.is_locked().await;
+        let reply = other.post(&admin.buy("retry=fifo&wait=7s")).await;
+        let is_locked = admin.is_locked().await;
         server.signal(Signal::SIGCONT);
         assert_eq!((reply.outcome(), is_locked), ("busy", true), "{}", reply.text);
-        purchase.resume().await.ended("lost");
-        until("it is free", async || !side.is_locked().await).await;
-        assert_eq!(other.post(&side.buy("")).await.outcome(), "sold");
+        purchase.resume().await.assert_outcome("lost");
+        until("it is free", async || !admin.is_locked().await).await;
+        assert_eq!(other.post(&admin.buy("")).await.outcome(), "sold");
         assert_eq!(verdict(&other.audit("p").await), (1, 0, true));
     }))
     .await;
@@ -130,12 +131,12 @@ async fn paused_server_keeps_its_lock() {
 /// A server that dies frees its locks, however long their ttl.
 #[tokio::test]
 async fn a_dead_server_frees_its_lock() {
-    join_all(Side::both().await.map(async |side| {
-        let (server, other) = (side.farm.server(&[]), side.farm.server(&[]));
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let (server, other) = (admin.backends.server(&[]), admin.backends.server(&[]));
         server.reset("p", 1).await;
-        server.killed_during(&side.buy("ttl=600s&delay=60s"), side.held()).await;
-        until("it is free", async || !side.is_locked().await).await;
-        assert_eq!(other.post(&side.buy("")).await.outcome(), "sold");
+        server.kill_during(&admin.buy("ttl=600s&delay=60s"), admin.held()).await;
+        until("it is free", async || !admin.is_locked().await).await;
+        assert_eq!(other.post(&admin.buy("")).await.outcome(), "sold");
     }))
     .await;
 }
@@ -144,19 +145,19 @@ async fn a_dead_server_frees_its_lock() {
 /// are kept out by them; also when the name is longer than MySQL takes it.
 #[tokio::test]
 async fn other_programs_contend() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&[]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server = admin.backends.server(&[]);
         for product in ["p", &"x".repeat(64)] {
-            let buy = format!("/purchase?product={product}&lock={}&ttl=60s", side.lock);
+            let buy = format!("/purchase?product={product}&lock={}&ttl=60s", admin.lock);
             server.reset(product, 1).await;
-            let stranger = side.foreigner(product).await;
-            assert_eq!(stranger.taken, 1);
-            server.post(&buy).await.with_status(200).ended("busy");
-            stranger.release().await;
+            let foreign_session = admin.foreign_session(product).await;
+            assert_eq!(foreign_session.taken, 1);
+            server.post(&buy).await.with_status(200).assert_outcome("busy");
+            foreign_session.release().await;
             let purchase = server.hold(&buy, "work").await;
-            assert_eq!(side.foreigner(product).await.taken, 0, "{product}");
-            purchase.resume().await.ended("sold");
-            assert_eq!(side.foreigner(product).await.taken, 1, "it was released: {product}");
+            assert_eq!(admin.foreign_session(product).await.taken, 0, "{product}");
+            purchase.resume().await.assert_outcome("sold");
+            assert_eq!(admin.foreign_session(product).await.taken, 1, "it was released: {product}");
         }
     }))
     .await;
@@ -166,46 +167,50 @@ async fn other_programs_contend() {
 /// lock, and nothing is left of it.
 #[tokio::test]
 async fn killed_wait_is_not_reported_as_busy() {
-    let side = Side::mysql().await;
-    let server = side.farm.server(&[]);
+    let admin = SqlAdmin::mysql().await;
+    let server = admin.backends.server(&[]);
     server.reset("p", 1).await;
-    let stranger = side.foreigner("p").await;
-    assert_eq!(server.post(&side.buy("")).await.outcome(), "busy", "0");
-    let path = side.buy("retry=fifo&wait=60s");
+    let foreign_session = admin.foreign_session("p").await;
+    assert_eq!(server.post(&admin.buy("")).await.outcome(), "busy", "0");
+    let path = admin.buy("retry=fifo&wait=60s");
     let kill = async {
-        let waiter = side.waiter().await;
-        side.farm.mysql.run(&format!("KILL QUERY {waiter}")).await;
+        let waiter = admin.waiter().await;
+        admin.backends.mysql.run(&format!("KILL QUERY {waiter}")).await;
         waiter
     };
     let (reply, waiter) = tokio::join!(server.post(&path), kill);
     assert_eq!(reply.status, StatusCode::SERVICE_UNAVAILABLE, "NULL: {}", reply.text);
     assert_eq!(reply.outcome(), "unavailable", "NULL");
-    until("its session is gone", async || !side.is_there(waiter).await).await;
-    stranger.release().await;
-    assert_eq!(server.post(&side.buy("")).await.outcome(), "sold", "1");
+    until("its session is gone", async || !admin.session_exists(waiter).await).await;
+    foreign_session.release().await;
+    assert_eq!(server.post(&admin.buy("")).await.outcome(), "sold", "1");
 }
 
 /// The connection that holds a lock is not shared meanwhile. It goes back to the pool without
 /// the lock; on any doubt it is closed.
 #[tokio::test]
 async fn pinned_connection_is_not_shared() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&["--postgres-pool-size", "2", "--mysql-pool-size", "2"]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server =
+            admin.backends.server(&["--postgres-pool-size", "2", "--mysql-pool-size", "2"]);
         server.reset_each(&["p", "q"], 9).await;
-        let purchase = server.hold(&side.buy(""), "work").await;
-        let holder = side.holder().await;
+        let purchase = server.hold(&admin.buy(""), "work").await;
+        let holder = admin.holder().await;
         for _ in 0..3 {
-            let other = format!("/purchase?product=q&lock={}&ttl=60s", side.lock);
-            server.post(&other).await.ended("sold");
-            assert_eq!(side.holder().await, holder);
+            let other = format!("/purchase?product=q&lock={}&ttl=60s", admin.lock);
+            server.post(&other).await.assert_outcome("sold");
+            assert_eq!(admin.holder().await, holder);
         }
-        purchase.resume().await.ended("sold");
-        assert!(side.is_there(holder).await && !side.is_locked().await, "it went back, and clean");
-        let crashing = server.hold(&side.buy("fault=crash@work"), "after-acquire").await;
-        let holder = side.holder().await;
-        crashing.resume().await.ended("error");
-        until("it is closed", async || !side.is_there(holder).await).await;
-        assert!(!side.is_locked().await);
+        purchase.resume().await.assert_outcome("sold");
+        assert!(
+            admin.session_exists(holder).await && !admin.is_locked().await,
+            "it went back, and clean"
+        );
+        let crashing = server.hold(&admin.buy("fault=crash@work"), "after-acquire").await;
+        let holder = admin.holder().await;
+        crashing.resume().await.assert_outcome("error");
+        until("it is closed", async || !admin.session_exists(holder).await).await;
+        assert!(!admin.is_locked().await);
     }))
     .await;
 }
@@ -213,25 +218,25 @@ async fn pinned_connection_is_not_shared() {
 /// Buyers of two servers in the database's one queue: first come, first served.
 #[tokio::test]
 async fn first_come_first_served_across_servers() {
-    join_all(Side::both().await.map(async |side| {
-        let servers = [side.farm.server(&[]), side.farm.server(&[])];
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let servers = [admin.backends.server(&[]), admin.backends.server(&[])];
         servers[0].reset("p", 6).await;
-        let stranger = side.foreigner("p").await;
+        let foreign_session = admin.foreign_session("p").await;
         let mut buyers = Vec::new();
-        for place in 0..6 {
+        for position in 0..6 {
             // `fifo` would wait in line at its own server, and only the first of it here.
-            let path = side.buy("retry=notify&wait=60s");
-            let request = servers[place % 2].request(reqwest::Method::POST, &path);
+            let path = admin.buy("retry=notify&wait=60s");
+            let request = servers[position % 2].request(reqwest::Method::POST, &path);
             buyers
                 .push(tokio::spawn(async { request.send().await.unwrap().json::<Value>().await }));
-            let queued = i64::try_from(place).unwrap() + 1;
-            until("it is in the queue", async || side.waiting().await == queued).await;
+            let queued = i64::try_from(position).unwrap() + 1;
+            until("it is in the queue", async || admin.waiting().await == queued).await;
         }
-        stranger.release().await;
-        for (place, buyer) in buyers.into_iter().enumerate() {
+        foreign_session.release().await;
+        for (position, buyer) in buyers.into_iter().enumerate() {
             let reply = buyer.await.unwrap().unwrap();
             assert_eq!(reply["outcome"], "sold", "{reply}");
-            assert_eq!(reply["stock_before"], 6 - place, "{}: {reply}", side.lock);
+            assert_eq!(reply["stock_before"], 6 - position, "{}: {reply}", admin.lock);
         }
     }))
     .await;
@@ -241,21 +246,21 @@ async fn first_come_first_served_across_servers() {
 /// granted one.
 #[tokio::test]
 async fn disconnected_waiter_leaves_the_queue() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&[]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server = admin.backends.server(&[]);
         for retry in ["fifo", "notify"] {
             server.reset("p", 1).await;
-            let stranger = side.foreigner("p").await;
-            let path = side.buy(&format!("retry={retry}&wait=60s"));
+            let foreign_session = admin.foreign_session("p").await;
+            let path = admin.buy(&format!("retry={retry}&wait=60s"));
             let client = Client::send(&server, &path).await;
-            until("it waits", async || side.waiting().await == 1).await;
-            client.hang_up().await;
-            until("it has left", async || side.waiting().await == 0).await;
-            stranger.release().await;
-            server.idle().await;
-            assert!(!side.is_locked().await, "{retry}");
+            until("it waits", async || admin.waiting().await == 1).await;
+            client.disconnect().await;
+            until("it has left", async || admin.waiting().await == 0).await;
+            foreign_session.release().await;
+            server.wait_until_idle().await;
+            assert!(!admin.is_locked().await, "{retry}");
             assert_eq!(server.audit("p").await["sold"], 0, "{retry}");
-            assert_eq!(server.post(&side.buy("")).await.outcome(), "sold", "{retry}");
+            assert_eq!(server.post(&admin.buy("")).await.outcome(), "sold", "{retry}");
         }
     }))
     .await;
@@ -265,28 +270,32 @@ async fn disconnected_waiter_leaves_the_queue() {
 /// session: so the connection of a wait that failed is closed, and does not go back to the pool.
 #[tokio::test]
 async fn timed_out_wait_closes_its_connection() {
-    let side = Side::postgres().await;
-    let server = side.farm.server(&["--postgres-pool-size", "1"]);
+    let admin = SqlAdmin::postgres().await;
+    let server = admin.backends.server(&["--postgres-pool-size", "1"]);
     server.reset("p", 2).await;
     // The holder's session is the only one in the pool, so the waiter gets it next.
-    let purchase = server.hold(&side.buy(""), "work").await;
-    let session = side.holder().await;
-    purchase.resume().await.ended("sold");
-    let stranger = side.foreigner("p").await;
-    assert!(side.is_there(session).await);
-    server.post(&side.buy("retry=notify&wait=200ms")).await.with_status(200).ended("busy");
-    until("it is closed", async || !side.is_there(session).await).await;
-    stranger.release().await;
-    server.post(&side.buy("")).await.ended("sold");
+    let purchase = server.hold(&admin.buy(""), "work").await;
+    let session = admin.holder().await;
+    purchase.resume().await.assert_outcome("sold");
+    let foreign_session = admin.foreign_session("p").await;
+    assert!(admin.session_exists(session).await);
+    server
+        .post(&admin.buy("retry=notify&wait=200ms"))
+        .await
+        .with_status(200)
+        .assert_outcome("busy");
+    until("it is closed", async || !admin.session_exists(session).await).await;
+    foreign_session.release().await;
+    server.post(&admin.buy("")).await.assert_outcome("sold");
 }
 
 #[tokio::test]
 async fn a_wait_below_one_second_is_not_rounded_down() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&[]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server = admin.backends.server(&[]);
         server.reset("p", 1).await;
-        let _stranger = side.foreigner("p").await;
-        let reply = server.post(&side.buy("retry=notify&wait=200ms")).await.ended("busy");
+        let _stranger = admin.foreign_session("p").await;
+        let reply = server.post(&admin.buy("retry=notify&wait=200ms")).await.assert_outcome("busy");
         assert!(reply.json["wait_ms"].as_f64().unwrap() >= 190.0, "{}", reply.text);
     }))
     .await;
@@ -295,9 +304,9 @@ async fn a_wait_below_one_second_is_not_rounded_down() {
 /// MySQL waits for whole seconds, so a shorter wait polls with a timeout of 0.
 #[tokio::test]
 async fn a_wait_below_one_second_is_not_rounded_up() {
-    let side = Side::mysql().await;
-    let _stranger = side.foreigner("p").await;
-    let mut mysql = side.farm.mysql.clone();
+    let admin = SqlAdmin::mysql().await;
+    let _stranger = admin.foreign_session("p").await;
+    let mut mysql = admin.backends.mysql.clone();
     // The proxy cannot read TLS, which MySQL offers by default.
     mysql.url += "?ssl-mode=DISABLED";
     let database = Database::MySql(mysql);
@@ -318,23 +327,24 @@ async fn a_wait_below_one_second_is_not_rounded_up() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn an_exhausted_pool_is_busy() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&["--postgres-pool-size", "2", "--mysql-pool-size", "2"]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server =
+            admin.backends.server(&["--postgres-pool-size", "2", "--mysql-pool-size", "2"]);
         server.reset_each(&["p", "q", "r"], 1).await;
-        let buy = |product| format!("/purchase?product={product}&lock={}&ttl=60s", side.lock);
+        let buy = |product| format!("/purchase?product={product}&lock={}&ttl=60s", admin.lock);
         let first = server.hold(&buy("q"), "work").await;
         let second = server.hold(&buy("r"), "work").await;
         let waits = ["", "retry=fifo&wait=500ms", "retry=fixed&max_retries=1&base=10ms"];
         join_all(waits.map(async |wait| {
-            let reply = server.post(&side.buy(wait)).await.with_status(200).ended("busy");
+            let reply = server.post(&admin.buy(wait)).await.with_status(200).assert_outcome("busy");
             assert!(reply.text.contains("connection pool is exhausted"), "{wait}: {}", reply.text);
         }))
         .await;
-        let reset = format!("/reset?product=p&stock=1&lock={}", side.lock);
+        let reset = format!("/reset?product=p&stock=1&lock={}", admin.lock);
         server.post(&reset).await.with_status(200);
-        first.resume().await.ended("sold");
-        second.reply().await.ended("sold");
-        server.post(&buy("p")).await.ended("sold");
+        first.resume().await.assert_outcome("sold");
+        second.reply().await.assert_outcome("sold");
+        server.post(&buy("p")).await.assert_outcome("sold");
     }))
     .await;
 }
@@ -342,14 +352,14 @@ async fn an_exhausted_pool_is_busy() {
 /// A reset ends a holder that has read the stock: it sells nothing, and the next buyer gets in.
 #[tokio::test]
 async fn a_reset_ends_holders() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&[]);
-        let other = side.farm.server(&[]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server = admin.backends.server(&[]);
+        let other = admin.backends.server(&[]);
         server.reset("p", 5).await;
-        let old = server.hold(&side.buy(""), "work").await;
+        let old = server.hold(&admin.buy(""), "work").await;
         other.reset("p", 1).await;
-        other.post(&side.buy("")).await.ended("sold");
-        old.resume().await.ended("lost");
+        other.post(&admin.buy("")).await.assert_outcome("sold");
+        old.resume().await.assert_outcome("lost");
         assert_eq!(verdict(&other.audit("p").await), (1, 0, true));
     }))
     .await;

@@ -15,7 +15,7 @@ use crate::support::{
     locklab_server::until,
     proxy::{Port, Proxy},
     redis_server::Redis,
-    sql_database::{Database, assert_all_exact, locklab, refused},
+    sql_database::{Database, assert_all_exact, expect_unavailable, locklab},
     sql_servers::Postgres,
 };
 
@@ -42,8 +42,8 @@ struct Replica {
 
 impl Replica {
     async fn of(primary: &Postgres) -> Self {
-        let kept = Port::take();
-        let port = kept.number().to_string();
+        let reserved = Port::take();
+        let port = reserved.number().to_string();
         let programs = "SELECT setting FROM pg_config WHERE name = 'BINDIR'";
         let programs: String = primary.fetch(programs).await;
         let mut command = Command::new("setpriv");
@@ -54,7 +54,7 @@ impl Replica {
         command.args(["-c", REPLICATE, &programs, &primary.url, &port]).current_dir("/");
         let process = command.stdin(Stdio::piped()).spawn().expect("setpriv and sh");
         let url = format!("postgres://postgres@127.0.0.1:{port}/locklab");
-        Self { process, url, _port: kept }
+        Self { process, url, _port: reserved }
     }
 }
 
@@ -77,18 +77,18 @@ async fn a_replica_sells_once_it_is_promoted() {
     let server = locklab(&redis, &database, &replica.url);
     for lock in database.strategies() {
         // The replica may still be starting.
-        server.says_against(lock, "Connect to the primary").await;
-        assert!(refused(&server, lock).await.contains("Connect to the primary"));
+        server.wait_for_reason(lock, "Connect to the primary").await;
+        assert!(expect_unavailable(&server, lock).await.contains("Connect to the primary"));
     }
     let mut session = PgConnection::connect(&replica.url).await.unwrap();
     // After a failover, a client may have a session here before Locklab checks the server.
-    let ask = Advisory::TRY.replace('?', "1");
+    let try_lock = Advisory::TRY.replace('?', "1");
     let granted: Option<i64> =
-        sqlx::query_scalar(sqlx::AssertSqlSafe(&*ask)).fetch_one(&mut session).await.unwrap();
+        sqlx::query_scalar(sqlx::AssertSqlSafe(&*try_lock)).fetch_one(&mut session).await.unwrap();
     assert_eq!(granted, None, "others take the lock at the primary");
     sqlx::raw_sql("SELECT pg_promote()").execute(&mut session).await.unwrap();
     let granted: Option<i64> =
-        sqlx::query_scalar(sqlx::AssertSqlSafe(&*ask)).fetch_one(&mut session).await.unwrap();
+        sqlx::query_scalar(sqlx::AssertSqlSafe(&*try_lock)).fetch_one(&mut session).await.unwrap();
     assert!(granted.is_some_and(|session| session != 0), "{granted:?}");
     assert_all_exact(&server, &database, "20ms").await;
     let audit = server.audit_for("postgres-row", "p").await;
@@ -109,7 +109,7 @@ async fn the_stock_is_never_read_from_a_standby() {
     let replica = Replica::of(&primary).await;
     until("the replica is up", async || PgConnection::connect(&replica.url).await.is_ok()).await;
     let stock = SqlStock::new(database.open(&proxy).await.stock, 0);
-    proxy.lead_to(replica.url.split(['@', '/']).nth(3).unwrap());
+    proxy.set_upstream(replica.url.split(['@', '/']).nth(3).unwrap());
     let error = stock.read(&product).await.unwrap_err();
     assert!(error.to_string().contains("recovery"), "{error}");
 }

@@ -8,7 +8,7 @@ use locklab_shop::{
 use serde_json::json;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     metrics::value,
     redis_server::Redis,
     sql_database::{Database, locklab},
@@ -35,26 +35,30 @@ fn sell() -> String {
 }
 
 /// What a statistic of Postgres says, once all sessions have told what they did.
-async fn counted(postgres: &Postgres, what: &str) -> i64 {
+async fn counted(postgres: &Postgres, statistic: &str) -> i64 {
     // A session tells it when it ends, if not before.
     postgres.end_sessions("true").await;
-    postgres.fetch(&format!("SELECT CAST({what} AS BIGINT)")).await
+    postgres.fetch(&format!("SELECT CAST({statistic} AS BIGINT)")).await
 }
 
 #[tokio::test]
 async fn long_ledger_is_not_summed() {
-    let farm = Farm::with_postgres().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
     server.reset_for("postgres-row", "p", 30_000).await;
-    farm.postgres.run(&sell()).await;
+    backends.postgres.run(&sell()).await;
     for path in ["/stock/p", "/audit/p"] {
-        let told = server.get(&format!("{path}?lock=postgres-row")).await.json;
-        assert_eq!((&told["stock"], &told["sold"]), (&json!(5_000), &json!(25_000)), "{path}");
+        let response = server.get(&format!("{path}?lock=postgres-row")).await.json;
+        assert_eq!(
+            (&response["stock"], &response["sold"]),
+            (&json!(5_000), &json!(25_000)),
+            "{path}"
+        );
     }
-    server.stopped().await;
+    server.terminate().await;
     let read = "(SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables \
                  WHERE relname = 'locklab_orders')";
-    let read = counted(&farm.postgres, read).await;
+    let read = counted(&backends.postgres, read).await;
     assert!(read < 100, "it has read {read} orders");
 }
 
@@ -80,12 +84,12 @@ async fn long_ledger_is_deleted_in_batches() {
         database.run(&sell()).await;
         let many = statements().await;
         assert_eq!(many - few, 4.0, "{name}: two pieces are looked for, and deleted");
-        let left = "SELECT COUNT(*) FROM locklab_orders";
-        let left: i64 = match &database {
-            Database::Postgres(postgres) => postgres.fetch(left).await,
-            Database::MySql(mysql) => mysql.fetch(left).await,
+        let remaining = "SELECT COUNT(*) FROM locklab_orders";
+        let remaining: i64 = match &database {
+            Database::Postgres(postgres) => postgres.fetch(remaining).await,
+            Database::MySql(mysql) => mysql.fetch(remaining).await,
         };
-        assert_eq!(left, 0, "{name}");
+        assert_eq!(remaining, 0, "{name}");
     }
 }
 
@@ -96,11 +100,11 @@ async fn unrelated_tables_are_not_opened() {
     let (redis, mysql) = tokio::join!(Redis::start(), MySql::shared());
     let database = Database::MySql(mysql.clone());
     let server = locklab(&redis, &database, database.url());
-    server.offers("mysql-row").await;
+    server.wait_until_available("mysql-row").await;
     mysql.run("CREATE TABLE elsewhere (it INT); FLUSH TABLES elsewhere").await;
     // A check that finds this has run since then.
     mysql.run("ALTER TABLE locklab_orders ENGINE=MyISAM").await;
-    server.says_against("mysql-row", "is MyISAM").await;
+    server.wait_for_reason("mysql-row", "is MyISAM").await;
     let open = sqlx::raw_sql("SHOW OPEN TABLES LIKE 'elsewhere'");
     let open = open.fetch_all(&mut mysql.connect().await).await.unwrap();
     assert!(open.is_empty(), "it was opened to look at other tables");

@@ -5,13 +5,13 @@ use futures_util::future::{join, join_all, join3};
 use crate::support::{
     etcd_server::Etcd,
     locklab_server::Server,
-    redis_server::{Redis, lent_voters, voters},
+    redis_server::{Redis, pooled_voters, voters},
     sql_servers::{MySql, Postgres},
     zookeeper_server::ZooKeeper,
 };
 
 /// Every server that any strategy needs, for several locklabs to share.
-pub struct Farm {
+pub struct Backends {
     pub redis: Redis,
     /// The nodes of Redlock.
     pub nodes: Vec<Redis>,
@@ -21,57 +21,57 @@ pub struct Farm {
     pub mysql: MySql,
 }
 
-impl Farm {
+impl Backends {
     /// Starts all backends. Only the Redis may be broken or reconfigured.
     pub async fn start() -> Self {
-        let servers = join3(Redis::start(), lent_voters(), Etcd::lent());
+        let servers = join3(Redis::start(), pooled_voters(), Etcd::pooled());
         let databases = join(Postgres::shared(), MySql::shared());
         let ((redis, nodes, etcd), (postgres, mysql)) = join(servers, databases).await;
         Self { redis, nodes, etcd, zookeeper: ZooKeeper::shared(), postgres, mysql }
     }
 
     /// A Redis, and the nodes of Redlock, which are not to be broken.
-    pub async fn voting() -> Self {
-        let (redis, nodes) = join(Redis::start(), lent_voters()).await;
-        Self { nodes, ..Self::bare(redis) }
+    pub async fn with_redlock() -> Self {
+        let (redis, nodes) = join(Redis::start(), pooled_voters()).await;
+        Self { nodes, ..Self::redis_only(redis) }
     }
 
     /// A Redis, and dedicated Redlock nodes for fault injection.
-    pub async fn with_nodes_to_break() -> Self {
+    pub async fn with_dedicated_redlock() -> Self {
         let (redis, nodes) = join(Redis::start(), voters()).await;
-        Self { nodes, ..Self::bare(redis) }
+        Self { nodes, ..Self::redis_only(redis) }
     }
 
     /// A Redis, and an etcd that is not to be broken.
     pub async fn with_etcd() -> Self {
-        let (redis, etcd) = join(Redis::start(), Etcd::lent()).await;
-        Self { etcd, ..Self::bare(redis) }
+        let (redis, etcd) = join(Redis::start(), Etcd::pooled()).await;
+        Self { etcd, ..Self::redis_only(redis) }
     }
 
     /// A Redis, and a root of the ZooKeeper that tests share.
     pub async fn with_zookeeper() -> Self {
-        Self { zookeeper: ZooKeeper::shared(), ..Self::bare(Redis::start().await) }
+        Self { zookeeper: ZooKeeper::shared(), ..Self::redis_only(Redis::start().await) }
     }
 
     /// A Redis, and a new database.
     pub async fn with_postgres() -> Self {
         let (redis, postgres) = join(Redis::start(), Postgres::shared()).await;
-        Self { postgres, ..Self::bare(redis) }
+        Self { postgres, ..Self::redis_only(redis) }
     }
 
     pub async fn with_mysql() -> Self {
         let (redis, mysql) = join(Redis::start(), MySql::shared()).await;
-        Self { mysql, ..Self::bare(redis) }
+        Self { mysql, ..Self::redis_only(redis) }
     }
 
     /// A Redis, and a new database of each kind.
     pub async fn with_databases() -> Self {
-        let (farm, mysql) = join(Self::with_postgres(), MySql::shared()).await;
-        Self { mysql, ..farm }
+        let (backends, mysql) = join(Self::with_postgres(), MySql::shared()).await;
+        Self { mysql, ..backends }
     }
 
     /// Only a Redis.
-    pub fn bare(redis: Redis) -> Self {
+    pub fn redis_only(redis: Redis) -> Self {
         let (etcd, zookeeper) = (Etcd::absent(), ZooKeeper::absent());
         let (postgres, mysql) = (Postgres::absent(), MySql::absent());
         Self { redis, nodes: Vec::new(), etcd, zookeeper, postgres, mysql }

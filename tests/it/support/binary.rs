@@ -45,7 +45,7 @@ pub fn command_of(binary: &str, arguments: &[&str]) -> Command {
 
 /// The binary under test, with `program` replaced by a wrapper script that can call the real one.
 /// Keep the returned folder while they run.
-pub fn command_instead(program: &str, script: &str, arguments: &[&str]) -> (Command, TempDir) {
+pub fn command_with_wrapper(program: &str, script: &str, arguments: &[&str]) -> (Command, TempDir) {
     let folder = tempfile::Builder::new().prefix("locklab-test-").tempdir().unwrap();
     // Some servers run as another user.
     fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).unwrap();
@@ -134,12 +134,12 @@ pub fn run(arguments: &[&str]) -> Output {
 }
 
 /// The error message for arguments that are rejected before anything runs.
-pub fn refused(arguments: &[&str]) -> String {
+pub fn usage_error(arguments: &[&str]) -> String {
     let output = run(arguments);
-    let (shown, said) = (text(&output.stdout), text(&output.stderr));
-    assert_eq!(output.status.code(), Some(64), "{arguments:?}: {said}");
-    assert!(shown.is_empty() && !said.is_empty(), "{arguments:?}: {shown}");
-    said
+    let (stdout, stderr) = (text(&output.stdout), text(&output.stderr));
+    assert_eq!(output.status.code(), Some(64), "{arguments:?}: {stderr}");
+    assert!(stdout.is_empty() && !stderr.is_empty(), "{arguments:?}: {stdout}");
+    stderr
 }
 
 /// The exit code and the report.
@@ -150,7 +150,7 @@ pub fn read(output: &Output) -> (i32, Value) {
 }
 
 /// The report of a scenario that must end as expected.
-pub async fn found(scenario: Command) -> Value {
+pub async fn expect_report(scenario: Command) -> Value {
     let (code, report) = read(&measured(scenario).await);
     let parts = list(&report, "parts").iter();
     let checks = parts.flat_map(|part| list(part, "checks")).filter(|it| it["met"] != "yes");

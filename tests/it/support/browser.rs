@@ -23,7 +23,7 @@ use crate::support::{
 };
 
 /// A script that lists the legibility and usability defects of a page.
-const LOOK: &str = include_str!("browser/look.js");
+const FIND_DEFECTS: &str = include_str!("browser/look.js");
 /// Stops live updates, as hiding the tab does.
 const FREEZE: &str = "
     Object.defineProperty(document, 'hidden', { value: true });
@@ -83,17 +83,17 @@ impl Browser {
         let cpu = reserve(Share::Core).await;
         let port = Port::take();
         let process = driver(&port);
-        let mut wanted = DesiredCapabilities::chrome();
+        let mut capabilities = DesiredCapabilities::chrome();
         for argument in
             ["--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"]
         {
-            wanted.add_arg(argument).unwrap();
+            capabilities.add_arg(argument).unwrap();
         }
         for log in ["browser", "performance"] {
-            wanted.set_logging_prefs(log, LoggingPrefsLogLevel::All).unwrap();
+            capabilities.set_logging_prefs(log, LoggingPrefsLogLevel::All).unwrap();
         }
         let url = format!("http://127.0.0.1:{}", port.number());
-        Self { driver: WebDriver::new(&url, wanted).await.unwrap(), process, port, _cpu: cpu }
+        Self { driver: WebDriver::new(&url, capabilities).await.unwrap(), process, port, _cpu: cpu }
     }
 
     /// Opens a page, and waits until it has loaded. ChromeDriver's own command may return as soon
@@ -105,13 +105,14 @@ impl Browser {
     }
 
     /// Waits until an expression is true. It has no value while the browser navigates.
-    pub async fn wait_for(&self, what: &str, expression: &str) {
+    pub async fn wait_for(&self, context: &str, expression: &str) {
         let script = format!("return {expression}");
-        until(what, async || self.try_eval(&script).await.is_ok_and(|value| value == true)).await;
+        until(context, async || self.try_eval(&script).await.is_ok_and(|value| value == true))
+            .await;
     }
 
     /// Sets the viewport width, and the light or dark theme.
-    pub async fn screen(&self, width: u32, is_dark: bool) {
+    pub async fn set_viewport(&self, width: u32, is_dark: bool) {
         let tools = self.driver.cdp();
         let size = json!({
             "width": width, "height": 900, "deviceScaleFactor": 1, "mobile": false,
@@ -120,21 +121,23 @@ impl Browser {
         size.await.unwrap();
         let scheme = if is_dark { "dark" } else { "light" };
         // Races are then shown as they ended, and do not play.
-        let still = json!({"name": "prefers-reduced-motion", "value": "reduce"});
+        let reduced_motion = json!({"name": "prefers-reduced-motion", "value": "reduce"});
         let scheme = json!({"name": "prefers-color-scheme", "value": scheme});
-        let features = json!({"features": [scheme, still]});
+        let features = json!({"features": [scheme, reduced_motion]});
         tools.send_raw("Emulation.setEmulatedMedia", features).await.unwrap();
     }
 
     /// Takes a screenshot of this height for the documentation.
-    pub async fn shoot(&self, url: &str, height: u32, name: &str) {
-        self.screen(1280, false).await;
+    pub async fn screenshot(&self, url: &str, height: u32, name: &str) {
+        self.set_viewport(1280, false).await;
         self.open(url).await;
         let clip = json!({"x": 0, "y": 0, "width": 1280, "height": height, "scale": 1});
-        let how = json!({"clip": clip, "captureBeyondViewport": true});
-        let shot = self.driver.cdp().send_raw("Page.captureScreenshot", how).await.unwrap();
-        let shot = BASE64_STANDARD.decode(shot["data"].as_str().unwrap()).unwrap();
-        fs::write(format!("{}/docs/images/{name}.png", env!("CARGO_MANIFEST_DIR")), shot).unwrap();
+        let options = json!({"clip": clip, "captureBeyondViewport": true});
+        let screenshot =
+            self.driver.cdp().send_raw("Page.captureScreenshot", options).await.unwrap();
+        let screenshot = BASE64_STANDARD.decode(screenshot["data"].as_str().unwrap()).unwrap();
+        fs::write(format!("{}/docs/images/{name}.png", env!("CARGO_MANIFEST_DIR")), screenshot)
+            .unwrap();
     }
 
     /// Evaluates a script once the page has loaded. After a click, it may still be loading.
@@ -152,28 +155,28 @@ impl Browser {
     }
 
     /// Fails if anything on the page is illegible or unusable.
-    pub async fn assert_usable(&self, what: &str) {
-        let seen = self.eval(LOOK).await;
-        for (defect, found) in seen.as_object().unwrap() {
-            assert_eq!(found, &json!([]), "{what}: {defect}");
+    pub async fn assert_usable(&self, context: &str) {
+        let defects = self.eval(FIND_DEFECTS).await;
+        for (defect, elements) in defects.as_object().unwrap() {
+            assert_eq!(elements, &json!([]), "{context}: {defect}");
         }
     }
 
     /// Opens a page, and checks its usability at desktop and phone width, in both themes.
     pub async fn assert_usable_at(&self, server: &str, path: &str) {
         // Before the page loads, so that no race begins to play.
-        self.screen(1280, false).await;
+        self.set_viewport(1280, false).await;
         self.open(&format!("{server}{path}")).await;
         for (width, is_dark) in [(1280, false), (1280, true), (390, false), (390, true)] {
-            self.screen(width, is_dark).await;
-            let night = if is_dark { " by night" } else { "" };
-            self.assert_usable(&format!("{path} at {width} px{night}")).await;
+            self.set_viewport(width, is_dark).await;
+            let theme = if is_dark { " by night" } else { "" };
+            self.assert_usable(&format!("{path} at {width} px{theme}")).await;
         }
     }
 
     /// Fails unless the keyboard reaches every control in document order, with a visible focus. The
     /// page must be freshly opened.
-    pub async fn assert_reachable(&self, what: &str) {
+    pub async fn assert_keyboard_accessible(&self, context: &str) {
         // An update would replace controls that were already counted.
         self.eval(FREEZE).await;
         let all = self.eval(CONTROLS).await.as_u64().unwrap();
@@ -181,24 +184,28 @@ impl Browser {
         while reached < all {
             self.driver.action_chain().send_keys(Key::Tab).perform().await.unwrap();
             presses += 1;
-            assert!(presses < 2 * all + 20, "{what}: {reached} of {all} controls are reached");
-            let here = self.eval(FOCUSED).await;
+            assert!(presses < 2 * all + 20, "{context}: {reached} of {all} controls are reached");
+            let focused = self.eval(FOCUSED).await;
             // What can be scrolled has the focus in between, and is no control.
-            let Some(number) = here["number"].as_u64() else { continue };
-            assert_eq!((number, &here["outline"]), (reached, &json!("solid")), "{what}: {here}");
+            let Some(number) = focused["number"].as_u64() else { continue };
+            assert_eq!(
+                (number, &focused["outline"]),
+                (reached, &json!("solid")),
+                "{context}: {focused}"
+            );
             reached += 1;
         }
     }
 
     /// Fails on any console message, or any request to another host.
-    pub async fn assert_quiet(&self, server: &str) {
-        let said = self.driver.browser_log().await.unwrap();
-        assert!(said.is_empty(), "{said:?}");
+    pub async fn assert_no_console_or_external_requests(&self, server: &str) {
+        let console = self.driver.browser_log().await.unwrap();
+        assert!(console.is_empty(), "{console:?}");
         let events = self.driver.get_log("performance").await.unwrap();
-        let asked: Vec<String> = events.iter().filter_map(requested).collect();
-        assert!(asked.iter().any(|url| url.starts_with(server)), "{asked:?}");
-        let strange = |url: &&String| !url.starts_with(server) && url.starts_with("http");
-        assert_eq!(asked.iter().find(strange), None);
+        let urls: Vec<String> = events.iter().filter_map(requested).collect();
+        assert!(urls.iter().any(|url| url.starts_with(server)), "{urls:?}");
+        let is_external = |url: &&String| !url.starts_with(server) && url.starts_with("http");
+        assert_eq!(urls.iter().find(is_external), None);
     }
 }
 

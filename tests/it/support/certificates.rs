@@ -20,7 +20,7 @@ pub struct Authority {
 }
 
 /// A certificate and its key, in PEM.
-pub struct Signed {
+pub struct Certificate {
     pub cert: String,
     pub key: String,
 }
@@ -45,8 +45,8 @@ impl Authority {
     }
 
     /// The CA's certificate, for use as a server certificate.
-    fn itself(&self) -> Signed {
-        Signed { cert: self.ca(), key: self.file("ca.key") }
+    fn ca_as_server_certificate(&self) -> Certificate {
+        Certificate { cert: self.ca(), key: self.file("ca.key") }
     }
 
     fn file(&self, name: &str) -> String {
@@ -54,12 +54,12 @@ impl Authority {
     }
 
     /// A certificate for this name or address, which is also the name of its files.
-    pub fn sign(&self, name: &str) -> Signed {
+    pub fn sign(&self, name: &str) -> Certificate {
         self.sign_as(name, name, |_| {})
     }
 
     /// An expired certificate.
-    fn sign_expired(&self, name: &str) -> Signed {
+    fn sign_expired(&self, name: &str) -> Certificate {
         self.sign_as("expired", name, |params| {
             params.not_before = date_time_ymd(2020, 1, 1);
             params.not_after = date_time_ymd(2021, 1, 1);
@@ -71,14 +71,14 @@ impl Authority {
         file: &str,
         name: &str,
         change: impl FnOnce(&mut CertificateParams),
-    ) -> Signed {
+    ) -> Certificate {
         let key = KeyPair::generate().unwrap();
         let mut params = CertificateParams::new([name.to_owned()]).unwrap();
         params.extended_key_usages =
             vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         change(&mut params);
         let cert = params.signed_by(&key, &self.issuer).unwrap();
-        let signed = Signed {
+        let signed = Certificate {
             cert: self.file(&format!("{file}.pem")),
             key: self.file(&format!("{file}.key")),
         };
@@ -88,27 +88,27 @@ impl Authority {
     }
 }
 
-/// Makes a server on 127.0.0.1 `show` each bad certificate in turn. Locklab must explain each
+/// Makes a server on 127.0.0.1 `present` each bad certificate in turn. Locklab must explain each
 /// error, sell nothing, and recover once the certificate is valid.
-pub async fn troubles_are_named(
+pub async fn assert_certificate_errors_are_reported(
     server: &Server,
     strategy: &str,
-    ours: &Authority,
-    show: impl AsyncFn(&Signed),
+    authority: &Authority,
+    present: impl AsyncFn(&Certificate),
 ) {
-    let (theirs, good) = (Authority::new(), ours.sign("127.0.0.1"));
+    let (other_authority, good) = (Authority::new(), authority.sign("127.0.0.1"));
     let path = format!("/purchase?product=tls&lock={strategy}");
     server.reset_for(strategy, "tls", 100).await;
-    for (bad, what) in [
-        (theirs.sign("127.0.0.1"), "signed by an unknown CA"),
-        (ours.sign_expired("127.0.0.1"), "has expired"),
-        (ours.sign("10.1.2.3"), "does not match the host"),
-        (ours.itself(), "presents a CA certificate"),
+    for (bad, reason) in [
+        (other_authority.sign("127.0.0.1"), "signed by an unknown CA"),
+        (authority.sign_expired("127.0.0.1"), "has expired"),
+        (authority.sign("10.1.2.3"), "does not match the host"),
+        (authority.ca_as_server_certificate(), "presents a CA certificate"),
     ] {
-        show(&bad).await;
-        server.says_against(strategy, what).await;
-        server.post(&path).await.put_off();
-        show(&good).await;
-        server.sells(&path).await;
+        present(&bad).await;
+        server.wait_for_reason(strategy, reason).await;
+        server.post(&path).await.assert_unavailable();
+        present(&good).await;
+        server.wait_for_sale(&path).await;
     }
 }

@@ -70,19 +70,19 @@ pub fn by_trial(report: &Value) -> BTreeMap<String, Value> {
 pub async fn results(trials: &str, flags: &[&str], worker: &[String]) -> BTreeMap<String, Value> {
     let (_, report) = report(&[&["--only", trials], flags].concat(), worker).await;
     let results = by_trial(&report);
-    let is_measured = !results.is_empty() && having(&results, &["not_measured"]).is_empty();
+    let is_measured = !results.is_empty() && with_verdicts(&results, &["not_measured"]).is_empty();
     assert!(is_measured, "{worker:?} was not measured: {report:#}");
     results
 }
 
 pub async fn assert_no_mistakes(worker: &[String]) {
     let results = results(MISTAKES, &[SHORT_PATIENCE], worker).await;
-    let passed = having(&results, &["pass", "not_applicable"]);
+    let passed = with_verdicts(&results, &["pass", "not_applicable"]);
     assert_eq!(passed.len(), MISTAKES.split(',').count(), "{worker:?}: {results:#?}");
 }
 
 /// The trials with one of these verdicts.
-pub fn having(results: &BTreeMap<String, Value>, verdicts: &[&str]) -> Vec<String> {
+pub fn with_verdicts(results: &BTreeMap<String, Value>, verdicts: &[&str]) -> Vec<String> {
     let matching = results.iter().filter(|(_, it)| verdicts.iter().any(|v| it["verdict"] == *v));
     matching.map(|(trial, _)| trial.clone()).collect()
 }

@@ -9,7 +9,7 @@ use locklab_shop::strategy::{Expected, Family, Strategy, StrategyId, server::Bac
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Reply, Server, assert_sold, count, until},
     redis_server::connect,
 };
@@ -29,7 +29,12 @@ pub async fn verdict(server: &Server, product: &str) -> (i64, i64, i64, bool) {
 }
 
 /// Puts a product on sale that only this check uses. Returns its name, and the query that buys it.
-async fn offer(server: &Server, row: &Strategy, check: &str, stock: u64) -> (String, String) {
+async fn reset_product(
+    server: &Server,
+    row: &Strategy,
+    check: &str,
+    stock: u64,
+) -> (String, String) {
     let product = format!("{}-{check}", row.name);
     server.reset_for(row.name, &product, stock).await;
     let query = format!("product={product}&lock={}", row.name);
@@ -47,7 +52,7 @@ fn race_parameters(row: &Strategy) -> &'static str {
 
 /// Races buyers at each server for one unit, of which exactly one must be sold.
 async fn race_for_one_unit(servers: &[&Server], row: &Strategy) {
-    let (product, query) = offer(servers[0], row, "race", 1).await;
+    let (product, query) = reset_product(servers[0], row, "race", 1).await;
     let query = format!("{query}&delay=20ms&{}", race_parameters(row));
     let races = servers.iter().map(|server| server.race(BUYERS / servers.len(), &query));
     let replies: Vec<Reply> = join_all(races).await.into_iter().flatten().collect();
@@ -60,7 +65,7 @@ async fn race_for_one_unit(servers: &[&Server], row: &Strategy) {
 
 /// Holds two buyers after both have read the last unit. Both must then sell it.
 async fn oversell_one_unit(servers: [&Server; 2], row: &Strategy) {
-    let (product, query) = offer(servers[0], row, "oversell", 1).await;
+    let (product, query) = reset_product(servers[0], row, "oversell", 1).await;
     let path = format!("/purchase?{query}&ttl=60s");
     let first = servers[0].hold(&path, "before-write").await;
     let second = servers[1].hold(&path, "before-write").await;
@@ -69,15 +74,15 @@ async fn oversell_one_unit(servers: [&Server; 2], row: &Strategy) {
     if servers[1].pid() != servers[0].pid() {
         servers[1].end_pauses();
     }
-    first.reply().await.ended("sold");
-    second.reply().await.ended("sold");
+    first.reply().await.assert_outcome("sold");
+    second.reply().await.assert_outcome("sold");
     assert_eq!(verdict(servers[0], &product).await, (2, 1, 1, false), "{product}");
 }
 
 /// Holds one buyer just before its sale, while another one tries to buy the last unit. Exactly one
 /// of them must get it.
 async fn interleave_two_buyers(servers: [&Server; 2], row: &Strategy) {
-    let (product, query) = offer(servers[0], row, "held", 1).await;
+    let (product, query) = reset_product(servers[0], row, "held", 1).await;
     let has_lease = row.family == Family::Lock || row.id == StrategyId::Queue;
     // Without a lease, even a TTL that has passed must change nothing.
     let path = format!("/purchase?{query}&ttl={}", if has_lease { "60s" } else { "1ms" });
@@ -86,7 +91,7 @@ async fn interleave_two_buyers(servers: [&Server; 2], row: &Strategy) {
     let is_excluded = has_lease || row.locks_rows();
     let wait = if is_excluded && row.family == Family::LockFree { "100ms" } else { "60s" };
     let second = servers[1].post(&format!("{path}&wait={wait}")).await;
-    second.ended(if is_excluded { "busy" } else { "sold" });
+    second.assert_outcome(if is_excluded { "busy" } else { "sold" });
     let first = first.resume().await;
     assert_eq!(first.outcome() == "sold", is_excluded, "{product}: {}", first.text);
     assert_eq!(verdict(servers[0], &product).await, (1, 0, 0, true), "{product}");
@@ -119,7 +124,7 @@ pub async fn sell_one_unit_at_both(servers: &[Server; 2], rows: &[&Strategy]) {
 /// Buyers of two units each race for seven. Three pairs are sold, and one unit is left.
 pub async fn conserve_units(server: &Server, rows: &[&Strategy]) {
     for row in rows.iter().filter(|it| it.expected != Expected::Oversells) {
-        let (product, query) = offer(server, row, "pairs", 7).await;
+        let (product, query) = reset_product(server, row, "pairs", 7).await;
         let query = format!("{query}&quantity=2&{}", race_parameters(row));
         // Each race sells at least one pair, while there is one.
         for _ in 0..3 {
@@ -132,51 +137,51 @@ pub async fn conserve_units(server: &Server, rows: &[&Strategy]) {
 }
 
 /// Checks the strategies against lease expiry, with the stock at this Redis.
-pub async fn outlast_the_ttl(farm: &Farm, redis_url: &str, rows: &[&Strategy]) {
-    let mut servers = [farm.server_at(redis_url, &[]), farm.server_at(redis_url, &[])];
+pub async fn assert_survive_lease_expiry(backends: &Backends, redis_url: &str, rows: &[&Strategy]) {
+    let mut servers = [backends.server_at(redis_url, &[]), backends.server_at(redis_url, &[])];
     for server in &mut servers {
         // The URL that a server prints has no login.
         redis_url.clone_into(&mut server.redis);
     }
     for row in rows {
         for server in &servers {
-            server.offers(row.name).await;
+            server.wait_until_available(row.name).await;
         }
         match row.expected {
             Expected::Oversells | Expected::ExactOnOneServer => {}
-            Expected::ExactWhileRenewed => renew_during_long_work(farm, &servers, row).await,
+            Expected::ExactWhileRenewed => renew_during_long_work(backends, &servers, row).await,
             Expected::Exact if !row.renews_leases => {
                 interleave_two_buyers(servers.each_ref(), row).await;
             }
-            _ => lose_the_lease(farm, &servers, row).await,
+            _ => assert_lease_loss_outcome(backends, &servers, row).await,
         }
     }
 }
 
 /// A holder keeps its lock for longer than the TTL, although Redis loses its scripts meanwhile.
-pub async fn renew_during_long_work(farm: &Farm, servers: &[Server; 2], row: &Strategy) {
-    let (product, query) = offer(&servers[0], row, "renewed", 1).await;
+pub async fn renew_during_long_work(backends: &Backends, servers: &[Server; 2], row: &Strategy) {
+    let (product, query) = reset_product(&servers[0], row, "renewed", 1).await;
     let path = format!("/purchase?{query}&ttl={RENEWED_TTL:?}");
     let holder = servers[0].hold(&path, "before-write").await;
-    let () = farm.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
+    let () = backends.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
     time::sleep(RENEWED_TTL).await;
-    servers[1].post(&path).await.ended("busy");
-    let holder = holder.resume().await.ended("sold");
+    servers[1].post(&path).await.assert_outcome("busy");
+    let holder = holder.resume().await.assert_outcome("sold");
     assert_eq!(holder.json["ttl_violated"], false, "{}", holder.text);
     assert_eq!(verdict(&servers[0], &product).await, (1, 0, 0, true), "{product}");
-    servers[1].post(&path).await.ended("sold_out");
+    servers[1].post(&path).await.assert_outcome("sold_out");
 }
 
 /// A holder loses its lease after its read, and a buyer at the other server acquires the lock. The
 /// strategy's guarantee decides what becomes of the stale holder's write.
-pub async fn lose_the_lease(farm: &Farm, servers: &[Server; 2], row: &Strategy) {
+pub async fn assert_lease_loss_outcome(backends: &Backends, servers: &[Server; 2], row: &Strategy) {
     let [stale, other] = servers;
-    let (product, query) = offer(stale, row, "expired", 1).await;
+    let (product, query) = reset_product(stale, row, "expired", 1).await;
     let path = format!("/purchase?{query}&ttl=60s&wait=60s&retry=notify");
     // `write` comes after the holder's last check of its lease, on which a session lock relies.
     let step = if row.expected == Expected::ExactWhileConnected { "before-write" } else { "write" };
     let first = stale.hold(&path, step).await;
-    expire_lease(farm, &stale.redis, row, &product).await;
+    expire_lease(backends, &stale.redis, row, &product).await;
     let (first, second) = if row.locks_rows() {
         let pauses = other.pauses().await;
         let second = other.begin(&format!("{path}&fault=pause:1ms@lock-row"));
@@ -200,40 +205,40 @@ pub async fn lose_the_lease(farm: &Farm, servers: &[Server; 2], row: &Strategy) 
         assert!(token(&first) < token(&second), "{} before {}", first.text, second.text);
     }
     // A stale consumer writes after its buyer has the reply. The audit uses the same connection.
-    stale.stands_still(0).await;
+    stale.wait_for_paused(0).await;
     assert_eq!(verdict(stale, &product).await, expected, "{product}");
 }
 
 /// Ends the lease on a product at its lock service, without notifying the holder.
-async fn expire_lease(farm: &Farm, redis_url: &str, row: &Strategy, product: &str) {
+async fn expire_lease(backends: &Backends, redis_url: &str, row: &Strategy, product: &str) {
     match row.backend {
         Backend::Redis => delete_lock_key(redis_url, product).await,
         Backend::Redlock => {
             // The holder may have continued with the votes of a majority.
-            for node in &farm.nodes {
+            for node in &backends.nodes {
                 until("the node has voted", async || node.is_locked(product).await).await;
                 node.release(product).await;
             }
         }
         Backend::Etcd => {
-            let key = farm.etcd.keys(product).await.remove(0);
-            let mut client = farm.etcd.connect().await;
+            let key = backends.etcd.keys(product).await.remove(0);
+            let mut client = backends.etcd.connect().await;
             let lease = client.get(key, None).await.unwrap().kvs()[0].lease();
             client.lease_revoke(lease).await.unwrap();
         }
         Backend::ZooKeeper => {
-            let node = farm.zookeeper.nodes(product).await.remove(0);
+            let node = backends.zookeeper.nodes(product).await.remove(0);
             let path = format!("/locklab/{product}/{node}");
-            farm.zookeeper.client().await.delete(&path, None).await.unwrap();
+            backends.zookeeper.client().await.delete(&path, None).await.unwrap();
         }
         Backend::Postgres => {
             let holder =
                 "pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND granted)";
-            assert_eq!(farm.postgres.end_sessions(holder).await, 1);
+            assert_eq!(backends.postgres.end_sessions(holder).await, 1);
         }
         Backend::MySql => {
             let holder = format!("id = IS_USED_LOCK('locklab:{product}')");
-            assert_eq!(farm.mysql.end_sessions(&holder).await, 1);
+            assert_eq!(backends.mysql.end_sessions(&holder).await, 1);
         }
     }
 }

@@ -16,21 +16,21 @@ use nix::sys::signal::Signal;
 use crate::support::{
     locklab_server::until,
     proxy::Proxy,
-    server_pool::{Idle, Lent},
+    server_pool::{PooledServer, ServerPool},
     timeouts::BACKEND_TIMEOUT,
 };
 
 type Members = Arc<Vec<Embedded>>;
 
 /// Idle single-member clusters.
-static IDLE: Idle<Members> = Idle::new();
+static POOL: ServerPool<Members> = ServerPool::new();
 
 /// The members of an embedded cluster.
 #[derive(Clone)]
 pub struct Etcd {
     members: Members,
     /// Set if the members are borrowed from the pool.
-    lent: Option<Arc<Lent<Members>>>,
+    pooled: Option<Arc<PooledServer<Members>>>,
 }
 
 /// The client that Locklab's strategies use.
@@ -47,7 +47,7 @@ async fn client(endpoints: Vec<String>, metrics: &Exporter) -> Arc<EtcdClient> {
 }
 
 /// A client that connects through a proxy.
-pub async fn client_behind(proxy: &Proxy) -> Arc<EtcdClient> {
+pub async fn client_via_proxy(proxy: &Proxy) -> Arc<EtcdClient> {
     client_at(&proxy.address).await
 }
 
@@ -61,16 +61,16 @@ impl Etcd {
     pub async fn start(members: usize) -> Self {
         let members = locklab_embedded::etcd::start(members).await;
         let members = members.expect("the tests need a real etcd; `make test` installs it");
-        Self { members: Arc::new(members), lent: None }
+        Self { members: Arc::new(members), pooled: None }
     }
 
     /// A pooled single-member cluster, cleared of leases and locks.
-    pub async fn lent() -> Self {
-        let lent = IDLE.lend(async || Self::start(1).await.members).await;
-        let etcd = Self { members: Arc::clone(&lent.it), lent: Some(Arc::new(lent)) };
+    pub async fn pooled() -> Self {
+        let pooled = POOL.checkout(async || Self::start(1).await.members).await;
+        let etcd = Self { members: Arc::clone(&pooled.server), pooled: Some(Arc::new(pooled)) };
         let mut client = etcd.connect().await;
-        let left = client.leases().await.unwrap();
-        for lease in left.leases() {
+        let leases = client.leases().await.unwrap();
+        for lease in leases.leases() {
             // An error means that it has already expired.
             client.lease_revoke(lease.id()).await.ok();
         }
@@ -81,7 +81,7 @@ impl Etcd {
 
     /// None, for a test that needs none.
     pub fn absent() -> Self {
-        Self { members: Arc::default(), lent: None }
+        Self { members: Arc::default(), pooled: None }
     }
 
     /// The members' endpoints, as a flag value.
@@ -91,7 +91,7 @@ impl Etcd {
 
     /// Sends a member a signal: STOP hangs it, CONT ends that, KILL is a crash.
     pub fn signal(&self, member: usize, signal: Signal) {
-        assert!(self.lent.is_none(), "only one that nobody uses again may be broken");
+        assert!(self.pooled.is_none(), "only one that nobody uses again may be broken");
         self.members[member].signal(signal).expect("the member runs");
     }
 
@@ -126,16 +126,16 @@ impl Etcd {
         if self.members.is_empty() {
             return Vec::new();
         }
-        let (prefix, mut found) = (format!("locklab/{product}/"), Vec::new());
+        let (prefix, mut entries) = (format!("locklab/{product}/"), Vec::new());
         // The read fails during a leader change.
         until("etcd says who holds the lock", async || {
             let options = GetOptions::new().with_prefix();
-            let said = self.connect().await.get(prefix.as_str(), Some(options)).await;
-            said.map(|mut said| found = said.take_kvs()).is_ok()
+            let response = self.connect().await.get(prefix.as_str(), Some(options)).await;
+            response.map(|mut response| entries = response.take_kvs()).is_ok()
         })
         .await;
-        found.sort_by_key(|kv| kv.create_revision());
-        found.iter().map(|kv| kv.key_str().unwrap().to_owned()).collect()
+        entries.sort_by_key(|kv| kv.create_revision());
+        entries.iter().map(|kv| kv.key_str().unwrap().to_owned()).collect()
     }
 
     /// How often a method of the API was called, by anybody, at the first member.

@@ -11,21 +11,21 @@ use tokio::{
 use crate::support::locklab_server::{Server, until};
 
 /// The listed locks, once the listing is complete. It omits a lock service that takes over a second.
-pub async fn seen(server: &Server, path: &str) -> Value {
-    let mut seen = Value::Null;
+pub async fn list_locks(server: &Server, path: &str) -> Value {
+    let mut listing = Value::Null;
     until("every lock service answers", async || {
-        seen = server.get(path).await.json;
-        seen["unseen"] == json!([])
+        listing = server.get(path).await.json;
+        listing["unseen"] == json!([])
     })
     .await;
-    seen
+    listing
 }
 
 /// The listed lock of a product; null if it is free.
 pub async fn held(server: &Server, product: &str) -> Value {
-    let seen = seen(server, &format!("/locks?product={product}")).await;
-    let locks = seen["locks"].as_array().unwrap();
-    assert!(locks.len() <= 1, "{seen}");
+    let listing = list_locks(server, &format!("/locks?product={product}")).await;
+    let locks = listing["locks"].as_array().unwrap();
+    assert!(locks.len() <= 1, "{listing}");
     locks.first().cloned().unwrap_or_default()
 }
 
@@ -39,7 +39,7 @@ pub async fn redis_py(url: &str, lock: &str) -> Child {
         .kill_on_drop(true)
         .spawn()
         .expect("the tests need foreign clients; `make test` installs them");
-    let mut said = BufReader::new(client.stdout.take().unwrap()).lines();
-    assert_eq!(said.next_line().await.unwrap().as_deref(), Some("held"));
+    let mut stdout = BufReader::new(client.stdout.take().unwrap()).lines();
+    assert_eq!(stdout.next_line().await.unwrap().as_deref(), Some("held"));
     client
 }

@@ -4,5 +4,5 @@ use crate::support::locklab_server::{Reply, Server};
 
 /// Sends a purchase with an idempotency key.
 pub async fn buy(server: &Server, query: &str, key: &str) -> Reply {
-    server.post_once(&format!("/purchase?{query}"), key).await
+    server.post_with_key(&format!("/purchase?{query}"), key).await
 }

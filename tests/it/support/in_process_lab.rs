@@ -15,21 +15,21 @@ use locklab_shop::{
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{backends::Farm, locklab_server::until, timeouts::timeout_flags};
+use crate::support::{backends::Backends, locklab_server::until, timeouts::timeout_flags};
 
 /// Pauses a purchase after its last check of the lease.
 pub const PAUSE: &str = "pause:60s@write";
 
 /// A lab in this process, with every strategy available.
-pub async fn open(farm: &Farm) -> HttpLab {
+pub async fn open(backends: &Backends) -> HttpLab {
     let mut arguments = vec![
         "locklab".to_owned(),
-        format!("--redis-url={}", farm.redis.url()),
-        format!("--redlock-urls={}", farm.redlock_urls()),
-        format!("--etcd-endpoints={}", farm.etcd.endpoints()),
-        format!("--zookeeper-hosts={}", farm.zookeeper.hosts),
-        format!("--postgres-url={}", farm.postgres.url),
-        format!("--mysql-url={}", farm.mysql.url),
+        format!("--redis-url={}", backends.redis.url()),
+        format!("--redlock-urls={}", backends.redlock_urls()),
+        format!("--etcd-endpoints={}", backends.etcd.endpoints()),
+        format!("--zookeeper-hosts={}", backends.zookeeper.hosts),
+        format!("--postgres-url={}", backends.postgres.url),
+        format!("--mysql-url={}", backends.mysql.url),
     ];
     arguments.extend(timeout_flags());
     let config = Cli::parse_from(arguments).config;
@@ -40,7 +40,7 @@ pub async fn open(farm: &Farm) -> HttpLab {
     lab
 }
 
-pub fn selling_from(store: Store) -> impl Iterator<Item = &'static Strategy> {
+pub fn strategies_for_store(store: Store) -> impl Iterator<Item = &'static Strategy> {
     STRATEGIES.iter().filter(move |row| row.store == store)
 }
 
@@ -55,8 +55,8 @@ pub async fn product(lab: &HttpLab, strategy: StrategyId, stock: u64) -> Product
 /// An order with the default retry policy, and a TTL and a wait that outlast the test.
 pub fn order(strategy: StrategyId, product: &Product) -> Order {
     let (order, long) = (Order::of(strategy, product.clone()), Duration::from_secs(50));
-    let patience = RetryOptions { wait: long, ..order.patience.clone() };
-    Order { ttl: long, delay: Duration::ZERO, patience, ..order }
+    let retry = RetryOptions { wait: long, ..order.patience.clone() };
+    Order { ttl: long, delay: Duration::ZERO, patience: retry, ..order }
 }
 
 pub async fn sell(lab: &HttpLab, strategy: StrategyId, product: &Product, context: &str) {

@@ -31,36 +31,36 @@ pub struct Run {
 
 impl Run {
     #[track_caller]
-    pub fn ended_with(self, code: i32) -> Self {
+    pub fn assert_exit_code(self, code: i32) -> Self {
         assert_eq!(self.code, Some(code), "{}", self.text);
         self
     }
 
     #[track_caller]
-    pub fn says(self, words: &str) -> Self {
-        assert!(self.text.contains(words), "says {words:?}: {}", self.text);
+    pub fn assert_output(self, expected: &str) -> Self {
+        assert!(self.text.contains(expected), "says {expected:?}: {}", self.text);
         self
     }
 
     /// Fails unless the summary begins with this verdict.
     #[track_caller]
-    pub fn begins_with(self, verdict: &str) -> Self {
+    pub fn assert_verdict(self, verdict: &str) -> Self {
         assert!(self.text.trim_start().starts_with(verdict), "{verdict:?}: {}", self.text);
         self
     }
 
     /// Fails unless this threshold was crossed, maybe among others.
     #[track_caller]
-    pub fn crosses(self, threshold: &str) -> Self {
-        let run = self.ended_with(THRESHOLD_CROSSED);
+    pub fn assert_crossed(self, threshold: &str) -> Self {
+        let run = self.assert_exit_code(THRESHOLD_CROSSED);
         assert!(run.crossed().contains(&threshold), "{threshold}: {}", run.text);
         run
     }
 
     /// Fails unless these thresholds were crossed, and no others.
     #[track_caller]
-    pub fn crosses_only(self, thresholds: &[&str]) -> Self {
-        let run = self.ended_with(THRESHOLD_CROSSED);
+    pub fn assert_crossed_only(self, thresholds: &[&str]) -> Self {
+        let run = self.assert_exit_code(THRESHOLD_CROSSED);
         assert_eq!(run.crossed(), thresholds, "{}", run.text);
         run
     }
@@ -79,7 +79,7 @@ impl Run {
 
 /// Runs a script with variables, or with k6's own flags.
 pub async fn k6(url: &str, script: &str, arguments: &[&str]) -> Run {
-    Running::start(url, script, arguments).ended().await
+    Running::start(url, script, arguments).wait().await
 }
 
 /// The options that a script has by default.
@@ -128,11 +128,11 @@ impl Running {
         tokio::select! {
             biased;
             () = event => self,
-            _ = self.child.wait() => panic!("k6 exited early: {}", self.ended().await.text),
+            _ = self.child.wait() => panic!("k6 exited early: {}", self.wait().await.text),
         }
     }
 
-    pub async fn ended(self) -> Run {
+    pub async fn wait(self) -> Run {
         let output = self.child.wait_with_output().await.unwrap();
         let text =
             String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
@@ -145,24 +145,24 @@ impl Running {
 
 /// The response of a healthy server.
 pub fn answer() -> Value {
-    let mut answer = world(&[("safe", true)]);
-    answer["strategies"][0]["steps"] = json!(["acquire"]);
-    answer["strategies"][0]["sells_carts"] = json!(true);
+    let mut response = stub_response(&[("safe", true)]);
+    response["strategies"][0]["steps"] = json!(["acquire"]);
+    response["strategies"][0]["sells_carts"] = json!(true);
     // So that `crash-test.js` believes that its purchase has crashed.
-    answer["type"] = json!("urn:locklab:problem:crashed");
-    answer["metrics"] = json!("process_resident_memory_bytes 1\nprocess_open_fds 1\n");
-    answer
+    response["type"] = json!("urn:locklab:problem:crashed");
+    response["metrics"] = json!("process_resident_memory_bytes 1\nprocess_open_fds 1\n");
+    response
 }
 
 /// The response of a server that has sold its one unit twice.
 pub fn oversold() -> Value {
-    let mut answer = answer();
-    answer["ok"] = json!(false);
-    answer["sold"] = json!(2);
-    answer["oversold"] = json!(1);
-    answer["lost_updates"] = json!(1);
-    answer["evidence"] = json!([]);
-    answer
+    let mut response = answer();
+    response["ok"] = json!(false);
+    response["sold"] = json!(2);
+    response["oversold"] = json!(1);
+    response["lost_updates"] = json!(1);
+    response["evidence"] = json!([]);
+    response
 }
 
 /// Interrupts k6, as Ctrl+C does.
@@ -172,7 +172,7 @@ pub fn interrupt(run: &Running) {
 }
 
 /// What a server with these strategies would answer to anything, after one purchase of one unit.
-pub fn world(strategies: &[(&str, bool)]) -> Value {
+pub fn stub_response(strategies: &[(&str, bool)]) -> Value {
     let strategy = |&(name, available): &(&str, bool)| {
         let reason = "<no> node";
         json!({"name": name, "expected": "exact", "available": available, "reason": reason})

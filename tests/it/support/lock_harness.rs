@@ -21,7 +21,7 @@ use locklab_locks::{
     token::OwnerToken,
 };
 use locklab_shop::{
-    backends::Backends,
+    backends::Backends as Clients,
     history::recorder,
     lock_free::Dependencies,
     measure::exporter::Exporter,
@@ -38,7 +38,7 @@ use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     etcd_server::Etcd,
     redis_server::{Redis, voters},
     sql_servers::{MySql, Postgres},
@@ -55,15 +55,15 @@ const POLLS_MAX: usize = 50;
 pub const ROUNDS_MAX: usize = 20;
 
 /// Builds something from the parts of a shop that records nothing.
-pub fn with_parts<T>(
-    backends: &Backends,
+pub fn with_dependencies<T>(
+    clients: &Clients,
     exporter: &Exporter,
     releases: &ReleaseQueue,
     build: impl FnOnce(&Dependencies<'_>) -> T,
 ) -> T {
     let (recorder, _) = recorder::channel(false, exporter.registry());
     build(&Dependencies {
-        backends,
+        backends: clients,
         releases,
         recorder: &recorder,
         faults: &Arc::new(FaultMetrics::new(exporter.registry())),
@@ -80,22 +80,22 @@ pub fn claim(product: &Product) -> Claim {
 }
 
 /// The `LockManager` of a strategy's lock.
-pub fn keeper(
-    backends: &Backends,
+pub fn lock_manager(
+    clients: &Clients,
     exporter: &Exporter,
     releases: &ReleaseQueue,
     strategy: StrategyId,
 ) -> Arc<LockManager> {
-    match with_parts(backends, exporter, releases, |parts| parts.connect(strategy)) {
+    match with_dependencies(clients, exporter, releases, |parts| parts.connect(strategy)) {
         StrategyImpl::Lock(manager) => manager,
         StrategyImpl::LockFree(_) | StrategyImpl::Absent(_) => panic!("no lock"),
     }
 }
 
 /// A lock against a real Redis, with its release task.
-pub struct Bench {
-    pub farm: Farm,
+pub struct LockHarness {
     pub backends: Backends,
+    pub clients: Clients,
     pub exporter: Exporter,
     pub manager: Arc<LockManager>,
     pub lock: Arc<dyn Lock>,
@@ -105,33 +105,40 @@ pub struct Bench {
     pub closing: CancellationToken,
 }
 
-impl Bench {
+impl LockHarness {
     pub async fn new(name: &str, mode: RedisMode) -> Self {
         let redis = Redis::start().await;
         let url = redis.url();
-        Self::reaching(redis, url, name, mode).await
+        Self::with_url(redis, url, name, mode).await
     }
 
     /// A harness that reaches this Redis through `url`.
-    pub async fn reaching(redis: Redis, url: String, name: &str, mode: RedisMode) -> Self {
+    pub async fn with_url(redis: Redis, url: String, name: &str, mode: RedisMode) -> Self {
         let strategy: StrategyId = name.parse().unwrap();
         let row = strategy.row();
-        let mut farm = match row.backend {
-            Backend::Redlock => Farm { nodes: voters().await, ..Farm::bare(redis) },
-            Backend::Etcd => Farm { etcd: Etcd::lent().await, ..Farm::bare(redis) },
-            Backend::ZooKeeper => Farm { zookeeper: ZooKeeper::shared(), ..Farm::bare(redis) },
-            Backend::Redis | Backend::Postgres | Backend::MySql => Farm::bare(redis),
+        let mut backends = match row.backend {
+            Backend::Redlock => Backends { nodes: voters().await, ..Backends::redis_only(redis) },
+            Backend::Etcd => Backends { etcd: Etcd::pooled().await, ..Backends::redis_only(redis) },
+            Backend::ZooKeeper => {
+                Backends { zookeeper: ZooKeeper::shared(), ..Backends::redis_only(redis) }
+            }
+            Backend::Redis | Backend::Postgres | Backend::MySql => Backends::redis_only(redis),
         };
         match row.store {
             Store::Redis => {}
-            Store::Postgres => farm.postgres = Postgres::shared().await,
-            Store::MySql => farm.mysql = MySql::shared().await,
+            Store::Postgres => backends.postgres = Postgres::shared().await,
+            Store::MySql => backends.mysql = MySql::shared().await,
         }
-        Self::on(farm, url, strategy, mode).await
+        Self::on(backends, url, strategy, mode).await
     }
 
     /// A harness on these backends, which reaches their Redis through `url`.
-    pub async fn on(farm: Farm, url: String, strategy: StrategyId, mode: RedisMode) -> Self {
+    pub async fn on(
+        backends: Backends,
+        url: String,
+        strategy: StrategyId,
+        mode: RedisMode,
+    ) -> Self {
         let timeout = BACKEND_TIMEOUT;
         let options = RedisOptions { mode, pool_size: 4, timeout, ..RedisOptions::new(url) };
         let metrics = Exporter::default();
@@ -139,7 +146,7 @@ impl Bench {
             .await
             .unwrap();
         let options = RedlockOptions {
-            urls: farm.nodes.iter().map(Redis::url).collect(),
+            urls: backends.nodes.iter().map(Redis::url).collect(),
             tls: TlsFiles::default(),
             timeout,
             restart_delay: Duration::ZERO,
@@ -153,30 +160,30 @@ impl Bench {
                 Ok(Arc::new(nodes.unwrap()))
             }
         };
-        let backends = Backends {
+        let clients = Clients {
             redis: Arc::new(client),
             private: Vec::new(),
             redlock,
-            etcd: match farm.etcd.endpoints().is_empty() {
+            etcd: match backends.etcd.endpoints().is_empty() {
                 true => Err("no etcd".to_owned()),
-                false => Ok(farm.etcd.client(&metrics).await),
+                false => Ok(backends.etcd.client(&metrics).await),
             },
-            zookeeper: farm.zookeeper.open(&metrics).await,
-            postgres: farm.postgres.open(&metrics).await,
-            mysql: farm.mysql.open(&metrics).await,
+            zookeeper: backends.zookeeper.open(&metrics).await,
+            postgres: backends.postgres.open(&metrics).await,
+            mysql: backends.mysql.open(&metrics).await,
             lock_prefix: None,
         };
         let (releases, task) = release::channel();
-        let manager = keeper(&backends, &metrics, &releases, strategy);
+        let manager = lock_manager(&clients, &metrics, &releases, strategy);
         let (exporter, lock) = (metrics, Arc::clone(manager.lock()));
         let closing = CancellationToken::new();
         let task = tokio::spawn(task.run(closing.clone()));
-        Self { farm, backends, exporter, manager, lock, strategy, releases, task, closing }
+        Self { backends, clients, exporter, manager, lock, strategy, releases, task, closing }
     }
 
     /// A shop that records nothing.
     pub fn shop(&self) -> Shop {
-        with_parts(&self.backends, &self.exporter, &self.releases, Shop::new)
+        with_dependencies(&self.clients, &self.exporter, &self.releases, Shop::new)
     }
 
     /// Whether the lock is `naive`, which has no owner token and so may leak.
@@ -213,13 +220,13 @@ impl Bench {
     /// drop, until it completes. It has then been dropped at every await point.
     pub async fn at_every_await(
         &self,
-        mut something: impl AsyncFnMut(Product, usize) -> bool,
+        mut operation: impl AsyncFnMut(Product, usize) -> bool,
     ) -> Vec<Product> {
         let mut products = Vec::new();
         for polls in 0..POLLS_MAX {
             let product: Product = format!("p{polls}").parse().unwrap();
             products.push(product.clone());
-            if something(product, polls).await {
+            if operation(product, polls).await {
                 assert!(polls > 0, "it was dropped before its first await, too");
                 return products;
             }
@@ -234,7 +241,7 @@ impl Bench {
     }
 
     /// How many of the products are locked after that.
-    pub async fn left_behind(&mut self, products: Vec<Product>) -> usize {
+    pub async fn count_leaked(&mut self, products: Vec<Product>) -> usize {
         self.flush().await;
         let mut locked = 0;
         for product in products {
@@ -249,35 +256,35 @@ impl Bench {
 
 /// A harness for every exclusive lock in the registry. Redis locks get one per connection mode,
 /// which does not affect the others.
-pub async fn benches() -> Vec<Bench> {
+pub async fn all_harnesses() -> Vec<LockHarness> {
     let is_lock =
         |row: &&Strategy| row.family == Family::Lock && row.expected != Expected::Oversells;
-    let each = STRATEGIES.iter().filter(is_lock).flat_map(|row| {
+    let harnesses = STRATEGIES.iter().filter(is_lock).flat_map(|row| {
         let modes = if row.backend == Backend::Redis { &MODES[..] } else { &MODES[..1] };
-        modes.iter().map(move |mode| Bench::new(row.name, *mode))
+        modes.iter().map(move |mode| LockHarness::new(row.name, *mode))
     });
-    futures_util::future::join_all(each).await
+    futures_util::future::join_all(harnesses).await
 }
 
 /// Asserts the lock's cancel safety. `naive` is the negative control.
-pub fn judge(bench: &Bench, left_behind: usize) {
-    let name = bench.strategy.row().name;
-    if bench.may_leak() {
-        assert!(left_behind > 0, "{name} was not caught leaking");
+pub fn assert_cancel_safe(harness: &LockHarness, leaked: usize) {
+    let name = harness.strategy.row().name;
+    if harness.may_leak() {
+        assert!(leaked > 0, "{name} was not caught leaking");
     } else {
-        assert_eq!(left_behind, 0, "{name} left locks behind");
+        assert_eq!(leaked, 0, "{name} left locks behind");
     }
 }
 
 /// Polls a future that many times, then drops it. Says whether it was done by then.
 pub async fn drop_after(polls: usize, future: impl Future) -> bool {
     let mut future = std::pin::pin!(future);
-    let mut left = polls;
+    let mut remaining = polls;
     let counted = std::future::poll_fn(|context| {
-        if left == 0 {
+        if remaining == 0 {
             return Poll::Ready(false);
         }
-        left -= 1;
+        remaining -= 1;
         future.as_mut().poll(context).map(|_| true)
     });
     // `FuturesUnordered` polls it only on its own wake-ups, not those of the shared task.

@@ -24,7 +24,7 @@ use tokio::{
 };
 
 use crate::support::{
-    backends::Farm, binary::command, openapi_contract::Contract, timeouts::DEADLINE,
+    backends::Backends, binary::command, openapi_contract::Contract, timeouts::DEADLINE,
 };
 
 /// A running `locklab`; killed when dropped.
@@ -37,17 +37,17 @@ pub struct Server {
     pub redis: String,
     client: Client,
     /// Keeps its dedicated backends alive.
-    _farm: Option<Farm>,
+    _backends: Option<Backends>,
 }
 
 impl Server {
     /// Starts `locklab` with these arguments on a free port, and waits until it listens.
     pub fn start(arguments: &[&str]) -> Self {
-        Self::start_unread(arguments).unheard()
+        Self::start_with_log(arguments).discard_log()
     }
 
     /// Discards the log. It is still read, because a full pipe would block the server.
-    pub fn unheard(mut self) -> Self {
+    pub fn discard_log(mut self) -> Self {
         let mut log = self.log.take().unwrap();
         std::thread::spawn(move || std::io::copy(&mut log, &mut std::io::sink()));
         self
@@ -55,21 +55,21 @@ impl Server {
 
     /// Starts a server with backends for every strategy.
     pub async fn full(arguments: &[&str]) -> Self {
-        let farm = Farm::start().await;
-        let mut server = farm.server(arguments);
-        server._farm = Some(farm);
+        let backends = Backends::start().await;
+        let mut server = backends.server(arguments);
+        server._backends = Some(backends);
         server
     }
 
     /// Like [`Self::start`], without blocking the test's other tasks.
-    pub async fn begin_to_serve(arguments: &[&str]) -> Self {
+    pub async fn start_async(arguments: &[&str]) -> Self {
         let arguments: Vec<String> = arguments.iter().map(|&it| it.to_owned()).collect();
         let start = move || Self::start(&arguments.iter().map(String::as_str).collect::<Vec<_>>());
         task::spawn_blocking(start).await.unwrap()
     }
 
     /// Like [`Self::start`], but leaves the log unread.
-    pub fn start_unread(arguments: &[&str]) -> Self {
+    pub fn start_with_log(arguments: &[&str]) -> Self {
         Self::run(command(arguments))
     }
 
@@ -97,7 +97,14 @@ impl Server {
         // Longer than any lock wait.
         let client = Client::builder().timeout(Duration::from_secs(90)).redirect(Policy::none());
         let client = client.build().unwrap();
-        Self { log: child.stderr.take(), child, url: url.to_owned(), redis, client, _farm: None }
+        Self {
+            log: child.stderr.take(),
+            child,
+            url: url.to_owned(),
+            redis,
+            client,
+            _backends: None,
+        }
     }
 
     pub fn pid(&self) -> i32 {
@@ -109,14 +116,14 @@ impl Server {
     }
 
     /// Waits for the process to end by itself.
-    pub async fn ended(mut self) -> ExitStatus {
+    pub async fn wait(mut self) -> ExitStatus {
         task::spawn_blocking(move || self.child.wait().unwrap()).await.unwrap()
     }
 
     /// Stops it, and waits until it has ended.
-    pub async fn stopped(self) -> ExitStatus {
+    pub async fn terminate(self) -> ExitStatus {
         self.signal(Signal::SIGTERM);
-        self.ended().await
+        self.wait().await
     }
 
     pub fn request(&self, method: Method, path: &str) -> reqwest::RequestBuilder {
@@ -131,7 +138,7 @@ impl Server {
         let (headers, body) = (request.headers(), String::from_utf8_lossy(body));
         let asked = format!("{method} {url} {headers:?} {body:.200}");
         let response = self.client.execute(request).await.expect("a reply");
-        let reply = Reply { asked, ..Reply::read(response).await };
+        let reply = Reply { request: asked, ..Reply::read(response).await };
         Contract::get().check(&method, url.path(), &reply);
         reply
     }
@@ -145,12 +152,12 @@ impl Server {
     }
 
     /// Sends a POST with an idempotency key.
-    pub async fn post_once(&self, path: &str, key: &str) -> Reply {
+    pub async fn post_with_key(&self, path: &str, key: &str) -> Reply {
         self.exchange(self.request(Method::POST, path).header("idempotency-key", key)).await
     }
 
     /// Runs `other` while waiting for the response.
-    pub async fn post_and(&self, path: &str, other: impl Future<Output = ()>) -> Reply {
+    pub async fn post_while(&self, path: &str, other: impl Future<Output = ()>) -> Reply {
         join(self.post(path), other).await.0
     }
 
@@ -164,7 +171,7 @@ impl Server {
     }
 
     /// Starts a purchase, and disconnects once `other` completes. Returns the output of `other`.
-    pub async fn hang_up_after<T>(&self, path: &str, other: impl Future<Output = T>) -> T {
+    pub async fn disconnect_after<T>(&self, path: &str, other: impl Future<Output = T>) -> T {
         tokio::select! {
             reply = self.request(Method::POST, path).send() => panic!("too soon: {reply:?}"),
             done = other => done,
@@ -172,7 +179,7 @@ impl Server {
     }
 
     /// Starts a purchase, and kills the server once `other` completes.
-    pub async fn killed_during(&self, path: &str, other: impl Future<Output = ()>) {
+    pub async fn kill_during(&self, path: &str, other: impl Future<Output = ()>) {
         let kill = async {
             other.await;
             self.signal(Signal::SIGKILL);
@@ -183,7 +190,7 @@ impl Server {
 
     /// Puts units on sale.
     pub async fn reset(&self, product: &str, stock: u64) {
-        self.put_on_sale(&format!("product={product}&stock={stock}")).await;
+        self.reset_with_query(&format!("product={product}&stock={stock}")).await;
     }
 
     /// Puts as many units of each product on sale.
@@ -195,10 +202,10 @@ impl Server {
 
     /// Resets a product in one strategy's store only, which is much faster than in all.
     pub async fn reset_for(&self, lock: &str, product: &str, stock: u64) {
-        self.put_on_sale(&format!("product={product}&stock={stock}&lock={lock}")).await;
+        self.reset_with_query(&format!("product={product}&stock={stock}&lock={lock}")).await;
     }
 
-    async fn put_on_sale(&self, parameters: &str) {
+    async fn reset_with_query(&self, parameters: &str) {
         let path = format!("/reset?{parameters}");
         // A backend that the test has just restored may not be connected yet.
         until("the product is on sale", async || self.post(&path).await.status == StatusCode::OK)
@@ -207,9 +214,9 @@ impl Server {
 
     /// Sends that many purchases simultaneously, and returns the responses. The sockets are
     /// connected beforehand, because connecting one by one would serialize the requests.
-    pub async fn race(&self, buyers: usize, query: &str) -> Vec<Reply> {
+    pub async fn race(&self, clients: usize, query: &str) -> Vec<Reply> {
         let address = self.url.trim_start_matches("http://");
-        let connect = (0..buyers).map(|_| TcpStream::connect(address));
+        let connect = (0..clients).map(|_| TcpStream::connect(address));
         let mut sockets =
             join_all(connect).await.into_iter().collect::<Result<Vec<_>, _>>().unwrap();
         let order = format!(
@@ -227,7 +234,7 @@ impl Server {
     }
 
     /// Waits until it is ready.
-    pub async fn ready(&self) {
+    pub async fn wait_until_ready(&self) {
         until("it is ready", async || self.get("/readyz").await.status == StatusCode::OK).await;
     }
 
@@ -254,7 +261,7 @@ impl Drop for Server {
 #[derive(Debug)]
 pub struct Reply {
     /// The request, for failure messages.
-    asked: String,
+    request: String,
     pub status: StatusCode,
     pub headers: reqwest::header::HeaderMap,
     pub text: String,
@@ -268,12 +275,12 @@ impl Reply {
         let headers = response.headers().clone();
         let text = response.text().await.unwrap();
         let json = serde_json::from_str(&text).unwrap_or_default();
-        Self { asked, status, headers, text, json }
+        Self { request: asked, status, headers, text, json }
     }
 
     /// The reply to a purchase that was begun.
-    pub async fn to(begun: JoinHandle<reqwest::Result<Response>>) -> Self {
-        Self::read(begun.await.unwrap().unwrap()).await
+    pub async fn to(pending: JoinHandle<reqwest::Result<Response>>) -> Self {
+        Self::read(pending.await.unwrap().unwrap()).await
     }
 
     /// Reads a reply without a client: to the end of the connection.
@@ -290,7 +297,7 @@ impl Reply {
         };
         let json = serde_json::from_str(text).unwrap_or_default();
         let (headers, text) = (fields.map(field).collect(), text.to_owned());
-        Self { asked: asked.to_owned(), status, headers, text, json }
+        Self { request: asked.to_owned(), status, headers, text, json }
     }
 
     pub fn header(&self, name: &str) -> &str {
@@ -300,22 +307,22 @@ impl Reply {
     /// Fails unless it has this status.
     #[track_caller]
     pub fn with_status(self, status: u16) -> Self {
-        assert_eq!(self.status.as_u16(), status, "{}: {}", self.asked, self.text);
+        assert_eq!(self.status.as_u16(), status, "{}: {}", self.request, self.text);
         self
     }
 
     /// Fails unless the purchase ended so.
     #[track_caller]
-    pub fn ended(self, outcome: &str) -> Self {
-        assert_eq!(self.outcome(), outcome, "{}: {}", self.asked, self.text);
+    pub fn assert_outcome(self, outcome: &str) -> Self {
+        assert_eq!(self.outcome(), outcome, "{}: {}", self.request, self.text);
         self
     }
 
     /// Fails unless the purchase was not executed for a server-side reason.
     #[track_caller]
-    pub fn put_off(self) -> Self {
-        assert_eq!(self.header("retry-after"), "1", "{}: {}", self.asked, self.text);
-        self.with_status(503).ended("unavailable")
+    pub fn assert_unavailable(self) -> Self {
+        assert_eq!(self.header("retry-after"), "1", "{}: {}", self.request, self.text);
+        self.with_status(503).assert_outcome("unavailable")
     }
 
     /// How the purchase ended.
@@ -336,11 +343,11 @@ pub fn count(replies: &[Reply], outcome: &str) -> usize {
 }
 
 /// Waits until a condition holds; a condition that never does fails the test.
-pub async fn until(what: &str, mut holds: impl AsyncFnMut() -> bool) {
-    let began = tokio::time::Instant::now();
-    while !holds().await {
-        let waited = began.elapsed();
-        assert!(waited < DEADLINE, "never came true: {what}");
+pub async fn until(description: &str, mut condition: impl AsyncFnMut() -> bool) {
+    let start = tokio::time::Instant::now();
+    while !condition().await {
+        let waited = start.elapsed();
+        assert!(waited < DEADLINE, "never came true: {description}");
         // Polling loads the server: `/metrics` alone takes longer than the shortest pause. Back off
         // to a twentieth of the time waited, at most 100 ms.
         let pause = (waited / 20).clamp(Duration::from_millis(10), Duration::from_millis(100));

@@ -7,6 +7,6 @@ use crate::support::locklab_server::Server;
 /// Stops the server and returns what it has logged.
 pub async fn log(mut server: Server) -> String {
     let log = server.log.take().unwrap();
-    server.stopped().await;
+    server.terminate().await;
     io::read_to_string(log).unwrap()
 }

@@ -17,8 +17,8 @@ impl MemoryRedis {
     }
 
     /// Looks at the server, or changes it.
-    pub fn with<T>(&self, look: impl FnOnce(&mut Server) -> T) -> T {
-        self.0.with(0, look).unwrap()
+    pub fn with<T>(&self, inspect: impl FnOnce(&mut Server) -> T) -> T {
+        self.0.with(0, inspect).unwrap()
     }
 
     /// Sends a command directly, bypassing the clients.

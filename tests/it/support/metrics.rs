@@ -10,9 +10,9 @@ impl Server {
     }
 
     /// The count of a lock operation, such as `renewals`, with this outcome.
-    pub async fn lock_total(&self, lock: &str, what: &str, outcome: &str) -> f64 {
+    pub async fn lock_total(&self, lock: &str, operation: &str, outcome: &str) -> f64 {
         let labels = format!("lock=\"{lock}\",outcome=\"{outcome}\"");
-        self.metric(&format!("locklab_lock_{what}_total{{{labels}}}")).await
+        self.metric(&format!("locklab_lock_{operation}_total{{{labels}}}")).await
     }
 
     /// How many locks were left behind for this reason, to be freed later.
@@ -27,31 +27,31 @@ impl Server {
     }
 
     /// Waits until this many purchases are in flight.
-    pub async fn has_in_flight(&self, purchases: u32) {
-        let are_so_many = async || self.in_flight().await == f64::from(purchases);
-        until(&format!("{purchases} purchases are under way"), are_so_many).await;
+    pub async fn wait_for_in_flight(&self, purchases: u32) {
+        let has_count = async || self.in_flight().await == f64::from(purchases);
+        until(&format!("{purchases} purchases are under way"), has_count).await;
     }
 
     /// Waits until no purchase is in flight.
-    pub async fn idle(&self) {
-        self.has_in_flight(0).await;
+    pub async fn wait_until_idle(&self) {
+        self.wait_for_in_flight(0).await;
     }
 
     /// Waits until so many buyers wait for a lock.
-    pub async fn has_waiters(&self, lock: &str, buyers: usize) {
+    pub async fn wait_for_waiters(&self, lock: &str, waiters: usize) {
         let series = format!("locklab_lock_waiters{{lock=\"{lock}\"}}");
-        let are_so_many = async || self.metric(&series).await == buyers as f64;
-        until(&format!("{buyers} buyers wait for {lock}"), are_so_many).await;
+        let has_count = async || self.metric(&series).await == waiters as f64;
+        until(&format!("{waiters} buyers wait for {lock}"), has_count).await;
     }
 
     /// Waits until so many nodes of Redlock vote.
-    pub async fn has_voters(&self, nodes: u32) {
+    pub async fn wait_for_voters(&self, nodes: u32) {
         let vote = async || self.metric("locklab_redlock_voters").await == f64::from(nodes);
         until(&format!("{nodes} nodes can vote"), vote).await;
     }
 
     /// The count of backend requests with this operation and outcome.
-    pub async fn asked(&self, backend: &str, op: &str, outcome: &str) -> f64 {
+    pub async fn backend_requests(&self, backend: &str, op: &str, outcome: &str) -> f64 {
         let labels = format!("backend=\"{backend}\",op=\"{op}\",outcome=\"{outcome}\"");
         let name = "locklab_backend_request_duration_seconds_count";
         self.metric(&format!("{name}{{{labels}}}")).await
@@ -63,14 +63,14 @@ impl Server {
     }
 
     /// Waits until this many purchases are paused by an injected fault.
-    pub async fn stands_still(&self, purchases: u32) {
+    pub async fn wait_for_paused(&self, purchases: u32) {
         let paused = async || self.metric("locklab_faults_active{fault=\"pause\"}").await;
         until("purchases stand still", async || paused().await == f64::from(purchases)).await;
     }
 
     /// Waits until buyers have read the stock at Redis so often, and are at work.
-    pub async fn reads_stock(&self, times: f64) {
-        let reads = async || self.asked("redis", "read", "ok").await;
+    pub async fn wait_for_stock_reads(&self, times: f64) {
+        let reads = async || self.backend_requests("redis", "read", "ok").await;
         until("buyers are at work", async || reads().await >= times).await;
     }
 
@@ -81,8 +81,8 @@ impl Server {
 }
 
 /// The sum of all series with this prefix in the output of `/metrics`.
-pub fn total(metrics: &str, begin: &str) -> f64 {
-    let series = format!("\n{begin}");
+pub fn total(metrics: &str, prefix: &str) -> f64 {
+    let series = format!("\n{prefix}");
     let lines = metrics.split(&series).skip(1).filter_map(|rest| rest.lines().next());
     lines.map(|line| line.rsplit(' ').next().unwrap().parse::<f64>().unwrap()).sum()
 }

@@ -42,8 +42,8 @@ impl Contract {
     /// Fails when a described route gives a status, a media type or a body that is not described.
     pub fn check(&self, method: &Method, path: &str, reply: &Reply) {
         let Some(operation) = self.operation(method, path) else {
-            let refused = [StatusCode::NOT_FOUND, StatusCode::METHOD_NOT_ALLOWED];
-            assert!(refused.contains(&reply.status), "{method} {path} is not described");
+            let unrouted = [StatusCode::NOT_FOUND, StatusCode::METHOD_NOT_ALLOWED];
+            assert!(unrouted.contains(&reply.status), "{method} {path} is not described");
             return;
         };
         let described = &operation["responses"][reply.status.as_str()];
@@ -66,12 +66,12 @@ impl Contract {
         let paths = self.description["paths"].as_object().unwrap();
         let path = path.split('?').next().unwrap_or_default();
         let matches = |template: &str| {
-            let (mut wanted, mut given) = (template.split('/'), path.split('/'));
-            let is_same = |(wanted, given): (&str, &str)| {
-                wanted == given || wanted.starts_with('{') && !given.is_empty()
+            let (mut expected, mut actual) = (template.split('/'), path.split('/'));
+            let is_same = |(expected, actual): (&str, &str)| {
+                expected == actual || expected.starts_with('{') && !actual.is_empty()
             };
-            wanted.clone().count() == given.clone().count()
-                && wanted.by_ref().zip(given.by_ref()).all(is_same)
+            expected.clone().count() == actual.clone().count()
+                && expected.by_ref().zip(actual.by_ref()).all(is_same)
         };
         let (_, item) = paths.iter().find(|(template, _)| matches(template))?;
         item.get(method.as_str().to_lowercase())

@@ -10,8 +10,8 @@ pub fn children(parent: u32, subcommand: &str) -> Vec<String> {
     let children = threads
         .filter_map(|thread| fs::read_to_string(thread.unwrap().path().join("children")).ok());
     let children: String = children.collect();
-    let is_meant = |pid: &&str| words(pid, "cmdline").iter().any(|word| word == subcommand);
-    children.split_whitespace().filter(is_meant).map(str::to_owned).collect()
+    let runs_subcommand = |pid: &&str| words(pid, "cmdline").iter().any(|word| word == subcommand);
+    children.split_whitespace().filter(runs_subcommand).map(str::to_owned).collect()
 }
 
 /// A process's arguments or environment, from `/proc`.
@@ -26,11 +26,11 @@ pub fn descendants(ancestor: i32) -> Vec<Process> {
     let all = all.filter_map(|process| Some((process.stat().ok()?.ppid, process)));
     let mut by_parent: HashMap<i32, Vec<Process>> = HashMap::new();
     all.for_each(|(parent, process)| by_parent.entry(parent).or_default().push(process));
-    let (mut parents, mut found) = (vec![ancestor], Vec::new());
+    let (mut parents, mut descendants) = (vec![ancestor], Vec::new());
     while let Some(parent) = parents.pop() {
         let children = by_parent.remove(&parent).unwrap_or_default();
         parents.extend(children.iter().map(|child| child.pid));
-        found.extend(children);
+        descendants.extend(children);
     }
-    found
+    descendants
 }

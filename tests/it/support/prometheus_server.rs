@@ -37,12 +37,13 @@ impl Prometheus {
     pub async fn start(target: &str) -> Self {
         // It does not report an ephemeral port.
         let port = Port::take();
-        let itself = format!("127.0.0.1:{}", port.number());
+        let own_address = format!("127.0.0.1:{}", port.number());
         let mut configuration = read("prometheus.yml");
-        for (address, ours) in [("app:8080/", target), ("localhost:9090", &itself)] {
+        for (address, replacement) in [("app:8080/", target), ("localhost:9090", &own_address)] {
             assert_eq!(configuration.matches(address).count(), 1, "prometheus.yml names {address}");
-            let ours = if address.ends_with('/') { &format!("{ours}/") } else { ours };
-            configuration = configuration.replace(address, ours);
+            let replacement =
+                if address.ends_with('/') { &format!("{replacement}/") } else { replacement };
+            configuration = configuration.replace(address, replacement);
         }
         let folder = tempfile::tempdir().unwrap();
         let path = |name: &str| folder.path().join(name);
@@ -53,13 +54,13 @@ impl Prometheus {
         let child = Command::new("prometheus")
             .arg(format!("--config.file={}", path("prometheus.yml").display()))
             .arg(format!("--storage.tsdb.path={}", path("data").display()))
-            .arg(format!("--web.listen-address={itself}"))
+            .arg(format!("--web.listen-address={own_address}"))
             .arg("--web.enable-remote-write-receiver")
             .stderr(fs::File::create(path("log")).unwrap())
             .spawn()
             .expect("the tests need prometheus; `make test` installs it");
         let client = Client::builder().timeout(Duration::from_secs(30)).build().unwrap();
-        let url = format!("http://{itself}");
+        let url = format!("http://{own_address}");
         let mut prometheus = Self { child, url, folder, client, started: 0.0, _port: port };
         until("prometheus is ready", async || {
             let log = || fs::read_to_string(prometheus.folder.path().join("log")).unwrap();
@@ -79,14 +80,14 @@ impl Prometheus {
 
     /// What a query shows at this moment.
     pub async fn now(&self, expr: &str) -> Result<Vec<Series>, String> {
-        self.ask("query", &[("query", expr)]).await
+        self.call_api("query", &[("query", expr)]).await
     }
 
     /// What a query has shown since the start, each second.
-    pub async fn since_start(&self, expr: &str) -> Result<Vec<Series>, String> {
+    pub async fn query_range(&self, expr: &str) -> Result<Vec<Series>, String> {
         let (start, end) = (self.started.to_string(), self.time().await.to_string());
         let times = [("query", expr), ("start", &start), ("end", &end), ("step", "1s")];
-        self.ask("query_range", &times).await
+        self.call_api("query_range", &times).await
     }
 
     /// How long it has been running, in whole seconds.
@@ -94,7 +95,11 @@ impl Prometheus {
         Duration::from_secs_f64((self.time().await - self.started).ceil())
     }
 
-    async fn ask(&self, route: &str, parameters: &[(&str, &str)]) -> Result<Vec<Series>, String> {
+    async fn call_api(
+        &self,
+        route: &str,
+        parameters: &[(&str, &str)],
+    ) -> Result<Vec<Series>, String> {
         let base = format!("{}/api/v1/{route}", self.url);
         let url = Url::parse_with_params(&base, parameters).unwrap();
         let reply: Value = self.client.get(url).send().await.unwrap().json().await.unwrap();

@@ -15,8 +15,8 @@ pub fn promtool(arguments: &[&str]) {
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
         .expect("the tests need promtool; `make test` installs it");
-    let said = [output.stdout, output.stderr].concat();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&said));
+    let printed = [output.stdout, output.stderr].concat();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&printed));
 }
 
 /// A YAML file of the project.
@@ -36,7 +36,7 @@ pub fn rules() -> Vec<Value> {
 }
 
 /// Every series that a query may name: what the server exports, and what is recorded from it.
-pub fn known() -> BTreeSet<String> {
+pub fn known_series() -> BTreeSet<String> {
     let mut known = BTreeSet::new();
     for definition in exporter::definitions() {
         match definition.kind {
@@ -51,7 +51,7 @@ pub fn known() -> BTreeSet<String> {
 
 /// Collects what looks like a metric of ours, or a recorded one (`level:metric:operations`), from
 /// every query in a document.
-pub fn collect_metrics(node: &Value, named: &mut BTreeSet<String>) {
+pub fn collect_metrics(node: &Value, names: &mut BTreeSet<String>) {
     match node {
         Value::Object(members) => {
             for (name, value) in members {
@@ -61,19 +61,19 @@ pub fn collect_metrics(node: &Value, named: &mut BTreeSet<String>) {
                     {
                         let in_name = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == ':';
                         let words = query.split(|c| !in_name(c));
-                        named.extend(words.filter(|word| is_metric(word)).map(str::to_owned));
+                        names.extend(words.filter(|word| is_metric(word)).map(str::to_owned));
                     }
-                    _ => collect_metrics(value, named),
+                    _ => collect_metrics(value, names),
                 }
             }
         }
-        Value::Array(items) => items.iter().for_each(|item| collect_metrics(item, named)),
+        Value::Array(items) => items.iter().for_each(|item| collect_metrics(item, names)),
         _ => {}
     }
 }
 
 fn is_metric(word: &str) -> bool {
     let is_recorded = word.split(':').count() == 3;
-    let ours = ["locklab_", "http_server_", "process_", "tokio_"];
-    is_recorded || ours.iter().any(|prefix| word.starts_with(prefix))
+    let prefixes = ["locklab_", "http_server_", "process_", "tokio_"];
+    is_recorded || prefixes.iter().any(|prefix| word.starts_with(prefix))
 }

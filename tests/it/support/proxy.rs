@@ -19,14 +19,14 @@ use tokio::{
 
 /// A separate runtime for proxies, which must keep forwarding while a test blocks, as it does when
 /// it starts a server.
-pub static ASIDE: LazyLock<Runtime> = LazyLock::new(|| {
+pub static PROXY_RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
     let mut builder = runtime::Builder::new_multi_thread();
     builder.worker_threads(1).enable_all().build().unwrap()
 });
 
 /// Listens on a free port, in that runtime.
 pub async fn listen() -> TcpListener {
-    ASIDE.spawn(TcpListener::bind("127.0.0.1:0")).await.unwrap().unwrap()
+    PROXY_RUNTIME.spawn(TcpListener::bind("127.0.0.1:0")).await.unwrap().unwrap()
 }
 
 /// Reserves a free port while it lives. A server that is given the number can still listen on it;
@@ -91,7 +91,7 @@ impl Proxy {
         let listener = listen().await;
         let address = listener.local_addr().unwrap().to_string();
         let clients = Arc::new(AtomicUsize::new(0));
-        let came = Arc::clone(&clients);
+        let accepted = Arc::clone(&clients);
         let (target, targets) = watch::channel(address_of(server));
         let (rule, rules) = watch::channel(Rule::Pass);
         let held = watch::Sender::new(0);
@@ -100,9 +100,9 @@ impl Proxy {
         let disconnects = disconnect.clone();
         let requests = Arc::new(AtomicUsize::new(0));
         let total = Arc::clone(&requests);
-        ASIDE.spawn(async move {
+        PROXY_RUNTIME.spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
-                came.fetch_add(1, Relaxed);
+                accepted.fetch_add(1, Relaxed);
                 let (rules, count) = (rules.clone(), count.clone());
                 let counter = RequestCounter { total: Arc::clone(&total), http2: None };
                 let mut disconnected = disconnects.subscribe();
@@ -114,8 +114,13 @@ impl Proxy {
                     let (from_client, to_client) = client.into_split();
                     let (from_server, to_server) = server.into_split();
                     let mute = watch::Sender::new(false);
-                    let back =
-                        answer(from_server, to_client, rules.clone(), count.clone(), mute.clone());
+                    let back = forward_replies(
+                        from_server,
+                        to_client,
+                        rules.clone(),
+                        count.clone(),
+                        mute.clone(),
+                    );
                     let forth = forward(from_client, to_server, rules, count, mute, counter);
                     tokio::select! {
                         _ = join(forth, back) => {}
@@ -133,7 +138,7 @@ impl Proxy {
     }
 
     /// Routes new connections to that server, as after a failover behind one address.
-    pub fn lead_to(&self, server: &str) {
+    pub fn set_upstream(&self, server: &str) {
         self.target.send_replace(address_of(server));
     }
 
@@ -276,8 +281,8 @@ async fn forward(
                 false
             }
             Rule::Replace(text, by) => {
-                let mut places = chunk[..length].windows(text.len());
-                if let Some(at) = places.position(|place| place == text.as_bytes()) {
+                let mut windows = chunk[..length].windows(text.len());
+                if let Some(at) = windows.position(|window| window == text.as_bytes()) {
                     chunk.splice(at..at + text.len(), by.bytes());
                     length += by.len() - text.len();
                 }
@@ -295,7 +300,7 @@ async fn forward(
 }
 
 /// Passes replies back, except while they are to be held.
-async fn answer(
+async fn forward_replies(
     mut from: OwnedReadHalf,
     mut to: OwnedWriteHalf,
     mut rules: watch::Receiver<Rule>,

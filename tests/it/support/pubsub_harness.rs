@@ -17,7 +17,7 @@ use locklab_shop::{backends::Backends, measure::exporter::Exporter, product::Pro
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    lock_harness::keeper,
+    lock_harness::lock_manager,
     redis_server::Redis,
     timeouts::{BACKEND_TIMEOUT, DEADLINE},
 };
@@ -34,8 +34,8 @@ pub fn lock(name: &str, client: RedisClient) -> Arc<dyn Lock> {
         lock_prefix: None,
     };
     let (releases, _) = release::channel();
-    let keeper = keeper(&backends, &Exporter::default(), &releases, name.parse().unwrap());
-    Arc::clone(keeper.lock())
+    let manager = lock_manager(&backends, &Exporter::default(), &releases, name.parse().unwrap());
+    Arc::clone(manager.lock())
 }
 
 pub fn claim(ttl: Duration) -> Claim {
@@ -69,6 +69,6 @@ pub async fn publish(redis: &Redis, channel: &str) -> u64 {
 }
 
 /// A wake-up that must come; one that never does fails the test.
-pub async fn soon(wakeup: impl Future<Output = ()>) {
+pub async fn expect_wakeup(wakeup: impl Future<Output = ()>) {
     time::timeout(DEADLINE, wakeup).await.expect("a wake-up was lost");
 }

@@ -21,19 +21,19 @@ impl Client {
     }
 
     /// Waits for the end of the reply.
-    pub async fn served(&mut self) {
+    pub async fn assert_ok(&mut self) {
         let mut reply = String::new();
         self.0.read_to_string(&mut reply).await.unwrap();
         assert!(reply.starts_with("HTTP/1.1 200"), "{reply}");
     }
 
     /// Hangs up, and returns once the server has noticed: it has closed its side without a reply.
-    pub async fn hang_up(self) {
-        assert_eq!(self.leave().await, "", "it was answered before it hung up");
+    pub async fn disconnect(self) {
+        assert_eq!(self.half_close().await, "", "it was answered before it hung up");
     }
 
     /// The same, and gives the reply if there was one before that.
-    pub async fn leave(mut self) -> String {
+    pub async fn half_close(mut self) -> String {
         self.0.shutdown().await.unwrap();
         let mut reply = String::new();
         self.0.read_to_string(&mut reply).await.unwrap();

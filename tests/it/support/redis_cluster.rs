@@ -11,8 +11,8 @@ use serde_json::Value;
 use crate::support::{
     locklab_server::{Server, until},
     proxy::Port,
-    redis_server::{at_redis, connect},
-    standalone_redis::Own,
+    redis_server::{connect, redis_strategies},
+    standalone_redis::StandaloneRedis,
 };
 
 pub const EMBED: [&str; 2] = ["--embed", "cluster"];
@@ -37,7 +37,7 @@ impl Nodes {
     }
 
     /// Like [`Self::of`], and turns failure detection off, so that a stall causes no failover.
-    pub async fn steady(server: &Server) -> Self {
+    pub async fn without_failover(server: &Server) -> Self {
         let nodes = Self::of(server);
         for host in &nodes.hosts {
             let () = nodes.send(host, &["CONFIG", "SET", "cluster-node-timeout", "600000"]).await;
@@ -46,7 +46,7 @@ impl Nodes {
     }
 
     /// How many connections are subscribed to a channel, on all nodes.
-    pub async fn listeners(&self, channel: &str) -> u64 {
+    pub async fn subscriber_count(&self, channel: &str) -> u64 {
         let mut total = 0;
         for host in &self.hosts {
             let (_, count): (String, u64) = self.send(host, &["PUBSUB", "NUMSUB", channel]).await;
@@ -55,36 +55,38 @@ impl Nodes {
         total
     }
 
-    pub async fn ask<T: FromRedisValue>(&self, host: &str, words: &[&str]) -> RedisResult<T> {
+    pub async fn try_send<T: FromRedisValue>(&self, host: &str, words: &[&str]) -> RedisResult<T> {
         let mut conn = connect(&format!("redis://:{}@{host}", self.password)).await?;
         redis::Cmd::new().arg(words).query_async(&mut conn).await
     }
 
     pub async fn send<T: FromRedisValue>(&self, host: &str, words: &[&str]) -> T {
-        self.ask(host, words).await.unwrap()
+        self.try_send(host, words).await.unwrap()
     }
 
     /// The id and host of each primary, according to a live node.
     pub async fn primaries(&self) -> Vec<(String, String)> {
         for host in &self.hosts {
-            let Ok(nodes) = self.ask::<String>(host, &["CLUSTER", "NODES"]).await else { continue };
+            let Ok(nodes) = self.try_send::<String>(host, &["CLUSTER", "NODES"]).await else {
+                continue;
+            };
             let lines = nodes.lines().map(|line| line.split(' ').collect::<Vec<_>>());
             let primaries = lines.filter(|line| line[2].ends_with("master"));
-            let named = |line: Vec<&str>| {
+            let id_and_host = |line: Vec<&str>| {
                 (line[0].to_owned(), line[1].split('@').next().unwrap().to_owned())
             };
-            return primaries.map(named).collect();
+            return primaries.map(id_and_host).collect();
         }
         panic!("no node answers");
     }
 
     /// The slot of a product, and the host of its primary.
-    pub async fn place(&self, product: &str) -> (String, String) {
+    pub async fn locate(&self, product: &str) -> (String, String) {
         let key = lock(product);
         for (_, host) in self.primaries().await {
             let slot: u16 = self.send(&host, &["CLUSTER", "KEYSLOT", &key]).await;
             // The slot's owner answers, and other nodes redirect.
-            if self.ask::<Option<String>>(&host, &["GET", &key]).await.is_ok() {
+            if self.try_send::<Option<String>>(&host, &["GET", &key]).await.is_ok() {
                 return (slot.to_string(), host);
             }
         }
@@ -96,8 +98,8 @@ impl Nodes {
         let primaries = self.primaries().await;
         let (id, _) = primaries.iter().find(|(_, host)| host == primary).unwrap();
         let replicas: Vec<String> = self.send(primary, &["CLUSTER", "REPLICAS", id]).await;
-        let place = replicas[0].split(' ').nth(1).unwrap();
-        place.split('@').next().unwrap().to_owned()
+        let address = replicas[0].split(' ').nth(1).unwrap();
+        address.split('@').next().unwrap().to_owned()
     }
 
     /// The process of a node.
@@ -119,8 +121,8 @@ impl Nodes {
 }
 
 /// The strategies that need nothing but Redis, and never oversell on one server.
-pub fn exact_at_redis() -> impl Iterator<Item = &'static Strategy> {
-    at_redis().filter(|it| it.expected != Expected::Oversells)
+pub fn correct_redis_strategies() -> impl Iterator<Item = &'static Strategy> {
+    redis_strategies().filter(|it| it.expected != Expected::Oversells)
 }
 
 /// How many units the ledger says were sold, and whether every sale was right.
@@ -136,10 +138,10 @@ pub async fn sold(server: &Server, product: &str) -> (usize, bool) {
 
 /// A single node that owns all slots. Its cluster bus port is reserved too, because another test
 /// may be using the default.
-pub async fn lone_node(settings: &[&str]) -> (Own, Port) {
+pub async fn single_node_cluster(settings: &[&str]) -> (StandaloneRedis, Port) {
     let bus = Port::take();
     let cluster = ["--cluster-enabled", "yes", "--cluster-port", &bus.number().to_string()];
-    let node = Own::start(&[settings, &cluster].concat());
+    let node = StandaloneRedis::start(&[settings, &cluster].concat());
     until("the node has all slots", async || {
         let Ok(mut conn) = connect(&node.url).await else { return false };
         let mut take = redis::cmd("CLUSTER");

@@ -23,25 +23,25 @@ impl Monitor {
     }
 
     /// The commands since the last call that mention a product's lock, including those in scripts.
-    pub async fn named(&mut self, redis: &Redis, product: &str) -> Vec<String> {
+    pub async fn lock_commands(&mut self, redis: &Redis, product: &str) -> Vec<String> {
         let key = format!("\"lock:{product}\"");
-        let mut told = self.told(redis).await;
-        told.retain(|line| line.contains(&key));
-        told
+        let mut commands = self.commands(redis).await;
+        commands.retain(|line| line.contains(&key));
+        commands
     }
 
     /// The keys and channels used since the last call. Scripts must use only their declared keys.
     pub async fn names(&mut self, redis: &Redis) -> Vec<String> {
         let connection = redis.connect().await;
-        let (mut names, mut given) = (Vec::new(), Vec::new());
-        for some in self.told(redis).await.chunks(100) {
-            let keys = some.iter().map(|line| keys(connection.clone(), words(line)));
-            for (line, keys) in some.iter().zip(join_all(keys).await) {
+        let (mut names, mut declared) = (Vec::new(), Vec::new());
+        for batch in self.commands(redis).await.chunks(100) {
+            let keys = batch.iter().map(|line| keys(connection.clone(), words(line)));
+            for (line, keys) in batch.iter().zip(join_all(keys).await) {
                 if line.contains(" lua] ") {
-                    let strange = keys.iter().find(|key| !given.contains(*key));
-                    assert_eq!(strange, None, "given: {given:?}, but: {line}");
+                    let undeclared = keys.iter().find(|key| !declared.contains(*key));
+                    assert_eq!(undeclared, None, "given: {declared:?}, but: {line}");
                 } else {
-                    given.clone_from(&keys);
+                    declared.clone_from(&keys);
                 }
                 let words = words(line);
                 names.extend(keys);
@@ -57,15 +57,15 @@ impl Monitor {
     }
 
     /// All commands since the last call.
-    pub async fn told(&mut self, redis: &Redis) -> Vec<String> {
-        let mut told = Vec::new();
+    pub async fn commands(&mut self, redis: &Redis) -> Vec<String> {
+        let mut commands = Vec::new();
         let () = redis.send(&["ECHO", "so far"]).await;
         loop {
             let line = self.0.next_line().await.unwrap().unwrap();
             if line.contains("\"so far\"") {
-                return told;
+                return commands;
             }
-            told.push(line);
+            commands.push(line);
         }
     }
 }
@@ -82,8 +82,8 @@ async fn keys(mut redis: MultiplexedConnection, words: Vec<String>) -> Vec<Strin
     if words.len() == 1 {
         return Vec::new();
     }
-    let asked = redis::cmd("COMMAND").arg("GETKEYS").arg(&words).query_async(&mut redis).await;
-    asked.unwrap_or_else(|error: redis::RedisError| {
+    let result = redis::cmd("COMMAND").arg("GETKEYS").arg(&words).query_async(&mut redis).await;
+    result.unwrap_or_else(|error: redis::RedisError| {
         assert!(error.to_string().contains("no key arguments"), "{error}: {words:?}");
         Vec::new()
     })

@@ -16,14 +16,14 @@ use redis::{AsyncConnectionConfig, RedisResult, aio::MultiplexedConnection};
 use crate::support::{
     locklab_server::{Server, until},
     proxy::{Port, Proxy},
-    server_pool::{Idle, Lent},
+    server_pool::{PooledServer, ServerPool},
     timeouts::BACKEND_TIMEOUT,
 };
 
 type Nodes = Vec<Arc<Embedded>>;
 
 /// Idle sets of five Redlock nodes.
-static IDLE: Idle<Nodes> = Idle::new();
+static POOL: ServerPool<Nodes> = ServerPool::new();
 
 /// A direct connection.
 pub async fn connect(url: &str) -> RedisResult<MultiplexedConnection> {
@@ -39,14 +39,14 @@ pub async fn connect(url: &str) -> RedisResult<MultiplexedConnection> {
 pub struct Redis {
     server: Arc<Embedded>,
     /// The pooled set of nodes that it belongs to, if any.
-    lent: Option<Arc<Lent<Nodes>>>,
+    pooled: Option<Arc<PooledServer<Nodes>>>,
 }
 
 impl Redis {
     /// Sets the marker that a Redlock node needs in order to vote: its run id.
-    pub async fn may_vote(&self, key: &str) {
-        let about: String = self.send(&["INFO", "server"]).await;
-        let process = about.lines().find_map(|line| line.strip_prefix("run_id:")).unwrap();
+    pub async fn mark_as_voter(&self, key: &str) {
+        let info: String = self.send(&["INFO", "server"]).await;
+        let process = info.lines().find_map(|line| line.strip_prefix("run_id:")).unwrap();
         self.send::<()>(&["SET", key, process.trim()]).await;
     }
 
@@ -57,10 +57,10 @@ impl Redis {
     /// Starts a Redis with a fake wall clock, which can be stepped.
     pub async fn with_clock(clock: &Clock) -> Self {
         // Reserve the port until Redis listens on it.
-        let kept = Port::take();
-        let address = SocketAddr::from(([127, 0, 0, 1], kept.number()));
-        let place = RedisSpec::at(address, clock.through());
-        Self::open(locklab_embedded::redis::start_at(&place).await).await
+        let port = Port::take();
+        let address = SocketAddr::from(([127, 0, 0, 1], port.number()));
+        let spec = RedisSpec::at(address, clock.through());
+        Self::open(locklab_embedded::redis::start_at(&spec).await).await
     }
 
     /// Disables authentication on a started Redis.
@@ -75,7 +75,7 @@ impl Redis {
                 .is_ok()
         })
         .await;
-        Self { server: Arc::new(redis), lent: None }
+        Self { server: Arc::new(redis), pooled: None }
     }
 
     /// A Redis, and a Locklab that uses it.
@@ -117,7 +117,7 @@ impl Redis {
 
     /// Makes it hang: it keeps its connections and answers nothing.
     pub fn hang(&self) {
-        assert!(self.lent.is_none(), "only one that nobody uses again may be broken");
+        assert!(self.pooled.is_none(), "only one that nobody uses again may be broken");
         self.server.signal(Signal::SIGSTOP).expect("redis runs");
     }
 
@@ -145,15 +145,15 @@ impl Redis {
     }
 
     /// Makes it a replica of `primary`, and waits until it has caught up.
-    pub async fn follow(&self, primary: &Self) {
+    pub async fn replicate_from(&self, primary: &Self) {
         let (host, port) = primary.address();
         let () = self.send(&["REPLICAOF", &host, &port]).await;
         until("it has everything", async || {
-            let about = &["INFO", "replication"];
-            let info: redis::InfoDict = self.send(about).await;
+            let command = &["INFO", "replication"];
+            let info: redis::InfoDict = self.send(command).await;
             let has_data = info.get::<String>("master_link_status").as_deref() == Some("up");
             // The primary reports it online a little later.
-            has_data && primary.send::<String>(about).await.contains("state=online")
+            has_data && primary.send::<String>(command).await.contains("state=online")
         })
         .await;
     }
@@ -165,7 +165,7 @@ impl Redis {
     }
 
     /// How many connections are subscribed to a channel.
-    pub async fn listeners(&self, channel: &str) -> u64 {
+    pub async fn subscriber_count(&self, channel: &str) -> u64 {
         let (_, count): (String, u64) = self.send(&["PUBSUB", "NUMSUB", channel]).await;
         count
     }
@@ -178,12 +178,12 @@ impl Redis {
 }
 
 /// The denials in `ACL LOG`, without the library's own `CLIENT SETINFO` (Redis 7.2 and later).
-pub fn refused(log: Vec<redis::Value>) -> Vec<redis::Value> {
+pub fn acl_denials(log: Vec<redis::Value>) -> Vec<redis::Value> {
     log.into_iter().filter(|it| !format!("{it:?}").contains("client|setinfo")).collect()
 }
 
 /// The strategies that need nothing but Redis.
-pub fn at_redis() -> impl Iterator<Item = &'static Strategy> {
+pub fn redis_strategies() -> impl Iterator<Item = &'static Strategy> {
     STRATEGIES.iter().filter(|it| (it.store, it.backend) == (Store::Redis, Backend::Redis))
 }
 
@@ -191,26 +191,26 @@ pub fn at_redis() -> impl Iterator<Item = &'static Strategy> {
 pub async fn voters() -> Vec<Redis> {
     let nodes = join_all((0..5).map(|_| Redis::start())).await;
     // The nodes are new, so they need no restart delay.
-    join_all(nodes.iter().map(|node| node.may_vote(VOTER_KEY))).await;
+    join_all(nodes.iter().map(|node| node.mark_as_voter(VOTER_KEY))).await;
     nodes
 }
 
 /// Pooled voting nodes, for tests that do not break or reconfigure them.
-pub async fn lent_voters() -> Vec<Redis> {
+pub async fn pooled_voters() -> Vec<Redis> {
     let start = async || {
         let nodes = join_all((0..5).map(|_| Redis::start())).await;
         nodes.into_iter().map(|node| node.server).collect::<Nodes>()
     };
-    let lent = Arc::new(IDLE.lend(start).await);
+    let pooled = Arc::new(POOL.checkout(start).await);
     let node = |server: &Arc<Embedded>| {
-        let (server, lent) = (Arc::clone(server), Some(Arc::clone(&lent)));
-        Redis { server, lent }
+        let (server, pooled) = (Arc::clone(server), Some(Arc::clone(&pooled)));
+        Redis { server, pooled }
     };
-    let nodes: Vec<Redis> = lent.it.iter().map(node).collect();
+    let nodes: Vec<Redis> = pooled.server.iter().map(node).collect();
     let empty = nodes.iter().map(async |node| {
         // Any data is left over from finished tests.
         node.send::<()>(&["FLUSHALL"]).await;
-        node.may_vote(VOTER_KEY).await;
+        node.mark_as_voter(VOTER_KEY).await;
     });
     join_all(empty).await;
     nodes

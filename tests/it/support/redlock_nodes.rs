@@ -5,7 +5,7 @@ use futures_util::future::join_all;
 use crate::support::{locklab_server::Server, redis_server::Redis};
 
 /// How many nodes hold the product's lock.
-pub async fn holding(nodes: &[Redis], product: &str) -> usize {
+pub async fn nodes_holding(nodes: &[Redis], product: &str) -> usize {
     let held = join_all(nodes.iter().map(|node| node.is_locked(product))).await;
     held.into_iter().filter(|held| *held).count()
 }

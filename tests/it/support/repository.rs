@@ -16,7 +16,7 @@ pub fn read(path: &str) -> String {
 
 /// Every file below a folder with that extension, by its path from the root.
 pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
-    let (mut folders, mut found) = (vec![root().join(folder)], Vec::new());
+    let (mut folders, mut files) = (vec![root().join(folder)], Vec::new());
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(folder).unwrap() {
             let path: PathBuf = entry.unwrap().path();
@@ -24,10 +24,10 @@ pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
                 folders.push(path);
             } else if path.extension().is_some_and(|it| it == extension) {
                 let name = path.strip_prefix(root()).unwrap().to_str().unwrap().to_owned();
-                found.push((name, fs::read_to_string(path).unwrap()));
+                files.push((name, fs::read_to_string(path).unwrap()));
             }
         }
     }
-    assert!(!found.is_empty(), "no {extension} files in {folder}");
-    found
+    assert!(!files.is_empty(), "no {extension} files in {folder}");
+    files
 }

@@ -37,7 +37,7 @@ pub fn report() -> Report {
     part.pictures.push(Picture::Bars(many));
     part.pictures.push(Picture::Lines(lines(3)));
     part.pictures.push(Picture::Lines(lines(12)));
-    part.pictures.extend([0, 3, 21].map(|count| Picture::Course(course(count))));
+    part.pictures.extend([0, 3, 21].map(|count| Picture::Course(time_series(count))));
     let empty = Groups { title: "of nothing".to_owned(), unit: "ms", groups: Vec::new() };
     part.pictures.push(Picture::Bars(empty));
     report.parts.push(part);
@@ -110,7 +110,7 @@ fn lines(count: usize) -> Curves {
 }
 
 /// A time series with gaps and many events.
-fn course(count: usize) -> TimeSeries {
+fn time_series(count: usize) -> TimeSeries {
     let value = |line: usize, at: i32| match at % 40 {
         0..4 => f64::NAN,
         _ => 1e3 * (line + 1) as f64 * (1.1 + f64::from(at * 7 % 31) / 31.0),

@@ -7,7 +7,7 @@ use tokio::{runtime, task};
 
 /// Starts a shared fixture on a runtime of its own, because it outlives each test's runtime.
 /// Embedded servers have reapers, so they stop however this process exits.
-pub fn keep<T: Send + 'static>(start: impl AsyncFnOnce() -> T + Send + 'static) -> T {
+pub fn start_detached<T: Send + 'static>(start: impl AsyncFnOnce() -> T + Send + 'static) -> T {
     let (sender, receiver) = mpsc::channel();
     thread::spawn(move || {
         let runtime = runtime::Builder::new_current_thread().enable_all().build().unwrap();
@@ -20,32 +20,35 @@ pub fn keep<T: Send + 'static>(start: impl AsyncFnOnce() -> T + Send + 'static) 
 }
 
 /// A pool of idle servers.
-pub struct Idle<T>(Mutex<Vec<T>>);
+pub struct ServerPool<T>(Mutex<Vec<T>>);
 
-impl<T: Clone + Send + 'static> Idle<T> {
+impl<T: Clone + Send + 'static> ServerPool<T> {
     pub const fn new() -> Self {
         Self(const_mutex(Vec::new()))
     }
 
     /// Borrows a server exclusively. The borrower must clean up what the previous test left.
-    pub async fn lend(&'static self, start: impl AsyncFnOnce() -> T + Send + 'static) -> Lent<T> {
+    pub async fn checkout(
+        &'static self,
+        start: impl AsyncFnOnce() -> T + Send + 'static,
+    ) -> PooledServer<T> {
         let idle = self.0.lock().pop();
-        let it = match idle {
-            Some(it) => it,
-            None => task::spawn_blocking(|| keep(start)).await.unwrap(),
+        let server = match idle {
+            Some(server) => server,
+            None => task::spawn_blocking(|| start_detached(start)).await.unwrap(),
         };
-        Lent { it, home: self }
+        PooledServer { server, pool: self }
     }
 }
 
 /// A borrowed server, which returns to the pool on drop.
-pub struct Lent<T: Clone + 'static> {
-    pub it: T,
-    home: &'static Idle<T>,
+pub struct PooledServer<T: Clone + 'static> {
+    pub server: T,
+    pool: &'static ServerPool<T>,
 }
 
-impl<T: Clone + 'static> Drop for Lent<T> {
+impl<T: Clone + 'static> Drop for PooledServer<T> {
     fn drop(&mut self) {
-        self.home.0.lock().push(self.it.clone());
+        self.pool.0.lock().push(self.server.clone());
     }
 }

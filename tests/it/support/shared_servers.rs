@@ -7,16 +7,16 @@ use std::process::Command;
 use locklab_shop::strategy::{Strategy, server::Backend, table::STRATEGIES};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     etcd_server::Etcd,
-    redis_server::{Redis, lent_voters},
+    redis_server::{Redis, pooled_voters},
     sql_servers::{MySql, Postgres},
     zookeeper_server::ZooKeeper,
 };
 
 /// The backends for the strategies in a command line. `None` if they need only Redis, which starts
 /// quickly.
-pub async fn servers(words: &[&str]) -> Option<Farm> {
+pub async fn servers(words: &[&str]) -> Option<Backends> {
     let is_named = |row: &&Strategy| {
         words.iter().any(|word| word.split(['=', ',']).any(|name| name == row.name))
     };
@@ -32,33 +32,33 @@ pub async fn servers(words: &[&str]) -> Option<Farm> {
     if !others.into_iter().any(needs) {
         return None;
     }
-    let mut farm = Farm::bare(Redis::start().await);
+    let mut backends = Backends::redis_only(Redis::start().await);
     if needs(Backend::Redlock) {
-        farm.nodes = lent_voters().await;
+        backends.nodes = pooled_voters().await;
     }
     if needs(Backend::Etcd) {
-        farm.etcd = Etcd::lent().await;
+        backends.etcd = Etcd::pooled().await;
     }
     if needs(Backend::ZooKeeper) {
-        farm.zookeeper = ZooKeeper::shared();
+        backends.zookeeper = ZooKeeper::shared();
     }
     if needs(Backend::Postgres) {
-        farm.postgres = Postgres::shared().await;
+        backends.postgres = Postgres::shared().await;
     }
     if needs(Backend::MySql) {
-        farm.mysql = MySql::shared().await;
+        backends.mysql = MySql::shared().await;
     }
-    Some(farm)
+    Some(backends)
 }
 
 /// Points a command at these backends.
-pub fn tell(command: &mut Command, farm: &Farm) {
+pub fn set_backend_urls(command: &mut Command, backends: &Backends) {
     command.envs([
-        ("REDIS_URL", farm.redis.url()),
-        ("REDLOCK_URLS", farm.redlock_urls()),
-        ("ETCD_ENDPOINTS", farm.etcd.endpoints()),
-        ("ZOOKEEPER_HOSTS", farm.zookeeper.hosts.clone()),
-        ("POSTGRES_URL", farm.postgres.url.clone()),
-        ("MYSQL_URL", farm.mysql.url.clone()),
+        ("REDIS_URL", backends.redis.url()),
+        ("REDLOCK_URLS", backends.redlock_urls()),
+        ("ETCD_ENDPOINTS", backends.etcd.endpoints()),
+        ("ZOOKEEPER_HOSTS", backends.zookeeper.hosts.clone()),
+        ("POSTGRES_URL", backends.postgres.url.clone()),
+        ("MYSQL_URL", backends.mysql.url.clone()),
     ]);
 }

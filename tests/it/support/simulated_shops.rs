@@ -48,12 +48,12 @@ pub async fn after<T>(wait_ms: u64, then: impl AsyncFnOnce() -> T) -> T {
 }
 
 /// Retry options that keep retrying for a minute.
-pub fn patience(policy: RetryPolicy) -> RetryOptions {
+pub fn long_retry(policy: RetryPolicy) -> RetryOptions {
     RetryOptions { policy, max_retries: 1_000, wait: ms(60_000), ..RetryOptions::default() }
 }
 
 /// Two processes that sell under one strategy, and their servers. Each message takes 1 ms.
-pub struct Simulated {
+pub struct SimulatedShops {
     pub network: Network,
     processes: Vec<Process>,
     strategy: StrategyId,
@@ -61,9 +61,9 @@ pub struct Simulated {
     exporter: Exporter,
 }
 
-impl Simulated {
+impl SimulatedShops {
     /// Puts so many units of `p` on sale.
-    pub async fn selling(strategy: StrategyId, units: u64) -> Self {
+    pub async fn with_stock(strategy: StrategyId, units: u64) -> Self {
         Self::with_restart_delay(strategy, units, RESTART_DELAY).await
     }
 
@@ -127,7 +127,7 @@ impl Simulated {
     }
 
     /// Fails unless exactly this many units of a product were sold, all correctly.
-    pub async fn has_sold(&self, product: &str, units: i64) {
+    pub async fn assert_sold(&self, product: &str, units: i64) {
         let tally = self.processes[1].shop.tally(&product.parse().unwrap(), Store::Redis).await;
         let tally = tally.unwrap().unwrap();
         assert_eq!((tally.sold, tally.lost_updates()), (units, 0), "{product}: {tally:?}");
@@ -167,9 +167,11 @@ impl Simulated {
     /// The commands that reach a server from now on, and name the lock of `p`.
     pub fn monitor(&self, server: usize) -> Arc<Mutex<Vec<Vec<String>>>> {
         let commands = Arc::<Mutex<Vec<Vec<String>>>>::default();
-        let heard = Arc::clone(&commands);
+        let recorded = Arc::clone(&commands);
         let before = move |_: &mut _, command: &[String]| {
-            heard.lock().extend(command.contains(&"lock:p".to_owned()).then(|| command.to_vec()));
+            recorded
+                .lock()
+                .extend(command.contains(&"lock:p".to_owned()).then(|| command.to_vec()));
         };
         self.network.with(server, |it| it.before = Some(Box::new(before))).unwrap();
         commands
@@ -181,8 +183,10 @@ impl Simulated {
     }
 
     /// The count of a lock operation, such as `renewals`, with this outcome.
-    pub fn total(&self, what: &str, outcome: &str) -> f64 {
+    pub fn total(&self, operation: &str, outcome: &str) -> f64 {
         let lock = self.strategy.row().name;
-        self.metric(&format!("locklab_lock_{what}_total{{lock=\"{lock}\",outcome=\"{outcome}\"}}"))
+        self.metric(&format!(
+            "locklab_lock_{operation}_total{{lock=\"{lock}\",outcome=\"{outcome}\"}}"
+        ))
     }
 }

@@ -2,21 +2,21 @@
 
 use sqlx::Executor;
 
-use crate::support::{backends::Farm, locklab_server::until};
+use crate::support::{backends::Backends, locklab_server::until};
 
 /// One of the two databases.
-pub struct Side {
+pub struct SqlAdmin {
     pub lock: &'static str,
-    pub farm: Farm,
+    pub backends: Backends,
 }
 
-impl Side {
+impl SqlAdmin {
     pub async fn postgres() -> Self {
-        Self { lock: "postgres-advisory", farm: Farm::with_postgres().await }
+        Self { lock: "postgres-advisory", backends: Backends::with_postgres().await }
     }
 
     pub async fn mysql() -> Self {
-        Self { lock: "mysql-lock", farm: Farm::with_mysql().await }
+        Self { lock: "mysql-lock", backends: Backends::with_mysql().await }
     }
 
     pub async fn both() -> [Self; 2] {
@@ -34,7 +34,7 @@ impl Side {
     }
 
     pub async fn is_locked(&self) -> bool {
-        self.farm.is_locked("p").await
+        self.backends.is_locked("p").await
     }
 
     pub async fn held(&self) {
@@ -45,22 +45,22 @@ impl Side {
     pub async fn kill_holder(&self) -> i64 {
         if self.is_postgres() {
             let held = "SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND granted";
-            return self.farm.postgres.end_sessions(&format!("pid IN ({held})")).await;
+            return self.backends.postgres.end_sessions(&format!("pid IN ({held})")).await;
         }
-        let killed = self.farm.mysql.end_sessions("id = IS_USED_LOCK('locklab:p')").await;
+        let killed = self.backends.mysql.end_sessions("id = IS_USED_LOCK('locklab:p')").await;
         killed.try_into().unwrap()
     }
 
     /// How many sessions are in the database's queue for a lock, whichever.
     pub async fn waiting(&self) -> i64 {
-        self.of_queue("COUNT").await
+        self.aggregate_waiters("COUNT").await
     }
 
     /// Waits for a queued session, and returns its id.
     pub async fn waiter(&self) -> i64 {
         let mut waiter = 0;
         until("it waits", async || {
-            waiter = self.of_queue("MAX").await;
+            waiter = self.aggregate_waiters("MAX").await;
             waiter > 0
         })
         .await;
@@ -68,7 +68,7 @@ impl Side {
     }
 
     /// Applies an SQL aggregate to the ids of the queued sessions; 0 if there are none.
-    async fn of_queue(&self, function: &str) -> i64 {
+    async fn aggregate_waiters(&self, function: &str) -> i64 {
         if self.is_postgres() {
             // Only this database: other tests use the same server.
             let sql = format!(
@@ -76,14 +76,14 @@ impl Side {
                  WHERE locktype = 'advisory' AND NOT granted \
                  AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
             );
-            return self.farm.postgres.fetch(&sql).await;
+            return self.backends.postgres.fetch(&sql).await;
         }
         // A session that has only begun its request, or was rejected, is not waiting.
         let sql = format!(
             "SELECT CAST(COALESCE({function}(id), 0) AS SIGNED) \
              FROM information_schema.processlist WHERE state = 'User lock'"
         );
-        self.farm.mysql.fetch(&sql).await
+        self.backends.mysql.fetch(&sql).await
     }
 
     /// The session that holds the lock of the product.
@@ -92,27 +92,27 @@ impl Side {
             let holder = "SELECT CAST(pid AS BIGINT) FROM pg_locks WHERE locktype = 'advisory' \
                           AND granted AND database = (SELECT oid FROM pg_database \
                                                       WHERE datname = current_database())";
-            return self.farm.postgres.fetch(holder).await;
+            return self.backends.postgres.fetch(holder).await;
         }
-        self.farm.mysql.fetch("SELECT CAST(IS_USED_LOCK('locklab:p') AS SIGNED)").await
+        self.backends.mysql.fetch("SELECT CAST(IS_USED_LOCK('locklab:p') AS SIGNED)").await
     }
 
-    pub async fn is_there(&self, session: i64) -> bool {
-        let found: i64 = if self.is_postgres() {
+    pub async fn session_exists(&self, session: i64) -> bool {
+        let count: i64 = if self.is_postgres() {
             let sql = format!("SELECT count(*) FROM pg_stat_activity WHERE pid = {session}");
-            self.farm.postgres.fetch(&sql).await
+            self.backends.postgres.fetch(&sql).await
         } else {
             let processes = "information_schema.processlist";
             let sql = format!("SELECT COUNT(*) FROM {processes} WHERE id = {session}");
-            self.farm.mysql.fetch(&sql).await
+            self.backends.mysql.fetch(&sql).await
         };
-        found == 1
+        count == 1
     }
 
     /// Takes the lock as another program would, by its documented name, and keeps it.
-    pub async fn foreigner(&self, product: &str) -> Foreigner {
+    pub async fn foreign_session(&self, product: &str) -> ForeignSession {
         if self.is_postgres() {
-            let mut session = self.farm.postgres.connect().await;
+            let mut session = self.backends.postgres.connect().await;
             let key = format!(
                 "('x' || left(encode(sha256('locklab:{product}'), 'hex'), 16))::bit(64)::bigint"
             );
@@ -121,9 +121,9 @@ impl Side {
                 .fetch_one(&mut session)
                 .await
                 .unwrap();
-            return Foreigner { taken, session: Session::Postgres(session) };
+            return ForeignSession { taken, session: Session::Postgres(session) };
         }
-        let mut session = self.farm.mysql.connect().await;
+        let mut session = self.backends.mysql.connect().await;
         let name = if product.len() <= 56 {
             format!("'locklab:{product}'")
         } else {
@@ -132,7 +132,7 @@ impl Side {
         let sql = format!("SELECT CAST(GET_LOCK({name}, 0) AS SIGNED)");
         let taken =
             sqlx::query_scalar(sqlx::AssertSqlSafe(&*sql)).fetch_one(&mut session).await.unwrap();
-        Foreigner { taken, session: Session::MySql(session) }
+        ForeignSession { taken, session: Session::MySql(session) }
     }
 }
 
@@ -142,13 +142,13 @@ enum Session {
 }
 
 /// Another program that contends for the same lock.
-pub struct Foreigner {
+pub struct ForeignSession {
     /// 1 if it acquired the lock.
     pub taken: i64,
     session: Session,
 }
 
-impl Foreigner {
+impl ForeignSession {
     pub async fn release(mut self) {
         match &mut self.session {
             Session::Postgres(session) => {

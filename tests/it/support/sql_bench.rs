@@ -15,11 +15,11 @@ use tokio::{
     time::Duration,
 };
 
-use crate::support::lock_harness::Bench;
+use crate::support::lock_harness::LockHarness;
 
 pub const SQL_STORES: [Store; 2] = [Store::Postgres, Store::MySql];
 
-impl Bench {
+impl LockHarness {
     /// A bench for all strategies that sell from this database.
     pub async fn for_store(store: Store) -> Self {
         let lock = if store == Store::MySql { "mysql-lock" } else { "postgres-advisory" };
@@ -29,16 +29,16 @@ impl Bench {
     /// Replaces the stock's SQL client for shops that are built from now on. Its connections pass
     /// through the test's own thread, so no reply can arrive within the poll that sent its request.
     pub async fn replace_sql_client(&mut self, pool_size: u32, timeout: Duration) {
-        let Self { farm, backends, exporter, .. } = self;
-        let (dialect, url, database) = if farm.mysql.url.is_empty() {
-            (Dialect::Postgres, &farm.postgres.url, &mut backends.postgres)
+        let Self { backends, clients, exporter, .. } = self;
+        let (dialect, url, database) = if backends.mysql.url.is_empty() {
+            (Dialect::Postgres, &backends.postgres.url, &mut clients.postgres)
         } else {
-            (Dialect::MySql, &farm.mysql.url, &mut backends.mysql)
+            (Dialect::MySql, &backends.mysql.url, &mut clients.mysql)
         };
         let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
         let url = url.replace(address, &relay(address.to_owned()).await);
-        let needs = Requirements::Tables(tables::of(dialect));
-        let options = SqlOptions { url, pool_size, timeout, needs };
+        let requirements = Requirements::Tables(tables::of(dialect));
+        let options = SqlOptions { url, pool_size, timeout, needs: requirements };
         let metrics = exporter.backend(BackendKind::SqlStock, dialect.into());
         let client = SqlClient::connect(dialect, &options, metrics).await.unwrap();
         client.health().until(true).await;
@@ -48,15 +48,15 @@ impl Bench {
     /// Runs `work` while another session keeps all product rows locked.
     pub async fn with_locked_rows<T>(&self, work: impl Future<Output = T>) -> T {
         let lock = "SELECT stock FROM locklab_products FOR UPDATE";
-        if self.farm.mysql.url.is_empty() {
-            let mut session = self.farm.postgres.connect().await;
+        if self.backends.mysql.url.is_empty() {
+            let mut session = self.backends.postgres.connect().await;
             let mut transaction = session.begin().await.unwrap();
             transaction.execute(lock).await.unwrap();
             let result = work.await;
             transaction.rollback().await.unwrap();
             result
         } else {
-            let mut session = self.farm.mysql.connect().await;
+            let mut session = self.backends.mysql.connect().await;
             let mut transaction = session.begin().await.unwrap();
             transaction.execute(lock).await.unwrap();
             let result = work.await;

@@ -111,7 +111,7 @@ pub fn locklab(redis: &Redis, database: &Database, url: &str) -> Server {
 
 /// Races slow buyers for one unit, and asserts that exactly one buys and no other changes anything.
 pub async fn assert_exact(server: &Server, lock: &str, delay: &str) {
-    server.offers(lock).await;
+    server.wait_until_available(lock).await;
     server.post(&format!("/reset?product={lock}&stock=1&lock={lock}")).await.with_status(200);
     let buy = format!("/purchase?product={lock}&lock={lock}&delay={delay}&wait=60s&ttl=60s");
     let replies = join_all((0..4).map(|_| server.post(&buy))).await;
@@ -121,8 +121,8 @@ pub async fn assert_exact(server: &Server, lock: &str, delay: &str) {
         assert_eq!(reply.status, StatusCode::OK, "{lock}: {}", reply.text);
     }
     let audit = server.audit_for(lock, lock).await;
-    let told = (&audit["ok"], &audit["sold"], &audit["stock"]);
-    assert_eq!(told, (&true.into(), &1.into(), &0.into()), "{lock}: {audit}");
+    let actual = (&audit["ok"], &audit["sold"], &audit["stock"]);
+    assert_eq!(actual, (&true.into(), &1.into(), &0.into()), "{lock}: {audit}");
 }
 
 /// Runs `assert_exact` for every strategy that sells from the database.
@@ -134,18 +134,18 @@ pub async fn assert_all_exact(server: &Server, database: &Database, delay: &str)
 
 /// Waits until a database's strategy is unavailable, and returns the reason. Clients must get the
 /// same reason, and be told to retry.
-pub async fn refused(server: &Server, lock: &str) -> String {
-    server.refuses(lock).await;
+pub async fn expect_unavailable(server: &Server, lock: &str) -> String {
+    server.wait_until_unavailable(lock).await;
     // If the store is healthy and only the lock is not, the product has to exist.
     server.post(&format!("/reset?product={lock}&stock=1")).await;
-    server.post(&format!("/purchase?product={lock}&lock={lock}")).await.put_off();
-    server.reason_against(lock).await
+    server.post(&format!("/purchase?product={lock}&lock={lock}")).await.assert_unavailable();
+    server.unavailable_reason(lock).await
 }
 
 /// A Locklab with these flags sells under this strategy.
-pub async fn sells(flags: &[&str], lock: &str) {
+pub async fn assert_sells(flags: &[&str], lock: &str) {
     let server = Server::start(flags);
-    server.offers(lock).await;
+    server.wait_until_available(lock).await;
     server.post(&format!("/reset?stock=1&lock={lock}")).await;
     assert_eq!(server.post(&format!("/purchase?lock={lock}")).await.outcome(), "sold");
 }

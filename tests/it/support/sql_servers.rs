@@ -24,7 +24,7 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     locklab_server::until,
-    server_pool::{Idle, Lent, keep},
+    server_pool::{PooledServer, ServerPool, start_detached},
     timeouts::{BACKEND_TIMEOUT, DEADLINE},
 };
 
@@ -35,27 +35,27 @@ const SHARED_MYSQL: [&str; 2] = ["--innodb-flush-log-at-trx-commit=2", "--loose-
 
 /// The shared server, with its default database.
 static POSTGRES: LazyLock<Embedded> =
-    LazyLock::new(|| keep(async || start_postgres(&SHARED_POSTGRES).await));
+    LazyLock::new(|| start_detached(async || start_postgres(&SHARED_POSTGRES).await));
 /// Idle MySQL servers.
-static IDLE: Idle<Arc<Embedded>> = Idle::new();
+static POOL: ServerPool<Arc<Embedded>> = ServerPool::new();
 
 /// The strategies that sell the rows of a database by its own means, whatever lock is before them.
-pub fn sellers() -> impl Iterator<Item = &'static Strategy> {
+pub fn native_sql_strategies() -> impl Iterator<Item = &'static Strategy> {
     STRATEGIES.iter().filter(|row| {
         row.store != Store::Redis && (row.family == Family::LockFree || row.locks_rows())
     })
 }
 
 /// Those of them that hold no lease, and keep rows locked from the read to the commit.
-pub fn row_lockers() -> impl Iterator<Item = &'static Strategy> {
-    sellers().filter(|row| row.family == Family::LockFree && row.locks_rows())
+pub fn row_lock_strategies() -> impl Iterator<Item = &'static Strategy> {
+    native_sql_strategies().filter(|row| row.family == Family::LockFree && row.locks_rows())
 }
 
 /// Starts a server that trusts every user.
 async fn start_postgres(settings: &[&str]) -> Embedded {
-    let everybody =
+    let trust_rules =
         ["all", "replication"].map(|what| format!("host {what} all 127.0.0.1/32 trust"));
-    let server = locklab_embedded::postgres::start_with(&everybody.join("\n"), settings).await;
+    let server = locklab_embedded::postgres::start_with(&trust_rules.join("\n"), settings).await;
     server.expect("the tests need a real PostgreSQL; `make test` installs it")
 }
 
@@ -87,12 +87,13 @@ async fn open(dialect: Dialect, url: &str, metrics: &Exporter) -> Result<Databas
         Dialect::Postgres => ["postgres", "postgres-locks"],
         Dialect::MySql => ["mysql", "mysql-locks"],
     };
-    let client = async |wire, name, needs| {
+    let client = async |kind, name, requirements| {
         let timeout = BACKEND_TIMEOUT;
         // Some tests leave locks to their end, each with its connection.
-        let options = SqlOptions { url: url.to_owned(), pool_size: 100, timeout, needs };
+        let options =
+            SqlOptions { url: url.to_owned(), pool_size: 100, timeout, needs: requirements };
         let client =
-            SqlClient::connect(dialect, &options, metrics.backend(wire, name)).await.unwrap();
+            SqlClient::connect(dialect, &options, metrics.backend(kind, name)).await.unwrap();
         time::timeout(DEADLINE, client.health().until(true)).await.ok();
         assert!(client.health().is_up(), "{:?}", client.health());
         Arc::new(client)
@@ -113,7 +114,7 @@ pub async fn client(url: &str, pool_size: u32, timeout: Duration) -> Arc<SqlClie
 }
 
 /// Names a new, unique database on the server at `url`.
-fn fresh(url: &str) -> (String, String) {
+fn new_database(url: &str) -> (String, String) {
     let name = format!("test_{}", OwnerToken::random().as_str());
     let (server, _) = url.rsplit_once('/').unwrap();
     (format!("{server}/{name}"), format!("CREATE DATABASE {name}"))
@@ -132,7 +133,7 @@ impl Postgres {
     /// A new database on the shared server.
     pub async fn shared() -> Self {
         let server = as_user("postgres", &POSTGRES);
-        let (url, create) = fresh(&server);
+        let (url, create) = new_database(&server);
         Self { url: server, server: None }.run(&create).await;
         Self { url, server: None }
     }
@@ -222,18 +223,18 @@ pub struct MySql {
     /// The server, if it may be broken.
     server: Option<Arc<Embedded>>,
     /// The server, if others will use it again.
-    _lent: Option<Arc<Lent<Arc<Embedded>>>>,
+    _pooled: Option<Arc<PooledServer<Arc<Embedded>>>>,
 }
 
 impl MySql {
     /// A new database on a server borrowed from the pool.
     pub async fn shared() -> Self {
-        let lent = IDLE.lend(async || Arc::new(start_mysql(&SHARED_MYSQL).await)).await;
-        let url = as_user("root", &lent.it);
-        let admin = Self { url, server: None, _lent: Some(Arc::new(lent)) };
+        let pooled = POOL.checkout(async || Arc::new(start_mysql(&SHARED_MYSQL).await)).await;
+        let url = as_user("root", &pooled.server);
+        let admin = Self { url, server: None, _pooled: Some(Arc::new(pooled)) };
         // What was killed may not be gone yet, nor its locks.
-        admin.end_sessions_of_all().await;
-        let (url, create) = fresh(&admin.url);
+        admin.end_all_sessions().await;
+        let (url, create) = new_database(&admin.url);
         admin.run(&create).await;
         Self { url, ..admin }
     }
@@ -246,12 +247,12 @@ impl MySql {
     /// A dedicated server with these settings.
     pub async fn start_with(settings: &[&str]) -> Self {
         let server = start_mysql(settings).await;
-        Self { url: as_user("root", &server), server: Some(Arc::new(server)), _lent: None }
+        Self { url: as_user("root", &server), server: Some(Arc::new(server)), _pooled: None }
     }
 
     /// None, for a test that needs none.
     pub fn absent() -> Self {
-        Self { url: String::new(), server: None, _lent: None }
+        Self { url: String::new(), server: None, _pooled: None }
     }
 
     /// Opens the client that Locklab's strategies use.
@@ -305,14 +306,14 @@ impl MySql {
     /// Kills this database's sessions that match a condition on `information_schema.processlist`,
     /// waits until they are gone, and returns their count.
     pub async fn end_sessions(&self, condition: &str) -> usize {
-        self.end_those(&format!("db = DATABASE() AND ({condition})")).await
+        self.kill_sessions(&format!("db = DATABASE() AND ({condition})")).await
     }
 
-    async fn end_sessions_of_all(&self) {
-        self.end_those("user = 'root'").await;
+    async fn end_all_sessions(&self) {
+        self.kill_sessions("user = 'root'").await;
     }
 
-    async fn end_those(&self, condition: &str) -> usize {
+    async fn kill_sessions(&self, condition: &str) -> usize {
         let mut conn = self.connect().await;
         let sessions = format!(
             "SELECT CAST(id AS UNSIGNED) FROM information_schema.processlist \
@@ -325,9 +326,9 @@ impl MySql {
             sqlx::raw_sql(sqlx::AssertSqlSafe(format!("KILL {id}"))).execute(&mut conn).await.ok();
         }
         for id in &ids {
-            let is_there =
+            let count_sql =
                 format!("SELECT COUNT(*) FROM information_schema.processlist WHERE id = {id}");
-            until("the session is gone", async || self.fetch::<i64>(&is_there).await == 0).await;
+            until("the session is gone", async || self.fetch::<i64>(&count_sql).await == 0).await;
         }
         ids.len()
     }

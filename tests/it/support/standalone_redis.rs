@@ -14,37 +14,37 @@ use crate::support::{
 pub const UP: &str = "locklab_backend_up{backend=\"redis\"}";
 
 /// Waits until the server reports its Redis as unusable with this message, on every endpoint.
-pub async fn is_unfit(server: &Server, words: &str) {
-    let says_so = |text: &Value| text.as_str().is_some_and(|text| text.contains(words));
-    until(&format!("it is said everywhere: {words}"), async || {
+pub async fn wait_until_unusable(server: &Server, message: &str) {
+    let has_message = |text: &Value| text.as_str().is_some_and(|text| text.contains(message));
+    until(&format!("it is said everywhere: {message}"), async || {
         let reply = server.get("/readyz").await;
-        if reply.status != StatusCode::SERVICE_UNAVAILABLE || !says_so(&reply.json["detail"]) {
+        if reply.status != StatusCode::SERVICE_UNAVAILABLE || !has_message(&reply.json["detail"]) {
             return false;
         }
-        assert_eq!(server.metric(UP).await, 0.0, "{words}");
+        assert_eq!(server.metric(UP).await, 0.0, "{message}");
         let strategies = server.get("/strategies").await.json;
         let rows = strategies["strategies"].as_array().unwrap().iter();
-        let mut at_redis = rows.filter(|row| row["store"] == "redis");
-        at_redis.all(|row| row["available"] == false && says_so(&row["reason"]))
+        let mut redis_rows = rows.filter(|row| row["store"] == "redis");
+        redis_rows.all(|row| row["available"] == false && has_message(&row["reason"]))
     })
     .await;
 }
 
 pub async fn is_sold(server: &Server, lock: &str) {
-    server.sells(&format!("/purchase?product=p&lock={lock}")).await;
+    server.wait_for_sale(&format!("/purchase?product=p&lock={lock}")).await;
 }
 
 /// A Redis with custom settings, on a free port.
-pub struct Own {
+pub struct StandaloneRedis {
     pub url: String,
     _child: Child,
     _port: Port,
 }
 
-impl Own {
+impl StandaloneRedis {
     pub fn start(settings: &[&str]) -> Self {
-        let kept = Port::take();
-        let port = kept.number().to_string();
+        let reserved = Port::take();
+        let port = reserved.number().to_string();
         let child = Command::new("redis-server")
             .args(settings)
             .args(["--port", &port, "--bind", "127.0.0.1", "--save", ""])
@@ -52,6 +52,6 @@ impl Own {
             .kill_on_drop(true)
             .spawn()
             .unwrap();
-        Self { url: format!("redis://127.0.0.1:{port}"), _child: child, _port: kept }
+        Self { url: format!("redis://127.0.0.1:{port}"), _child: child, _port: reserved }
     }
 }

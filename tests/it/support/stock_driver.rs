@@ -20,7 +20,7 @@ const LONG: Duration = Duration::from_secs(60);
 
 /// A generation: the current one, the last remembered one, or one that never existed.
 #[derive(Debug, Clone, Copy)]
-pub enum At {
+pub enum GenerationRef {
     Now,
     Kept,
     Never,
@@ -29,7 +29,7 @@ pub enum At {
 /// An operation. Products are `a` and `b`; of a sale: the product, the stock that was read, how
 /// many.
 #[derive(Debug, Clone, Copy)]
-pub enum Do {
+pub enum Operation {
     Open(&'static str, u64),
     Reset(&'static str, u64),
     Close(&'static str),
@@ -37,31 +37,31 @@ pub enum Do {
     Keep(&'static str),
     Read(&'static str),
     Tally(&'static str),
-    Raise(&'static str, u64, At),
-    Write(&'static [(&'static str, i64, u32)], At, Option<u64>),
+    Raise(&'static str, u64, GenerationRef),
+    Write(&'static [(&'static str, i64, u32)], GenerationRef, Option<u64>),
     Take(&'static [(&'static str, u32)]),
     /// With a key, by its name.
-    WriteOnce(&'static str, &'static [(&'static str, i64, u32)], At),
-    TakeOnce(&'static str, &'static [(&'static str, u32)], At),
+    WriteOnce(&'static str, &'static [(&'static str, i64, u32)], GenerationRef),
+    TakeOnce(&'static str, &'static [(&'static str, u32)], GenerationRef),
     Begin(&'static str),
     /// Begins a key whose claim expires at once.
-    BeginBriefly(&'static str),
+    BeginExpiring(&'static str),
     /// Begins a key whose earlier claim has expired.
-    BeginAgain(&'static str),
+    BeginAfterExpiry(&'static str),
     Conclude(&'static str, Outcome),
     Abandon(&'static str),
     /// By another request than the one that began it.
     AbandonAsAnother(&'static str),
     /// So many records, of the generation.
-    Add(&'static str, u32, Option<At>),
+    Add(&'static str, u32, Option<GenerationRef>),
     Evidence(&'static str),
 }
 
 /// A store, and what is remembered of it.
-pub struct Driven {
+pub struct StockDriver {
     pub stock: Box<dyn Stock>,
     pub store: Store,
-    kept: Generation,
+    saved: Generation,
     /// Says who carries orders with a key out, and what they are called.
     claim: OwnerToken,
 }
@@ -70,17 +70,17 @@ pub fn product(name: &str) -> Product {
     name.parse().unwrap()
 }
 
-fn answered(answer: &StoredResult) -> String {
-    match answer.lines.first() {
-        Some(line) if answer.outcome == Outcome::Sold => {
+fn format_result(stored_result: &StoredResult) -> String {
+    match stored_result.lines.first() {
+        Some(line) if stored_result.outcome == Outcome::Sold => {
             format!("sold {}-{}", line.stock_before.unwrap(), line.stock_after.unwrap())
         }
-        _ => <&str>::from(answer.outcome).to_owned(),
+        _ => <&str>::from(stored_result.outcome).to_owned(),
     }
 }
 
-fn written(written: WriteOutcome) -> String {
-    match written {
+fn format_write(outcome: WriteOutcome) -> String {
+    match outcome {
         WriteOutcome::Sold(sales) => sales.iter().fold("sold".to_owned(), |all, sold| {
             let over = match sold.oversold() {
                 0 => String::new(),
@@ -96,33 +96,37 @@ fn written(written: WriteOutcome) -> String {
         WriteOutcome::Absent { item } => format!("absent {item}"),
         WriteOutcome::Fenced => "fenced".to_owned(),
         WriteOutcome::Reset => "reset".to_owned(),
-        WriteOutcome::Repeated(answer) => format!("repeated {}", answered(&answer)),
+        WriteOutcome::Repeated(stored_result) => {
+            format!("repeated {}", format_result(&stored_result))
+        }
     }
 }
 
-fn begun(begun: IdempotencyState) -> String {
-    match begun {
+fn format_state(state: IdempotencyState) -> String {
+    match state {
         IdempotencyState::First => "first".to_owned(),
         IdempotencyState::UnderWay => "under way".to_owned(),
-        IdempotencyState::Answered(answer) => format!("answered {}", answered(&answer)),
+        IdempotencyState::Answered(stored_result) => {
+            format!("answered {}", format_result(&stored_result))
+        }
     }
 }
 
-impl Driven {
+impl StockDriver {
     pub fn new(stock: Box<dyn Stock>, store: Store) -> Self {
-        let kept = Generation("of nobody".to_owned());
-        Self { stock, store, kept, claim: OwnerToken::random() }
+        let saved = Generation("of nobody".to_owned());
+        Self { stock, store, saved, claim: OwnerToken::random() }
     }
 
-    async fn at(&self, name: &str, at: At) -> Generation {
+    async fn at(&self, name: &str, at: GenerationRef) -> Generation {
         match at {
-            At::Now => self.stock.generation(&product(name)).await.unwrap().unwrap(),
-            At::Kept => self.kept.clone(),
-            At::Never => Generation("of nobody".to_owned()),
+            GenerationRef::Now => self.stock.generation(&product(name)).await.unwrap().unwrap(),
+            GenerationRef::Kept => self.saved.clone(),
+            GenerationRef::Never => Generation("of nobody".to_owned()),
         }
     }
 
-    async fn key(&self, name: &str, at: At) -> IdempotencyRecord {
+    async fn key(&self, name: &str, at: GenerationRef) -> IdempotencyRecord {
         IdempotencyRecord {
             name: name.parse().unwrap(),
             item: 0,
@@ -137,35 +141,35 @@ impl Driven {
 
     async fn write(
         &self,
-        wanted: &[(&str, i64, u32)],
-        at: At,
+        items: &[(&str, i64, u32)],
+        at: GenerationRef,
         fencing_token: Option<u64>,
         key: Option<&IdempotencyRecord>,
     ) -> Result<String, BackendError> {
-        let mut places = Vec::new();
-        for (name, ..) in wanted {
-            places.push((product(name), self.at(name, at).await));
+        let mut generations = Vec::new();
+        for (name, ..) in items {
+            generations.push((product(name), self.at(name, at).await));
         }
-        let sales = places.iter().zip(wanted).map(|((product, generation), wanted)| {
-            let (_, read, quantity) = *wanted;
+        let sales = generations.iter().zip(items).map(|((product, generation), items)| {
+            let (_, read, quantity) = *items;
             Sale { product, generation, read, quantity, fencing_token }
         });
         let sales: Vec<Sale<'_>> = sales.collect();
-        self.stock.write(&OwnerToken::random(), &sales, key).await.map(written)
+        self.stock.write(&OwnerToken::random(), &sales, key).await.map(format_write)
     }
 
     async fn take(
         &self,
-        wanted: &[(&str, u32)],
+        quantities: &[(&str, u32)],
         key: Option<&IdempotencyRecord>,
     ) -> Result<String, BackendError> {
         let item = |&(name, quantity): &(&str, u32)| Item { product: product(name), quantity };
-        let items: Vec<Item> = wanted.iter().map(item).collect();
-        self.stock.take(&OwnerToken::random(), &items, key).await.map(written)
+        let items: Vec<Item> = quantities.iter().map(item).collect();
+        self.stock.take(&OwnerToken::random(), &items, key).await.map(format_write)
     }
 
     async fn begin(&self, name: &str, ttl: Duration) -> Result<String, BackendError> {
-        self.stock.begin(&self.key(name, At::Now).await, ttl).await.map(begun)
+        self.stock.begin(&self.key(name, GenerationRef::Now).await, ttl).await.map(format_state)
     }
 
     async fn tally(&self, name: &str) -> Result<String, BackendError> {
@@ -186,15 +190,15 @@ impl Driven {
         Ok(numbers.fold(all, |all, number| format!("{all} {number}")))
     }
 
-    pub fn notes(
+    pub fn pending_records(
         &self,
         name: &str,
-        many: u32,
+        count: u32,
         generation: Option<&Generation>,
     ) -> Vec<PendingRecord> {
         // Each time another one: of the same, the same would be the same record.
         let server = OwnerToken::random().as_str().to_owned();
-        let note = |number| PendingRecord {
+        let record = |number| PendingRecord {
             store: self.store,
             product: product(name),
             generation: generation.cloned(),
@@ -208,81 +212,87 @@ impl Driven {
                 events: vec![Event { at_ns: number, kind: EventKind::Ok }],
             },
         };
-        (0..many.into()).map(note).collect()
+        (0..count.into()).map(record).collect()
     }
 
     /// Executes an operation, and returns a summary of the store's reply.
-    pub async fn carry_out(&mut self, what: Do) -> Result<String, BackendError> {
+    pub async fn execute(&mut self, operation: Operation) -> Result<String, BackendError> {
         let (stock, done) = (&self.stock, |()| "done".to_owned());
-        match what {
-            Do::Open(name, units) => {
-                stock.open(&product(name), units).await.map(|did| did.to_string())
+        match operation {
+            Operation::Open(name, units) => {
+                stock.open(&product(name), units).await.map(|created| created.to_string())
             }
-            Do::Reset(name, units) => stock.reset(&product(name), units).await.map(done),
-            Do::Close(name) => stock.close(&product(name)).await.map(done),
-            Do::Keep(name) => {
+            Operation::Reset(name, units) => stock.reset(&product(name), units).await.map(done),
+            Operation::Close(name) => stock.close(&product(name)).await.map(done),
+            Operation::Keep(name) => {
                 let Some(now) = stock.generation(&product(name)).await? else {
                     return Ok("none".to_owned());
                 };
-                let how = if now.0.is_empty() { "empty" } else { "some" };
-                self.kept = now;
-                Ok(how.to_owned())
+                let presence = if now.0.is_empty() { "empty" } else { "some" };
+                self.saved = now;
+                Ok(presence.to_owned())
             }
-            Do::Read(name) => {
-                let seen = stock.read(&product(name)).await?;
-                Ok(seen
+            Operation::Read(name) => {
+                let snapshot = stock.read(&product(name)).await?;
+                Ok(snapshot
                     .map_or("none".to_owned(), |it| format!("{} left, {} sold", it.stock, it.sold)))
             }
-            Do::Tally(name) => self.tally(name).await,
-            Do::Raise(name, bar, at) => {
+            Operation::Tally(name) => self.tally(name).await,
+            Operation::Raise(name, fencing_token, at) => {
                 let generation = self.at(name, at).await;
-                let raised = stock.raise_bar(&product(name), &generation, bar).await;
+                let raised = stock.raise_bar(&product(name), &generation, fencing_token).await;
                 raised.map(|raised| raised.to_string())
             }
-            Do::Write(wanted, at, token) => self.write(wanted, at, token, None).await,
-            Do::Take(wanted) => self.take(wanted, None).await,
-            Do::WriteOnce(key, wanted, at) => {
-                self.write(wanted, at, None, Some(&self.key(key, at).await)).await
+            Operation::Write(items, at, token) => self.write(items, at, token, None).await,
+            Operation::Take(items) => self.take(items, None).await,
+            Operation::WriteOnce(key, items, at) => {
+                self.write(items, at, None, Some(&self.key(key, at).await)).await
             }
-            Do::TakeOnce(key, wanted, at) => {
-                self.take(wanted, Some(&self.key(key, at).await)).await
+            Operation::TakeOnce(key, items, at) => {
+                self.take(items, Some(&self.key(key, at).await)).await
             }
-            Do::Begin(key) => self.begin(key, LONG).await,
-            Do::BeginBriefly(key) => self.begin(key, Duration::from_millis(1)).await,
-            Do::BeginAgain(key) => {
-                let mut again = String::new();
+            Operation::Begin(key) => self.begin(key, LONG).await,
+            Operation::BeginExpiring(key) => self.begin(key, Duration::from_millis(1)).await,
+            Operation::BeginAfterExpiry(key) => {
+                let mut summary = String::new();
                 until("what was begun is outlived", async || {
-                    again = match self.begin(key, LONG).await {
+                    summary = match self.begin(key, LONG).await {
                         // It conflicted with the deletion of the expired entry.
                         Err(BackendError::Undone { .. }) => return false,
-                        begun => begun.unwrap(),
+                        result => result.unwrap(),
                     };
-                    again != "under way"
+                    summary != "under way"
                 })
                 .await;
-                Ok(again)
+                Ok(summary)
             }
-            Do::Conclude(key, outcome) => {
-                let key = self.key(key, At::Now).await;
-                let answer = StoredResult { outcome, order_id: None, ..key.sold(Vec::new()) };
-                stock.conclude(&key, answer).await.map(|stands| answered(&stands))
+            Operation::Conclude(key, outcome) => {
+                let key = self.key(key, GenerationRef::Now).await;
+                let stored_result =
+                    StoredResult { outcome, order_id: None, ..key.sold(Vec::new()) };
+                stock.conclude(&key, stored_result).await.map(|stored| format_result(&stored))
             }
-            Do::Abandon(key) => stock.abandon(&self.key(key, At::Now).await).await.map(done),
-            Do::AbandonAsAnother(key) => {
+            Operation::Abandon(key) => {
+                stock.abandon(&self.key(key, GenerationRef::Now).await).await.map(done)
+            }
+            Operation::AbandonAsAnother(key) => {
                 let key = IdempotencyRecord {
                     claim: OwnerToken::random(),
-                    ..self.key(key, At::Now).await
+                    ..self.key(key, GenerationRef::Now).await
                 };
                 stock.abandon(&key).await.map(done)
             }
-            Do::Add(name, many, at) => {
+            Operation::Add(name, count, at) => {
                 let generation = match at {
                     Some(at) => Some(self.at(name, at).await),
                     None => None,
                 };
-                stock.record(&self.notes(name, many, generation.as_ref())).await.map(done)
+                stock
+                    .record(&self.pending_records(name, count, generation.as_ref()))
+                    .await
+                    .map(done)
             }
-            Do::Evidence(name) => self.evidence(name).await,
+            Operation::Evidence(name) => self.evidence(name).await,
         }
     }
 }

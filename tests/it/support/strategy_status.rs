@@ -23,7 +23,7 @@ impl Server {
     }
 
     /// Why a strategy is unavailable, checked for leaked passwords; empty if it is available.
-    pub async fn reason_against(&self, strategy: &str) -> String {
+    pub async fn unavailable_reason(&self, strategy: &str) -> String {
         let row = self.strategy(strategy).await;
         assert_eq!(row["available"], row["reason"].is_null(), "{row}");
         let reason = row["reason"].as_str().unwrap_or_default();
@@ -32,15 +32,15 @@ impl Server {
     }
 
     /// Waits until a strategy is unavailable for this reason.
-    pub async fn says_against(&self, strategy: &str, what: &str) {
-        until(what, async || self.reason_against(strategy).await.contains(what)).await;
+    pub async fn wait_for_reason(&self, strategy: &str, reason: &str) {
+        until(reason, async || self.unavailable_reason(strategy).await.contains(reason)).await;
     }
 
     /// Waits until a strategy cannot be used, and gives the reason.
-    pub async fn refuses(&self, strategy: &str) -> String {
+    pub async fn wait_until_unavailable(&self, strategy: &str) -> String {
         let mut reason = String::new();
         until(&format!("{strategy} cannot be used"), async || {
-            reason = self.reason_against(strategy).await;
+            reason = self.unavailable_reason(strategy).await;
             !reason.is_empty()
         })
         .await;
@@ -48,13 +48,13 @@ impl Server {
     }
 
     /// Waits until a strategy can be used.
-    pub async fn offers(&self, strategy: &str) {
-        let is_offered = async || self.reason_against(strategy).await.is_empty();
-        until(&format!("{strategy} can be used"), is_offered).await;
+    pub async fn wait_until_available(&self, strategy: &str) {
+        let is_available = async || self.unavailable_reason(strategy).await.is_empty();
+        until(&format!("{strategy} can be used"), is_available).await;
     }
 
     /// Waits until this purchase succeeds.
-    pub async fn sells(&self, path: &str) {
+    pub async fn wait_for_sale(&self, path: &str) {
         until(path, async || self.post(path).await.json["outcome"] == "sold").await;
     }
 }

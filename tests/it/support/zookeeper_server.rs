@@ -23,16 +23,16 @@ use tokio::{
 use zookeeper_client::{Acls, Client, CreateMode, Error};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::until,
-    proxy::ASIDE,
+    proxy::PROXY_RUNTIME,
     redis_server::Redis,
-    server_pool::keep,
+    server_pool::start_detached,
     timeouts::{BACKEND_TIMEOUT, DEADLINE},
 };
 
 /// The one that is shared.
-static SHARED: LazyLock<Embedded> = LazyLock::new(|| keep(start));
+static SHARED: LazyLock<Embedded> = LazyLock::new(|| start_detached(start));
 
 /// One server behaves like three, and starts faster.
 async fn start() -> Embedded {
@@ -48,7 +48,7 @@ pub async fn session(address: &str, login: Option<&str>) -> Client {
         connector = connector.with_auth("digest", login.as_bytes());
     }
     let address = address.to_owned();
-    ASIDE.spawn(async move { connector.connect(&address).await }).await.unwrap().unwrap()
+    PROXY_RUNTIME.spawn(async move { connector.connect(&address).await }).await.unwrap().unwrap()
 }
 
 /// A ZooKeeper, and a root in it.
@@ -152,21 +152,21 @@ impl ZooKeeper {
         let (parents, node) = (CreateMode::Container, CreateMode::EphemeralSequential);
         client.mkdir(&parent, &parents.with_acls(Acls::anyone_all())).await.unwrap();
         let path = format!("{parent}/{prefix}");
-        let made = client.create(&path, &[], &node.with_acls(Acls::anyone_all())).await;
-        format!("{path}{}", made.unwrap().1)
+        let created = client.create(&path, &[], &node.with_acls(Acls::anyone_all())).await;
+        format!("{path}{}", created.unwrap().1)
     }
 
     /// What the server says to one of its four letter words.
-    pub async fn ask(&self, word: &str) -> String {
+    pub async fn four_letter_word(&self, word: &str) -> String {
         let mut socket = TcpStream::connect(self.address()).await.unwrap();
         socket.write_all(word.as_bytes()).await.unwrap();
-        let mut answer = String::new();
-        socket.read_to_string(&mut answer).await.unwrap();
-        answer
+        let mut reply = String::new();
+        socket.read_to_string(&mut reply).await.unwrap();
+        reply
     }
 }
 
 /// A Redis, and a ZooKeeper that may be broken.
-pub async fn breakable() -> Farm {
-    Farm { zookeeper: ZooKeeper::start().await, ..Farm::bare(Redis::start().await) }
+pub async fn with_dedicated_zookeeper() -> Backends {
+    Backends { zookeeper: ZooKeeper::start().await, ..Backends::redis_only(Redis::start().await) }
 }

@@ -105,7 +105,7 @@ async fn search_and_copy_work_by_keyboard() {
     let browser = Browser::start().await;
     let server = Server::start(&[]);
     let page = &browser.driver;
-    browser.screen(1280, false).await;
+    browser.set_viewport(1280, false).await;
     browser.open(&format!("{}/docs/http.md", server.url)).await;
     page.action_chain().send_keys("/").perform().await.unwrap();
     // In one event, so that there are no results for a prefix, which would be replaced later.
@@ -125,5 +125,5 @@ async fn search_and_copy_work_by_keyboard() {
     let command = between(&source, "```console\n$ ", "\n")[0];
     let clipboard = "return navigator.clipboard.readText()";
     until("the command is copied", async || browser.eval(clipboard).await == command).await;
-    browser.assert_quiet(&server.url).await;
+    browser.assert_no_console_or_external_requests(&server.url).await;
 }

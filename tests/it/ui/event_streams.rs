@@ -6,7 +6,7 @@ use reqwest::{Method, Response, StatusCode};
 use tokio::time::Duration;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Server, until},
     redis_server::Redis,
     timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
@@ -31,11 +31,11 @@ impl Viewer {
 
     /// Reads on until something is said.
     async fn until(&mut self, text: &str) {
-        let mut said = String::new();
-        while !said.contains(text) {
+        let mut received = String::new();
+        while !received.contains(text) {
             let chunk = self.0.chunk().await.unwrap();
-            let chunk = chunk.unwrap_or_else(|| panic!("{text} was never said, but {said}"));
-            said.push_str(&String::from_utf8_lossy(&chunk));
+            let chunk = chunk.unwrap_or_else(|| panic!("{text} was never said, but {received}"));
+            received.push_str(&String::from_utf8_lossy(&chunk));
         }
     }
 
@@ -80,8 +80,8 @@ async fn oversells_are_charted_and_reported() {
     let buy = "/purchase?product=p&lock=safe&ttl=60s";
     let stale = server.hold(buy, "work").await;
     redis.send::<()>(&["DEL", "lock:p"]).await;
-    server.post(buy).await.ended("sold");
-    stale.resume().await.ended("sold");
+    server.post(buy).await.assert_outcome("sold");
+    stale.resume().await.assert_outcome("sold");
     problems.until("Critical</span> <strong><code>lock=safe</code> oversold").await;
     assert!(server.get("/problems").await.text.contains("alerts.md#oversold\">Runbook"));
 }
@@ -122,13 +122,13 @@ async fn badge_ignores_the_oversell_of_a_race() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn redlock_node_outage_is_reported() {
-    let farm = Farm::with_nodes_to_break().await;
-    let server = farm.server(&["--redlock-timeout", SHORT_TIMEOUT]);
+    let backends = Backends::with_dedicated_redlock().await;
+    let server = backends.server(&["--redlock-timeout", SHORT_TIMEOUT]);
     let mut viewer = Viewer::new(&server, "problems").await;
     viewer.until("No problems").await;
-    farm.nodes[0].hang();
+    backends.nodes[0].hang();
     viewer.until("Warning</span> <strong>redlock-1 is down").await;
-    farm.nodes[0].wake();
+    backends.nodes[0].wake();
     viewer.until("No problems").await;
 }
 
@@ -150,5 +150,5 @@ async fn streams_end_when_the_server_stops() {
     join_all(viewers.iter_mut().map(|viewer| viewer.until("live-purchases"))).await;
     server.signal(Signal::SIGTERM);
     join_all(viewers.iter_mut().map(|viewer| viewer.until_end())).await;
-    assert!(server.ended().await.success());
+    assert!(server.wait().await.success());
 }

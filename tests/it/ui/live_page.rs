@@ -13,10 +13,10 @@ use crate::support::{
 };
 
 /// Waits until the page contains a text, or no longer does.
-async fn says(browser: &Browser, text: &str, is_shown: bool) {
+async fn wait_for_text(browser: &Browser, text: &str, is_shown: bool) {
     let shows = format!("document.querySelector('main').textContent.includes({text:?})");
-    let what = format!("{text:?} is shown: {is_shown}");
-    browser.wait_for(&what, &format!("{shows} === {is_shown}")).await;
+    let description = format!("{text:?} is shown: {is_shown}");
+    browser.wait_for(&description, &format!("{shows} === {is_shown}")).await;
 }
 
 /// Everybody can read these pages and use what is on them: empty, and with much to tell.
@@ -36,7 +36,7 @@ async fn live_pages_are_accessible() {
         let buy = format!("/purchase?product={lock}&lock={lock}&retry=notify&wait=60s");
         // The second purchase waits until the first one's lease has expired.
         let stale = server.hold(&format!("{buy}&ttl=100ms"), "work").await;
-        server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
+        server.post(&format!("{buy}&ttl=60s")).await.assert_outcome("sold");
         stale.resume().await;
     }
     server.reset("left", 1).await;
@@ -44,7 +44,7 @@ async fn live_pages_are_accessible() {
     for path in pages.iter().chain(&["/products/none", "/products/fenced"]) {
         browser.assert_usable_at(&server.url, path).await;
     }
-    browser.assert_quiet(&server.url).await;
+    browser.assert_no_console_or_external_requests(&server.url).await;
 }
 
 /// The letters in the pictures are not smaller on a telephone than on a screen.
@@ -58,7 +58,7 @@ async fn charts_are_legible_on_a_phone() {
                   .filter(it => it.checkVisibility())\
                   .map(it => it.getBoundingClientRect().width / it.viewBox.baseVal.width)";
     for width in [1280, 390] {
-        browser.screen(width, false).await;
+        browser.set_viewport(width, false).await;
         let scales = browser.eval(scales).await;
         let scales: Vec<f64> = serde_json::from_value(scales).unwrap();
         assert!(scales.len() == 5 && scales.iter().all(|it| *it > 0.9), "{width} px: {scales:?}");
@@ -72,27 +72,27 @@ async fn live_pages_show_sales_and_locks() {
     let browser = Browser::start().await;
     let (redis, server) = Redis::with_server(&[]).await;
     browser.open(&format!("{}/live", server.url)).await;
-    says(&browser, "no purchases in the last five minutes", true).await;
+    wait_for_text(&browser, "no purchases in the last five minutes", true).await;
     let offers_help = "return document.querySelector('.no-traffic').checkVisibility()";
     assert_eq!(browser.eval(offers_help).await, true);
     server.reset("p", 9).await;
-    server.post("/purchase?product=p&lock=watchdog&ttl=60s").await.ended("sold");
-    says(&browser, "watchdog", true).await;
+    server.post("/purchase?product=p&lock=watchdog&ttl=60s").await.assert_outcome("sold");
+    wait_for_text(&browser, "watchdog", true).await;
     assert_eq!(browser.eval(offers_help).await, false);
 
     browser.open(&format!("{}/locks", server.url)).await;
-    says(&browser, "No locks are held", true).await;
+    wait_for_text(&browser, "No locks are held", true).await;
     redis.send::<()>(&["SET", "lock:p", "a foreign token", "PX", "600000"]).await;
-    says(&browser, "Another instance or program", true).await;
+    wait_for_text(&browser, "Another instance or program", true).await;
     redis.send::<()>(&["DEL", "lock:p"]).await;
-    says(&browser, "Another instance or program", false).await;
+    wait_for_text(&browser, "Another instance or program", false).await;
 
     browser.open(&format!("{}/problems", server.url)).await;
-    says(&browser, "No problems", true).await;
+    wait_for_text(&browser, "No problems", true).await;
     server.reset("p", 1).await;
     server.race_overlapping(2, "product=p&lock=none").await;
-    says(&browser, "lock=none oversold", true).await;
-    browser.assert_quiet(&server.url).await;
+    wait_for_text(&browser, "lock=none oversold", true).await;
+    browser.assert_no_console_or_external_requests(&server.url).await;
 }
 
 /// A paused server keeps its connections open, but the page still marks its data as stale.
@@ -109,14 +109,14 @@ async fn paused_server_is_shown_as_stale() {
         .await
         .unwrap();
     browser.open(&format!("{}/live", server.url)).await;
-    says(&browser, "no purchases in the last five minutes", true).await;
+    wait_for_text(&browser, "no purchases in the last five minutes", true).await;
     // Screen readers say what is new in an element that was there before.
-    let is_there = "return document.getElementById('stream-state').checkVisibility()";
-    assert_eq!(browser.eval(is_there).await, true);
+    let is_visible = "return document.getElementById('stream-state').checkVisibility()";
+    assert_eq!(browser.eval(is_visible).await, true);
     server.signal(Signal::SIGSTOP);
-    says(&browser, "The server is not responding", true).await;
+    wait_for_text(&browser, "The server is not responding", true).await;
     server.signal(Signal::SIGCONT);
-    says(&browser, "The server is not responding", false).await;
+    wait_for_text(&browser, "The server is not responding", false).await;
 }
 
 /// A screen reader says what a race does when that changes, and not again with every number.
@@ -150,21 +150,22 @@ async fn lease_can_be_revoked_on_its_page() {
     browser.open(&format!("{}/locks", server.url)).await;
     let held = format!("/purchase?lock=safe&ttl=90s&{}", hold_at("work"));
     let holder = tokio::spawn(server.request(Method::POST, &held).bearer_auth("s3cret").send());
-    server.stands_still(1).await;
-    says(&browser, "An order in this process", true).await;
+    server.wait_for_paused(1).await;
+    wait_for_text(&browser, "An order in this process", true).await;
     browser.open(&format!("{}/locks?product=default", server.url)).await;
     browser.assert_usable("the lock of a product").await;
-    for (token, said) in [("wrong", "That is not the admin token"), ("s3cret", "No locks are held")]
+    for (token, expected) in
+        [("wrong", "That is not the admin token"), ("s3cret", "No locks are held")]
     {
         let input = page.find(By::Css("input[name=admin_token]")).await.unwrap();
         input.clear().await.unwrap();
         input.send_keys(token).await.unwrap();
         page.find(By::Css("form.force button")).await.unwrap().click().await.unwrap();
-        says(&browser, said, true).await;
+        wait_for_text(&browser, expected, true).await;
     }
     // The history of a purchase is complete only when it has ended.
     server.end_pauses();
-    Reply::to(holder).await.ended("sold");
+    Reply::to(holder).await.assert_outcome("sold");
     let audit = server.audit("default").await;
     assert!(audit["evidence"].to_string().contains("lease revoked"), "{audit}");
 }

@@ -24,11 +24,11 @@ async fn static_assets_are_cached() {
         let file = server.get(link).await.with_status(200);
         assert!(file.header("cache-control").contains("immutable"), "{link}");
         let tag = file.header("etag");
-        for (known, status) in [
+        for (etag, status) in [
             (format!("\"other\", W/{tag}"), StatusCode::NOT_MODIFIED),
             ("\"other\"".to_owned(), StatusCode::OK),
         ] {
-            let request = server.request(Method::GET, link).header("if-none-match", known);
+            let request = server.request(Method::GET, link).header("if-none-match", etag);
             assert_eq!(server.exchange(request).await.status, status, "{link}");
         }
     }
@@ -91,10 +91,10 @@ async fn pages_are_accessible() {
     ] {
         browser.assert_usable_at(&server.url, path).await;
         if !path.starts_with("/docs/") {
-            browser.assert_reachable(path).await;
+            browser.assert_keyboard_accessible(path).await;
         }
     }
-    browser.assert_quiet(&server.url).await;
+    browser.assert_no_console_or_external_requests(&server.url).await;
     // Styles are set by the script: the page allows none in its text.
     let bad = "document.body.innerHTML = `<p>faint</p><button></button>\
                <a href='/' tabindex=3>first</a><div>over it</div>`;\
@@ -102,9 +102,9 @@ async fn pages_are_accessible() {
                faint.style.cssText = 'color: #999; background: #fff; margin: 0';\
                over.style.cssText = 'position: absolute; top: 0; width: 9999px';";
     browser.eval(bad).await;
-    let seen = browser.eval(include_str!("../support/browser/look.js")).await;
-    for (defect, found) in seen.as_object().unwrap() {
-        assert_ne!(found, &json!([]), "what is looked for is found: {defect}");
+    let defects = browser.eval(include_str!("../support/browser/look.js")).await;
+    for (defect, elements) in defects.as_object().unwrap() {
+        assert_ne!(elements, &json!([]), "what is looked for is found: {defect}");
     }
 }
 
@@ -122,8 +122,8 @@ async fn links_stay_below_the_path_of_a_proxy() {
         ("/docs/http.md", live("../")),
         ("/nowhere/at/all", live("../../")),
     ] {
-        let asked = server.request(Method::GET, path).header(ACCEPT, "text/html");
-        let page = server.exchange(asked).await.text;
+        let request = server.request(Method::GET, path).header(ACCEPT, "text/html");
+        let page = server.exchange(request).await.text;
         assert!(page.contains(&link) && !page.contains("=\"/"), "{path}: {page}");
     }
 }
@@ -154,7 +154,7 @@ async fn navigation_fits_a_phone() {
     let browser = Browser::start().await;
     let server = Server::start(&[]);
     browser.open(&format!("{}/strategies", server.url)).await;
-    browser.screen(340, false).await;
+    browser.set_viewport(340, false).await;
     let tabs = "document.getElementById('badge-live').textContent = 12;\
                 const tabs = [...document.querySelectorAll('.top nav a')]\
                   .map(it => it.getBoundingClientRect());\

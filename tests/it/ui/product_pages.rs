@@ -34,9 +34,9 @@ async fn product_page_matches_the_audit() {
     let page = server.get("/products/safe?lock=safe").await.text;
     assert!(page.contains("no oversell") && page.contains("Every unit is accounted for"), "{page}");
     let all = list_with(&server, &[">oversold by 4<", "no oversell"]).await;
-    let places =
+    let positions =
         ["safe", "none"].map(|lock| all.find(&format!("/products?product={lock}&amp;lock={lock}")));
-    assert!(places[0].is_some() && places[0] < places[1], "the latest comes first: {all}");
+    assert!(positions[0].is_some() && positions[0] < positions[1], "the latest comes first: {all}");
     assert_eq!(server.get("/products/nothing").await.status, StatusCode::NOT_FOUND);
 }
 
@@ -63,13 +63,13 @@ async fn product_timeline_ends_at_the_present() {
     for (lock, ttl, renewals) in [("safe", "300s", 0.0), ("watchdog", "9s", 4.0)] {
         server.reset(lock, 1).await;
         let page = async || server.get(&format!("/products/{lock}")).await.text;
-        let look = async {
+        let check = async {
             until("the holder is seen", async || page().await.contains("holds the lock")).await;
             until("it is renewed", async || server.metric(renewed).await >= renewals).await;
             let page = page().await;
             assert!(page.contains("holds the lock") && !page.contains("ends by its ttl"), "{page}");
         };
         let buy = format!("/purchase?product={lock}&lock={lock}&delay=60s&ttl={ttl}");
-        server.hang_up_after(&buy, look).await;
+        server.disconnect_after(&buy, check).await;
     }
 }

@@ -8,13 +8,13 @@ use locklab_shop::strategy::{
 };
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::until,
     redis_monitor::{Monitor, words},
 };
 
 /// A command as a race shows it, and its explanation.
-type Shown = (String, String);
+type DisplayedCommand = (String, String);
 
 /// A command that a client sent, and the commands that its script ran.
 #[derive(Debug, PartialEq)]
@@ -23,7 +23,7 @@ struct Sent {
     in_script: Vec<String>,
 }
 
-fn shown(strategy: &Strategy) -> Vec<Shown> {
+fn displayed_commands(strategy: &Strategy) -> Vec<DisplayedCommand> {
     let parts = vec![Part::new(format!("{}: a race", strategy.name))];
     let page = html::race_summary(&Report { parts, ..Report::new("oversell") }).into_string();
     let rows = page.split("<dt><code>").skip(1).map(|row| {
@@ -54,33 +54,33 @@ fn sent(monitors: &[Vec<String>]) -> Vec<Sent> {
     all.into_iter().map(|(_, sent)| sent).collect()
 }
 
-fn is_match((command, purpose): &Shown, sent: &Sent) -> bool {
+fn is_match((command, purpose): &DisplayedCommand, sent: &Sent) -> bool {
     let mut words = sent.words.iter();
-    let begins_alike = command.split(' ').all(|expected| {
+    let has_prefix = command.split(' ').all(|expected| {
         words.next().is_some_and(|word| expected.starts_with('<') || expected == word)
     });
     // The explanation of a script names the commands in it. The write script uses INCRBY.
     let is_command = |word: &&str| *word != "TTL" && word.chars().all(|it| it.is_ascii_uppercase());
     let write = command.contains("<write").then_some("INCRBY");
     let mut named = purpose.split(' ').filter(is_command).chain(write);
-    begins_alike && named.all(|name| sent.in_script.iter().any(|it| it == name))
+    has_prefix && named.all(|name| sent.in_script.iter().any(|it| it == name))
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn commands_shown_are_those_sent() {
-    let farm = Farm::voting().await;
-    let server = farm.server(&[]);
-    server.has_voters(farm.nodes.len() as u32).await;
-    let is_at_redis = |row: &&Strategy| {
+    let backends = Backends::with_redlock().await;
+    let server = backends.server(&[]);
+    server.wait_for_voters(backends.nodes.len() as u32).await;
+    let uses_redis = |row: &&Strategy| {
         row.store == Store::Redis && [Backend::Redis, Backend::Redlock].contains(&row.backend)
     };
-    for strategy in STRATEGIES.iter().filter(is_at_redis) {
-        let (name, shown) = (strategy.name, shown(strategy));
-        assert!(!shown.is_empty(), "{name}");
+    for strategy in STRATEGIES.iter().filter(uses_redis) {
+        let (name, displayed) = (strategy.name, displayed_commands(strategy));
+        assert!(!displayed.is_empty(), "{name}");
         let buy = async |product: &str| {
             server.reset_for(name, product, 5).await;
-            let servers = [&farm.redis, &farm.nodes[0]];
+            let servers = [&backends.redis, &backends.nodes[0]];
             let monitors = [Monitor::start(servers[0]).await, Monitor::start(servers[1]).await];
             let path = format!("/purchase?product={product}&lock={name}&wait=30s");
             let reply = if strategy.id == StrategyId::Watchdog {
@@ -93,30 +93,30 @@ async fn commands_shown_are_those_sent() {
             } else {
                 server.post(&format!("{path}&ttl=30s")).await
             };
-            reply.ended("sold");
+            reply.assert_outcome("sold");
             (servers, monitors)
         };
         // The first purchase loads the scripts.
         buy("warm-up").await;
         let (servers, mut monitors) = buy("item").await;
         let mut lines = [Vec::new(), Vec::new()];
-        until(&format!("{name} has sent {shown:?}"), async || {
+        until(&format!("{name} has sent {displayed:?}"), async || {
             for ((lines, monitor), redis) in lines.iter_mut().zip(&mut monitors).zip(servers) {
-                lines.extend(monitor.told(redis).await);
+                lines.extend(monitor.commands(redis).await);
             }
-            sent(&lines).len() >= shown.len()
+            sent(&lines).len() >= displayed.len()
         })
         .await;
         let sent = sent(&lines);
         match strategy.id {
             // It also elects a consumer and delivers the response, which the page leaves out.
             StrategyId::Queue => {}
-            _ => assert_eq!(sent.len(), shown.len(), "{name}: {sent:#?}"),
+            _ => assert_eq!(sent.len(), displayed.len(), "{name}: {sent:#?}"),
         }
         // Redlock needs only a majority, so this node may vote after the store was read.
         let is_ordered = strategy.id != StrategyId::Redlock;
         let mut next = 0;
-        for command in &shown {
+        for command in &displayed {
             let found = sent[next..].iter().position(|sent| is_match(command, sent));
             let found = found.unwrap_or_else(|| panic!("{name}: no {command:?} in {sent:#?}"));
             next += if is_ordered { found + 1 } else { 0 };

@@ -53,9 +53,9 @@ async fn race_page_shows_an_oversell() {
         assert_eq!(browser.eval(&units).await, json!(ledger), "{audit}");
     }
 
-    let told = async || {
-        let told = browser.eval("return document.querySelector('.player output').textContent");
-        told.await.as_str().unwrap().to_owned()
+    let caption = async || {
+        let caption = browser.eval("return document.querySelector('.player output').textContent");
+        caption.await.as_str().unwrap().to_owned()
     };
     let moments = "return document.querySelector('.moments').textContent";
     let moments = browser.eval(moments).await;
@@ -63,7 +63,7 @@ async fn race_page_shows_an_oversell() {
     // It plays by itself, and counts what is sold.
     let has_stopped = "document.querySelector('.player button').textContent === 'Play'";
     browser.wait_for("it has played", has_stopped).await;
-    assert!(told().await.starts_with("The recording lasts "), "{}", told().await);
+    assert!(caption().await.starts_with("The recording lasts "), "{}", caption().await);
     let counted = "return [...document.querySelectorAll('.count')].map(it => it.textContent)";
     let counted = browser.eval(counted).await;
     assert!(counted[0].as_str().unwrap().ends_with(" sold of 3"), "{counted}");
@@ -80,7 +80,7 @@ async fn race_page_shows_an_oversell() {
     assert!(frame[1].as_str().unwrap().contains("s: "), "{frame}");
     let slider = page.find(By::Css(".player input")).await.unwrap();
     slider.send_keys(Key::Home).await.unwrap();
-    assert!(told().await.starts_with("0 ms: "), "{}", told().await);
+    assert!(caption().await.starts_with("0 ms: "), "{}", caption().await);
     let hidden = "return [...document.querySelectorAll('.large g[data-after-ns]')]\
                   .every(it => it.style.visibility === 'hidden')";
     assert_eq!(browser.eval(hidden).await, true, "nothing points at what has yet to happen");
@@ -89,12 +89,12 @@ async fn race_page_shows_an_oversell() {
         verdicts[0]
     );
     slider.send_keys(Key::End).await.unwrap();
-    assert!(told().await.starts_with("The recording lasts "), "{}", told().await);
+    assert!(caption().await.starts_with("The recording lasts "), "{}", caption().await);
 
     page.find(By::Css(".race-actions .main")).await.unwrap().click().await.unwrap();
     let is_next = "document.querySelector('h1').textContent === 'The lock expires mid-work'";
     browser.wait_for("the next lesson has started", is_next).await;
-    browser.assert_quiet(&server.url).await;
+    browser.assert_no_console_or_external_requests(&server.url).await;
 }
 
 /// Waits for the example race, and returns the first page with its result.
@@ -114,16 +114,16 @@ async fn first_page_shows_a_real_race_without_side_effects() {
     let redis = Redis::start().await;
     let mut command = command(&[]);
     command.env("REDIS_URL", redis.url());
-    let server = Server::run(command).unheard();
+    let server = Server::run(command).discard_log();
     let available = "locklab_strategy_available{lock=\"safe\"}";
     until("the first health check is done", async || server.metric(available).await == 1.0).await;
     let state = async || {
         let metrics = server.get("/metrics").await.text;
-        let is_of_sales = |line: &&str| {
+        let is_sales_metric = |line: &&str| {
             line.contains("lock=\"") || line.contains("strategy=\"") || line.contains("purchase")
         };
         let metrics: BTreeSet<String> =
-            metrics.lines().filter(is_of_sales).map(Into::into).collect();
+            metrics.lines().filter(is_sales_metric).map(Into::into).collect();
         assert!(metrics.len() > 20, "{metrics:?}");
         let keys: BTreeSet<String> = redis.send(&["KEYS", "*"]).await;
         let pages = [server.get("/products").await.text, server.get("/races").await.text];
@@ -187,14 +187,14 @@ async fn assert_lessons_fit(lessons: &[(&str, &str)]) {
         );
         serde_json::from_value(browser.eval(&script).await).unwrap()
     };
-    for &(lesson, why) in lessons {
+    for &(lesson, explanation) in lessons {
         let started = server.post(&format!("/races?lesson={lesson}")).await;
         let race = &format!("/{}", started.header("location"));
         until("it has ended", async || server.get(race).await.json["ended"] == true).await;
-        browser.screen(1280, false).await;
+        browser.set_viewport(1280, false).await;
         browser.open(&format!("{}{race}", server.url)).await;
-        let shown = browser.eval("return document.querySelector('.why').textContent").await;
-        assert!(shown.as_str().unwrap().contains(why), "{lesson}: {shown}");
+        let displayed = browser.eval("return document.querySelector('.why').textContent").await;
+        assert!(displayed.as_str().unwrap().contains(explanation), "{lesson}: {displayed}");
         assert_eq!(
             edges(".large .pause", "top").await.len(),
             if lesson == "pause" { 2 } else { 0 }
@@ -206,7 +206,7 @@ async fn assert_lessons_fit(lessons: &[(&str, &str)]) {
         let bottom = edges(".race-actions .main", "bottom").await[0];
         assert!(bottom <= 900.0, "{lesson}: {bottom}");
         browser.assert_usable(lesson).await;
-        browser.screen(390, true).await;
+        browser.set_viewport(390, true).await;
         let bottom = edges(".timeline", "bottom").await[1];
         assert!(bottom <= 844.0, "{lesson} on a phone: {bottom}");
         browser.assert_usable(lesson).await;
@@ -226,10 +226,10 @@ async fn a_race_is_started_by_keyboard() {
         keys.perform().await.unwrap();
     };
     let mut reached = Vec::new();
-    let here = "return document.activeElement.textContent.trim() || document.activeElement.name";
+    let focused = "return document.activeElement.textContent.trim() || document.activeElement.name";
     while reached.last().is_none_or(|last| last != "See how locks fail") {
         press(Key::Tab).await;
-        reached.push(browser.eval(here).await.as_str().unwrap().to_owned());
+        reached.push(browser.eval(focused).await.as_str().unwrap().to_owned());
         assert!(reached.len() < 50, "{reached:?}");
     }
     assert_eq!(reached[0], "Skip to the content");
@@ -280,8 +280,9 @@ async fn timeline_respects_reduced_motion() {
     let started = server.post("/races?buyers=4&lock=none").await;
     let race = &format!("/{}", started.header("location"));
     until("it has ended", async || server.get(race).await.json["ended"] == true).await;
-    let calm = json!({"features": [{"name": "prefers-reduced-motion", "value": "reduce"}]});
-    browser.driver.cdp().send_raw("Emulation.setEmulatedMedia", calm).await.unwrap();
+    let reduced_motion =
+        json!({"features": [{"name": "prefers-reduced-motion", "value": "reduce"}]});
+    browser.driver.cdp().send_raw("Emulation.setEmulatedMedia", reduced_motion).await.unwrap();
     browser.open(&format!("{}{race}", server.url)).await;
     // Keeps all places at which the line was that moves over the picture, and plays the last fifth.
     let play = "window.places = new Set();\
@@ -301,8 +302,8 @@ async fn timeline_respects_reduced_motion() {
     let count =
         "return [window.places.size, document.querySelectorAll('li[data-after-ns]').length]";
     let count = browser.eval(count).await;
-    let (places, moments) = (count[0].as_u64().unwrap(), count[1].as_u64().unwrap());
-    assert!(places > 0 && places <= moments + 1, "{places} places, {moments} moments");
+    let (positions, moments) = (count[0].as_u64().unwrap(), count[1].as_u64().unwrap());
+    assert!(positions > 0 && positions <= moments + 1, "{positions} places, {moments} moments");
 }
 
 /// A race is started and watched by a browser without scripts as well.
@@ -339,15 +340,15 @@ async fn invalid_race_form_shows_errors() {
         let form = form.header("content-type", "application/x-www-form-urlencoded");
         server.exchange(form.body(body)).await
     };
-    let refused = post("lesson=no-lock&buyers=7").await.with_status(401);
-    assert!(refused.text.contains("name=\"admin_token\""), "{}", refused.text);
-    let refused = post("buyers=201&work=33ms&admin_token=secret").await.with_status(400);
-    assert!(refused.text.contains("from 2 to 200"), "{}", refused.text);
-    assert!(refused.text.contains("value=\"33ms\"") && !refused.text.contains("secret"));
+    let rejected = post("lesson=no-lock&buyers=7").await.with_status(401);
+    assert!(rejected.text.contains("name=\"admin_token\""), "{}", rejected.text);
+    let rejected = post("buyers=201&work=33ms&admin_token=secret").await.with_status(400);
+    assert!(rejected.text.contains("from 2 to 200"), "{}", rejected.text);
+    assert!(rejected.text.contains("value=\"33ms\"") && !rejected.text.contains("secret"));
     // The script prevents selecting that many.
     let five = "lock=none&lock=mutex&lock=naive&lock=safe&lock=atomic&admin_token=secret";
-    let refused = post(five).await.with_status(400);
-    assert!(refused.text.contains("has 5 values. Send at most 4"), "{}", refused.text);
+    let rejected = post(five).await.with_status(400);
+    assert!(rejected.text.contains("has 5 values. Send at most 4"), "{}", rejected.text);
     assert_eq!(server.get("/races").await.json["races"], json!([]));
 
     let started = post("lesson=pause&lock=safe&ttl=10s&admin_token=secret").await.with_status(303);
@@ -370,9 +371,9 @@ async fn other_sites_cannot_start_a_race() {
     // Not `open`: this page leaves before it has loaded.
     browser.driver.goto(format!("http://{}/", site(page).await)).await.unwrap();
     until("it was refused", async || {
-        let refused = "http_server_request_duration_seconds_count{http_request_method=\"POST\",\
+        let rejected = "http_server_request_duration_seconds_count{http_request_method=\"POST\",\
                        http_route=\"/races\",http_response_status_code=\"403\"}";
-        server.metric(refused).await == 1.0
+        server.metric(rejected).await == 1.0
     })
     .await;
     assert_eq!(server.get("/races").await.json["races"], json!([]));

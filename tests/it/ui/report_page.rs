@@ -15,7 +15,7 @@ use crate::support::{
 };
 
 /// Looks at the page from within, and writes down what there is to see.
-const LOOK: &str = r#"<script>
+const INSPECT: &str = r#"<script>
 const seen = { pictures: 0, flat: [], clipped: [], overlapping: [], references: [] };
 document.querySelectorAll('details').forEach(it => { it.open = true; });
 for (const picture of document.querySelectorAll('svg')) {
@@ -64,17 +64,18 @@ fn url(page: &Path) -> String {
 }
 
 /// What there is to see on a page, and what its console says.
-fn look(page: &Path) -> (Value, Vec<String>) {
+fn inspect(page: &Path) -> (Value, Vec<String>) {
     let copy = page.with_extension("looked-at.html");
     let text = fs::read_to_string(page).unwrap();
-    fs::write(&copy, text.replace("</body>", &format!("{LOOK}</body>"))).unwrap();
+    fs::write(&copy, text.replace("</body>", &format!("{INSPECT}</body>"))).unwrap();
     let (dom, log) = chromium(&url(&copy), &["--dump-dom"]);
     fs::remove_file(&copy).unwrap();
-    let (_, seen) = dom.split_once(r#"<pre id="seen">"#).unwrap_or_else(|| panic!("{dom}\n{log}"));
-    let (seen, _) = seen.split_once("</pre>").unwrap();
-    let seen = seen.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+    let (_, findings) =
+        dom.split_once(r#"<pre id="seen">"#).unwrap_or_else(|| panic!("{dom}\n{log}"));
+    let (findings, _) = findings.split_once("</pre>").unwrap();
+    let findings = findings.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
     let console = log.lines().filter(|line| line.contains("CONSOLE")).map(str::to_owned).collect();
-    (serde_json::from_str(&seen).unwrap(), console)
+    (serde_json::from_str(&findings).unwrap(), console)
 }
 
 /// Kept in the target folder, for inspection.
@@ -83,11 +84,11 @@ fn file(name: &str) -> PathBuf {
 }
 
 fn assert_legible(page: &Path, pictures: usize) {
-    let (seen, console) = look(page);
+    let (findings, console) = inspect(page);
     assert_eq!(console, [""; 0]);
-    assert_eq!(seen["pictures"], pictures, "{seen:#}");
+    assert_eq!(findings["pictures"], pictures, "{findings:#}");
     for defect in ["flat", "clipped", "overlapping", "references"] {
-        assert_eq!(seen[defect], Value::Array(Vec::new()), "{defect}");
+        assert_eq!(findings[defect], Value::Array(Vec::new()), "{defect}");
     }
 }
 
@@ -155,9 +156,9 @@ async fn illegible_page_is_detected() {
         <text x="60" y="20">far too long for this</text><text x="70" y="22">over it</text></svg>
         <svg width="0" height="0"></svg><script>console.error("oh")</script></body></html>"#;
     fs::write(&page, text).unwrap();
-    let (seen, console) = look(&page);
+    let (findings, console) = inspect(&page);
     assert!(console.iter().any(|line| line.contains("oh")), "{console:?}");
     for defect in ["flat", "clipped", "overlapping", "references"] {
-        assert_ne!(seen[defect], Value::Array(Vec::new()), "{defect}: {seen:#}");
+        assert_ne!(findings[defect], Value::Array(Vec::new()), "{defect}: {findings:#}");
     }
 }

@@ -17,7 +17,7 @@ use tokio::{
 use zookeeper_client::{Acl, Acls, CreateMode, Error, Permission};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Reply, Server, until},
     proxy::{Port, listen},
     redis_server::Redis,
@@ -50,32 +50,39 @@ async fn documented_acl_is_sufficient() {
     let closed = CreateMode::Persistent.with_acls(Acls::new(&may_create));
     owner.create(&format!("/{root}/locklab"), &[], &closed).await.unwrap();
 
-    for stranger in [zookeeper.hosts.clone(), format!("shop:hunter2@{}", zookeeper.hosts)] {
-        let stranger = rejected_server(&redis, &stranger);
+    for unauthorized in [zookeeper.hosts.clone(), format!("shop:hunter2@{}", zookeeper.hosts)] {
+        let unauthorized = rejected_server(&redis, &unauthorized);
         until("the reason gives the error and its fix", async || {
-            let reason = stranger.reason_against("zookeeper").await;
+            let reason = unauthorized.unavailable_reason("zookeeper").await;
             reason.contains("not authorized") && reason.contains("setAcl /locklab")
         })
         .await;
-        stranger.post("/purchase?lock=zookeeper").await.with_status(503).ended("unavailable");
+        unauthorized
+            .post("/purchase?lock=zookeeper")
+            .await
+            .with_status(503)
+            .assert_outcome("unavailable");
     }
 
-    let mut farm = Farm::bare(redis);
-    farm.zookeeper.hosts = format!("shop:p%40ss%2Fw@{}", zookeeper.hosts);
-    let shop = farm.server(&[]);
+    let mut backends = Backends::redis_only(redis);
+    backends.zookeeper.hosts = format!("shop:p%40ss%2Fw@{}", zookeeper.hosts);
+    let shop = backends.server(&[]);
     shop.reset("p", 9).await;
-    shop.offers("zookeeper").await;
+    shop.wait_until_available("zookeeper").await;
     let holder = shop.hold(BUY, "work").await;
     let waiter = shop.begin(&format!("{BUY}&retry=notify&wait=60s"));
-    let stranger = session(address, None).await;
+    let unauthorized = session(address, None).await;
     let parent = format!("/{root}/locklab/p");
-    let nodes = async || stranger.list_children(&parent).await.unwrap();
+    let nodes = async || unauthorized.list_children(&parent).await.unwrap();
     until("the waiter is in the queue", async || nodes().await.len() == 2).await;
     for node in nodes().await {
-        assert_eq!(stranger.delete(&format!("{parent}/{node}"), None).await, Err(Error::NoAuth));
+        assert_eq!(
+            unauthorized.delete(&format!("{parent}/{node}"), None).await,
+            Err(Error::NoAuth)
+        );
     }
-    holder.resume().await.ended("sold");
-    Reply::to(waiter).await.ended("sold");
+    holder.resume().await.assert_outcome("sold");
+    Reply::to(waiter).await.assert_outcome("sold");
     let holder = format!("{BUY}&fault=crash@work");
     assert_eq!(shop.post(&holder).await.outcome(), "error");
     shop.reset("p", 1).await;
@@ -94,29 +101,29 @@ async fn root_created_by_another_user_works() {
     owner.set_acl("/tenants", &may_read, None).await.unwrap();
 
     let shop = server(&redis, &format!("{}/tenants/shop", zookeeper.hosts));
-    shop.offers("zookeeper").await;
+    shop.wait_until_available("zookeeper").await;
     shop.reset("p", 1).await;
-    shop.post(BUY).await.ended("sold");
-    let homeless = rejected_server(&redis, &format!("{}/tenants/nobody", zookeeper.hosts));
-    homeless.says_against("zookeeper", "not authorized").await;
+    shop.post(BUY).await.assert_outcome("sold");
+    let missing_root = rejected_server(&redis, &format!("{}/tenants/nobody", zookeeper.hosts));
+    missing_root.wait_for_reason("zookeeper", "not authorized").await;
 }
 
 /// Somebody cleans up, and deletes the node below which all locks are. It is made again, so that
 /// selling goes on without a restart.
 #[tokio::test]
 async fn deleted_root_is_recreated() {
-    let farm = Farm::with_zookeeper().await;
-    let (address, root) = farm.zookeeper.hosts.split_once('/').unwrap();
-    let shop = farm.server(&[]);
+    let backends = Backends::with_zookeeper().await;
+    let (address, root) = backends.zookeeper.hosts.split_once('/').unwrap();
+    let shop = backends.server(&[]);
     shop.reset("p", 9).await;
-    shop.post(BUY).await.ended("sold");
+    shop.post(BUY).await.assert_outcome("sold");
     let owner = session(address, None).await;
     for node in ["/locklab/p", "/locklab", ""] {
         let deleted = owner.delete(&format!("/{root}{node}"), None).await;
         // ZooKeeper deletes some of them itself when they are empty.
         assert!(matches!(deleted, Ok(()) | Err(Error::NoNode)), "{deleted:?}");
     }
-    shop.sells(BUY).await;
+    shop.wait_for_sale(BUY).await;
 }
 
 /// Another user has created the node of one product. Its buyers are told whose it is, and those of
@@ -136,14 +143,14 @@ async fn product_node_of_another_user_is_reported() {
     other.create(&format!("/{root}/locklab/p"), &[], &closed).await.unwrap();
 
     let shop = server(&redis, &zookeeper.hosts);
-    shop.offers("zookeeper").await;
+    shop.wait_until_available("zookeeper").await;
     shop.reset_each(&["p", "q"], 1).await;
     // So many outages would open the circuit.
     for _ in 0..20 {
-        let reply = shop.post(BUY).await.with_status(500).ended("error");
+        let reply = shop.post(BUY).await.with_status(500).assert_outcome("error");
         assert!(reply.text.contains("/locklab/p belongs to another user"), "{}", reply.text);
     }
-    shop.post("/purchase?product=q&lock=zookeeper").await.ended("sold");
+    shop.post("/purchase?product=q&lock=zookeeper").await.assert_outcome("sold");
 }
 
 /// One of three servers whose others are gone, set up to be read nevertheless: a lock has to be
@@ -151,8 +158,8 @@ async fn product_node_of_another_user_is_reported() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn read_only_server_grants_no_lock() {
-    let kept = [(); 7].map(|()| Port::take());
-    let ports = kept.each_ref().map(Port::number);
+    let reserved = [(); 7].map(|()| Port::take());
+    let ports = reserved.each_ref().map(Port::number);
     let folder = tempfile::tempdir().unwrap();
     let data = folder.path().display();
     let mut config = format!(
@@ -190,8 +197,8 @@ async fn read_only_server_grants_no_lock() {
     let redis = Redis::start().await;
     let shop = rejected_server(&redis, &address);
     shop.reset("p", 9).await;
-    shop.says_against("zookeeper", "majority").await;
-    shop.post(BUY).await.with_status(503).ended("unavailable");
+    shop.wait_for_reason("zookeeper", "majority").await;
+    shop.post(BUY).await.with_status(503).assert_outcome("unavailable");
     assert_eq!(shop.audit("p").await["sold"], 0);
 }
 
@@ -203,8 +210,8 @@ async fn servers_outside_one_ensemble_are_rejected() {
     let (redis, other) = (Redis::start().await, ZooKeeper::start().await);
     let hosts = format!("{},{}", ZooKeeper::shared().address(), other.address());
     let shop = rejected_server(&redis, &hosts);
-    shop.says_against("zookeeper", "standalone").await;
-    shop.post("/purchase?lock=zookeeper").await.with_status(503).ended("unavailable");
+    shop.wait_for_reason("zookeeper", "standalone").await;
+    shop.post("/purchase?lock=zookeeper").await.with_status(503).assert_outcome("unavailable");
 }
 
 /// One of the servers runs alone, and the other one is silent. Nothing is granted before the first
@@ -230,13 +237,13 @@ async fn standalone_server_grants_nothing_beside_a_silent_one() {
     };
     // The client waits only a second for the answer to `srvr`, so measure how long answers take.
     let mut slowest = Duration::ZERO;
-    let mut asked = Instant::now();
+    let mut start = Instant::now();
     let measure = async {
         loop {
             time::sleep(Duration::from_millis(50)).await;
-            zookeeper.ask("srvr").await;
-            slowest = slowest.max(asked.elapsed());
-            asked = Instant::now();
+            zookeeper.four_letter_word("srvr").await;
+            slowest = slowest.max(start.elapsed());
+            start = Instant::now();
         }
     };
     let (first_status, client) = tokio::select! {
@@ -244,8 +251,8 @@ async fn standalone_server_grants_nothing_beside_a_silent_one() {
         () = measure => unreachable!(),
         known = first_status => known,
     };
-    let is_rejected = |status: &ServerStatus| matches!(status, ServerStatus::Unfit(why) if why.contains("standalone"));
-    let has_stalled = slowest.max(asked.elapsed()) > Duration::from_millis(300);
+    let is_rejected = |status: &ServerStatus| matches!(status, ServerStatus::Unfit(reason) if reason.contains("standalone"));
+    let has_stalled = slowest.max(start.elapsed()) > Duration::from_millis(300);
     assert!(is_rejected(&first_status) || has_stalled, "{first_status:?}");
     until("the server is rejected", async || is_rejected(&client.health().status())).await;
 }

@@ -16,10 +16,10 @@ use tokio_util::sync::CancellationToken;
 use zookeeper_client::{Acl, Acls, CreateMode, Permission, Stat};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     cpu_budget::{Share, reserve},
     held_purchase::hold_at,
-    lock_harness::Bench,
+    lock_harness::LockHarness,
     locklab_server::{Reply, Server, count, until},
     proxy::Proxy,
     timeouts::{BACKEND_TIMEOUT, MEDIUM_TIMEOUT},
@@ -36,11 +36,11 @@ async fn only_node(zookeeper: &ZooKeeper) -> (String, Stat) {
 }
 
 /// A server that reaches ZooKeeper through a proxy.
-async fn behind_proxy(farm: &Farm, arguments: &[&str]) -> (Proxy, Server) {
-    let (address, root) = farm.zookeeper.hosts.split_once('/').unwrap();
+async fn behind_proxy(backends: &Backends, arguments: &[&str]) -> (Proxy, Server) {
+    let (address, root) = backends.zookeeper.hosts.split_once('/').unwrap();
     let proxy = Proxy::start(address).await;
     let hosts = format!("{}/{root}", proxy.address);
-    let server = farm.redis.server(&[&["--zookeeper-hosts", &hosts], arguments].concat());
+    let server = backends.redis.server(&[&["--zookeeper-hosts", &hosts], arguments].concat());
     (proxy, server)
 }
 
@@ -48,18 +48,19 @@ async fn behind_proxy(farm: &Farm, arguments: &[&str]) -> (Proxy, Server) {
 /// in its name begins anew, since ZooKeeper deletes a parent that is empty.
 #[tokio::test]
 async fn fencing_token_survives_parent_deletion() {
-    let farm = Farm::with_zookeeper().await;
-    let (server, client) = (farm.server(&[]), farm.zookeeper.client().await);
+    let backends = Backends::with_zookeeper().await;
+    let (server, client) = (backends.server(&[]), backends.zookeeper.client().await);
     server.reset("p", 9).await;
     let mut last = 0;
     for _ in 0..2 {
         let purchase = server.hold(BUY, "work").await;
-        let (name, Stat { ephemeral_owner: owner, czxid, .. }) = only_node(&farm.zookeeper).await;
+        let (name, Stat { ephemeral_owner: owner, czxid, .. }) =
+            only_node(&backends.zookeeper).await;
         let (guid, number) = name.strip_prefix("_c_").unwrap().split_once("-lock-").unwrap();
         assert_eq!((guid.len(), number), (36, "0000000000"), "{name}");
-        assert_eq!(purchase.resume().await.ended("sold").json["fencing_token"], czxid);
+        assert_eq!(purchase.resume().await.assert_outcome("sold").json["fencing_token"], czxid);
         assert!(czxid > last && owner != 0, "{czxid} after {last}, of session {owner}");
-        assert!(farm.zookeeper.nodes("p").await.is_empty(), "it is released");
+        assert!(backends.zookeeper.nodes("p").await.is_empty(), "it is released");
         last = czxid;
         // It fails if ZooKeeper has just done the same.
         client.delete("/locklab/p", None).await.ok();
@@ -70,13 +71,13 @@ async fn fencing_token_survives_parent_deletion() {
 /// counts.
 #[tokio::test]
 async fn earlier_waiters_are_served_first() {
-    let farm = Farm::with_zookeeper().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_zookeeper().await;
+    let server = backends.server(&[]);
     server.reset("p", 1).await;
-    let client = farm.zookeeper.client().await;
+    let client = backends.zookeeper.client().await;
     let mut nodes = Vec::new();
     for prefix in ["ffff__lock__", "_c_ffffffff-ffff-ffff-ffff-ffffffffffff-lock-", "lock-"] {
-        nodes.push(farm.zookeeper.contend("p", prefix).await);
+        nodes.push(backends.zookeeper.contend("p", prefix).await);
     }
     for node in nodes {
         assert_eq!(server.post(BUY).await.outcome(), "busy");
@@ -84,21 +85,24 @@ async fn earlier_waiters_are_served_first() {
     }
     assert_eq!(server.post(BUY).await.outcome(), "sold");
     // The lock of another product is another lock, and what has no number is no contender.
-    farm.zookeeper.contend("pp", "x-lock-").await;
-    farm.zookeeper.contend("p", "x-lock-").await;
+    backends.zookeeper.contend("pp", "x-lock-").await;
+    backends.zookeeper.contend("p", "x-lock-").await;
     let foreign = zookeeper_client::Acls::anyone_all();
     let persistent = zookeeper_client::CreateMode::Persistent.with_acls(foreign);
     client.create("/locklab/p/leases", &[], &persistent).await.unwrap();
     assert_eq!(server.post(BUY).await.outcome(), "busy");
     server.reset("p", 1).await;
-    assert!(farm.zookeeper.nodes("p").await.is_empty(), "a reset forgets whoever holds it");
-    assert_eq!(farm.zookeeper.nodes("pp").await.len(), 1, "and leaves the other alone");
+    assert!(backends.zookeeper.nodes("p").await.is_empty(), "a reset forgets whoever holds it");
+    assert_eq!(backends.zookeeper.nodes("pp").await.len(), 1, "and leaves the other alone");
     client.mkdir("/locklab/p/leases", &persistent).await.unwrap();
     assert_eq!(server.post(BUY).await.outcome(), "sold");
     // These are products, and no names of nodes.
     for product in [".", ".."] {
         server.reset(product, 1).await;
-        server.post(&format!("/purchase?product={product}&lock=zookeeper")).await.ended("sold");
+        server
+            .post(&format!("/purchase?product={product}&lock=zookeeper"))
+            .await
+            .assert_outcome("sold");
     }
 }
 
@@ -107,24 +111,24 @@ async fn earlier_waiters_are_served_first() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn hung_zookeeper_ends_the_lease_then_recovers() {
-    let farm = Farm::with_zookeeper().await;
-    let (proxy, server) = behind_proxy(&farm, &["--zookeeper-timeout", MEDIUM_TIMEOUT]).await;
+    let backends = Backends::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&backends, &["--zookeeper-timeout", MEDIUM_TIMEOUT]).await;
     server.reset("p", 100).await;
     let hang = async {
-        server.reads_stock(1.0).await;
+        server.wait_for_stock_reads(1.0).await;
         // Every request contains the empty text.
         proxy.hold_at("");
     };
-    server.post_and(&format!("{BUY}&delay=60s"), hang).await.ended("lost");
-    server.refuses("zookeeper").await;
-    server.post(BUY).await.with_status(503).ended("unavailable");
+    server.post_while(&format!("{BUY}&delay=60s"), hang).await.assert_outcome("lost");
+    server.wait_until_unavailable("zookeeper").await;
+    server.post(BUY).await.with_status(503).assert_outcome("unavailable");
     assert_eq!(server.get("/readyz").await.status, 200, "the stock is there");
     assert_eq!(count(&server.race(10, "product=p&lock=zookeeper").await, "unavailable"), 10);
     assert_eq!(server.audit("p").await["sold"], 0);
 
     proxy.pass();
-    until("the node is deleted", async || farm.zookeeper.nodes("p").await.is_empty()).await;
-    server.sells(BUY).await;
+    until("the node is deleted", async || backends.zookeeper.nodes("p").await.is_empty()).await;
+    server.wait_for_sale(BUY).await;
     assert_eq!(server.audit("p").await["ok"], true);
 }
 
@@ -132,42 +136,42 @@ async fn hung_zookeeper_ends_the_lease_then_recovers() {
 /// its GUID, so there is one node, and its buyer gets the lock.
 #[tokio::test]
 async fn create_without_a_reply_is_recovered_by_guid() {
-    let farm = Farm::with_zookeeper().await;
-    let (proxy, server) = behind_proxy(&farm, &[]).await;
+    let backends = Backends::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&backends, &[]).await;
     server.reset("p", 2).await;
-    server.post(BUY).await.ended("sold");
+    server.post(BUY).await.assert_outcome("sold");
     // Nothing else names a lock before the reply.
     proxy.hold_reply_to("-lock-");
     let purchase = server.begin(&format!("{BUY}&{}", hold_at("work")));
     proxy.held().await;
-    until("the node is there", async || !farm.zookeeper.nodes("p").await.is_empty()).await;
-    let (created, _) = only_node(&farm.zookeeper).await;
+    until("the node is there", async || !backends.zookeeper.nodes("p").await.is_empty()).await;
+    let (created, _) = only_node(&backends.zookeeper).await;
     proxy.cut();
-    server.stands_still(1).await;
-    assert_eq!(farm.zookeeper.nodes("p").await, [created]);
+    server.wait_for_paused(1).await;
+    assert_eq!(backends.zookeeper.nodes("p").await, [created]);
     server.end_pauses();
-    Reply::to(purchase).await.ended("sold");
-    until("the node is deleted", async || farm.zookeeper.nodes("p").await.is_empty()).await;
+    Reply::to(purchase).await.assert_outcome("sold");
+    until("the node is deleted", async || backends.zookeeper.nodes("p").await.is_empty()).await;
 }
 
 /// The connection is lost together with a release. The session survives that, and would keep the
 /// node forever, so the release is sent again.
 #[tokio::test]
 async fn lost_release_is_repeated_in_the_same_session() {
-    let farm = Farm::with_zookeeper().await;
-    let (proxy, server) = behind_proxy(&farm, &[]).await;
+    let backends = Backends::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&backends, &[]).await;
     server.reset("p", 2).await;
     let purchase = server.hold(BUY, "release").await;
-    let (_, before) = only_node(&farm.zookeeper).await;
+    let (_, before) = only_node(&backends.zookeeper).await;
     proxy.hold_at("-lock-");
     server.end_pauses();
     proxy.held().await;
     proxy.cut();
-    purchase.reply().await.ended("sold");
-    until("the node is deleted", async || farm.zookeeper.nodes("p").await.is_empty()).await;
-    server.offers("zookeeper").await;
+    purchase.reply().await.assert_outcome("sold");
+    until("the node is deleted", async || backends.zookeeper.nodes("p").await.is_empty()).await;
+    server.wait_until_available("zookeeper").await;
     let _next = server.hold(BUY, "work").await;
-    let (_, after) = only_node(&farm.zookeeper).await;
+    let (_, after) = only_node(&backends.zookeeper).await;
     assert_eq!(after.ephemeral_owner, before.ephemeral_owner);
 }
 
@@ -176,29 +180,33 @@ async fn lost_release_is_repeated_in_the_same_session() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn crashed_holders_lock_expires_with_its_session() {
-    let farm = Farm::with_zookeeper().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_zookeeper().await;
+    let server = backends.server(&[]);
     server.reset_each(&["p", "q"], 1).await;
     let other = server.hold("/purchase?product=q&lock=zookeeper&ttl=60s", "work").await;
     let buy = "/purchase?product=p&lock=zookeeper&retry=fixed&base=200ms&max_retries=1000&wait=60s";
-    let began = Instant::now();
-    server.post(&format!("{buy}&ttl=1s&fault=crash@after-acquire")).await.ended("error");
-    server.post(&format!("{buy}&ttl=60s")).await.ended("sold");
-    assert!(began.elapsed() >= BACKEND_TIMEOUT, "the lock ended before its session");
-    other.resume().await.ended("sold");
+    let start = Instant::now();
+    server.post(&format!("{buy}&ttl=1s&fault=crash@after-acquire")).await.assert_outcome("error");
+    server.post(&format!("{buy}&ttl=60s")).await.assert_outcome("sold");
+    assert!(start.elapsed() >= BACKEND_TIMEOUT, "the lock ended before its session");
+    other.resume().await.assert_outcome("sold");
     assert_eq!(server.orphans("zookeeper", "crash").await, 1.0);
 }
 
 /// Whoever has a lock knows the name of its node, and does not list all who wait to delete it.
 #[tokio::test]
 async fn a_release_takes_one_command() {
-    let farm = Farm::with_zookeeper().await;
-    let server = farm.server(&[]);
+    let backends = Backends::with_zookeeper().await;
+    let server = backends.server(&[]);
     server.reset("p", 2).await;
     for (policy, releases) in [("none", 1.0), ("notify", 2.0)] {
         let buy = format!("{BUY}&retry={policy}&wait=60s");
-        server.post(&buy).await.ended("sold");
-        assert_eq!(server.asked("zookeeper", "release", "ok").await, releases, "{policy}");
+        server.post(&buy).await.assert_outcome("sold");
+        assert_eq!(
+            server.backend_requests("zookeeper", "release", "ok").await,
+            releases,
+            "{policy}"
+        );
     }
 }
 
@@ -215,7 +223,7 @@ async fn embedded_zookeeper_starts_and_stops_with_locklab() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--embed", "zookeeper"]);
     server.reset("p", 1).await;
-    server.post(BUY).await.ended("sold");
+    server.post(BUY).await.assert_outcome("sold");
     assert_eq!(server.strategy("zookeeper").await["available"], true);
     let is_java = |process: &Process| {
         process.cmdline().is_ok_and(|command| command.first().is_some_and(|it| it == "java"))
@@ -233,23 +241,23 @@ async fn embedded_zookeeper_starts_and_stops_with_locklab() {
 /// does: it is no lease. It is deleted all the same.
 #[tokio::test]
 async fn a_node_of_another_session_is_not_ours() {
-    let bench = Bench::new("zookeeper", RedisMode::Multiplexed).await;
+    let harness = LockHarness::new("zookeeper", RedisMode::Multiplexed).await;
     // Whatever its ttl, a lease is relied on for less time than a session outlives its last sign:
     // the leader may not have heard of the last ones.
-    let lease = bench.acquire(&"q".parse().unwrap()).await.unwrap();
-    let session = bench.backends.zookeeper.as_ref().unwrap().session_timeout();
+    let lease = harness.acquire(&"q".parse().unwrap()).await.unwrap();
+    let session = harness.clients.zookeeper.as_ref().unwrap().session_timeout();
     assert!(lease.deadline().unwrap() <= Instant::now() + session * 2 / 3, "{session:?}");
-    let claim = bench.claim(&"p".parse().unwrap());
-    assert!(matches!(bench.lock.attempt(&claim).await.unwrap(), Attempt::Granted(_)));
-    assert!(bench.lock.renew(&claim).await.unwrap().is_some());
-    let zookeeper = &bench.farm.zookeeper;
+    let claim = harness.claim(&"p".parse().unwrap());
+    assert!(matches!(harness.lock.attempt(&claim).await.unwrap(), Attempt::Granted(_)));
+    assert!(harness.lock.renew(&claim).await.unwrap().is_some());
+    let zookeeper = &harness.backends.zookeeper;
     let name = zookeeper.nodes("p").await.remove(0);
     zookeeper.client().await.delete(&format!("/locklab/p/{name}"), None).await.unwrap();
-    assert_eq!(bench.lock.renew(&claim).await.unwrap(), None, "it is gone");
+    assert_eq!(harness.lock.renew(&claim).await.unwrap(), None, "it is gone");
     let (prefix, _) = name.split_at(name.len() - 10);
     zookeeper.contend("p", prefix).await;
-    assert_eq!(bench.lock.renew(&claim).await.unwrap(), None, "it is another session's");
-    assert_eq!(bench.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
+    assert_eq!(harness.lock.renew(&claim).await.unwrap(), None, "it is another session's");
+    assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
     assert!(zookeeper.nodes("p").await.is_empty());
 }
 
@@ -257,15 +265,15 @@ async fn a_node_of_another_session_is_not_ours() {
 /// looks again and again; and that is no reason to send nothing to ZooKeeper any more.
 #[tokio::test]
 async fn unwatchable_predecessor_is_polled() {
-    let bench = Bench::new("zookeeper", RedisMode::Multiplexed).await;
-    let zookeeper = &bench.farm.zookeeper;
-    let stranger = zookeeper.contend("p", "ffff__lock__").await;
+    let harness = LockHarness::new("zookeeper", RedisMode::Multiplexed).await;
+    let zookeeper = &harness.backends.zookeeper;
+    let foreign_node = zookeeper.contend("p", "ffff__lock__").await;
     let closed = [Acl::new_const(Permission::DELETE, "world", "anyone")];
-    zookeeper.client().await.set_acl(&stranger, &closed, None).await.unwrap();
-    let client = bench.backends.zookeeper.as_ref().unwrap();
+    zookeeper.client().await.set_acl(&foreign_node, &closed, None).await.unwrap();
+    let client = harness.clients.zookeeper.as_ref().unwrap();
     let session = client.session().unwrap();
     // Five failures in a row open the circuit.
-    join_all([(); 5].map(|()| client.until_deleted(&session, &stranger))).await;
+    join_all([(); 5].map(|()| client.until_deleted(&session, &foreign_node))).await;
     assert_eq!(client.health().circuit(), State::Closed);
 }
 
@@ -273,8 +281,8 @@ async fn unwatchable_predecessor_is_polled() {
 /// node then holds the lock, whatever the numbers are.
 #[tokio::test]
 async fn the_oldest_node_holds_the_lock_at_the_counter_limit() {
-    let bench = Bench::new("zookeeper", RedisMode::Multiplexed).await;
-    let client = bench.farm.zookeeper.client().await;
+    let harness = LockHarness::new("zookeeper", RedisMode::Multiplexed).await;
+    let client = harness.backends.zookeeper.client().await;
     let create = async |path: &str, mode: CreateMode| {
         client.create(path, &[], &mode.with_acls(Acls::anyone_all())).await.unwrap();
     };
@@ -289,21 +297,21 @@ async fn the_oldest_node_holds_the_lock_at_the_counter_limit() {
         for node in &nodes {
             create(node, CreateMode::Ephemeral).await;
         }
-        let held = bench.lock.holders().unwrap().held(slice::from_ref(&product)).await.unwrap();
+        let held = harness.lock.holders().unwrap().held(slice::from_ref(&product)).await.unwrap();
         let owner = held[0].as_ref().unwrap().owner.to_string();
         assert!(owner.starts_with("older"), "{older} before {newer}: {owner}");
 
-        let (claim, gone) = (bench.claim(&product), CancellationToken::new());
+        let (claim, cancel) = (harness.claim(&product), CancellationToken::new());
         let within =
-            |ms| WaitLimit { until: Instant::now() + Duration::from_millis(ms), gone: &gone };
-        let attempt = bench.lock.queue(&claim, within(50)).await.unwrap();
+            |ms| WaitLimit { until: Instant::now() + Duration::from_millis(ms), gone: &cancel };
+        let attempt = harness.lock.queue(&claim, within(50)).await.unwrap();
         assert!(matches!(attempt, Attempt::Busy), "granted behind {older} and {newer}");
         let release = async {
             for node in &nodes {
                 client.delete(node, None).await.unwrap();
             }
         };
-        let (attempt, ()) = tokio::join!(bench.lock.queue(&claim, within(45_000)), release);
+        let (attempt, ()) = tokio::join!(harness.lock.queue(&claim, within(45_000)), release);
         assert!(matches!(attempt, Ok(Attempt::Granted(_))), "after {older} and {newer}");
     }
 }

@@ -9,11 +9,11 @@ use tokio::{
 };
 
 use crate::support::{
-    binary::refused,
-    certificates::{Authority, Signed, troubles_are_named},
+    binary::usage_error,
+    certificates::{Authority, Certificate, assert_certificate_errors_are_reported},
     locklab_server::{Server, until},
     proxy::{Port, Proxy},
-    standalone_redis::Own,
+    standalone_redis::StandaloneRedis,
     timeouts::{MEDIUM_TIMEOUT, SHORT_TIMEOUT},
 };
 
@@ -28,17 +28,18 @@ const LIBRARIES: [&str; 5] = [
 ];
 
 /// A ZooKeeper that takes only clients with a certificate; killed when dropped.
-struct Secured {
+struct TlsServer {
     _process: Child,
     _data: TempDir,
 }
 
-impl Secured {
-    async fn start(authority: &Authority, shown: &Signed, address: SocketAddr) -> Self {
+impl TlsServer {
+    async fn start(authority: &Authority, certificate: &Certificate, address: SocketAddr) -> Self {
         let data = TempDir::new().unwrap();
         let path = |name: &str| data.path().join(name).display().to_string();
-        let shown = [&shown.key, &shown.cert].map(|file| fs::read_to_string(file).unwrap());
-        fs::write(path("shown.pem"), shown.concat()).unwrap();
+        let certificate =
+            [&certificate.key, &certificate.cert].map(|file| fs::read_to_string(file).unwrap());
+        fs::write(path("shown.pem"), certificate.concat()).unwrap();
         let config = format!(
             "tickTime=500\ndataDir={}\nadmin.enableServer=false\nsecureClientPort={}\n\
              secureClientPortAddress=127.0.0.1\n\
@@ -68,25 +69,25 @@ impl Secured {
 #[tokio::test]
 #[ignore = "slow"]
 async fn zookeeper_with_tls() {
-    let (ours, kept) = (Authority::new(), Port::take());
-    let address = SocketAddr::from(([127, 0, 0, 1], kept.number()));
-    let (good, client) = (ours.sign("127.0.0.1"), ours.sign("shop"));
-    let _zookeeper = Secured::start(&ours, &good, address).await;
+    let (authority, reserved) = (Authority::new(), Port::take());
+    let address = SocketAddr::from(([127, 0, 0, 1], reserved.number()));
+    let (good, client) = (authority.sign("127.0.0.1"), authority.sign("shop"));
+    let _zookeeper = TlsServer::start(&authority, &good, address).await;
     let proxy = Proxy::start(&address.to_string()).await;
     let hosts = format!("tls://{}", proxy.address);
-    let known = [
-        ["--zookeeper-tls-ca", &ours.ca()],
+    let tls_flags = [
+        ["--zookeeper-tls-ca", &authority.ca()],
         ["--zookeeper-tls-cert", &client.cert],
         ["--zookeeper-tls-key", &client.key],
         // A TLS error is reported once the session has expired.
         ["--zookeeper-session-timeout", MEDIUM_TIMEOUT],
         ["--zookeeper-hosts", &hosts],
     ];
-    let server = Server::start(&known.concat());
-    server.offers("zookeeper").await;
+    let server = Server::start(&tls_flags.concat());
+    server.wait_until_available("zookeeper").await;
     // Any TLS server can fail the handshake, and Redis starts much faster than a JVM.
     let stand_in = RefCell::new(None);
-    let show = async |signed: &Signed| {
+    let show = async |signed: &Certificate| {
         let mut target = address.to_string();
         if signed.cert != good.cert {
             let port = Port::take();
@@ -97,25 +98,25 @@ async fn zookeeper_with_tls() {
                 ["--tls-key-file", &signed.key],
                 ["--tls-auth-clients", "no"],
             ];
-            stand_in.replace(Some((Own::start(settings.as_flattened()), port)));
+            stand_in.replace(Some((StandaloneRedis::start(settings.as_flattened()), port)));
         }
-        proxy.lead_to(&target);
+        proxy.set_upstream(&target);
         proxy.disconnect();
     };
-    troubles_are_named(&server, "zookeeper", &ours, show).await;
+    assert_certificate_errors_are_reported(&server, "zookeeper", &authority, show).await;
 
     // Somebody may renew our certificate, and fail. It is needed for the next connection.
     let cert = fs::read(&client.cert).unwrap();
     fs::remove_file(&client.cert).unwrap();
     show(&good).await;
-    server.says_against("zookeeper", &client.cert).await;
+    server.wait_for_reason("zookeeper", &client.cert).await;
     fs::write(&client.cert, cert).unwrap();
-    server.offers("zookeeper").await;
+    server.wait_until_available("zookeeper").await;
 
     let missing = ["--zookeeper-hosts", &hosts, "--zookeeper-tls-ca", "/nowhere.pem"];
-    assert!(refused(&missing).contains("/nowhere.pem"));
+    assert!(usage_error(&missing).contains("/nowhere.pem"));
 
-    let flags = ["--zookeeper-tls-ca", &ours.ca(), "--zookeeper-hosts", &hosts];
-    let stranger = Server::start(&[&flags[..], &["--zookeeper-timeout", SHORT_TIMEOUT]].concat());
-    stranger.says_against("zookeeper", "requires a client certificate").await;
+    let flags = ["--zookeeper-tls-ca", &authority.ca(), "--zookeeper-hosts", &hosts];
+    let untrusted = Server::start(&[&flags[..], &["--zookeeper-timeout", SHORT_TIMEOUT]].concat());
+    untrusted.wait_for_reason("zookeeper", "requires a client certificate").await;
 }

@@ -7,13 +7,13 @@ use locklab_cli::Cli;
 use tokio::time::Duration;
 
 use crate::support::{
-    binary::{command, refused, text},
+    binary::{command, text, usage_error},
     locklab_server::Server,
 };
 
 /// Valid values of a list or numeric flag, in two untidy forms. `None` for other flags.
 fn untidy(flag: &Arg) -> Option<[String; 2]> {
-    let is = |id: TypeId| flag.get_value_parser().type_id() == id;
+    let has_type = |id: TypeId| flag.get_value_parser().type_id() == id;
     let default = flag.get_default_values().first().map(|it| it.to_str().unwrap());
     if flag.get_value_delimiter().is_some() {
         let mut names = flag.get_possible_values().into_iter().filter(|it| !it.is_hide_set());
@@ -22,13 +22,13 @@ fn untidy(flag: &Arg) -> Option<[String; 2]> {
     }
     let integers =
         [TypeId::of::<u8>(), TypeId::of::<u16>(), TypeId::of::<u32>(), TypeId::of::<u64>()];
-    if integers.into_iter().any(is) {
+    if integers.into_iter().any(has_type) {
         let number = default.unwrap_or("20");
         return Some([format!(" +{number}\n"), format!("{number}e0")]);
     }
     let number = default.filter(|it| it.starts_with(|c: char| c.is_ascii_digit()));
     let number = number.unwrap_or("1000");
-    let is_number = is(TypeId::of::<f64>()) || is(TypeId::of::<Duration>());
+    let is_number = has_type(TypeId::of::<f64>()) || has_type(TypeId::of::<Duration>());
     is_number.then(|| [format!("+{number}"), format!(" {number}\r")])
 }
 
@@ -44,23 +44,23 @@ fn every_list_and_numeric_flag_accepts_untidy_values() {
     for subcommand in line.get_subcommands() {
         let name = subcommand.get_name();
         let flags = subcommand.get_arguments().filter(|it| name == "serve" || !it.is_global_set());
-        let (mut joined, mut apart) = (command(&[name]), command(&[name]));
+        let (mut joined, mut separate) = (command(&[name]), command(&[name]));
         for flag in flags {
             let (Some(long), Some([one, other])) = (flag.get_long(), untidy(flag)) else {
                 continue;
             };
             joined.arg(format!("--{long}={one}"));
-            apart.arg(format!("--{long}")).arg(other);
+            separate.arg(format!("--{long}")).arg(other);
             count += 1;
         }
-        for mut command in [joined, apart] {
+        for mut command in [joined, separate] {
             command.args(["--log-format=human", "--help"]);
             assert_accepted(command);
         }
     }
     assert!(count > 100, "{count}");
-    assert!(refused(&["oversell", "--lock= ,"]).contains("--lock"));
-    assert!(refused(&["--stock=+-5"]).contains("'+-5'"));
+    assert!(usage_error(&["oversell", "--lock= ,"]).contains("--lock"));
+    assert!(usage_error(&["--stock=+-5"]).contains("'+-5'"));
 }
 
 #[test]
@@ -81,8 +81,8 @@ async fn untidy_values_keep_their_meaning() {
     let mut serve = command(&["--stock", " +1e3", "--zookeeper-timeout=1ms", "--etcd-timeout=1ms"]);
     serve.env("ZOOKEEPER_HOSTS", "127.0.0.1:1, 127.0.0.1:2,");
     serve.env("ETCD_ENDPOINTS", "http://127.0.0.1:1, http://127.0.0.1:2,");
-    let server = Server::run(serve).unheard();
-    server.ready().await;
+    let server = Server::run(serve).discard_log();
+    server.wait_until_ready().await;
     assert_eq!(server.get("/stock/default").await.json["stock"], 1_000);
     let server = Server::start(&["--redis-url=redis+cluster://127.0.0.1:1, 127.0.0.1:2,"]);
     assert_eq!(server.redis, "redis+cluster://127.0.0.1:1,127.0.0.1:2");

@@ -63,7 +63,7 @@ async fn null_means_absent_for_every_member() {
         json!({"items": [item], "product": null, "quantity": null}),
         json!({"items": [item_by_alias]}),
     ] {
-        server.post_json("/purchase", &body).await.ended("sold");
+        server.post_json("/purchase", &body).await.assert_outcome("sold");
     }
     assert_eq!(server.audit("p").await["sold"], 3);
 }
@@ -73,7 +73,7 @@ async fn numbers_and_booleans_are_accepted_as_strings() {
     let server = Server::start(&[]);
     assert_eq!(server.post_json("/reset", &json!({"stock": "2"})).await.json["stock"], 2);
     let order = json!({"quantity": "2", "max_retries": "0", "strict": "true"});
-    server.post_json("/purchase", &order).await.ended("sold");
+    server.post_json("/purchase", &order).await.assert_outcome("sold");
     server.post_json("/purchase", &order).await.with_status(409);
 }
 
@@ -97,7 +97,7 @@ async fn only_a_compressed_body_is_rejected_for_its_encoding() {
         assert!(reply.text.contains("Content-Encoding: gzip"), "{}", reply.text);
         send(path, "UTF-8", b"{").await.with_status(400);
     }
-    send("/purchase", "UTF-8", br#"{"lock":"atomic"}"#).await.ended("sold");
+    send("/purchase", "UTF-8", br#"{"lock":"atomic"}"#).await.assert_outcome("sold");
 }
 
 #[tokio::test]
@@ -105,7 +105,7 @@ async fn keep_forever_overrides_the_servers_expiry() {
     let (redis, server) = Redis::with_server(&["--keep=1h"]).await;
     for (query, expires) in [("keep=forever", false), ("keep=1d", true), ("", true)] {
         server.post(&format!("/reset?product=p&{query}")).await.with_status(200);
-        server.post("/purchase?product=p").await.ended("sold");
+        server.post("/purchase?product=p").await.assert_outcome("sold");
         until("it is recorded", async || redis.send(&["EXISTS", "history:p"]).await).await;
         for key in ["inventory:p", "ledger:p", "history:p", "recorded:p"] {
             let ttl: i64 = redis.send(&["PTTL", key]).await;
@@ -120,9 +120,9 @@ fn product_links(page: &str) -> Vec<String> {
     let links = page.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let links = links.map(|link| link.trim_start_matches(['.', '/']).replace("&amp;", "&"));
     let routes = ["products/", "audit/", "history/", "stock/"];
-    let is_of_product =
+    let is_product_link =
         |link: &String| link.contains("product=") || routes.iter().any(|it| link.starts_with(it));
-    links.filter(is_of_product).map(|link| format!("/{link}")).collect()
+    links.filter(is_product_link).map(|link| format!("/{link}")).collect()
 }
 
 /// The client removes dot segments from paths, as browsers do.
@@ -134,7 +134,8 @@ async fn every_route_and_link_reaches_a_product_named_with_dots() {
     assert_eq!(routes.len(), 4, "{routes:?}");
     for product in [".", "..", "a:b"] {
         server.reset(product, 1).await;
-        let sold = server.post(&format!("/purchase?product={product}")).await.ended("sold");
+        let sold =
+            server.post(&format!("/purchase?product={product}")).await.assert_outcome("sold");
         let order = sold.json["order_id"].as_str().unwrap();
         let list = product_links(&server.get("/products").await.text);
         let links = product_links(&server.get(&list[0]).await.text);
@@ -142,13 +143,13 @@ async fn every_route_and_link_reaches_a_product_named_with_dots() {
         let by_query = routes.iter().map(|route| format!("{route}?product={product}"));
         for path in by_query.chain(links).chain([list[0].clone()]) {
             let reply = server.get(&path).await.with_status(200);
-            let is_of_product = match path.split('?').next().unwrap() {
+            let is_product_link = match path.split('?').next().unwrap() {
                 "/stock" | "/audit" => reply.json["product_id"] == product,
                 "/history" => reply.text.contains(order),
                 "/products" => reply.text.contains(&format!("<h1>{product}</h1>")),
                 _ => path == format!("/locks?product={product}"),
             };
-            assert!(is_of_product, "{path}: {}", reply.text);
+            assert!(is_product_link, "{path}: {}", reply.text);
         }
     }
     assert!(server.get("/audit").await.with_status(404).text.contains("/audit?product=NAME"));
@@ -157,7 +158,7 @@ async fn every_route_and_link_reaches_a_product_named_with_dots() {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn defaults_of_a_race_leave_more_buyers_than_units() {
+async fn race_defaults_have_more_buyers_than_units() {
     let server = Server::start(&[]);
     for (query, flags) in [
         ("lock=none&buyers=2", "--concurrency=2 --stock=1 "),

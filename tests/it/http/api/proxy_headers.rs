@@ -20,8 +20,8 @@ async fn every_redirect_stays_below_the_path_of_a_proxy() {
     let mut follow = async |route: &'static str, method: Method, path: &str, accept: &str| {
         let reply = server.exchange(server.request(method, path).header(ACCEPT, accept)).await;
         assert!(reply.status.is_redirection(), "{path}: {}", reply.text);
-        let asked = Url::parse(&format!("{}/shop{path}", server.url)).unwrap();
-        let target = asked.join(reply.header("location")).unwrap();
+        let request = Url::parse(&format!("{}/shop{path}", server.url)).unwrap();
+        let target = request.join(reply.header("location")).unwrap();
         let below = target.path().strip_prefix("/shop");
         let below = below.unwrap_or_else(|| panic!("{path} redirects to {target}"));
         server.get(below).await.with_status(200);
@@ -42,7 +42,7 @@ async fn every_redirect_stays_below_the_path_of_a_proxy() {
         let path = format!("/locks?order_id={}", lock["order_id"].as_str().unwrap());
         follow("/locks", Method::POST, &path, "text/html").await;
     };
-    server.hang_up_after("/purchase?delay=60s&ttl=600s", end_lease).await;
+    server.disconnect_after("/purchase?delay=60s&ttl=600s", end_lease).await;
 
     let mut described = BTreeSet::new();
     for (path, item) in Contract::get().description["paths"].as_object().unwrap() {
@@ -73,7 +73,7 @@ async fn every_response_announces_the_idle_timeout() {
 }
 
 #[tokio::test]
-async fn one_address_gets_as_many_event_streams_as_the_manual_says() {
+async fn event_stream_limit_per_address_matches_the_manual() {
     let server = Server::start(&[]);
     let open = async || server.request(Method::GET, "/events?page=locks").send().await.unwrap();
     let mut streams = Vec::new();

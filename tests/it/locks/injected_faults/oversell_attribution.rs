@@ -9,8 +9,8 @@ use locklab_shop::{
 };
 
 use crate::support::{
-    backends::Farm,
-    in_process_lab::{PAUSE, open, order, paused, product, resume, sell, selling_from},
+    backends::Backends,
+    in_process_lab::{PAUSE, open, order, paused, product, resume, sell, strategies_for_store},
     metrics::value,
 };
 
@@ -25,7 +25,7 @@ fn lossy_faults(row: &Strategy) -> Option<&'static [&'static str]> {
 
 /// Sells two units, and reduces the stock by one.
 async fn lose_update(lab: &HttpLab, row: &Strategy, product: &Product) {
-    let atomic = selling_from(row.store).find(|it| it.steps.contains(&Step::Take)).unwrap();
+    let atomic = strategies_for_store(row.store).find(|it| it.steps.contains(&Step::Take)).unwrap();
     let purchase = paused(lab, row.id, product, lossy_faults(row).unwrap()).await;
     sell(lab, atomic.id, product, "between another's read and write").await;
     let late = resume(lab, purchase).await;
@@ -44,16 +44,16 @@ fn oversold(lab: &HttpLab) -> Vec<(&'static str, usize)> {
 #[tokio::test]
 #[ignore = "slow"]
 async fn an_oversell_counts_under_the_strategy_that_lost_the_update() {
-    let farm = Farm::start().await;
-    let (losing, selling) = (open(&farm).await, open(&farm).await);
+    let backends = Backends::start().await;
+    let (losing, selling) = (open(&backends).await, open(&backends).await);
     let mut expected = Vec::new();
     for culprit in STRATEGIES.iter().filter(|row| lossy_faults(row).is_some()) {
-        for seller in selling_from(culprit.store) {
+        for seller in strategies_for_store(culprit.store) {
             let product = product(&losing, culprit.id, 2).await;
             lose_update(&losing, culprit, &product).await;
             sell(&selling, seller.id, &product, &format!("after {}", culprit.name)).await;
         }
-        expected.push((culprit.name, selling_from(culprit.store).count()));
+        expected.push((culprit.name, strategies_for_store(culprit.store).count()));
         assert_eq!(oversold(&selling), expected);
     }
     assert_eq!(oversold(&losing), []);
@@ -64,14 +64,14 @@ async fn an_oversell_counts_under_the_strategy_that_lost_the_update() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn several_causes_share_an_oversell() {
-    let farm = Farm::start().await;
-    let lab = open(&farm).await;
+    let backends = Backends::start().await;
+    let lab = open(&backends).await;
     let product = product(&lab, StrategyId::None, 7).await;
     sell(&lab, StrategyId::Fenced, &product, "first").await;
     for culprit in [StrategyId::None, StrategyId::Naive, StrategyId::None] {
         lose_update(&lab, culprit.row(), &product).await;
     }
-    let () = farm.redis.send(&["INCR", &format!("inventory:{product}")]).await;
+    let () = backends.redis.send(&["INCR", &format!("inventory:{product}")]).await;
     for _ in 0..4 {
         sell(&lab, StrategyId::Safe, &product, "beyond the stock").await;
     }
@@ -82,8 +82,8 @@ async fn several_causes_share_an_oversell() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_token_without_a_write_hides_no_lost_update() {
-    let farm = Farm::start().await;
-    let lab = open(&farm).await;
+    let backends = Backends::start().await;
+    let lab = open(&backends).await;
     let product = product(&lab, StrategyId::None, 5).await;
     let mut too_many = order(StrategyId::Fenced, &product);
     too_many.items[0].quantity = 6;
@@ -97,10 +97,11 @@ async fn a_token_without_a_write_hides_no_lost_update() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_reset_deletes_the_sql_record_of_a_lost_update() {
-    let farm = Farm::start().await;
-    let lab = open(&farm).await;
+    let backends = Backends::start().await;
+    let lab = open(&backends).await;
     let sql = "SELECT COUNT(*) FROM locklab_answers";
-    let rows = async || farm.postgres.fetch::<i64>(sql).await + farm.mysql.fetch::<i64>(sql).await;
+    let rows =
+        async || backends.postgres.fetch::<i64>(sql).await + backends.mysql.fetch::<i64>(sql).await;
     for id in [StrategyId::PostgresRow, StrategyId::MysqlRow] {
         let product = product(&lab, id, 2).await;
         lose_update(&lab, id.row(), &product).await;

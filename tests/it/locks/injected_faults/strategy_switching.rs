@@ -11,8 +11,8 @@ use locklab_shop::{
 };
 
 use crate::support::{
-    backends::Farm,
-    in_process_lab::{PAUSE, open, paused, product, resume, sell, selling_from},
+    backends::Backends,
+    in_process_lab::{PAUSE, open, paused, product, resume, sell, strategies_for_store},
 };
 
 fn is_fenced(row: &Strategy) -> bool {
@@ -29,13 +29,13 @@ async fn assert_correct(lab: &HttpLab, product: &Product, store: Store, sold: i6
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_strategy_sells_after_every_other() {
-    let farm = Farm::start().await;
-    let lab = open(&farm).await;
+    let backends = Backends::start().await;
+    let lab = open(&backends).await;
     let product = product(&lab, StrategyId::Safe, 1_000).await;
     lab.shop().reset(&product, 1_000, None).await.unwrap();
     let mut sequence = Vec::new();
-    for (place, first) in STRATEGIES.iter().enumerate() {
-        sequence.extend(STRATEGIES[place..].iter().flat_map(|second| [first, second]));
+    for (position, first) in STRATEGIES.iter().enumerate() {
+        sequence.extend(STRATEGIES[position..].iter().flat_map(|second| [first, second]));
         sequence.push(first);
     }
     let mut previous = "a reset";
@@ -54,11 +54,13 @@ async fn every_strategy_sells_after_every_other() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
-    let farm = Farm::start().await;
-    let (pausing, other) = (open(&farm).await, open(&farm).await);
-    let holders = selling_from(Store::Redis);
+    let backends = Backends::start().await;
+    let (pausing, other) = (open(&backends).await, open(&backends).await);
+    let holders = strategies_for_store(Store::Redis);
     for stale in holders.filter(|row| row.family == Family::Lock || is_fenced(row)) {
-        for next in selling_from(Store::Redis).filter(|next| is_fenced(stale) || is_fenced(next)) {
+        for next in
+            strategies_for_store(Store::Redis).filter(|next| is_fenced(stale) || is_fenced(next))
+        {
             let context = format!("while {} is paused", stale.name);
             let product = product(&other, stale.id, 5).await;
             let purchase = paused(&pausing, stale.id, &product, &[PAUSE]).await;
@@ -92,11 +94,11 @@ async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn versions_fence_each_other() {
-    let farm = Farm::start().await;
-    let lab = open(&farm).await;
+    let backends = Backends::start().await;
+    let lab = open(&backends).await;
     let stock = lab.shop().stock(Store::Redis).unwrap();
-    let old_raise = async |product: &Product| {
-        let token: u64 = farm.redis.send(&["INCR", &format!("fence:{product}")]).await;
+    let register_old_token = async |product: &Product| {
+        let token: u64 = backends.redis.send(&["INCR", &format!("fence:{product}")]).await;
         let generation = stock.generation(product).await.unwrap().unwrap();
         assert!(stock.raise_bar(product, &generation, token).await.unwrap());
         (generation, token, stock.read(product).await.unwrap().unwrap().stock)
@@ -109,15 +111,15 @@ async fn versions_fence_each_other() {
 
     let p = product(&lab, StrategyId::Fenced, 9).await;
     let purchase = paused(&lab, StrategyId::Fenced, &p, &[PAUSE]).await;
-    let old = old_raise(&p).await;
+    let old = register_old_token(&p).await;
     assert_eq!(resume(&lab, purchase).await.outcome, Outcome::Fenced);
     assert!(matches!(old_write(&p, old).await, WriteOutcome::Sold(_)));
 
     for next in [StrategyId::Fenced, StrategyId::Safe, StrategyId::None, StrategyId::Queue] {
-        let old = old_raise(&p).await;
+        let old = register_old_token(&p).await;
         sell(&lab, next, &p, "while an earlier version is paused").await;
         assert_eq!(old_write(&p, old).await, WriteOutcome::Fenced, "after {next:?}");
-        let old = old_raise(&p).await;
+        let old = register_old_token(&p).await;
         assert!(matches!(old_write(&p, old).await, WriteOutcome::Sold(_)), "after {next:?}");
     }
     let tally = stock.tally(&p).await.unwrap().unwrap();

@@ -11,7 +11,7 @@ use locklab_locks::{
 use tokio::time::{Duration, timeout};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::until,
     redis_server::Redis,
     timeouts::{BACKEND_TIMEOUT, DEADLINE},
@@ -29,21 +29,22 @@ enum Ending {
     Crash,
 }
 
-async fn constructors(farm: &Farm) -> Vec<(&'static str, Locks)> {
-    let redis = || RedisOptions { timeout: BACKEND_TIMEOUT, ..RedisOptions::new(farm.redis.url()) };
+async fn constructors(backends: &Backends) -> Vec<(&'static str, Locks)> {
+    let redis =
+        || RedisOptions { timeout: BACKEND_TIMEOUT, ..RedisOptions::new(backends.redis.url()) };
     let nodes = RedlockOptions {
         timeout: BACKEND_TIMEOUT,
-        ..RedlockOptions::new(farm.nodes.iter().map(Redis::url))
+        ..RedlockOptions::new(backends.nodes.iter().map(Redis::url))
     };
     vec![
         ("safe", Locks::safe(redis()).await.unwrap()),
         ("watchdog", Locks::watchdog(redis()).await.unwrap()),
         ("fenced", Locks::fenced(redis()).await.unwrap()),
         ("redlock", Locks::redlock(nodes).await.unwrap()),
-        ("etcd", Locks::etcd(farm.etcd.endpoints().split(',')).await.unwrap()),
-        ("zookeeper", Locks::zookeeper(&farm.zookeeper.hosts).await.unwrap()),
-        ("postgres_advisory", Locks::postgres_advisory(&farm.postgres.url).await.unwrap()),
-        ("mysql_lock", Locks::mysql_lock(&farm.mysql.url).await.unwrap()),
+        ("etcd", Locks::etcd(backends.etcd.endpoints().split(',')).await.unwrap()),
+        ("zookeeper", Locks::zookeeper(&backends.zookeeper.hosts).await.unwrap()),
+        ("postgres_advisory", Locks::postgres_advisory(&backends.postgres.url).await.unwrap()),
+        ("mysql_lock", Locks::mysql_lock(&backends.mysql.url).await.unwrap()),
         ("new(ProcessMutex)", Locks::new(ProcessMutex::default(), LeaseMetrics::noop())),
         ("new(NoLock)", Locks::new(NoLock, LeaseMetrics::noop())),
     ]
@@ -91,8 +92,8 @@ async fn wakes(locks: &Locks, ending: Ending) -> bool {
 #[ignore = "slow"]
 async fn ended_resolves_for_every_constructor_and_ending() {
     use Ending::{CancelledRelease, Crash, Drop, HandOver, Release};
-    let farm = Farm::start().await;
-    let constructors = constructors(&farm).await;
+    let backends = Backends::start().await;
+    let constructors = constructors(&backends).await;
     let cases = constructors.iter().flat_map(|(name, locks)| {
         [Release, CancelledRelease, Drop, HandOver, Crash].map(|ending| async move {
             (!wakes(locks, ending).await).then(|| format!("{name}: {ending:?}"))

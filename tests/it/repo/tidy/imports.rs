@@ -15,15 +15,15 @@ pub fn imports(sources: &[(String, String)]) -> Imports {
     let modules: BTreeMap<Vec<String>, &str> =
         sources.iter().map(|(file, _)| (module(file), file.as_str())).collect();
     let of = |(file, text): &(String, String)| {
-        let place = module(file);
-        let mut reader = Reader { place: place.clone(), paths: Vec::new() };
+        let module_path = module(file);
+        let mut reader = Reader { module_path: module_path.clone(), paths: Vec::new() };
         reader.visit_file(&syn::parse_file(text).unwrap_or_else(|it| panic!("{file}: {it}")));
         let found = reader.paths.iter().filter_map(|path| {
             let longest = (2..=path.len())
                 .rev()
                 .find_map(|end| modules.get(&path[..end]).map(|file| (&path[..end], *file)));
             let (to, imported) = longest?;
-            let is_own_child = to.len() == place.len() + 1 && to.starts_with(&place);
+            let is_own_child = to.len() == module_path.len() + 1 && to.starts_with(&module_path);
             (imported != file && !is_own_child).then(|| imported.to_owned())
         });
         (file.clone(), found.collect())
@@ -32,7 +32,7 @@ pub fn imports(sources: &[(String, String)]) -> Imports {
 }
 
 /// Files that import each other, each by way of the next; none if there are none.
-pub fn circle(imports: &Imports) -> Option<Vec<&str>> {
+pub fn find_cycle(imports: &Imports) -> Option<Vec<&str>> {
     let mut open = imports.clone();
     // Whoever imports nobody who is left is in no circle.
     while let Some(done) = open.iter().find(|(_, to)| to.is_empty()).map(|(file, _)| file.clone()) {
@@ -40,12 +40,12 @@ pub fn circle(imports: &Imports) -> Option<Vec<&str>> {
         open.values_mut().for_each(|to| to.retain(|it| *it != done));
     }
     let mut file = imports.get_key_value(open.keys().next()?)?.0.as_str();
-    let mut way = Vec::new();
-    while !way.contains(&file) {
-        way.push(file);
+    let mut cycle = Vec::new();
+    while !cycle.contains(&file) {
+        cycle.push(file);
         file = imports[file].iter().find(|to| open.contains_key(*to))?;
     }
-    Some(way)
+    Some(cycle)
 }
 
 /// The path of a file's module, which begins with the folder of its package.
@@ -59,7 +59,7 @@ fn module(file: &str) -> Vec<String> {
 
 /// Gathers the paths that begin in the package itself, from its root.
 struct Reader {
-    place: Vec<String>,
+    module_path: Vec<String>,
     paths: Vec<Vec<String>>,
 }
 
@@ -67,9 +67,9 @@ impl Reader {
     fn note(&mut self, path: &[String]) {
         let Some((first, rest)) = path.split_first() else { return };
         let mut from = match first.as_str() {
-            "crate" => self.place[..1].to_vec(),
-            "self" => self.place.clone(),
-            "super" => self.place[..self.place.len().saturating_sub(1)].to_vec(),
+            "crate" => self.module_path[..1].to_vec(),
+            "self" => self.module_path.clone(),
+            "super" => self.module_path[..self.module_path.len().saturating_sub(1)].to_vec(),
             _ => return,
         };
         for segment in rest {
@@ -120,8 +120,8 @@ impl<'ast> Visit<'ast> for Reader {
     }
 
     fn visit_item_mod(&mut self, item: &'ast ItemMod) {
-        self.place.push(item.ident.to_string());
+        self.module_path.push(item.ident.to_string());
         visit::visit_item_mod(self, item);
-        self.place.pop();
+        self.module_path.pop();
     }
 }

@@ -18,7 +18,8 @@ fn below(answers: &[(String, String)]) -> Vec<Decision> {
 
 /// The URL of a decision's page.
 pub fn path(decision: &Decision) -> String {
-    let pairs = decision.steps.iter().map(|(asked, it)| format!("{}={}", asked.name, it.value));
+    let pairs =
+        decision.steps.iter().map(|(question, it)| format!("{}={}", question.name, it.value));
     format!("/which?{}", pairs.collect::<Vec<_>>().join("&"))
 }
 

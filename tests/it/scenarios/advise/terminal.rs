@@ -36,7 +36,7 @@ struct Terminal {
     child: Child,
     keyboard: File,
     device: OwnedFd,
-    screen: Arc<Mutex<Vec<u8>>>,
+    set_viewport: Arc<Mutex<Vec<u8>>>,
 }
 
 impl Terminal {
@@ -53,14 +53,14 @@ impl Terminal {
         };
         let child = command.spawn().unwrap();
         let (keyboard, screen) = (File::from(pty.master), Arc::new(Mutex::new(Vec::new())));
-        let (mut output, shown) = (keyboard.try_clone().unwrap(), Arc::clone(&screen));
+        let (mut output, screen_buffer) = (keyboard.try_clone().unwrap(), Arc::clone(&screen));
         thread::spawn(move || {
             let mut bytes = [0; 4_096];
             while let Ok(count @ 1..) = output.read(&mut bytes) {
-                shown.lock().extend(&bytes[..count]);
+                screen_buffer.lock().extend(&bytes[..count]);
             }
         });
-        Self { child, keyboard, device: pty.slave, screen }
+        Self { child, keyboard, device: pty.slave, set_viewport: screen }
     }
 
     fn is_raw(&self) -> bool {
@@ -70,7 +70,8 @@ impl Terminal {
 
     /// Types `keys` once the program shows `prompt` and reads the keyboard.
     async fn answer(&mut self, prompt: &str, keys: &str) {
-        until(prompt, async || text(&self.screen.lock()).contains(prompt) && self.is_raw()).await;
+        until(prompt, async || text(&self.set_viewport.lock()).contains(prompt) && self.is_raw())
+            .await;
         self.keyboard.write_all(keys.as_bytes()).unwrap();
     }
 
@@ -78,8 +79,8 @@ impl Terminal {
     async fn finish(&mut self) -> (Option<i32>, String) {
         let status = timeout(Duration::from_secs(120), self.child.wait()).await.unwrap().unwrap();
         File::from(self.device.try_clone().unwrap()).write_all(b"\0").unwrap();
-        until("the output is read", async || self.screen.lock().ends_with(b"\0")).await;
-        (status.code(), text(&self.screen.lock()).replace('\0', ""))
+        until("the output is read", async || self.set_viewport.lock().ends_with(b"\0")).await;
+        (status.code(), text(&self.set_viewport.lock()).replace('\0', ""))
     }
 }
 
@@ -102,7 +103,7 @@ async fn every_interrupted_prompt_restores_the_terminal() {
             until("it reads a key", async || terminal.is_raw()).await;
             terminal.keyboard.write_all(keys.as_bytes()).unwrap();
             until(question, async || {
-                text(&terminal.screen.lock()).contains(question) && terminal.is_raw()
+                text(&terminal.set_viewport.lock()).contains(question) && terminal.is_raw()
             })
             .await;
             let pid = Pid::from_raw(terminal.child.id().unwrap().try_into().unwrap());

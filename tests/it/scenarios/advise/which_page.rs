@@ -75,5 +75,5 @@ async fn every_card_has_its_cost_and_working_links() {
 async fn page_is_accessible() {
     let (server, browser) = (Server::start(&[]), Browser::start().await);
     browser.assert_usable_at(&server.url, "/which?between=undo&work=soon").await;
-    browser.assert_quiet(&server.url).await;
+    browser.assert_no_console_or_external_requests(&server.url).await;
 }

@@ -20,20 +20,20 @@ async fn a_delivered_reply_leaves_no_key() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 2).await;
     for (more, outcome) in [("", "sold"), ("&fault=pause:1ms@work", "sold"), ("", "sold_out")] {
-        server.post(&format!("{BUY}{more}")).await.ended(outcome);
+        server.post(&format!("{BUY}{more}")).await.assert_outcome(outcome);
         for pattern in ["answer:*", "delivered:*", "queue:*"] {
-            let what = format!("no {pattern} after {outcome}{more}");
-            until(&what, async || keys(&redis, pattern).await == 0).await;
+            let description = format!("no {pattern} after {outcome}{more}");
+            until(&description, async || keys(&redis, pattern).await == 0).await;
         }
     }
     assert_sold(&server.audit("p").await, 2);
 }
 
 #[tokio::test]
-async fn a_reply_stays_while_its_ticket_can_be_delivered_again() {
+async fn reply_is_retained_while_its_ticket_can_be_redelivered() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 9).await;
-    server.post_once(BUY, "key").await.ended("sold");
+    server.post_with_key(BUY, "key").await.assert_outcome("sold");
     assert_eq!(keys(&redis, "answer:*").await, 1, "the client may retry with its key");
     // The reply is read only after a later election: the ticket's server is stopped meanwhile.
     let other = redis.server(&[]);
@@ -42,14 +42,14 @@ async fn a_reply_stays_while_its_ticket_can_be_delivered_again() {
         until("the ticket is queued", async || keys(&redis, "queue:*").await == 1).await;
         server.signal(Signal::SIGSTOP);
         redis.release("p").await;
-        other.post(BUY).await.ended("sold");
+        other.post(BUY).await.assert_outcome("sold");
         until("its reply is deleted", async || keys(&redis, "answer:*").await == 2).await;
         let () = redis.send(&["INCR", "fence:p"]).await;
         server.signal(Signal::SIGCONT);
     };
-    server.post_and(BUY, elections).await.ended("sold");
+    server.post_while(BUY, elections).await.assert_outcome("sold");
     // Acknowledgements are sent in order, so the next one shows that this one was processed.
-    server.post(BUY).await.ended("sold");
+    server.post(BUY).await.assert_outcome("sold");
     until("a reply is deleted", async || keys(&redis, "answer:*").await < 3).await;
     assert_eq!(keys(&redis, "answer:*").await, 2, "another consumer may have the ticket");
     assert_sold(&server.audit("p").await, 4);
@@ -63,7 +63,7 @@ async fn a_purchase_does_not_wait_for_its_acknowledgement() {
     // Only the acknowledgement has these two keys in a row.
     proxy.hold_at("fence:p\r\n$7\r\nqueue:p");
     let both = async { tokio::join!(server.post(BUY), proxy.held()).0 };
-    time::timeout(DEADLINE, both).await.unwrap().ended("sold");
+    time::timeout(DEADLINE, both).await.unwrap().assert_outcome("sold");
     proxy.pass();
     until("the reply is deleted", async || keys(&redis, "answer:*").await == 0).await;
 }
@@ -88,7 +88,9 @@ async fn a_consumer_that_cannot_remove_a_ticket_resigns() {
     redis.release("p").await;
     let mut tokens = Vec::new();
     for buyer in buyers {
-        tokens.push(Reply::to(buyer).await.ended("sold").json["fencing_token"].as_u64().unwrap());
+        tokens.push(
+            Reply::to(buyer).await.assert_outcome("sold").json["fencing_token"].as_u64().unwrap(),
+        );
         proxy.pass();
     }
     assert!(tokens[0] < tokens[2], "{tokens:?}");

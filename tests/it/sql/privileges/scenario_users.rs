@@ -1,14 +1,14 @@
 //! The privileges that `anomaly` and `charge` need beyond those for selling.
 
 use crate::support::{
-    binary::{command, found, output, text},
+    binary::{command, expect_report, output, text},
     cpu_budget::{Share, reserve},
     redis_acl,
     redis_server::Redis,
     repository,
     sql_database::Database,
     sql_servers::{MySql, Postgres},
-    sql_users::{documented, newcomer},
+    sql_users::{create_user, documented_statements},
 };
 
 const SECTION: &str = "MySQL and MariaDB";
@@ -21,11 +21,13 @@ async fn missing_privileges_are_named_and_nothing_is_left_behind() {
     let (redis, postgres, mysql) =
         tokio::join!(Redis::start(), Postgres::shared(), MySql::shared());
     let database = Database::MySql(mysql.clone());
-    let (user, name) = newcomer(&database, SECTION).await;
-    let grant = async |begin| database.run(&documented(SECTION, begin, &user, &name)).await;
+    let (user, name) = create_user(&database, SECTION).await;
+    let grant =
+        async |begin| database.run(&documented_statements(SECTION, begin, &user, &name)).await;
     grant("GRANT SELECT").await;
     grant("GRANT CREATE").await;
-    let (redis_url, mysql_url) = (redis_acl::guarded(&redis).await, database.url_of(&user));
+    let (redis_url, mysql_url) =
+        (redis_acl::create_restricted_user(&redis).await, database.url_of(&user));
     let scenario = |arguments: &[&str]| {
         let mut scenario = command(&[arguments, &["--json"]].concat());
         scenario.env("REDIS_URL", &redis_url).env("LOCKLAB_REDIS_PREFIX", "shop:");
@@ -55,6 +57,6 @@ async fn missing_privileges_are_named_and_nothing_is_left_behind() {
     let commands = before.rsplit('`').next().unwrap().split(' ');
     let acl: Vec<&str> = ["ACL", "SETUSER", "shop"].into_iter().chain(commands).collect();
     let () = redis.send(&acl).await;
-    found(scenario(&["charge"])).await;
-    found(scenario(&["anomaly", "stale-snapshot", "lost-get-lock"])).await;
+    expect_report(scenario(&["charge"])).await;
+    expect_report(scenario(&["anomaly", "stale-snapshot", "lost-get-lock"])).await;
 }

@@ -8,11 +8,11 @@ use tokio::time::{Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     foreign_holder::held,
     held_purchase::hold_at,
     locklab_server::{Reply, Server, assert_sold, until},
-    sql_admin::Side,
+    sql_admin::SqlAdmin,
 };
 
 /// The strategies whose buyers can wait while they occupy a database connection.
@@ -31,9 +31,9 @@ async fn buy(server: &Server, products: &[impl AsRef<str>], query: &str) -> Repl
 #[tokio::test]
 #[ignore = "slow"]
 async fn waiters_leave_connections_for_other_products() {
-    let farm = Farm::with_databases().await;
+    let backends = Backends::with_databases().await;
     for Strategy { name: lock, family, .. } in waiting_in_sql() {
-        let server = farm.server(&["--postgres-pool-size", "6", "--mysql-pool-size", "6"]);
+        let server = backends.server(&["--postgres-pool-size", "6", "--mysql-pool-size", "6"]);
         let name = |product: &str| format!("{product}-{lock}");
         let (hot, free) = ([name("x"), name("y")], name("free"));
         let firsts: Vec<_> = (0..6).map(|number| name(&format!("a{number}"))).collect();
@@ -45,19 +45,19 @@ async fn waiters_leave_connections_for_other_products() {
                 "/purchase?product={product}&lock={lock}&ttl=60s&fault=pause:60s@work"
             ));
         }
-        server.stands_still(2).await;
+        server.wait_for_paused(2).await;
         let query = format!("lock={lock}&retry=notify&wait=60s");
         let singles = hot.iter().cycle().take(14).map(|product| vec![product]);
         let carts: Vec<_> = singles.chain(firsts.iter().map(|it| vec![it, &hot[0]])).collect();
         let other = async {
-            server.has_in_flight(22).await;
+            server.wait_for_in_flight(22).await;
             if *family == Family::Lock {
-                server.has_waiters(lock, 20).await;
+                server.wait_for_waiters(lock, 20).await;
             }
             for retry in ["none", "notify", "fifo"] {
                 buy(&server, &[&free], &format!("lock={lock}&retry={retry}&ttl=60s"))
                     .await
-                    .ended("sold");
+                    .assert_outcome("sold");
             }
         };
         tokio::select! {
@@ -73,8 +73,8 @@ async fn waiters_leave_connections_for_other_products() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn carts_do_not_starve_each_other() {
-    let farm = Farm::with_databases().await;
-    let server = farm.server(&["--postgres-pool-size", "3", "--mysql-pool-size", "3"]);
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&["--postgres-pool-size", "3", "--mysql-pool-size", "3"]);
     for Strategy { name: lock, .. } in waiting_in_sql() {
         let products: Vec<_> = (0..8).map(|number| format!("{lock}-{number}")).collect();
         for product in &products {
@@ -86,7 +86,7 @@ async fn carts_do_not_starve_each_other() {
             let query = format!("lock={lock}&retry={retry}&ttl=60s&wait=60s&delay=10ms");
             for carts in [&same[..], &disjoint, &mixed] {
                 for reply in join_all(carts.iter().map(|cart| buy(&server, cart, &query))).await {
-                    reply.ended("sold");
+                    reply.assert_outcome("sold");
                 }
             }
         }
@@ -98,16 +98,16 @@ async fn carts_do_not_starve_each_other() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn deadlocked_carts_both_sell() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&[]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server = admin.backends.server(&[]);
         server.reset_each(&["p", "q"], 9).await;
         let query = "order=given&retry=notify&wait=60s&ttl=60s";
-        let query = format!("lock={}&{query}&{}", side.lock, hold_at("acquire"));
+        let query = format!("lock={}&{query}&{}", admin.lock, hold_at("acquire"));
         let carts = [["p", "q"], ["q", "p"]];
         let replies = join_all(carts.iter().map(|cart| buy(&server, cart, &query)));
         // In the second round, each cart holds its first lock.
         for reply in server.in_lockstep(2, 2, replies).await {
-            reply.ended("sold");
+            reply.assert_outcome("sold");
         }
         assert_sold(&server.audit("p").await, 2);
     }))
@@ -119,13 +119,13 @@ async fn deadlocked_carts_both_sell() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_waiting_cart_keeps_and_loses_its_first_lock() {
-    join_all(Side::both().await.map(async |side| {
-        let server = side.farm.server(&[]);
+    join_all(SqlAdmin::both().await.map(async |admin| {
+        let server = admin.backends.server(&[]);
         server.reset_each(&["p", "q"], 9).await;
-        let stranger = side.foreigner("q").await;
-        let query = format!("lock={}&retry=notify&max_retries=0", side.lock);
+        let foreign_session = admin.foreign_session("q").await;
+        let query = format!("lock={}&retry=notify&max_retries=0", admin.lock);
         let renewed =
-            format!("locklab_lock_renewals_total{{lock=\"{}\",outcome=\"renewed\"}}", side.lock);
+            format!("locklab_lock_renewals_total{{lock=\"{}\",outcome=\"renewed\"}}", admin.lock);
         for end in ["client", "force", "reset", "timeout"] {
             let query = match end {
                 // The first renewal is due after a third of the TTL.
@@ -135,7 +135,7 @@ async fn a_waiting_cart_keeps_and_loses_its_first_lock() {
             };
             let mut cart = Box::pin(buy(&server, &["p", "q"], &query));
             let act = async {
-                side.waiter().await;
+                admin.waiter().await;
                 match end {
                     "client" => {
                         until("it renews", async || server.metric(&renewed).await > 0.0).await;
@@ -150,20 +150,20 @@ async fn a_waiting_cart_keeps_and_loses_its_first_lock() {
                 }
             };
             match end {
-                "timeout" => drop(cart.as_mut().await.ended("busy")),
+                "timeout" => drop(cart.as_mut().await.assert_outcome("busy")),
                 "client" => tokio::select! {
                     reply = cart.as_mut() => panic!("{}", reply.text),
                     () = act => {}
                 },
-                _ => drop(tokio::join!(cart.as_mut(), act).0.ended("busy")),
+                _ => drop(tokio::join!(cart.as_mut(), act).0.assert_outcome("busy")),
             }
             drop(cart);
-            let is_clean = async || !side.is_locked().await && side.waiting().await == 0;
-            until(&format!("{}, {end}: nothing is left", side.lock), is_clean).await;
-            server.idle().await;
+            let is_clean = async || !admin.is_locked().await && admin.waiting().await == 0;
+            until(&format!("{}, {end}: nothing is left", admin.lock), is_clean).await;
+            server.wait_until_idle().await;
         }
-        stranger.release().await;
-        buy(&server, &["p", "q"], &format!("lock={}", side.lock)).await.ended("sold");
+        foreign_session.release().await;
+        buy(&server, &["p", "q"], &format!("lock={}", admin.lock)).await.assert_outcome("sold");
     }))
     .await;
 }
@@ -171,11 +171,11 @@ async fn a_waiting_cart_keeps_and_loses_its_first_lock() {
 /// A pool of two admits only the first caller of each name.
 #[tokio::test]
 async fn a_queued_cart_blocks_no_free_product() {
-    let (admission, gone) = (Admission::new(2), CancellationToken::new());
+    let (admission, cancel) = (Admission::new(2), CancellationToken::new());
     let deadline = Instant::now() + Duration::from_secs(30);
     let admit = |names: &[&str]| {
         let names = names.iter().map(|name| name.parse().unwrap()).collect();
-        Box::pin(admission.admit(names, deadline, &gone))
+        Box::pin(admission.admit(names, deadline, &cancel))
     };
     let holder = admit(&["hot"]).await.unwrap();
     let mut carts = Box::pin(join_all(

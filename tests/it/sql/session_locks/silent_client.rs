@@ -17,7 +17,7 @@ use locklab_shop::strategy::{server::Store, table::STRATEGIES};
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    backends::Farm,
+    backends::Backends,
     locklab_server::{Server, until},
     proxy::Proxy,
     sql_database::Database,
@@ -29,14 +29,14 @@ use crate::support::{
 /// theirs for longer than that takes, and so does a silent one whose ttl is longer.
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
-async fn a_silent_holder_is_ended_and_a_live_one_is_not() {
-    let farm = Farm::with_mysql().await;
-    let url = &farm.mysql.url;
+async fn only_an_unresponsive_holder_is_disconnected() {
+    let backends = Backends::with_mysql().await;
+    let url = &backends.mysql.url;
     let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
     let proxy = Proxy::start(address).await;
-    let (redis, behind) = (farm.redis.url(), url.replace(address, &proxy.address));
-    let silent = Server::start(&["--redis-url", &redis, "--mysql-url", &behind]);
-    let live = farm.server(&[]);
+    let (redis, proxied_url) = (backends.redis.url(), url.replace(address, &proxy.address));
+    let silent = Server::start(&["--redis-url", &redis, "--mysql-url", &proxied_url]);
+    let live = backends.server(&[]);
     let holds = STRATEGIES.iter().filter(|row| row.has_lock() || row.locks_rows());
     let locks: Vec<_> = holds.filter(|row| row.store == Store::MySql).map(|row| row.name).collect();
     let mut cases = vec![("mysql-lock", "none", "600s")];
@@ -48,19 +48,19 @@ async fn a_silent_holder_is_ended_and_a_live_one_is_not() {
         live.reset_for(lock, &format!("{lock}-{retry}-{ttl}"), 9).await;
         silent.begin(&format!("{}&retry={retry}&ttl={ttl}&fault=pause:60s@work", buy(case)));
     }
-    silent.stands_still(cases.len().try_into().unwrap()).await;
+    silent.wait_for_paused(cases.len().try_into().unwrap()).await;
     proxy.hold_at("");
     let working = locks.iter().map(async |lock| {
         live.reset_for(lock, lock, 9).await;
         let path = format!("/purchase?product={lock}&lock={lock}&ttl=15s&delay=23s");
-        live.post(&path).await.ended("sold");
+        live.post(&path).await.assert_outcome("sold");
     });
     join_all(working).await;
     for &case in &cases[1..] {
         let path = format!("{}&wait=1s", buy(case));
         until(&path, async || live.post(&path).await.outcome() == "sold").await;
     }
-    live.post(&buy(cases[0])).await.ended("busy");
+    live.post(&buy(cases[0])).await.assert_outcome("busy");
 }
 
 /// The session's id, its `wait_timeout` and its `innodb_lock_wait_timeout`.
@@ -111,8 +111,9 @@ async fn an_autocommit_write_does_not_inherit_a_transactions_lock_wait() {
         let mut session = client.session_soon().await.unwrap();
         let write = "SET @lock_wait = @@SESSION.innodb_lock_wait_timeout";
         session.change(Duration::ZERO, Op::Write, write, &[]).await.unwrap();
-        let seen = session.rows::<(i64,)>(Op::Read, "SELECT CAST(@lock_wait AS SIGNED)", &[]).await;
-        assert_eq!(seen.unwrap(), [(initial,)], "after a transaction that waits {wait_s} s");
+        let observed =
+            session.rows::<(i64,)>(Op::Read, "SELECT CAST(@lock_wait AS SIGNED)", &[]).await;
+        assert_eq!(observed.unwrap(), [(initial,)], "after a transaction that waits {wait_s} s");
     }
 }
 
@@ -157,16 +158,16 @@ async fn an_idle_connection_regains_its_long_timeout() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
 async fn the_heartbeat_is_a_statement() {
-    let farm = Farm::with_mysql().await;
-    let url = &farm.mysql.url;
+    let backends = Backends::with_mysql().await;
+    let url = &backends.mysql.url;
     let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
     let proxy = Proxy::start(address).await;
-    let behind = url.replace(address, &proxy.address) + "?sslmode=disabled";
-    let redis = farm.redis.url();
-    let server = Server::start(&["--redis-url", &redis, "--mysql-url", &behind]);
+    let proxied_url = url.replace(address, &proxy.address) + "?sslmode=disabled";
+    let redis = backends.redis.url();
+    let server = Server::start(&["--redis-url", &redis, "--mysql-url", &proxied_url]);
     server.reset_for("mysql-row", "p", 9).await;
     proxy.hold_at("DO 0");
     let heartbeat = time::timeout(DEADLINE, proxy.held());
     let path = "/purchase?product=p&lock=mysql-row&fault=pause:60s@work";
-    server.hang_up_after(path, heartbeat).await.expect("no statement was sent");
+    server.disconnect_after(path, heartbeat).await.expect("no statement was sent");
 }

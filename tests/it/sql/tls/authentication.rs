@@ -3,7 +3,7 @@
 use crate::support::{
     locklab_server::Server,
     log_reader::log,
-    sql_database::sells,
+    sql_database::assert_sells,
     sql_servers::{MySql, Postgres},
 };
 
@@ -16,23 +16,23 @@ async fn a_first_mysql_login_succeeds_or_names_the_cause() {
     let socket: String = mysql.fetch("SELECT @@socket").await;
     let has_cache = !mysql.fetch::<String>("SELECT VERSION()").await.contains("MariaDB");
     let database = mysql.url.rsplit_once('/').unwrap().1;
-    let ways = [
+    let modes = [
         "ssl-mode=PREFERRED".to_owned(),
         "ssl-mode=DISABLED".to_owned(),
         format!("socket={socket}"),
         format!("socket={socket}&ssl-mode=DISABLED"),
     ];
-    for (number, way) in ways.iter().enumerate() {
+    for (number, mode) in modes.iter().enumerate() {
         let user = format!("{}{number}", &database[..20]);
         let create = format!("CREATE USER {user} IDENTIFIED BY 'secret'");
         mysql.run(&format!("{create}; GRANT ALL ON {database}.* TO {user}")).await;
-        let mut url = format!("{}?{way}", mysql.url.replace("root@", &format!("{user}:secret@")));
-        if has_cache && way.contains('&') {
-            let server = Server::begin_to_serve(&["--mysql-url", &url]).await;
-            server.says_against("mysql-row", "caching_sha2_password").await;
+        let mut url = format!("{}?{mode}", mysql.url.replace("root@", &format!("{user}:secret@")));
+        if has_cache && mode.contains('&') {
+            let server = Server::start_async(&["--mysql-url", &url]).await;
+            server.wait_for_reason("mysql-row", "caching_sha2_password").await;
             url = url.replace("DISABLED", "REQUIRED");
         }
-        sells(&["--mysql-url", &url], "mysql-row").await;
+        assert_sells(&["--mysql-url", &url], "mysql-row").await;
     }
 }
 
@@ -50,8 +50,8 @@ async fn a_removed_authentication_plugin_is_named_with_a_fix() {
     let create = format!("CREATE USER {user}; GRANT ALL ON {database}.* TO {user}");
     mysql.run(&format!("{create}; UPDATE {change} WHERE user = '{user}'; FLUSH PRIVILEGES")).await;
     let url = mysql.url.replace("root@", &format!("{user}:secret@"));
-    let server = Server::begin_to_serve(&["--mysql-url", &url]).await;
-    server.says_against("mysql-row", "IDENTIFIED WITH caching_sha2_password").await;
+    let server = Server::start_async(&["--mysql-url", &url]).await;
+    server.wait_for_reason("mysql-row", "IDENTIFIED WITH caching_sha2_password").await;
 }
 
 /// Such URLs keep working, but the log says which protection is off.
@@ -59,8 +59,8 @@ async fn a_removed_authentication_plugin_is_named_with_a_fix() {
 async fn protections_that_are_not_enforced_are_named() {
     let postgres = Postgres::shared().await;
     let url = format!("{}?require_auth=md5&gssencmode=require", postgres.url);
-    let server = Server::start_unread(&["--postgres-url", &url]);
-    server.offers("postgres-row").await;
+    let server = Server::start_with_log(&["--postgres-url", &url]);
+    server.wait_until_available("postgres-row").await;
     let log = log(server).await;
     for parameter in ["require_auth", "gssencmode"] {
         assert!(log.contains(&format!("{parameter} is not supported, so this protection is off")));
