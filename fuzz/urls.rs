@@ -18,6 +18,8 @@ fuzz_target!(|text: &str| {
     black_box(sql::is_url(Dialect::MySql, text));
     black_box(text.parse::<Hosts>().is_ok());
     let endpoints = text.split(',').map(str::to_owned).collect();
-    let (user_file, tls, timeout) = (None, TlsFiles::default(), Duration::ZERO);
+    let user_file = None;
+    let tls = TlsFiles::default();
+    let timeout = Duration::ZERO;
     black_box(EtcdOptions { endpoints, user_file, tls, timeout }.are_valid());
 });

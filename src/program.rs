@@ -115,7 +115,8 @@ fn runtime(cli: &Cli) -> io::Result<Runtime> {
 }
 
 async fn run_command(cli: Cli, check_args: Option<&ArgMatches>) -> ExitCode {
-    let (config, command) = (cli.config, cli.command.unwrap_or(Command::Serve));
+    let config = cli.config;
+    let command = cli.command.unwrap_or(Command::Serve);
     let result = match command {
         Command::Serve => match check_args {
             Some(args) => {

@@ -18,7 +18,8 @@ pub use locklab_scenarios::{ScenarioError, run};
 /// Dropping the future ends the running race and its processes.
 pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
     if u64::from(config.history) < BUYERS_MAX {
-        let (retained, needed) = (config.history, BUYERS_MAX);
+        let retained = config.history;
+        let needed = BUYERS_MAX;
         lab.races().refuse(format!(
             "this server keeps only {retained} history records per product, which is too few to \
              audit a race. Restart Locklab with --history {needed} or more"

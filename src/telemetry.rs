@@ -266,7 +266,8 @@ struct Collector {
 impl Collector {
     fn at(endpoint: &Url) -> Result<Self, TelemetryError> {
         let host = endpoint.host_str().ok_or(TelemetryError::Endpoint)?;
-        let (user, password) = (endpoint.username(), endpoint.password().unwrap_or_default());
+        let user = endpoint.username();
+        let password = endpoint.password().unwrap_or_default();
         let authorization = match (user, password) {
             ("", "") => None,
             _ => {

@@ -147,8 +147,10 @@ impl Connections {
     fn new(stop: CancellationToken) -> Self {
         let file_limit = raise_file_limit().unwrap_or(usize::MAX);
         let max = CONNECTIONS_MAX.min(file_limit / 4 * 3);
-        let (close_idle, close_all) = (CancellationToken::new(), CancellationToken::new());
-        let (open, tasks) = (Mutex::default(), TaskTracker::new());
+        let close_idle = CancellationToken::new();
+        let close_all = CancellationToken::new();
+        let open = Mutex::default();
+        let tasks = TaskTracker::new();
         Self { max, since: Instant::now(), open, tasks, stop, close_idle, close_all }
     }
 
@@ -163,7 +165,8 @@ impl Connections {
         };
         // This fails only if the client has already disconnected, which the connection notices too.
         stream.set_nodelay(true).ok();
-        let (permit, service) = (Arc::new(permit), service.clone());
+        let permit = Arc::new(permit);
+        let service = service.clone();
         let task_permit = Arc::clone(&permit);
         let service = service_fn(move |mut request: Request<Incoming>| {
             request.extensions_mut().insert(permit.connection.client);
@@ -291,7 +294,8 @@ impl ConnectionPermit {
         // An async function would store `response` twice, as argument and as awaited future. That
         // costs memory for every connection, and a copy for every request.
         response.map(|mut response| {
-            let (headers, (keep_alive, timeout)) = (response.headers_mut(), KEEP_ALIVE);
+            let headers = response.headers_mut();
+            let (keep_alive, timeout) = KEEP_ALIVE;
             if guard.0.connections.stop.is_cancelled() {
                 headers.insert(CONNECTION, HeaderValue::from_static("close"));
             }

@@ -28,7 +28,8 @@ pub(super) async fn serve(config: &Config, member: &MemberArgs) -> Result<(), Se
     let Some(server) = Server::open(config).await? else { return Ok(()) };
     // The supervisor's SIGTERM may be this process's second signal, and must not force an exit.
     server.signals.be_patient();
-    let (own, shared) = (shared_port::listen(member.own)?, shared_port::listen(config.listen)?);
+    let own = shared_port::listen(member.own)?;
+    let shared = shared_port::listen(config.listen)?;
     // An error means that the supervisor is gone, which the thread above notices.
     writeln!(io::stdout(), "{READY_LINE}").ok();
     let serve = async |lab: &crate::lab::HttpLab| -> Instant {

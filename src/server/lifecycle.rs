@@ -52,7 +52,8 @@ impl Server {
         config: &Config,
         serve: impl AsyncFnOnce(&HttpLab) -> Instant,
     ) -> Result<(), ServerError> {
-        let (lab, stop) = (Arc::new(self.lab), self.signals.first.clone());
+        let lab = Arc::new(self.lab);
+        let stop = self.signals.first.clone();
         // Boxed, because deeply nested futures exceed the compiler's recursion limit.
         let races = Box::pin(async {
             scenario::host(Arc::clone(&lab), config, stop).await;

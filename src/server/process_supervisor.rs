@@ -141,7 +141,8 @@ impl Slot<'_> {
     /// Keeps a process running until shutdown, restarting it if it exits. Returns whether the last
     /// one exited cleanly.
     async fn monitor(mut self, mut process: Process) -> bool {
-        let (stop, mut backoff) = (self.group.stop.clone(), BACKOFF);
+        let stop = self.group.stop.clone();
+        let mut backoff = BACKOFF;
         loop {
             let started_at = Instant::now();
             let Some(exit) = stop.run_until_cancelled(process.wait_for_exit()).await else {
@@ -150,7 +151,8 @@ impl Slot<'_> {
             if started_at.elapsed() > BACKOFF_RESET {
                 backoff = BACKOFF;
             }
-            let (server, pid) = (self.number, process.pid.as_raw());
+            let server = self.number;
+            let pid = process.pid.as_raw();
             let how = exit.map_or_else(|error| error.to_string(), |status| status.to_string());
             tracing::error!(server, pid, how, "server process exited; restarting it");
             let restarting = stop.run_until_cancelled(self.restart(&mut backoff));

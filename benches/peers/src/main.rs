@@ -66,7 +66,8 @@ async fn main() -> Result<(), Failure> {
     let closing = CancellationToken::new();
     let releasing = tokio::spawn(task.run(closing.clone()));
     let manager = LockManager::without_metrics(SafeLock::new(Arc::new(client)), releases);
-    let (name, options): (Name, _) = ("peers".parse()?, LeaseOptions::with_ttl(TTL));
+    let name: Name = "peers".parse()?;
+    let options = LeaseOptions::with_ttl(TTL);
     let patience = RetryOptions::default();
     let ours = async || -> Result<(), Failure> {
         let acquired = manager.acquire(&name, &options, &patience).await?;
@@ -111,14 +112,17 @@ fn named(package: &str) -> String {
 /// The median of all rounds, with the least and the most.
 fn cell(mut rounds: Vec<f64>, digits: usize) -> String {
     rounds.sort_by(f64::total_cmp);
-    let (least, median, most) = (rounds[0], rounds[ROUNDS / 2], rounds[ROUNDS - 1]);
+    let least = rounds[0];
+    let median = rounds[ROUNDS / 2];
+    let most = rounds[ROUNDS - 1];
     format!("{median:.digits$} ({least:.digits$} to {most:.digits$})")
 }
 
 /// How many microseconds it takes to acquire and release: the median over a while. An average would
 /// also count the few times at which the machine did something else.
 async fn measure(pair: &impl AsyncFn() -> Result<(), Failure>) -> Result<f64, Failure> {
-    let (began, mut took) = (Instant::now(), Vec::new());
+    let began = Instant::now();
+    let mut took = Vec::new();
     while took.is_empty() || began.elapsed() < EACH {
         let started = Instant::now();
         pair().await?;

@@ -16,7 +16,8 @@ const SECONDS: [u32; 2] = [2, 8];
 /// k6's CPU time per purchase, in seconds.
 pub async fn cost() -> Result<f64, Cause> {
     let locklab = Locklab::start("0", &[], &[])?;
-    let (mut cpu, mut purchases) = (Vec::new(), Vec::new());
+    let mut cpu = Vec::new();
+    let mut purchases = Vec::new();
     for seconds in SECONDS {
         let before = (children_cpu()?, ended(&locklab).await?);
         let mut k6 = Command::new("k6");

@@ -49,9 +49,11 @@ async fn main() -> Result<ExitCode, Cause> {
 }
 
 async fn validate_model() -> Result<(), Cause> {
-    let (machine, minutes) = (servers::cores()?, settings::number("MINUTES", 6.0)?);
+    let machine = servers::cores()?;
+    let minutes = settings::number("MINUTES", 6.0)?;
     let strategies = settings::strategies(Strategy::is_safe_on_many)?;
-    let (began, all) = (Instant::now(), Duration::try_from_secs_f64(minutes * 60.0)?);
+    let began = Instant::now();
+    let all = Duration::try_from_secs_f64(minutes * 60.0)?;
     servers::pin_to_last_core(machine)?;
     let k6 = k6::cost().await.unwrap_or_else(|error| {
         eprintln!("k6: {error}");

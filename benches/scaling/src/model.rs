@@ -90,7 +90,9 @@ impl Purchase {
 
     /// The CPU limit of a group of programs. Each bit of `group` is a program.
     fn on_cores(&self, site: &Site, group: u32) -> Limit {
-        let (mut cores, mut seconds, mut names) = (0_u64, 0.0, Vec::new());
+        let mut cores = 0_u64;
+        let mut seconds = 0.0;
+        let mut names = Vec::new();
         for (program, name) in PROGRAMS.into_iter().enumerate() {
             if group & (1 << program) != 0 {
                 cores |= site.cores[program];

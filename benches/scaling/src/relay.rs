@@ -100,7 +100,8 @@ mod tests {
         assert_eq!((start, rest), ("redis://me:secret@", "0"));
         assert_eq!(ports("me:1@127.0.0.1:2181,127.0.0.1:2182/root"), [2181, 2182]);
         let mut client = TcpStream::connect(format!("{HOST}{relay}")).unwrap();
-        let (sent_at, mut response) = (Instant::now(), [0; 4]);
+        let sent_at = Instant::now();
+        let mut response = [0; 4];
         client.write_all(b"ping").unwrap();
         client.read_exact(&mut response).unwrap();
         assert!(&response == b"ping" && sent_at.elapsed() >= REMOTE, "{:?}", sent_at.elapsed());

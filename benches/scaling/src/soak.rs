@@ -66,8 +66,10 @@ impl Trend {
     /// grow. The 10% allows for buffers that fill late and then stay full.
     fn of(samples: &[f64]) -> Self {
         let fifth = samples.len() / 5;
-        let (early, late) = (&samples[..fifth], &samples[samples.len() - fifth..]);
-        let (first, last) = (median(early), median(late));
+        let early = &samples[..fifth];
+        let late = &samples[samples.len() - fifth..];
+        let first = median(early);
+        let last = median(late);
         let noise = quantile(early, 0.9).max(first * 1.1);
         // A failed purchase has infinite latency, which never counts as flat.
         let is_flat = last.is_finite() && last <= noise;
@@ -109,7 +111,8 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
     let servers = backend_host.variables()?;
     let locklab = Locklab::start(&cores, &[], &servers)?;
     time::sleep(SETTLE_TIME).await;
-    let (idle_memory, before) = (memory(&locklab)?, cpu(&locklab)?);
+    let idle_memory = memory(&locklab)?;
+    let before = cpu(&locklab)?;
     time::sleep(IDLE).await;
     let idle = (cpu(&locklab)? - before) / IDLE.as_secs_f64();
     let mut client_groups = Vec::new();
@@ -173,7 +176,8 @@ async fn load(
     client_groups: &mut [ClientGroup],
     all: Duration,
 ) -> Result<BTreeMap<String, Trend>, Cause> {
-    let (latencies, began) = (RefCell::new(Vec::new()), Instant::now());
+    let latencies = RefCell::new(Vec::new());
+    let began = Instant::now();
     // A strategy's clients arrive in a burst, or they would rarely contend.
     let apart = REQUEST_INTERVAL / u32::try_from(client_groups.len())?;
     let turns = client_groups.iter_mut().zip(0_u32..);
@@ -224,7 +228,8 @@ async fn wait(cores: &str, servers: &[(&str, String)]) -> Result<[f64; 3], Cause
     // One client may make seven eighths of these purchases.
     let locklab = Locklab::start(cores, &["--max-in-flight", "16000"], servers)?;
     time::sleep(SETTLE_TIME).await;
-    let (idle, at) = (memory(&locklab)?, locklab.address);
+    let idle = memory(&locklab)?;
+    let at = locklab.address;
     reset(at, StrategyId::Safe.row(), "soak-waiting").await?;
     // The buffers of a connection take memory once a request has used them.
     let clients = (0..WAITING).map(|number| async move {

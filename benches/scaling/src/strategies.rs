@@ -45,7 +45,8 @@ struct Results {
 }
 
 pub async fn run(page: Option<&str>) -> Result<(), Cause> {
-    let (strategies, rounds) = (settings::strategies(|_| true)?, settings::rounds(5)?);
+    let strategies = settings::strategies(|_| true)?;
+    let rounds = settings::rounds(5)?;
     let total = Duration::try_from_secs_f64(settings::number("MINUTES", 5.0)? * 60.0)?;
     let each = total / rounds / u32::try_from(strategies.len())?;
     let mut all = Vec::new();
@@ -171,7 +172,8 @@ mod tests {
         for row in STRATEGIES {
             let start = format!("| `{}`", row.name);
             let line = PAGE.lines().find(|line| line.starts_with(&start)).unwrap_or_default();
-            let (actual, needed) = (round_trips::actual(row).unwrap(), round_trips::needed(row));
+            let actual = round_trips::actual(row).unwrap();
+            let needed = round_trips::needed(row);
             let end = format!("| {actual} | {needed} |");
             assert!(line.ends_with(&end), "{start} must end with {end}; run `make bench`");
         }

@@ -55,7 +55,8 @@ pub fn publish(blocks: &[Block<'_>], page: Option<&str>) -> Result<(), Cause> {
 
 fn run(all: &[Measured], machine: u32) -> String {
     let rounds = all.iter().map(|it| it.rates[0].len());
-    let (min, max) = (rounds.clone().min().unwrap_or(0), rounds.max().unwrap_or(0));
+    let min = rounds.clone().min().unwrap_or(0);
+    let max = rounds.max().unwrap_or(0);
     format!("{} Figures are medians of {min} to {max} rounds (least to most).\n", place(machine))
 }
 

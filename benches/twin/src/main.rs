@@ -81,12 +81,14 @@ impl Shop {
             return Box::pin(self.postgres()?.buy(product, lock)).await;
         }
         let mut redis = self.redis.clone();
-        let (stock, ledger) = (format!("inventory:{product}"), format!("ledger:{product}"));
+        let stock = format!("inventory:{product}");
+        let ledger = format!("ledger:{product}");
         if lock == "atomic" {
             let sold: i64 = self.take.key(&stock).key(&ledger).invoke_async(&mut redis).await?;
             return Ok(json!({ "outcome": if sold > 0 { "sold" } else { "sold_out" } }));
         }
-        let (key, token) = (format!("lock:{product}"), format!("{:032x}", rand::random::<u128>()));
+        let key = format!("lock:{product}");
+        let token = format!("{:032x}", rand::random::<u128>());
         let generation: String =
             redis::cmd("HGET").arg(&ledger).arg("generation").query_async(&mut redis).await?;
         let mut acquire = redis::cmd("SET");

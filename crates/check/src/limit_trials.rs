@@ -173,7 +173,8 @@ async fn inject(
     if case.lock_keys().await?.is_empty() {
         return inconclusive("the lease expired before the fault was injected");
     }
-    let (age, ttl) = (renewed(case.profile, holder).elapsed(), case.profile.ttl);
+    let age = renewed(case.profile, holder).elapsed();
+    let ttl = case.profile.ttl;
     if must_renew(trial) && ttl.is_some_and(|ttl| age > ttl / 2) {
         return inconclusive("the holder used up half of its lease before it began to work");
     }
@@ -186,7 +187,8 @@ async fn inject(
 
 /// Waits until the lock's keys are gone, or have outlived [`LEASES`] TTLs.
 async fn await_expiry(case: &Case<'_>, trial: Trial, holder: &Worker) -> Measured<()> {
-    let (began, ttl) = (Instant::now(), case.profile.awaitable_ttl()?);
+    let began = Instant::now();
+    let ttl = case.profile.awaitable_ttl()?;
     while began.elapsed() < ttl.mul_f64(LEASES) {
         let polled = Instant::now();
         time::sleep(POLL).await;
@@ -228,7 +230,8 @@ async fn contender(case: &mut Case<'_>, injected: Instant) -> Measured<Option<Rc
 
 /// Confirms that the holder was subject to the fault, and to nothing else.
 fn check_fault(profile: &Profile, trial: Trial, holder: &Worker, since: Instant) -> Measured<()> {
-    let (history, ttl) = (holder.get(History::clone), profile.ttl.unwrap_or_default());
+    let history = holder.get(History::clone);
+    let ttl = profile.ttl.unwrap_or_default();
     if let Some(violation) = history.violation {
         return inconclusive(violation);
     }

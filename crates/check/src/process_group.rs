@@ -72,8 +72,10 @@ impl Process {
             .stderr(Stdio::null())
             .spawn()?;
 
-        let (status, output) = (Arc::new(Mutex::new(None)), Arc::default());
-        let (mut tasks, exit_status) = (JoinSet::new(), Arc::clone(&status));
+        let status = Arc::new(Mutex::new(None));
+        let output = Arc::default();
+        let mut tasks = JoinSet::new();
+        let exit_status = Arc::clone(&status);
         tasks.spawn(keep_tail(reader, Arc::clone(&output)));
         tasks.spawn(async move {
             let status = child.wait().await.ok();

@@ -229,7 +229,8 @@ impl<'a> Record<'a> {
 
     /// Names the cause of an overlap. `group` ends with the worker that entered last.
     fn overlap(&self, sections: &[Section<'_>], group: &[&Section<'_>]) -> Violation {
-        let (holder, intruder) = (group[group.len() - 2], group[group.len() - 1]);
+        let holder = group[group.len() - 2];
+        let intruder = group[group.len() - 1];
         let first = group.iter().min_by_key(|section| section.granted()).unwrap_or(&holder);
         let name = intruder.worker.name;
         let at = intruder.from;

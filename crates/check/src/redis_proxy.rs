@@ -87,7 +87,8 @@ pub(crate) async fn serve(
         let mut is_admitted = false;
         history.send_modify(|it| is_admitted = admit(it));
         if is_admitted {
-            let (keyspace, history) = (Arc::clone(&keyspace), history.clone());
+            let keyspace = Arc::clone(&keyspace);
+            let history = history.clone();
             connections.spawn(async move {
                 let closed = Relay::run(client, &keyspace, &history).await;
                 history.send_modify(|it| {
@@ -134,7 +135,8 @@ async fn accept(
 /// Binds the address of a closed listener. A worker that is being spawned keeps a copy of that
 /// listener open until its `exec`.
 async fn rebind(address: SocketAddr) -> io::Result<TcpSocket> {
-    let (socket, deadline) = (TcpSocket::new_v4()?, Instant::now() + REPLY_TIMEOUT);
+    let socket = TcpSocket::new_v4()?;
+    let deadline = Instant::now() + REPLY_TIMEOUT;
     socket.set_reuseaddr(true)?;
     loop {
         match socket.bind(address) {
@@ -181,7 +183,8 @@ impl<'a> Relay<'a> {
                 "could not be connected to the temporary Redis server: {error}"
             ))
         })?;
-        let (client, server) = (Connection::new(client), Connection::new(server));
+        let client = Connection::new(client);
+        let server = Connection::new(server);
         let mut relay =
             Self { client, server, keyspace, history, is_subscribed: false, transaction: None };
         loop {

@@ -112,7 +112,9 @@ impl<'a> Search<'a> {
             for plan in batch {
                 let numbers = if plan.needs_patience() { &mut self.patient } else { &mut quick };
                 numbers.push(self.started);
-                let (context, free, number) = (self.context, self.free, self.started);
+                let context = self.context;
+                let free = self.free;
+                let number = self.started;
                 self.running.push(
                     async move {
                         let run = run_conclusively(context, &plan, free).await;
@@ -147,7 +149,8 @@ impl<'a> Search<'a> {
 
     /// Keeps the shortest finding of each trial that happens again when its schedule is replayed.
     async fn replay_findings(&mut self) {
-        let (context, free) = (self.context, self.free);
+        let context = self.context;
+        let free = self.free;
         let suspects = std::mem::take(&mut self.results.suspects);
         let replays =
             suspects.into_iter().filter(|(trial, _)| !self.results.findings.contains_key(trial));

@@ -59,8 +59,8 @@ impl Worker {
         let history = watch::Sender::new(history);
         let relay = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let http = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
-        let (address, prefix) =
-            (relay.local_addr()?, format!("/{}", OwnerToken::random().as_str()));
+        let address = relay.local_addr()?;
+        let prefix = format!("/{}", OwnerToken::random().as_str());
         let variables = [
             ("LOCKLAB", format!("http://{}{prefix}", http.local_addr()?)),
             ("REDIS_URL", redis.url(address)),

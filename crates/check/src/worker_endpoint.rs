@@ -29,7 +29,8 @@ pub(crate) async fn serve(listener: TcpListener, prefix: String, history: Shared
             history.send_modify(|it| it.reached_limit = Some(limit));
             connections.join_next().await;
         }
-        let (prefix, history) = (prefix.clone(), history.clone());
+        let prefix = prefix.clone();
+        let history = history.clone();
         let service = service_fn(move |request: Request<Incoming>| {
             respond(request.uri().clone(), prefix.clone(), history.clone())
         });

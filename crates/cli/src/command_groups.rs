@@ -28,8 +28,8 @@ const OTHER: &str = "Other";
 
 /// Sets a help template that lists every visible subcommand with its summary.
 pub(super) fn with_grouped_help(command: Command) -> Command {
-    let (header, literal) =
-        (*command.get_styles().get_header(), *command.get_styles().get_literal());
+    let header = *command.get_styles().get_header();
+    let literal = *command.get_styles().get_literal();
     let line = |name: &str, summary: &str| format!("  {literal}{name:<13}{literal:#} {summary}\n");
     let group = |heading: &str, names: &[&str]| {
         let mut text = format!("\n{header}{heading}:{header:#}\n");

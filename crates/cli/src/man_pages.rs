@@ -32,7 +32,8 @@ impl CompletionsArgs {
     /// The completion script for the shell.
     #[must_use]
     pub fn script(&self, command_line: &Command) -> Vec<u8> {
-        let (mut command, mut script) = (public(command_line), Vec::new());
+        let mut command = public(command_line);
+        let mut script = Vec::new();
         let name = command.get_name().to_owned();
         clap_complete::generate(self.shell, &mut command, name, &mut script);
         script

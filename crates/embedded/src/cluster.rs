@@ -55,7 +55,8 @@ pub async fn start() -> Result<SentinelGroup, EmbeddedError> {
     for node in configured {
         servers.push(node.wait_until_ready(is_ready).await?);
     }
-    let (password, hosts) = (spec.password.as_str(), hosts.join(","));
+    let password = spec.password.as_str();
+    let hosts = hosts.join(",");
     Ok(SentinelGroup { servers, url: format!("redis+cluster://default:{password}@{hosts}") })
 }
 
@@ -78,7 +79,8 @@ async fn node(spec: &RedisSpec) -> Result<Embedded, EmbeddedError> {
 async fn form_cluster(nodes: &[Embedded]) -> io::Result<Vec<String>> {
     let (_, bus): (String, String) = ask(&nodes[0], &["CONFIG", "GET", "cluster-port"]).await?;
     let first = nodes[0].address();
-    let (ip, port) = (first.ip().to_string(), first.port().to_string());
+    let ip = first.ip().to_string();
+    let port = first.port().to_string();
     let meet = ["CLUSTER", "MEET", &ip, &port, &bus];
     let mut ids = Vec::with_capacity(PRIMARIES);
     for (index, node) in nodes.iter().enumerate() {

@@ -32,7 +32,8 @@ pub async fn start(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
 
 async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
     // The names of the members contain a random token, so that no other cluster has them.
-    let (token, mut addresses) = (OwnerToken::random(), Vec::with_capacity(members));
+    let token = OwnerToken::random();
+    let mut addresses = Vec::with_capacity(members);
     for member in 0..members {
         let name = format!("{}-{member}", token.as_str());
         addresses.push((name, free_address(PROGRAM)?, free_address(PROGRAM)?));
@@ -41,11 +42,13 @@ async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
         addresses.iter().map(|(name, _, peer)| format!("{name}=http://{peer}")).collect();
     let cluster = cluster.join(",");
     let spawned = addresses.iter().map(|(name, address, peer)| {
-        let (cluster, token) = (cluster.clone(), token.as_str());
+        let cluster = cluster.clone();
+        let token = token.as_str();
         async move {
             let folder = folder(PROGRAM)?;
             let data = folder.path().join("data").display().to_string();
-            let (client, peer) = (format!("http://{address}"), format!("http://{peer}"));
+            let client = format!("http://{address}");
+            let peer = format!("http://{peer}");
             let arguments = [
                 ["--name", name],
                 ["--data-dir", &data],
@@ -86,7 +89,8 @@ async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
 /// # Errors
 /// The cluster rejected a command, or did not respond.
 pub async fn close(members: &[Embedded]) -> Result<String, EmbeddedError> {
-    let (password, owner) = (OwnerToken::random(), OwnerToken::random());
+    let password = OwnerToken::random();
+    let owner = OwnerToken::random();
     let close = async {
         let urls: Vec<String> = members.iter().map(Embedded::url).collect();
         let mut client = Client::connect(urls, None).await?;

@@ -151,8 +151,9 @@ impl Embedded {
             time::sleep(Duration::from_millis(10)).await;
         }
         let has_ended = !self.guard.is_running();
-        let (program, port, log) =
-            (self.program, self.address.port(), relevant_log_lines(&self.log()));
+        let program = self.program;
+        let port = self.address.port();
+        let log = relevant_log_lines(&self.log());
         self.stop().await;
         Err(EmbeddedError::Silent { program, has_ended, port, log })
     }
@@ -243,7 +244,8 @@ impl Embedded {
 /// one that fills the folder of MariaDB with a page of advice.
 fn relevant_log_lines(log: &str) -> String {
     let lines: Vec<&str> = log.lines().filter(|line| !line.trim().is_empty()).collect();
-    let (last, mut errors) = (lines.len().saturating_sub(LOG_LINES), 0);
+    let last = lines.len().saturating_sub(LOG_LINES);
+    let mut errors = 0;
     let relevant = lines.iter().enumerate().filter(|(number, line)| {
         let line = line.to_lowercase();
         let is_error = ERROR_KEYWORDS.iter().any(|word| line.contains(word));
@@ -311,8 +313,10 @@ mod tests {
         for (command, describe_failure) in
             [(["sleep", "0"], "exited"), (["sleep", "60"], "was not ready")]
         {
-            let (address, folder) = (free_address("sleep").unwrap(), folder("sleep").unwrap());
-            let (url, command) = (String::new(), command.map(str::to_owned));
+            let address = free_address("sleep").unwrap();
+            let folder = folder("sleep").unwrap();
+            let url = String::new();
+            let command = command.map(str::to_owned);
             let server =
                 Embedded::spawn([], "sleep", address, url, StopMode::Kill, folder, &command).await;
             let server = server.unwrap();

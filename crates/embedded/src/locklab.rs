@@ -24,7 +24,8 @@ async fn start_once(
 ) -> Result<Embedded, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program: PROGRAM, source };
     let program = program().map_err(failed)?.display().to_string();
-    let (address, folder) = (free_address(PROGRAM)?, folder(PROGRAM)?);
+    let address = free_address(PROGRAM)?;
+    let folder = folder(PROGRAM)?;
     let command = [program, "--listen".to_owned(), address.to_string()];
     let url = format!("http://{address}");
     // Variables with an empty value count as not set.

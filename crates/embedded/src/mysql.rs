@@ -124,7 +124,8 @@ async fn start_once(
     settings: &[&str],
 ) -> Result<Embedded, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program, source };
-    let (address, folder) = (free_address(program)?, folder(program)?);
+    let address = free_address(program)?;
+    let folder = folder(program)?;
     // In a container there may be no such user. Then the server runs as root.
     let account = Account::instead_of_root(SYSTEM_USER);
     let as_root = if account.is_none() { vec!["--user=root".to_owned()] } else { Vec::new() };

@@ -66,7 +66,8 @@ async fn start_once(
     account: &Account,
 ) -> Result<Embedded, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program: PROGRAM, source };
-    let (address, folder) = (free_address(PROGRAM)?, folder(PROGRAM)?);
+    let address = free_address(PROGRAM)?;
+    let folder = folder(PROGRAM)?;
     let file = account.folder(folder.path()).map_err(failed)?.join("pgbouncer.ini");
     let file = file.display().to_string();
     let mode: &str = pool_mode.into();

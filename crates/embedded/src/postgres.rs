@@ -174,7 +174,8 @@ async fn launch_once(
     origin: &Origin<'_>,
 ) -> Result<Embedded, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program: PROGRAM, source };
-    let (address, folder) = (free_address(PROGRAM)?, folder(PROGRAM)?);
+    let address = free_address(PROGRAM)?;
+    let folder = folder(PROGRAM)?;
     let data = account.folder(folder.path()).map_err(failed)?.join(DATA);
     let lock_file = data.join("postmaster.pid");
     let data = data.display().to_string();

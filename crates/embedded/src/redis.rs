@@ -123,8 +123,10 @@ pub async fn start_at(spec: &RedisSpec) -> Result<Embedded, EmbeddedError> {
 /// Starts a Redis in the way of [`start_at`], with more arguments.
 pub(super) async fn start_with(spec: &RedisSpec, more: &[&str]) -> Result<Embedded, EmbeddedError> {
     let program = program()?;
-    let (RedisSpec { address, password, through, allows_debug }, folder) = (spec, folder(program)?);
-    let (ip, port) = (address.ip().to_string(), address.port().to_string());
+    let RedisSpec { address, password, through, allows_debug } = spec;
+    let folder = folder(program)?;
+    let ip = address.ip().to_string();
+    let port = address.port().to_string();
     let path = folder.path().display().to_string();
     // The password goes into a file, because every user can read the arguments of a program.
     let settings = folder.path().join(CONFIG);

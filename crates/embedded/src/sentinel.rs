@@ -67,7 +67,8 @@ pub async fn has_data(replica: &Embedded) -> bool {
 /// # Errors
 /// The server rejected the command, or did not respond.
 pub async fn follow(replica: &Embedded, primary: SocketAddr) -> io::Result<()> {
-    let (ip, port) = (primary.ip().to_string(), primary.port().to_string());
+    let ip = primary.ip().to_string();
+    let port = primary.port().to_string();
     ask(replica, &["REPLICAOF", &ip, &port]).await
 }
 
@@ -79,7 +80,8 @@ pub async fn watch(primary: &RedisSpec) -> Result<SentinelGroup, EmbeddedError> 
     let watch = (0..SENTINELS).map(|_| on_free_ports(|| sentinel(primary)));
     let servers = try_join_all(watch).await?;
     let hosts: Vec<String> = servers.iter().map(|it| it.address().to_string()).collect();
-    let (password, hosts) = (primary.password.as_str(), hosts.join(","));
+    let password = primary.password.as_str();
+    let hosts = hosts.join(",");
     let url = format!("redis+sentinel://default:{password}@{hosts}/{SERVICE}");
     Ok(SentinelGroup { servers, url })
 }
@@ -112,11 +114,13 @@ pub async fn fail_over(sentinel: &Embedded) -> io::Result<()> {
 /// Starts a Sentinel that watches this primary.
 async fn sentinel(primary: &RedisSpec) -> Result<Embedded, EmbeddedError> {
     let program = program()?;
-    let (address, folder) = (free_address(program)?, folder(program)?);
+    let address = free_address(program)?;
+    let folder = folder(program)?;
     // A Sentinel needs a file for its state. The settings are in another one, which is included by
     // a relative name because Redis may expand the absolute path as a glob.
     let state = folder.path().join("state.conf");
-    let (password, port) = (primary.password.as_str(), primary.address.port());
+    let password = primary.password.as_str();
+    let port = primary.address.port();
     // Sentinels use the password that they require when they talk to each other. A setting of its
     // own for that would need Redis 6.2.
     let text = format!(

@@ -48,7 +48,8 @@ async fn start_once(servers: usize) -> Result<Vec<Embedded>, EmbeddedError> {
     if servers > 1 {
         for id in 1..=servers {
             // One port for data, and one for the election of a leader.
-            let (peer, election) = (free_address(PROGRAM)?, free_address(PROGRAM)?);
+            let peer = free_address(PROGRAM)?;
+            let election = free_address(PROGRAM)?;
             peers += &format!("server.{id}={peer}:{}\n", election.port());
         }
     }
@@ -78,7 +79,8 @@ fn escaped(text: &str) -> String {
 async fn spawn(address: SocketAddr, id: usize, peers: &str) -> Result<Embedded, EmbeddedError> {
     let folder = folder(PROGRAM)?;
     let data = folder.path().join("data");
-    let (config, port) = (folder.path().join("zoo.cfg"), address.port());
+    let config = folder.path().join("zoo.cfg");
+    let port = address.port();
     // All clients come from the same address, for which ZooKeeper would allow only 60 connections.
     // The limits for starting and for following the leader are long, because the machine may be
     // busy. Old logs are all that purchases leave behind, and are deleted every hour.

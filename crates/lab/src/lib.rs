@@ -115,7 +115,8 @@ impl Lab {
             let availability = Availability::new(Arc::clone(&backends), exporter.registry());
             background.push(spawn(availability.refresh_loop()));
             for store in Store::VARIANTS.iter().filter(|store| shop.stock(**store).is_ok()) {
-                let (backends, shop) = (Arc::clone(&backends), Arc::clone(&shop));
+                let backends = Arc::clone(&backends);
+                let shop = Arc::clone(&shop);
                 let has_sold = prepared.contains(store);
                 let prepare_task = prepare_loop(backends, shop, *store, config.stock, has_sold);
                 background.push(spawn(prepare_task));
@@ -236,7 +237,8 @@ async fn prepare_loop(
     stock: u64,
     mut has_sold: bool,
 ) {
-    let (mut is_prepared, mut backoff) = (has_sold, RETRY_BACKOFF);
+    let mut is_prepared = has_sold;
+    let mut backoff = RETRY_BACKOFF;
     loop {
         if is_prepared {
             tokio::select! {

@@ -124,7 +124,9 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
         database(config, exporter, Dialect::MySql),
     )?;
     let ((redlock, nodes), (etcd, members), (zookeeper, ensemble), postgres, mysql) = others;
-    let (mut places, mut reach, mut embedded) = (Vec::new(), Vec::new(), Vec::new());
+    let mut places = Vec::new();
+    let mut reach = Vec::new();
+    let mut embedded = Vec::new();
     for (backend, variable, endpoint) in [
         (Backend::Redis, "REDIS_URL", redis_endpoint),
         (Backend::Redlock, "REDLOCK_URLS", nodes),
@@ -139,7 +141,8 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
         }
         embedded.extend(endpoint.embedded.into_iter().map(|server| (backend, server)));
     }
-    let (postgres, mysql) = (postgres.0, mysql.0);
+    let postgres = postgres.0;
+    let mysql = mysql.0;
     let private = embedded.iter().map(|(backend, _)| *backend).collect();
     let lock_prefix = config.lock_prefix.clone();
     let backends =
@@ -303,7 +306,8 @@ async fn zookeeper(
         Ok(endpoint) => endpoint,
         Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
-    let (hosts, tls) = (endpoint.url.parse::<Hosts>()?, config.tls.zookeeper());
+    let hosts = endpoint.url.parse::<Hosts>()?;
+    let tls = config.tls.zookeeper();
     if hosts.is_tls {
         tls.check()?;
     }
@@ -330,7 +334,8 @@ async fn database(
     exporter: &Exporter,
     dialect: Dialect,
 ) -> Result<(Result<Database, String>, Endpoint), LabError> {
-    let (args, name) = (&config.databases, <&str>::from(dialect));
+    let args = &config.databases;
+    let name = <&str>::from(dialect);
     let (product, url, pool_size, embed, locks) = match dialect {
         Dialect::Postgres => (
             "PostgreSQL",

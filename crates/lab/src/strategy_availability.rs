@@ -32,7 +32,8 @@ impl Availability {
     pub(super) fn new(backends: Arc<Backends>, registry: &Registry) -> Self {
         let gauge =
             |id: StrategyId| def::STRATEGY_AVAILABLE.gauge(registry, &[("lock", id.row().name)]);
-        let (gauges, now) = (EnumMap::from_fn(gauge), reasons(&backends));
+        let gauges = EnumMap::from_fn(gauge);
+        let now = reasons(&backends);
         let is_configured = |id: StrategyId| backends.has(id.row());
         let reported = EnumMap::from_fn(|id| now[id].clone().filter(|_| !is_configured(id)));
         let mut availability = Self { backends, gauges, reported };

@@ -93,7 +93,8 @@ impl Server {
             let now = UNIX_EPOCH.elapsed()?.as_millis();
             let tick = (last + 1).max(now / interval);
             let until = |at: u128| Duration::from_millis(at.saturating_sub(now) as u64);
-            let (starts_in, ends_at) = (until(tick * interval), until((tick + 1) * interval));
+            let starts_in = until(tick * interval);
+            let ends_at = until((tick + 1) * interval);
             let ends_at = Instant::now() + ends_at;
             time::sleep(starts_in).await;
             let message = self.run_tick(tick as u64, ends_at).await;
@@ -106,7 +107,8 @@ impl Server {
     async fn run_tick(&self, tick: u64, ends_at: Instant) -> Result<String, Failure> {
         // The lease is renewed while its holder lives. If the holder dies at once, the next one has
         // half a tick.
-        let (ttl, wait) = (self.interval / 2, ends_at.saturating_duration_since(Instant::now()));
+        let ttl = self.interval / 2;
+        let wait = ends_at.saturating_duration_since(Instant::now());
         let Some(lease) = self.locks.acquire_within(JOB, ttl, wait).await? else {
             return Ok("another server has it".to_owned());
         };

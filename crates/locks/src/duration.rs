@@ -30,7 +30,8 @@ pub enum BareUnit {
 /// long to store.
 #[must_use]
 pub fn parse(text: &str, bare: BareUnit) -> Option<Duration> {
-    let (mut rest, mut sum) = (text, 0_u64);
+    let mut rest = text;
+    let mut sum = 0_u64;
     loop {
         let is_of_number = |byte: &u8| byte.is_ascii_digit() || *byte == b'.';
         let (number, next) = rest.split_at(rest.bytes().take_while(is_of_number).count());

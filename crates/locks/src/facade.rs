@@ -72,7 +72,8 @@ impl Locks {
     #[must_use]
     pub fn new(lock: impl Lock + 'static, metrics: LeaseMetrics) -> Self {
         let (releases, task) = release::channel();
-        let (closing, releasing) = (CancellationToken::new(), TaskTracker::new());
+        let closing = CancellationToken::new();
+        let releasing = TaskTracker::new();
         releasing.spawn(task.run(closing.clone()));
         let manager = LockManager::new(Arc::new(lock), releases, Arc::new(metrics));
         Self { manager, closing, releasing }

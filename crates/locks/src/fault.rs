@@ -82,10 +82,13 @@ pub static FAULT_PATTERN: LazyLock<String> = LazyLock::new(|| {
         let steps = Step::VARIANTS.iter().filter(|step| is_meant(step)).map(|step| step.name());
         steps.collect::<Vec<_>>().join("|")
     };
-    let (any, replied) = (names(|_| true), names(|step| step.has_reply()));
+    let any = names(|_| true);
+    let replied = names(|step| step.has_reply());
     // A regular expression knows digits and no numbers: this spells out all numbers up to
     // `PAUSE_MAX`, in each unit.
-    let (s, ms, us) = ("60|[1-5]?[0-9]", "60000|[1-5]?[0-9]{1,4}", "60000000|[1-5]?[0-9]{1,7}");
+    let s = "60|[1-5]?[0-9]";
+    let ms = "60000|[1-5]?[0-9]{1,4}";
+    let us = "60000000|[1-5]?[0-9]{1,7}";
     let length = format!("0*(({s})s|({ms})(ms)?|({us})us)");
     let skipped = Step::LockRow.name();
     format!("^((pause:{length}|crash)@({any})|drop-reply@({replied})|skip@{skipped})$")

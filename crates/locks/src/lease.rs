@@ -205,7 +205,8 @@ impl Lease {
     /// # Cancellation
     /// Dropping the future changes nothing: the lease lasts as long as it would have.
     pub fn ended(&self) -> impl Future<Output = ()> + use<> {
-        let (lost, suspended_ns) = (self.lost(), self.suspended_ns);
+        let lost = self.lost();
+        let suspended_ns = self.suspended_ns;
         let fixed_deadline = self.grant.deadline.filter(|_| !self.grant.is_renewed());
         let suspension = self.shared.suspension.clone();
         let is_cancelled = self.cancel_token.get_or_init(CancellationToken::new).clone();
@@ -344,7 +345,8 @@ impl Lease {
             }
             let cause = if self.is_writing { OrphanCause::WriteUnknown } else { cause };
             self.shared.metrics.orphans[cause].increment(1);
-            let (claim, lock) = (self.claim.clone(), Arc::clone(&self.shared.lock));
+            let claim = self.claim.clone();
+            let lock = Arc::clone(&self.shared.lock);
             let registered = self.registered.take();
             self.shared.releases.push(Orphan { claim, lock, cause, registered });
         }

@@ -65,8 +65,10 @@ mod tests {
         assert_eq!(three(&RandomSource::seeded(1)), first);
         assert_ne!(three(&RandomSource::seeded(2)), first);
         assert_ne!(three(&RandomSource::default()), three(&RandomSource::default()));
-        let (one, clone) = (RandomSource::seeded(1), RandomSource::seeded(1));
-        let (sequence, shared) = (clone.clone(), clone);
+        let one = RandomSource::seeded(1);
+        let clone = RandomSource::seeded(1);
+        let sequence = clone.clone();
+        let shared = clone;
         assert_eq!([one.draw::<u64>(), one.draw()], [sequence.draw::<u64>(), shared.draw()]);
     }
 }

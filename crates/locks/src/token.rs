@@ -147,7 +147,8 @@ mod tests {
 
     #[test]
     fn tokens_are_long_different_and_not_logged() {
-        let (one, two) = (OwnerToken::random(), OwnerToken::random());
+        let one = OwnerToken::random();
+        let two = OwnerToken::random();
         assert_eq!(one.as_str().len(), 32);
         assert_ne!(one, two);
         assert_eq!(one.rng(), one.rng());

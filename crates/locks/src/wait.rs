@@ -186,7 +186,8 @@ pub async fn retry<T, E, F: Future<Output = Result<Option<T>, E>>>(
     mut attempt: impl FnMut() -> F,
 ) -> RetryOutcome<T, E> {
     let deadline = retry_options.until();
-    let (mut retries, mut delay) = (0, retry_options.base);
+    let mut retries = 0;
+    let mut delay = retry_options.base;
     loop {
         let result = attempt().await;
         let is_busy = matches!(result, Ok(None));
@@ -227,7 +228,8 @@ mod tests {
 
     fn millis(policy: RetryPolicy, retries: u32) -> Vec<u128> {
         let retry_options = with_policy(policy);
-        let (mut rng, mut delay) = (StdRng::seed_from_u64(7), retry_options.base);
+        let mut rng = StdRng::seed_from_u64(7);
+        let mut delay = retry_options.base;
         let next = |retry| {
             delay = retry_options.delay(retry, delay, &mut rng);
             delay.as_millis()
@@ -257,7 +259,8 @@ mod tests {
 
     #[test]
     fn full_jitter_fills_the_whole_range() {
-        let (retry_options, mut rng) = (with_policy(RetryPolicy::Jitter), StdRng::seed_from_u64(1));
+        let retry_options = with_policy(RetryPolicy::Jitter);
+        let mut rng = StdRng::seed_from_u64(1);
         let delays: Vec<Duration> =
             (0..1_000).map(|_| retry_options.delay(2, Duration::ZERO, &mut rng)).collect();
         assert!(delays.iter().all(|delay| *delay <= Duration::from_millis(400)));
@@ -267,8 +270,8 @@ mod tests {
 
     #[test]
     fn decorrelated_jitter_depends_on_previous_delay() {
-        let (retry_options, mut rng) =
-            (with_policy(RetryPolicy::Decorrelated), StdRng::seed_from_u64(1));
+        let retry_options = with_policy(RetryPolicy::Decorrelated);
+        let mut rng = StdRng::seed_from_u64(1);
         let mut previous = retry_options.base;
         for retry in 0..1_000 {
             let delay = retry_options.delay(retry, previous, &mut rng);
@@ -298,7 +301,8 @@ mod tests {
         retry_options: &RetryOptions,
         busy_attempts: u32,
     ) -> (Result<Option<u32>, ()>, u32, Duration) {
-        let (started, mut tries) = (Instant::now(), 0);
+        let started = Instant::now();
+        let mut tries = 0;
         let attempt = || {
             tries += 1;
             std::future::ready(Ok((tries > busy_attempts).then_some(tries)))

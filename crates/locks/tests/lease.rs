@@ -138,7 +138,8 @@ async fn lease_on(machine: &Suspension, lock: impl Lock + 'static) -> Lease {
 
 #[tokio::test(start_paused = true)]
 async fn unrenewed_lease_expires_at_its_deadline() {
-    let (since, lease) = (Instant::now(), lease(Stub::default()).await);
+    let since = Instant::now();
+    let lease = lease(Stub::default()).await;
     assert!(!lease.has_ended());
     lease.ended().await;
     assert_eq!(since.elapsed(), TTL);
@@ -184,7 +185,8 @@ async fn lease_survives_a_short_outage() {
 #[tokio::test(start_paused = true)]
 async fn a_lease_ends_while_its_machine_is_suspended() {
     for is_renewed in [false, true] {
-        let (machine, since) = (Suspension::simulated(), Instant::now());
+        let machine = Suspension::simulated();
+        let since = Instant::now();
         let lease = lease_on(&machine, Stub { is_renewed, ..Stub::default() }).await;
         let suspended = async {
             time::sleep(TTL / 100).await;
@@ -200,7 +202,8 @@ async fn a_lease_ends_while_its_machine_is_suspended() {
 /// The suspend used up part of the lease, so it is renewed immediately.
 #[tokio::test(start_paused = true)]
 async fn lease_is_renewed_on_resume_from_suspend() {
-    let (machine, recovers_at) = (Suspension::simulated(), Some(Instant::now()));
+    let machine = Suspension::simulated();
+    let recovers_at = Some(Instant::now());
     let lease = lease_on(&machine, Stub { is_renewed: true, recovers_at, ..Stub::default() }).await;
     time::sleep(TTL / 100).await;
     machine.suspend(TTL * 3 / 4);
@@ -210,17 +213,20 @@ async fn lease_is_renewed_on_resume_from_suspend() {
 
 #[tokio::test(start_paused = true)]
 async fn a_grant_from_before_a_suspension_is_late() {
-    let (machine, (releases, _)) = (Suspension::simulated(), release::channel());
+    let machine = Suspension::simulated();
+    let (releases, _) = release::channel();
     let lock = Stub { suspends: Some(machine.clone()), ..Stub::default() };
     let manager = LockManager::without_metrics(lock, releases).suspended_by(machine);
-    let (options, retry_options) = (LeaseOptions::with_ttl(TTL), RetryOptions::default());
+    let options = LeaseOptions::with_ttl(TTL);
+    let retry_options = RetryOptions::default();
     let acquired = manager.acquire(&Name::default(), &options, &retry_options).await.unwrap();
     assert!(matches!(acquired, Acquired::Late), "{acquired:?}");
 }
 
 #[tokio::test(start_paused = true)]
 async fn work_stops_when_its_lease_ends() {
-    let (since, lease) = (Instant::now(), lease(Stub::default()).await);
+    let since = Instant::now();
+    let lease = lease(Stub::default()).await;
     assert_eq!(lease.run_until_ended(future::ready(1)).await, Some(1));
     assert_eq!(lease.run_until_ended(future::pending::<()>()).await, None);
     assert_eq!(since.elapsed(), TTL);
@@ -269,8 +275,9 @@ async fn release_without_ttl_is_retried_until_acknowledged() {
 async fn dropped_mutex_is_released_when_queue_is_full() {
     let (releases, task) = release::channel();
     let manager = LockManager::without_metrics(ProcessMutex::default(), releases.clone());
-    let (name, options, retry_options) =
-        (Name::default(), LeaseOptions::with_ttl(TTL), RetryOptions::default());
+    let name = Name::default();
+    let options = LeaseOptions::with_ttl(TTL);
+    let retry_options = RetryOptions::default();
     let held = manager.acquire(&name, &options, &retry_options).await.unwrap();
     let lock = Arc::new(Stub::default());
     (0..10_000).for_each(|_| releases.push(orphan(&lock, OrphanCause::BackendDown)));
@@ -326,7 +333,8 @@ async fn claim_with_pending_votes_is_undone() {
         let metrics = Arc::new(LeaseMetrics::noop());
         let manager =
             LockManager::new(Arc::clone(&lock) as Arc<dyn Lock>, releases.clone(), metrics);
-        let (options, retry_options) = (LeaseOptions::with_ttl(TTL), RetryOptions::default());
+        let options = LeaseOptions::with_ttl(TTL);
+        let retry_options = RetryOptions::default();
         let acquired = manager.acquire(&Name::default(), &options, &retry_options).await.unwrap();
         assert!(matches!(acquired, Acquired::Outvoted { .. }), "{acquired:?}");
         time::sleep(TTL).await;
@@ -342,7 +350,8 @@ async fn fail_open_claim_is_undone() {
     let lock = Arc::new(Stub { times_out: true, ..Stub::default() });
     let metrics = Arc::new(LeaseMetrics::noop());
     let manager = LockManager::new(Arc::clone(&lock) as Arc<dyn Lock>, releases, metrics);
-    let (options, retry_options) = (LeaseOptions::with_ttl(TTL), RetryOptions::default());
+    let options = LeaseOptions::with_ttl(TTL);
+    let retry_options = RetryOptions::default();
     let acquired = manager.acquire(&Name::default(), &options, &retry_options).await.unwrap();
     assert!(matches!(&acquired, Acquired::Lease(lease) if lease.degraded_reason().is_some()));
     time::sleep(TTL).await;
@@ -354,8 +363,8 @@ async fn fail_open_claim_is_undone() {
 #[tokio::test(start_paused = true)]
 async fn huge_ttl_is_clamped() {
     let (releases, _) = release::channel();
-    let (manager, name) =
-        (LockManager::without_metrics(Stub::default(), releases), Name::default());
+    let manager = LockManager::without_metrics(Stub::default(), releases);
+    let name = Name::default();
     for ttl in [Duration::MAX, Duration::from_millis(u64::MAX) + Duration::from_millis(1)] {
         let acquired =
             manager.acquire(&name, &LeaseOptions::with_ttl(ttl), &RetryOptions::default()).await;

@@ -44,7 +44,8 @@ async fn locks(redis: &Redis) -> Locks {
 #[tokio::test]
 async fn a_lease_is_held_released_dropped_and_lost() {
     let redis = Redis::start().await;
-    let (ours, theirs) = (locks(&redis).await, locks(&redis).await);
+    let ours = locks(&redis).await;
+    let theirs = locks(&redis).await;
 
     let held = ours.acquire(NAME, LONG).await.unwrap().unwrap();
     let token = held.fencing_token();
@@ -71,14 +72,16 @@ async fn all_keys_use_the_configured_prefix() {
     let nodes = [Redis::start().await, Redis::start().await, Redis::start().await];
     let is_locked = async |node: &Redis| node.send::<bool>(&["EXISTS", "shop:lock:report-7"]).await;
 
-    let (prefix, timeout) = ("shop:".parse().unwrap(), TEST_TIMEOUT);
+    let prefix = "shop:".parse().unwrap();
+    let timeout = TEST_TIMEOUT;
     let options = RedisOptions { prefix, timeout, ..RedisOptions::new(&nodes[0].url) };
     let locks = Locks::watchdog(options).await.unwrap();
     let lease = locks.acquire(NAME, LONG).await.unwrap().unwrap();
     assert!(is_locked(&nodes[0]).await);
     assert_eq!(lease.release().await, ReleaseOutcome::Released);
 
-    let (prefix, urls) = ("shop:".parse().unwrap(), nodes.iter().map(|node| &node.url));
+    let prefix = "shop:".parse().unwrap();
+    let urls = nodes.iter().map(|node| &node.url);
     // Nodes that are not new would not vote for a minute.
     let options = RedlockOptions { prefix, timeout, are_new: true, ..RedlockOptions::new(urls) };
     let locks = Locks::redlock(options).await.unwrap();
@@ -119,9 +122,11 @@ async fn extreme_options_do_not_panic() {
     };
 
     for timeout in [Duration::ZERO, Duration::MAX] {
-        let (url, mode) = ("redis+cluster://127.0.0.1:1", RedisMode::Pooled);
+        let url = "redis+cluster://127.0.0.1:1";
+        let mode = RedisMode::Pooled;
         let redis = RedisOptions { timeout, mode, pool_size: 0, ..RedisOptions::new(url) };
-        let (endpoints, tls) = (vec!["http://127.0.0.1:1".to_owned()], TlsFiles::default());
+        let endpoints = vec!["http://127.0.0.1:1".to_owned()];
+        let tls = TlsFiles::default();
         let etcd = EtcdOptions { endpoints, user_file: None, tls, timeout };
         let metrics = BackendMetrics::noop(BackendKind::Etcd, "etcd");
         let etcd = Arc::new(EtcdClient::connect(&etcd, metrics).await.unwrap());
@@ -133,7 +138,8 @@ async fn extreme_options_do_not_panic() {
         };
         let metrics = BackendMetrics::noop(BackendKind::ZooKeeper, "zookeeper");
         let zookeeper = Arc::new(ZooKeeperClient::connect(zookeeper, metrics).await);
-        let (url, needs) = ("postgres://127.0.0.1:1/shop".to_owned(), Requirements::Locks);
+        let url = "postgres://127.0.0.1:1/shop".to_owned();
+        let needs = Requirements::Locks;
         let postgres = SqlOptions { url, pool_size: 0, timeout, needs };
         let metrics = BackendMetrics::noop(BackendKind::SqlLocks, "postgres");
         let postgres = SqlClient::connect(Dialect::Postgres, &postgres, metrics).await.unwrap();

@@ -99,7 +99,8 @@ mod tests {
 
     #[test]
     fn a_process_has_memory_files_and_connections() {
-        let (own_pid, missing_pid) = (Pid::this(), Pid::from_raw(i32::MAX));
+        let own_pid = Pid::this();
+        let missing_pid = Pid::from_raw(i32::MAX);
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let client = TcpStream::connect(listener.local_addr().unwrap()).unwrap();
         let port = client.peer_addr().unwrap().port();

@@ -72,7 +72,8 @@ impl Report {
                 }
             }
             if !others.is_empty() {
-                let (first, rest) = (did.words().to_owned(), others.join(", "));
+                let first = did.words().to_owned();
+                let rest = others.join(", ");
                 all.push(Headline { did, first, rest });
             }
         }

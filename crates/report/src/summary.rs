@@ -20,7 +20,8 @@ impl Summary {
     #[must_use]
     pub fn of(samples: &[f64]) -> Option<Self> {
         let sorted = sorted(samples);
-        let (&min, &max) = (sorted.first()?, sorted.last()?);
+        let &min = sorted.first()?;
+        let &max = sorted.last()?;
         Some(Self { least: min, median: sample::median(&sorted), most: max, count: sorted.len() })
     }
 

@@ -208,7 +208,8 @@ mod tests {
             marks: vec![Mark { at_ns: 199, letter: 'K' }],
         };
         let legend = vec![(Shade::Granted, "granted"), (Shade::Believed, "only believed")];
-        let (letters, lanes) = (vec![('K', "killed")], vec![lane]);
+        let letters = vec![('K', "killed")];
+        let lanes = vec![lane];
         let timeline = Timeline { until_ns: 200, legend, letters, lanes, ..Timeline::default() };
         let text = timeline.to_string();
         let lane = text.lines().next().unwrap();
@@ -221,7 +222,8 @@ mod tests {
     #[test]
     fn long_names_are_cut() {
         let lane = Lane { name: "long".repeat(50), spans: Vec::new(), marks: Vec::new() };
-        let (legend, lanes) = (vec![(Shade::Overlap, "two at once")], vec![lane]);
+        let legend = vec![(Shade::Overlap, "two at once")];
+        let lanes = vec![lane];
         let timeline = Timeline { until_ns: 9, legend, lanes, ..Timeline::default() };
         let text = timeline.to_string();
         assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");

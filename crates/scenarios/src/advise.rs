@@ -59,7 +59,8 @@ const LOCKS_MEASURED: usize = 2;
 
 /// Runs the command, and returns its exit code.
 pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError> {
-    let (output, options) = (&args.report, &config.advise);
+    let output = &args.report;
+    let options = &config.advise;
     let is_detailed = options.details || output.json || output.html.is_some();
     let decided = OnceCell::new();
     let report = Box::pin(async {
@@ -99,7 +100,8 @@ async fn report(
     seed: u64,
     is_detailed: bool,
 ) -> Result<(Report, String), ScenarioError> {
-    let (case, assessments) = (&decision.case, assessments(decision));
+    let case = &decision.case;
+    let assessments = assessments(decision);
     let strategies = if is_detailed {
         to_measure(&assessments)
     } else {
@@ -201,7 +203,8 @@ fn recommendation(decision: &Decision) -> Part {
 }
 
 fn fitting(assessments: &[(StrategyId, Fit)]) -> Part {
-    let (mut reasons, mut guarantees) = (Vec::new(), Vec::new());
+    let mut reasons = Vec::new();
+    let mut guarantees = Vec::new();
     for (id, assessment) in assessments {
         let Ok(reason) = assessment else { continue };
         let row = id.row();

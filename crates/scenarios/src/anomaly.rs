@@ -20,7 +20,8 @@ use locklab_report::{Part, Report};
 
 pub async fn run(config: &Config, args: &AnomalyArgs) -> Result<Report, ScenarioError> {
     let progress = Progress::bar(args.names.len() as u64, "Starting the databases");
-    let (databases, mut report) = (Databases::new(config), Report::new("anomaly"));
+    let databases = Databases::new(config);
+    let mut report = Report::new("anomaly");
     for &name in &args.names {
         if config.stop.is_cancelled() {
             break;

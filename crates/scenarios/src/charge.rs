@@ -98,8 +98,10 @@ async fn run_store(
     // Clean up after a signal too: nothing else knows of this data.
     sold.close().await.and(unexpiring.close().await)?;
     let Some((sold, unexpiring)) = both else { return Ok(()) };
-    let (sold, unexpiring) = (sold?, unexpiring?);
-    let (left, paid) = (sold.left, sold.paid);
+    let sold = sold?;
+    let unexpiring = unexpiring?;
+    let left = sold.left;
+    let paid = sold.paid;
     let tally = Tally { initial: units, stock: left, sold: paid };
     part.did(store.name(), LockOutcome::of(&tally, left + paid == units, false));
     let observed = format!("of {units} units, {paid} were paid for and {left} are in stock");

@@ -49,7 +49,8 @@ pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, Scenar
             // process.
             let format = config.holds_format.clone();
             let read = task::spawn_blocking(move || {
-                let (column, unit) = (format.column.as_deref(), format.unit.as_deref());
+                let column = format.column.as_deref();
+                let unit = format.unit.as_deref();
                 hold_times::read(&path, Options { column, unit })
             });
             let read = config.stop.run_until_cancelled(read).await;
@@ -75,7 +76,8 @@ async fn choose(
     args: &ChooseTtlArgs,
     source: &Source,
 ) -> Result<(String, Vec<Part>), ScenarioError> {
-    let (lock, mut rng) = (args.lock, SmallRng::seed_from_u64(args.seed));
+    let lock = args.lock;
+    let mut rng = SmallRng::seed_from_u64(args.seed);
     harness.need(lock)?;
     let (samples, mut part) = match source {
         Source::Drawn(work) => {

@@ -17,7 +17,9 @@ use locklab_report::{Part, Report};
 use locklab_shop::strategy::StrategyId;
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
-    let (locks, policies, seed) = (each_once(&args.lock), each_once(&args.retry), args.seed);
+    let locks = each_once(&args.lock);
+    let policies = each_once(&args.retry);
+    let seed = args.seed;
     let load = Load {
         buyers: args.concurrency,
         duration: args.duration,
@@ -29,7 +31,8 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     };
     let harness = Harness::open(config, &locks, records(load.duration)).await?;
     let mut report = harness.report("compare", Some(seed)).await;
-    let (mut parts, mut cells) = (Vec::new(), Vec::new());
+    let mut parts = Vec::new();
+    let mut cells = Vec::new();
     for &lock in &locks {
         let mut part = Part::new(title(lock, &load));
         if harness.allows(lock, &mut part, checks::guarantee(lock, &load, &policies).claim()) {
@@ -90,7 +93,8 @@ async fn measure(
     (runs, seed): (u32, u64),
     mut cells: Vec<Cell>,
 ) -> (Vec<Sample>, Vec<(StrategyId, String)>) {
-    let (mut samples, mut failures) = (Vec::new(), Vec::new());
+    let mut samples = Vec::new();
+    let mut failures = Vec::new();
     let mut rng = SmallRng::seed_from_u64(seed);
     let bar = Progress::bar(u64::from(runs) * cells.len() as u64, "Comparing strategies");
     for run in 1..=runs {
@@ -113,7 +117,7 @@ async fn measure(
 
 pub fn title(lock: StrategyId, load: &Load) -> String {
     let Load { buyers, duration, work, ttl, processes, .. } = load;
-    let (name, describe_clients) =
-        (lock.row().name, race::describe_clients(*buyers, *processes, ["client", "clients"]));
+    let name = lock.row().name;
+    let describe_clients = race::describe_clients(*buyers, *processes, ["client", "clients"]);
     format!("{name}: {describe_clients} for {duration:?} (work {work:?}, TTL {ttl:?})")
 }

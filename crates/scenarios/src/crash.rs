@@ -63,7 +63,8 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
                      TTL is {ttl:?}"
                 ),
             };
-            let (mut part, mut runs) = (Part::new(title), Vec::new());
+            let mut part = Part::new(title);
+            let mut runs = Vec::new();
             if !harness.allows(lock, &mut part, "the next buyer is served") {
                 return (part, runs);
             }

@@ -242,7 +242,8 @@ fn plan(args: &DeadlockArgs, lock: StrategyId, products: &[Product], buyer: u32)
     if args.mitigate {
         items.sort_by(|one, other| one.product.cmp(&other.product));
     }
-    let (ttl, retry) = (args.ttl, holder_process::fixed_retry(BASE, WAIT.0 * args.ttl + WAIT.1));
+    let ttl = args.ttl;
+    let retry = holder_process::fixed_retry(BASE, WAIT.0 * args.ttl + WAIT.1);
     let order = Order::of(lock, products[index].clone());
     let mut plan = Plan::new(buyer, Order { items, delay: WORK, ttl, patience: retry, ..order });
     let step = holder_process::first_supported_step(

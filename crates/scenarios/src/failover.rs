@@ -34,7 +34,8 @@ pub struct Context<'a> {
 
 /// Runs the selected parts.
 pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, ScenarioError> {
-    let (mut report, servers) = (Report::new("failover"), Mutex::default());
+    let mut report = Report::new("failover");
+    let servers = Mutex::default();
     let progress = Progress::spinner("Starting PostgreSQL");
     let postgres = locklab_embedded::postgres::start().await?;
     drop(progress);

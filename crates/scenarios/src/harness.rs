@@ -119,7 +119,8 @@ impl Harness {
         units: u64,
         lock: StrategyId,
     ) -> Result<(), ScenarioError> {
-        let (shop, keep) = (self.lab.shop(), Duration::from_secs(86_400));
+        let shop = self.lab.shop();
+        let keep = Duration::from_secs(86_400);
         let permit = shop.reset_turn(product).await;
         Ok(shop.reset_for(&permit, product, units, Some(lock), Some(keep)).await?)
     }

@@ -40,7 +40,8 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, Scen
 }
 
 fn title(strategy: StrategyId) -> String {
-    let (row, backend) = (strategy.row(), <&str>::from(strategy.row().backend));
+    let row = strategy.row();
+    let backend = <&str>::from(strategy.row().backend);
     let renewed = if strategy == StrategyId::Fenced { " with renewal" } else { "" };
     let tokens = match row.has_fencing_token() {
         true => "with fencing tokens",
@@ -97,7 +98,9 @@ async fn begin(
     lock: StrategyId,
 ) -> Result<(Product, Election), ScenarioError> {
     let product = harness.create_product("leader", lock, UNITS).await?;
-    let (policy, max_retries, wait) = (RetryPolicy::Notify, u32::MAX, CAMPAIGN_TIMEOUT);
+    let policy = RetryPolicy::Notify;
+    let max_retries = u32::MAX;
+    let wait = CAMPAIGN_TIMEOUT;
     let retry = RetryOptions { policy, max_retries, wait, ..RetryOptions::default() };
     let order = Order::of(lock, product.clone());
     let order = Order { ttl: args.ttl, delay: args.work, patience: retry, ..order };

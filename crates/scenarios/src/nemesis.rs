@@ -78,7 +78,8 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     let mut buyers = spawn_buyers(args, &workload, &stop);
     let record = |products: &StrategyProducts| Record { lock: products.lock, ..Record::default() };
     let mut records: Vec<Record> = workload.strategies.iter().map(record).collect();
-    let (mut phases, deadline) = (Vec::new(), Instant::now() + args.duration);
+    let mut phases = Vec::new();
+    let deadline = Instant::now() + args.duration;
     let mut result = Ok(());
     until_all_sell(&workload).await;
     let (faults, min) = injectable_faults(args, &testbed, &mut part);
@@ -165,7 +166,8 @@ fn spawn_buyers(
     workload: &Arc<Workload>,
     stop: &CancellationToken,
 ) -> JoinSet<()> {
-    let (mut buyers, mut rng) = (JoinSet::new(), SmallRng::seed_from_u64(args.seed));
+    let mut buyers = JoinSet::new();
+    let mut rng = SmallRng::seed_from_u64(args.seed);
     let all = workload.strategies.len() as u32 * args.buyers;
     for index in
         (0..workload.strategies.len()).flat_map(|index| (0..args.buyers).map(move |_| index))

@@ -60,8 +60,8 @@ async fn sell(
     let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
     let race =
         Race { scenario: "oversell", lock, units, buyers, processes, work, ttl, patience: retry };
-    let (name, clients) =
-        (lock.row().name, race::describe_clients(buyers, processes, ["buyer", "buyers"]));
+    let name = lock.row().name;
+    let clients = race::describe_clients(buyers, processes, ["buyer", "buyers"]);
     let stock = counted(units, "unit", "units");
     let compete = if buyers == 1 { "competes" } else { "compete" };
     let mut part = Part::new(format!(
@@ -115,7 +115,8 @@ fn print_entries(entries: &[RunEntry]) {
             (-1, _) => String::new(),
             (before, after) => format!("stock {before} -> {after}"),
         };
-        let (name, ms) = (entry.name(), entry.duration_ms);
+        let name = entry.name();
+        let ms = entry.duration_ms;
         // An error only means that the output is closed.
         writeln!(err, "  {name:<9} {outcome:<11} {stock:<15} {ms:.1} ms").ok();
     }
@@ -125,7 +126,8 @@ fn comparison(runs: &[Run], strategies: usize) -> Part {
     let mut part = Part::new("Results by strategy");
     let columns = ["strategy", "requests", "sold", "sold out", "busy", "other", "contention", "ms"];
     let outcome_row = |run: &Run| {
-        let (sold_out, busy) = (run.count(Outcome::SoldOut), run.count(Outcome::Busy));
+        let sold_out = run.count(Outcome::SoldOut);
+        let busy = run.count(Outcome::Busy);
         vec![
             run.strategy.to_owned(),
             run.total_attempts.to_string(),

@@ -84,7 +84,8 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
                     minority, majority, etcd-member or zookeeper-server";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
-    let (mut report, servers) = (Report::new("partition"), Mutex::default());
+    let mut report = Report::new("partition");
+    let servers = Mutex::default();
     let context = Context { config, args, servers: &servers };
     let run_one = async |name, part: &mut Part| run_part(&context, name, part).await;
     report.parts = run_parts(config, (&args.parts, args.runs), title, run_one).await?;

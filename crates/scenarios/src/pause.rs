@@ -79,7 +79,8 @@ impl LateWrite {
 }
 
 pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, ScenarioError> {
-    let (ttl, settings) = (args.ttl, ("pause", RECORDS, Some(args.run.seed)));
+    let ttl = args.ttl;
+    let settings = ("pause", RECORDS, Some(args.run.seed));
     context
         .run_per_strategy(settings, &each_once(&args.lock), async |harness, lock, progress| {
             let name = lock.row().name;
@@ -87,7 +88,8 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
                 "{name}: the first buyer is paused just before it writes the stock. The lock TTL \
                  is {ttl:?}"
             );
-            let (mut part, mut runs) = (Part::new(title), Vec::new());
+            let mut part = Part::new(title);
+            let mut runs = Vec::new();
             if !harness.allows(lock, &mut part, LateWrite::of(lock).claim()) {
                 return (part, runs);
             }
@@ -112,11 +114,13 @@ pub async fn stop(
     let monitor = StallMonitor::start();
     let (product, mut stale, stopped_ns) = stopped(harness, ttl, lock).await?;
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
-    let (delay, retry) = (ttl / 4, holder_process::fixed_retry(BASE, ttl + SLACK));
+    let delay = ttl / 4;
+    let retry = holder_process::fixed_retry(BASE, ttl + SLACK);
     let other = Order { delay, ttl, patience: retry, ..Order::of(lock, product.clone()) };
     let other = holder_process::buy(harness, Plan::new(1, other)).await;
     let resumed_ns = stale.signal(Signal::SIGCONT)?;
-    let (other, stale) = (other?, stale.entry().await?);
+    let other = other?;
+    let stale = stale.entry().await?;
     let final_state = FinalState::of(&harness.lab, &product, lock).await?;
     judge(part, lock, &stale, &other, &final_state, monitor.schedule(ttl - delay));
     if number == 1 {
@@ -175,7 +179,8 @@ fn judge(
     schedule: Schedule,
 ) {
     let late_write = LateWrite::of(lock);
-    let (of_stale, of_other) = (describe_outcome(stale.outcome), describe_outcome(other.outcome));
+    let of_stale = describe_outcome(stale.outcome);
+    let of_other = describe_outcome(other.outcome);
     let observed =
         format!("the {PAUSED} {of_stale}. The {OTHER} {of_other}. {}", final_state.numbers());
     let is_met = match late_write {

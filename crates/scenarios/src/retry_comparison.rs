@@ -57,7 +57,8 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
                 bar.tick();
                 let Some((entries, final_state)) = part.known(result) else { continue };
                 final_state.show(&mut part, json!({ "retry": policy.name() }));
-                let (retry, processes) = (policy.name(), args.processes);
+                let retry = policy.name();
+                let processes = args.processes;
                 let run = Run { run: number, retry, processes, ..final_state.run(entries) };
                 report.runs.0.push(run);
             }

@@ -137,7 +137,8 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
 /// Judges whether units were conserved: sold + left = initial, and sold ≤ initial. The ledger says
 /// how many were sold. The stock says how many are left, which is too many after a lost update.
 fn check_conservation(tally: &Tally, findings: &mut Findings) {
-    let (Tally { initial, stock, sold }, expected) = (*tally, tally.expected());
+    let Tally { initial, stock, sold } = *tally;
+    let expected = tally.expected();
     if tally.oversold() > 0 {
         let line = format!("{} from a stock of {initial}", findings::units_sold(sold));
         findings.add("oversold", [line]);

@@ -87,7 +87,8 @@ fn hundredths<S: Serializer>(ratio: &Option<f64>, serializer: S) -> Result<S::Ok
 impl BackendStatus {
     /// The state of a server, which this process may have started itself.
     fn of(backend: Backend, health: &Health, is_private: bool) -> Self {
-        let (status, circuit) = (health.status(), health.circuit());
+        let status = health.status();
+        let circuit = health.circuit();
         let fix = match backend {
             _ if is_private => {
                 "This embedded server has exited or is stuck. Restart locklab to start it again"
@@ -112,7 +113,8 @@ impl BackendStatus {
                 Some(format!("{name}: {why}"))
             }
         };
-        let (up, fullness) = (status.is_healthy(), health.fullness());
+        let up = status.is_healthy();
+        let fullness = health.fullness();
         Self { backend, name, up, circuit, reason, fullness }
     }
 }
@@ -153,10 +155,12 @@ impl Backends {
                     true => "Restart locklab to restart its embedded nodes",
                     false => "Start the nodes that are down, or change --redlock-urls",
                 };
-                let (quorum, summary) = (nodes.quorum(), nodes.describe());
+                let quorum = nodes.quorum();
+                let summary = nodes.describe();
                 let reason = format!("Redlock needs {quorum} votes, but only {summary}. {fix}");
                 let reason = (!nodes.is_up()).then_some(reason);
-                let (name, circuit) = (backend.into(), circuit::State::Closed);
+                let name = backend.into();
+                let circuit = circuit::State::Closed;
                 BackendStatus { backend, name, up: nodes.is_up(), circuit, reason, fullness: None }
             }
             Backend::Etcd => found(self.etcd.as_ref()?.health()),
@@ -240,7 +244,8 @@ impl Backends {
             Ok(found) => found.reason,
             Err(reason) => Some(reason.clone()),
         };
-        let (store, lock_backend) = (strategy.store.into(), strategy.backend);
+        let store = strategy.store.into();
+        let lock_backend = strategy.backend;
         if let Some(reason) = reason_for(store) {
             return Some(reason);
         }

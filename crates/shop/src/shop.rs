@@ -195,7 +195,8 @@ impl Shop {
                 purchase.sell().await;
             }
             StrategyImpl::Absent(reason) => {
-                let (backend, cause) = (order.strategy.row().backend.into(), reason.clone().into());
+                let backend = order.strategy.row().backend.into();
+                let cause = reason.clone().into();
                 let error = BackendError::Unavailable { backend, cause };
                 receipt.fail(failed_at(Step::Acquire)(error));
             }
@@ -294,7 +295,8 @@ impl Shop {
         if let [(store, _)] = stores[..] {
             return Ok(store);
         }
-        let (mut sold, mut on_sale) = (Vec::new(), None);
+        let mut sold = Vec::new();
+        let mut on_sale = None;
         for (store, stock) in stores {
             let Some(tally) = tally(stock, product).await? else { continue };
             on_sale.get_or_insert(store);

@@ -19,7 +19,8 @@ pub fn shrink(
     seed: u64,
     mutation: Option<Mistake>,
 ) -> Result<BTreeSet<usize>, Box<dyn Error>> {
-    let (plan, mut excluded) = (case.plan(seed), BTreeSet::new());
+    let plan = case.plan(seed);
+    let mut excluded = BTreeSet::new();
     for part in plan.parts() {
         excluded.insert(part);
         let report = play(case, &plan.without(&excluded), seed, mutation, false)?;
@@ -89,7 +90,9 @@ pub fn timeline(
 /// Describes each buyer's arrival, behavior and outcome.
 fn buyers(plan: &Plan, report: &Seen) -> impl Iterator<Item = (u64, String)> {
     plan.buyers.iter().zip(&report.told).enumerate().map(|(number, (buyer, response))| {
-        let (number, process, policy) = (number + 1, buyer.process + 1, buyer.policy.name());
+        let number = number + 1;
+        let process = buyer.process + 1;
+        let policy = buyer.policy.name();
         let fault_text = match buyer.fault {
             Some(fault) if matches!(fault.action, Action::Pause(_)) => {
                 format!(", paused at {}", fault.step.name())

@@ -86,7 +86,8 @@ impl Store {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         match args[..] {
             ["TIME"] => {
-                let (seconds, ms) = (self.data.now_ms / 1_000, self.data.now_ms % 1_000);
+                let seconds = self.data.now_ms / 1_000;
+                let ms = self.data.now_ms % 1_000;
                 Reply::List(vec![text(seconds.to_string()), text((ms * 1_000).to_string())])
             }
             ["INFO", ..] => text(self.info()),
@@ -137,7 +138,8 @@ impl Server {
     pub fn restart(&mut self, mut persisted: Data) {
         self.starts += 1;
         let run_id = format!("{}{:032}", &self.store.run_id[..8], self.starts);
-        let (about, started_ms) = (mem::take(&mut self.store.about), self.store.data.now_ms);
+        let about = mem::take(&mut self.store.about);
+        let started_ms = self.store.data.now_ms;
         persisted.now_ms = started_ms;
         self.store = Store { data: persisted, about, run_id, started_ms, ..Store::default() };
         self.scripts.clear();
@@ -201,7 +203,8 @@ impl Server {
                 vec![OK]
             }
             ("EXEC", Some(commands)) => {
-                let (commands, watched) = (mem::take(commands), mem::take(&mut session.watched));
+                let commands = mem::take(commands);
+                let watched = mem::take(&mut session.watched);
                 session.queued = None;
                 let data = &mut self.store.data;
                 let is_unmodified =

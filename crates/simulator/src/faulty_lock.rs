@@ -74,7 +74,8 @@ impl FaultyLock {
 
     /// The deadline that the holder relies on. Records if the lock expires earlier on the server.
     fn deadline(&self, claim: &Claim, deadline: Instant, is_new: bool) -> Instant {
-        let (now, key) = (Instant::now(), format!("lock:{}", claim.name));
+        let now = Instant::now();
+        let key = format!("lock:{}", claim.name);
         let deadline = if self.is(LockBug::CountsFromAnswer) { now + claim.ttl } else { deadline };
         let left = (0..).map_while(|number| {
             self.network.with(number, |server| match server.data().left_ms(&key) {

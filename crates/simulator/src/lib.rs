@@ -72,7 +72,8 @@ pub fn search(
     seeds: u64,
     mutation: Option<Mistake>,
 ) -> Result<Search, Box<dyn Error>> {
-    let (seeds, search) = (Mutex::new(0..seeds), Mutex::new(Search::default()));
+    let seeds = Mutex::new(0..seeds);
+    let search = Mutex::new(Search::default());
     // Every seed that is taken is run, so the first failure is the same on any number of threads.
     let next = || search.lock().found.is_none().then(|| seeds.lock().next()).flatten();
     let work = || {

@@ -51,7 +51,8 @@ fn simulated() -> impl TypedValueParser<Value = StrategyId> {
 fn main() -> Result<ExitCode, Box<dyn Error>> {
     let Arguments { strategy, with, processes, hasty, seed, without, seeds } = Arguments::parse();
     let mut out = std::io::stdout();
-    let (faults, processes) = (Cow::Owned(with), processes.try_into()?);
+    let faults = Cow::Owned(with);
+    let processes = processes.try_into()?;
     let selected =
         strategy.map(|strategy| Case { strategy, troubles: faults, processes, is_hasty: hasty });
     if let (Some(seed), Some(case)) = (seed, &selected) {
@@ -67,7 +68,9 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
     } else {
         (cases::EXACT, cases::BROKEN)
     };
-    let (mut coverage, mut all_reproduced, mut has_failed) = (Met::default(), true, false);
+    let mut coverage = Met::default();
+    let mut all_reproduced = true;
+    let mut has_failed = false;
     for case in broken {
         let found = search(case, seeds, None)?.found;
         all_reproduced &= found.is_some();

@@ -139,7 +139,8 @@ impl Network {
             lost: 0,
             events: DefaultHasher::new(),
         };
-        let (state, schedule_changed) = (Arc::new(Mutex::new(state)), Arc::default());
+        let state = Arc::new(Mutex::new(state));
+        let schedule_changed = Arc::default();
         Self { state, schedule_changed, started: Instant::now() }
     }
 
@@ -318,7 +319,8 @@ impl State {
     /// Executes the commands that have arrived on a connection, unless it breaks before that.
     fn execute_commands(&mut self, connection: Connection, now_ms: u64) {
         let Some(socket) = self.sockets.get(&connection) else { return };
-        let (host, to) = (socket.host, socket.server);
+        let host = socket.host;
+        let to = socket.server;
         let matches_route = |one: &Break| (one.host, one.server) == (host, to);
         let broken = self.breaks.iter().position(matches_route).map(|at| self.breaks.remove(at));
         let mut outgoing: BTreeMap<Connection, Vec<u8>> = BTreeMap::new();

@@ -118,7 +118,8 @@ impl Process {
         let condition = Arc::<Condition>::default();
         if let Some(manager) = shop.lock_manager(setting.strategy) {
             let lock = Arc::clone(manager.lock());
-            let (bug, network) = (setting.blunder, network.clone());
+            let bug = setting.blunder;
+            let network = network.clone();
             let lock =
                 FaultyLock { lock, blunder: bug, condition: Arc::clone(&condition), network };
             let metrics = Arc::new(LeaseMetrics::new(&**registry, setting.strategy.row().name));

@@ -140,7 +140,8 @@ impl Plan {
     /// This plan without some of its parts.
     #[must_use]
     pub fn without(&self, parts: &BTreeSet<usize>) -> Self {
-        let (mut plan, mut numbers) = (self.clone(), self.parts());
+        let mut plan = self.clone();
+        let mut numbers = self.parts();
         let mut is_kept = || numbers.next().is_none_or(|number| !parts.contains(&number));
         let buyers: Vec<bool> = self.buyers.iter().map(|_| is_kept()).collect();
         plan.events.retain(|_| is_kept());
@@ -185,8 +186,8 @@ impl Case {
         let lock_servers = if nodes > 0 { 1..=nodes } else { 0..=0 };
         for fault_kind in &*self.troubles {
             for _ in 0..rng.random_range(0..=3) {
-                let (process, server) =
-                    (rng.random_range(0..self.processes), rng.random_range(0..plan.servers));
+                let process = rng.random_range(0..self.processes);
+                let server = rng.random_range(0..plan.servers);
                 let lock_server = rng.random_range(lock_servers.clone());
                 let event = match fault_kind {
                     FaultKind::Network if rng.random() => {

@@ -259,7 +259,8 @@ impl<'a> Simulation<'a> {
                 let tally = self.tally();
                 let found = tally.map(|tally| audit::judge(&tally, &[], 0).evidence);
                 self.earlier_findings.lock().extend(found.into_iter().flatten());
-                let (shop, strategy) = (&self.processes[0].shop, Some(self.case.strategy));
+                let shop = &self.processes[0].shop;
+                let strategy = Some(self.case.strategy);
                 for _ in 0..RESETS_MAX {
                     if shop.reset(&self.product, self.plan.units, strategy).await.is_ok() {
                         break;
@@ -335,8 +336,8 @@ impl<'a> Simulation<'a> {
 
     /// Stock and ledger, as the server has them.
     fn tally(&self) -> Option<Tally> {
-        let (stock, ledger) =
-            (format!("inventory:{}", self.product), format!("ledger:{}", self.product));
+        let stock = format!("inventory:{}", self.product);
+        let ledger = format!("ledger:{}", self.product);
         self.network.with(0, |server| {
             let stock = server.text(&stock)?.parse().ok()?;
             let mut number = |field| server.field(&ledger, field)?.parse().ok();

@@ -98,7 +98,8 @@ async fn replies_match_real_redis() {
     let real = Redis::start().await;
     let client = redis::Client::open(real.url.as_str()).unwrap();
     let mut connection = client.get_multiplexed_async_connection().await.unwrap();
-    let (mut fake, mut rng) = (Server::new(0, 0, 0), SmallRng::seed_from_u64(1));
+    let mut fake = Server::new(0, 0, 0);
+    let mut rng = SmallRng::seed_from_u64(1);
     fake.tick(0);
     let mut answer = |words: &[String]| {
         let (replies, _) = fake.answer(1, words.to_vec());
@@ -133,7 +134,8 @@ async fn watch_matches_real_redis() {
     let client = redis::Client::open(real.url.as_str()).unwrap();
     let mut watching = client.get_multiplexed_async_connection().await.unwrap();
     let mut other = client.get_multiplexed_async_connection().await.unwrap();
-    let (mut fake, mut rng) = (Server::new(0, 0, 0), SmallRng::seed_from_u64(2));
+    let mut fake = Server::new(0, 0, 0);
+    let mut rng = SmallRng::seed_from_u64(2);
     fake.tick(0);
     let mut changed = 0;
     for _ in 0..3_000 {

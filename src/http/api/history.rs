@@ -133,7 +133,8 @@ async fn read_history(
     (product, mut fields): (Product, Fields<'_>),
     client: Option<&Client>,
 ) -> Result<Response, Problem> {
-    let (store_strategy, format) = (fields.take(&STORE_STRATEGY)?, fields.take(&FORMAT)?);
+    let store_strategy = fields.take(&STORE_STRATEGY)?;
+    let format = fields.take(&FORMAT)?;
     let write = move |_, AuditInput { history, .. }| match format.unwrap_or(Format::Jsonl) {
         Format::Jsonl => (JSON_LINES, lines(&history)),
         Format::Edn => (EDN, edn(&history)),
@@ -174,7 +175,8 @@ fn lines(history: &[Record]) -> String {
 
 fn replies(record: &Record) -> impl Iterator<Item = EventReply<'_>> {
     let Record { order_id, server, clock, store_clock, lock, run_id, events } = record;
-    let (run_id, store_clock) = (run_id.as_ref().map(RunId::as_str), *store_clock);
+    let run_id = run_id.as_ref().map(RunId::as_str);
+    let store_clock = *store_clock;
     events.iter().map(move |event| EventReply {
         clock,
         event,

@@ -201,7 +201,8 @@ pub async fn end_lease(State(app): State<Arc<App>>, request: Request<Body>) -> R
     if app.fleet.supervisor().is_some() {
         return forward::broadcast(&app.fleet, request).await;
     }
-    let (wants_html, mut given) = (ui::wants_html(request.headers()), RawParams::new());
+    let wants_html = ui::wants_html(request.headers());
+    let mut given = RawParams::new();
     let result = end_by_force(&app, request, &mut given).await;
     if !wants_html {
         return result.map(Json).into_response();
@@ -213,7 +214,8 @@ pub async fn end_lease(State(app): State<Arc<App>>, request: Request<Body>) -> R
         Err(problem) => {
             let param = given.iter().find(|(name, _)| name == PRODUCT.name);
             let product = param.and_then(|(_, name)| name.parse().ok()).unwrap_or_default();
-            let (locks, message) = (app.shop.locks_of(&product).await, problem.rejection_message());
+            let locks = app.shop.locks_of(&product).await;
+            let message = problem.rejection_message();
             let page =
                 ui::lock_holders::one(&product, &locks, app.admin_token.is_some(), Some(&message));
             ui::replace_body(problem.into_response(), page)

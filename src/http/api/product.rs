@@ -86,7 +86,8 @@ pub async fn reset(
     let permit = app.shop.reset_turn(&product).await;
     // Spawn the reset, so that a client disconnect cannot interrupt it and leave the product
     // closed.
-    let (shop, reset_product) = (Arc::clone(&app.shop), product.clone());
+    let shop = Arc::clone(&app.shop);
+    let reset_product = product.clone();
     let reset = async move { shop.reset_for(&permit, &reset_product, stock, strategy, keep).await };
     let reset = app.purchases.spawn(reset).await;
     let reset = reset.map_err(|error| Problem::internal(format!("reset failed: {error}")))?;
@@ -179,7 +180,8 @@ async fn read_stock(
     let store = find_store(app, &product, store_strategy).await?;
     let tally = app.shop.tally(&product, store).await?;
     let tally = tally.ok_or_else(|| Problem::absent(&product, store_strategy))?;
-    let (oversold, lost_updates) = (tally.oversold(), tally.lost_updates());
+    let oversold = tally.oversold();
+    let lost_updates = tally.lost_updates();
     let product_id = product.to_string();
     Ok(Json(StockReply { product_id, store, tally, oversold, lost_updates }))
 }

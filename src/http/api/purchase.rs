@@ -186,12 +186,15 @@ async fn spawn_purchase(
         app.http.shed[Shed::Overload].increment(1);
         return Err(Problem::overload("too many purchases in flight; retry later"));
     };
-    let (method, parent) = (parts.method.as_str(), span::parent(&HeaderExtractor(headers)));
+    let method = parts.method.as_str();
+    let parent = span::parent(&HeaderExtractor(headers));
     let span = span::purchase(&purchase_request.order, method, parent);
-    let (strategy, client_guard) = (purchase_request.order.strategy, permit.awaited());
+    let strategy = purchase_request.order.strategy;
+    let client_guard = permit.awaited();
     let product = purchase_request.order.items[0].product.clone();
     let cancel_guard = purchase_request.order.patience.gone.clone().drop_guard();
-    let (task_app, in_flight) = (Arc::clone(app), GaugeGuard::one(app.http.in_flight.clone()));
+    let task_app = Arc::clone(app);
+    let in_flight = GaugeGuard::one(app.http.in_flight.clone());
     let span_guard = span::Unanswered;
     let purchase = async move {
         let receipt = match idempotency_key {
@@ -273,7 +276,8 @@ impl PurchaseRequest {
             let is_configured = app.backends.has(self.order.strategy.row());
             return Err(if is_configured { problem } else { problem.permanent() });
         }
-        let (is_replayed, timing) = (receipt.repeated, server_timing(&receipt));
+        let is_replayed = receipt.repeated;
+        let timing = server_timing(&receipt);
         let mut reply = PurchaseReply::new(&self.order, self.is_cart, receipt);
         reply.understood = self.understood;
         let mut response = (status, Json(reply)).into_response();
@@ -313,7 +317,9 @@ fn faults(
     let row = strategy.row();
     if let Some(fault) = faults.iter().find(|fault| !row.steps.contains(&fault.step)) {
         let steps: Vec<&str> = row.steps.iter().map(|step| step.name()).collect();
-        let (name, step, steps) = (row.name, fault.step.name(), steps.join(", "));
+        let name = row.name;
+        let step = fault.step.name();
+        let steps = steps.join(", ");
         let valid = format!("a fault at one of these steps: {steps}");
         let detail = format!(
             "lock={name} has no step named {step:?}. Inject the fault at one of these steps: \

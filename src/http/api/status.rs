@@ -235,7 +235,8 @@ impl ServersReply {
         })?;
         let Some(supervisor) = app.fleet.supervisor() else {
             let process_id = std::process::id().try_into().ok();
-            let (address, does) = (host.to_string(), ProcessState::Serves);
+            let address = host.to_string();
+            let does = ProcessState::Serves;
             let local = ServerReply { server: 1, address, process_id, does, restarts: 0 };
             return Ok(Self { servers: vec![local], supervisor: None });
         };

@@ -56,7 +56,8 @@ mod tests {
 
     #[tokio::test]
     async fn concurrent_requests_share_a_rendering() {
-        let (shared, rendered) = (SingleFlight::default(), Arc::<AtomicUsize>::default());
+        let shared = SingleFlight::default();
+        let rendered = Arc::<AtomicUsize>::default();
         let request = || {
             let rendered = Arc::clone(&rendered);
             shared.text(move || rendered.fetch_add(1, Ordering::Relaxed).to_string())

@@ -125,7 +125,8 @@ pub fn protect(response: &mut Response) {
 /// 9112, section 3.2), because a proxy may have used another host.
 pub(in crate::http) fn host(request: &Request) -> Result<Option<Authority>, Problem> {
     let mut hosts = request.headers().get_all(header::HOST).iter();
-    let (first, second) = (hosts.next(), hosts.next());
+    let first = hosts.next();
+    let second = hosts.next();
     let is_required = request.version() == Version::HTTP_11 && request.uri().authority().is_none();
     match first {
         None if is_required => Err(Problem::malformed_request(
@@ -213,7 +214,8 @@ mod tests {
         let names =
             ["rebound.example", "rebound.example:8080", "localhost.example", "notlocalhost"];
         let allowed = ["127.0.0.1:8080", "[::1]:8080", "localhost", "LOCALHOST:1", "a.localhost."];
-        let (local, open) = (Guard::new(LOOPBACK, &[]), Guard::new([0, 0, 0, 0].into(), &[]));
+        let local = Guard::new(LOOPBACK, &[]);
+        let open = Guard::new([0, 0, 0, 0].into(), &[]);
         for name in names {
             assert!(!admits(&local, "/stock/p", &[("host", name)]), "{name}");
             assert!(admits(&local, "/metrics", &[("host", name)]), "{name}");

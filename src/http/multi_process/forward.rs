@@ -95,7 +95,8 @@ pub async fn broadcast(fleet: &Fleet, request: Request) -> Response {
     let mut pending: FuturesUnordered<_> = fleet.members().into_iter().map(send_to).collect();
     let detail = "a server process is not responding, and it may hold this lease. GET /servers \
                   shows the state of each process";
-    let (mut failed, mut unknown) = (None, None);
+    let mut failed = None;
+    let mut unknown = None;
     while let Some(reply) = pending.next().await {
         match reply {
             None => failed = Some(Problem::silent(detail).into_response()),
@@ -139,7 +140,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn paused_supervisor_times_out() {
         let silent = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
-        let (address, stop) = (silent.local_addr().unwrap(), CancellationToken::new());
+        let address = silent.local_addr().unwrap();
+        let stop = CancellationToken::new();
         let forwarded = to_supervisor(address, &stop, Request::new(Body::empty()));
         let reply =
             time::timeout(FORWARD_TIMEOUT * 2, forwarded).await.expect("nobody waits for ever");

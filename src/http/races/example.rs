@@ -60,7 +60,8 @@ impl Example {
 
 /// Runs the first lesson with its defaults.
 async fn race(stop: &CancellationToken) -> Result<Report, String> {
-    let (lesson, config) = (Lesson::NoLock, config()?);
+    let lesson = Lesson::NoLock;
+    let config = config()?;
     let about = lesson.about();
     let mut command: Vec<String> = about.command.iter().map(|arg| (*arg).to_owned()).collect();
     command.push(format!("--lock={}", about.locks.join(",")));

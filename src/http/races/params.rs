@@ -119,7 +119,8 @@ fn buyers_and_stock(
     let given = (fields.take(&BUYERS)?.map(|it| it.0), fields.take(&RACE_STOCK)?.map(|it| it.0));
     let is_scarce = given.0.unwrap_or(buyers) > given.1.unwrap_or(stock);
     let (buyers, stock) = if is_scarce { (buyers, stock) } else { DEFAULT_BUYERS_AND_STOCK };
-    let (buyers, stock) = (given.0.unwrap_or(buyers), given.1.unwrap_or(stock));
+    let buyers = given.0.unwrap_or(buyers);
+    let stock = given.1.unwrap_or(stock);
     Ok(Some([(BUYERS.name, buyers.to_string()), (RACE_STOCK.name, stock.to_string())]))
 }
 

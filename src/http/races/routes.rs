@@ -177,7 +177,8 @@ async fn render_progress(app: Arc<App>, race: Arc<Race>) {
     let mut updates = race.shown.subscribe();
     loop {
         let Doing { what, on_sale } = race.watched.lock().clone();
-        let (mut tally, mut presence) = (None, None);
+        let mut tally = None;
+        let mut presence = None;
         if let Some((strategy, product)) = &on_sale {
             tally = app.shop.tally(product, strategy.row().store).await.ok().flatten();
             let is_in_process = race.wanted.lesson == Lesson::NoLock;

@@ -243,7 +243,8 @@ impl Input for Item {
         let StrictJson(Value::Object(members)) = serde_json::from_str(text).ok()? else {
             return None;
         };
-        let (mut product, mut quantity) = (None, None);
+        let mut product = None;
+        let mut quantity = None;
         for (name, value) in &members {
             match name.as_str() {
                 "product" | "product_id" | "quantity" if value.is_null() => {}
@@ -263,7 +264,8 @@ impl Input for Item {
     }
 
     fn valid() -> Valid {
-        let (product, quantity) = (Product::valid(), Quantity::valid());
+        let product = Product::valid();
+        let quantity = Quantity::valid();
         let example = r#"{"product_id":"shoes","quantity":2}"#;
         format!(
             "one JSON object per item, such as {example}. In a query string, send one items \

@@ -78,7 +78,8 @@ impl<'a> Fields<'a> {
                 "HEAD is not allowed, because this route has side effects. Use GET or POST";
             return Err(Problem::method_not_allowed(detail));
         }
-        let (mut members, mut nulls) = (FieldList::new(), Vec::new());
+        let mut members = FieldList::new();
+        let mut nulls = Vec::new();
         for (name, value) in read_body(parts, body).await? {
             let is_null = value.is_null();
             insert(&mut members, known, &name, Field::Json(value))?;
@@ -112,7 +113,8 @@ impl<'a> Fields<'a> {
                 headers.insert(header::AUTHORIZATION, bearer);
             }
         }
-        let (form_pairs, query) = (given.clone(), parts.uri.query());
+        let form_pairs = given.clone();
+        let query = parts.uri.query();
         given.extend(pairs(query.unwrap_or_default().as_bytes()));
         require_admin(admin_token, &headers)?;
         let mut form = FieldList::new();
@@ -180,9 +182,10 @@ impl<'a> Fields<'a> {
     /// # Errors
     /// One of the values is not valid.
     pub fn take_all<T: Input>(&mut self, parameter: &Parameter<T>) -> Result<Vec<T>, Problem> {
-        let (name, max) = (parameter.name, parameter.max_values);
-        let (query, body) =
-            (extract_values(&mut self.query, name), extract_values(&mut self.body, name));
+        let name = parameter.name;
+        let max = parameter.max_values;
+        let query = extract_values(&mut self.query, name);
+        let body = extract_values(&mut self.body, name);
         let (given, overridden) = if query.is_empty() { (body, query) } else { (query, body) };
         if given.len() > max {
             let count = given.len();
@@ -364,7 +367,8 @@ pub async fn read_bytes(body: Body) -> Result<Vec<u8>, Problem> {
     if body.is_end_stream() {
         return Ok(Vec::new());
     }
-    let (content_length, mut read) = (body.size_hint().lower(), 0);
+    let content_length = body.size_hint().lower();
+    let mut read = 0;
     let collected = time::timeout(BODY_TIMEOUT, collect(body, &mut read)).await;
     if content_length.max(read) > BODY_MAX as u64 {
         return Err(Problem::body_too_large(format!(

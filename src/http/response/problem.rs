@@ -172,7 +172,8 @@ impl Problem {
 
     /// The problem for an invalid parameter. `valid` lists the accepted values.
     pub fn invalid(parameter: &str, detail: impl Into<String>, valid: impl Into<Valid>) -> Self {
-        let (parameter, valid) = (Some(parameter.to_owned()), Some(valid.into()));
+        let parameter = Some(parameter.to_owned());
+        let valid = Some(valid.into());
         Self { parameter, valid, ..Self::invalid_parameter(detail) }
     }
 

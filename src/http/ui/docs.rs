@@ -196,7 +196,8 @@ fn index() -> Markup {
 /// Puts an article between the sidebar and its contents. Narrow screens show both as menus.
 fn layout(title: &str, current: Option<&ManualPage>, query: &str, article: &Markup) -> Page {
     let sections = current.and_then(|page| page.document().sections.get(1..)).unwrap_or_default();
-    let (sidebar, contents) = (sidebar(current), table_of_contents(sections));
+    let sidebar = sidebar(current);
+    let contents = table_of_contents(sections);
     let main = html! {
         div.docs {
             div.sidebar {

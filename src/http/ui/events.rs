@@ -95,7 +95,8 @@ fn raced_strategies(app: &App, except: &[String]) -> Vec<StrategyId> {
 
 async fn update_live_pages(app: &Arc<App>) {
     let mut ended = Vec::new();
-    let (mut interval, mut last) = (interval(), None::<Instant>);
+    let mut interval = interval();
+    let mut last = None::<Instant>;
     loop {
         interval.tick().await;
         let is_idle =
@@ -110,7 +111,8 @@ async fn update_live_pages(app: &Arc<App>) {
         let texts = app.fleet.metrics(PAGE_METRICS_PATH).await;
         // Rendering takes milliseconds, for which no purchase should wait.
         let rendered = task::spawn_blocking(move || {
-            let (at, reading) = (Instant::now(), Scrape::of(&app.exporter.render_overview()));
+            let at = Instant::now();
+            let reading = Scrape::of(&app.exporter.render_overview());
             let other = |(member, text): &(Member, String)| {
                 Some(((member.number, member.pid?.as_raw()), Scrape::of(text)))
             };

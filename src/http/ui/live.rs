@@ -142,7 +142,8 @@ pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) 
 fn now(series_store: &TimeSeriesStore) -> Markup {
     let mut all = Counts::default();
     series_store.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
-    let (mut sold, mut elapsed) = (0.0, 0.0);
+    let mut sold = 0.0;
+    let mut elapsed = 0.0;
     for second in series_store.seconds.iter().rev().take(STEP.as_secs() as usize) {
         sold += second.strategies.iter().map(|(.., counts)| counts.all()).sum::<f64>();
         elapsed += second.took.as_secs_f64();
@@ -247,7 +248,8 @@ fn charts_of(series_store: &TimeSeriesStore) -> [TimeSeries; 5] {
         StrategyId::all().filter_map(line).collect()
     };
     let of = |index: usize, y, lines, limit| {
-        let (title, seconds) = (CHARTS[index].1.to_owned(), window(series_store).as_secs_f64());
+        let title = CHARTS[index].1.to_owned();
+        let seconds = window(series_store).as_secs_f64();
         TimeSeries { title, y, seconds, lines, limit, marks: marks(series_store) }
     };
     let age = strategy(|it| it.age.quantile(0.99).map_or(NO_DATA, |it| it * 1e2));
@@ -394,7 +396,8 @@ mod tests {
         // Hold times of 20 ms, under a ttl of 5 s.
         assert_eq!(percent(0.004), "0.4%");
         assert_eq!(percent(0.0), "0%");
-        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
         for second in 0..=3_u32 {
             let mut reading = Scrape::default();
             reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = f64::from(second / 3);
@@ -407,7 +410,8 @@ mod tests {
     #[test]
     fn only_unexpected_oversells_are_red() {
         for (id, is_expected) in [(StrategyId::None, true), (StrategyId::Safe, false)] {
-            let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+            let mut series_store = TimeSeriesStore::default();
+            let start = Instant::now();
             for second in 0..=1_u32 {
                 let mut reading = Scrape::default();
                 reading.strategies[id].purchases[Outcome::Sold] = f64::from(second);
@@ -426,7 +430,8 @@ mod tests {
 
     #[test]
     fn charts_zoom_to_the_activity() {
-        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
         let windows = [(0, 0.0), (1, 1.0), (100, 1.0), (200, 1.0)].map(|(second, sold)| {
             let mut reading = Scrape::default();
             reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = sold;
@@ -438,7 +443,8 @@ mod tests {
 
     #[test]
     fn long_outage_is_still_reported() {
-        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
         let mut render_events = |second, is_up| {
             let up = BTreeMap::from([("redis".to_owned(), is_up)]);
             let reading = Scrape { up, ..Scrape::default() };

@@ -27,7 +27,8 @@ const COLUMNS: [&str; 7] =
 
 /// The last five minutes of each server. There is no table if this process is the only one.
 pub fn table(series_store: &TimeSeriesStore, fleet: &Fleet) -> Markup {
-    let (members, local) = (fleet.members(), series_store.of(LOCAL_SERVER));
+    let members = fleet.members();
+    let local = series_store.of(LOCAL_SERVER);
     html! {
         div #live-servers {
             @if !members.is_empty() {
@@ -54,7 +55,8 @@ pub fn table(series_store: &TimeSeriesStore, fleet: &Fleet) -> Markup {
 }
 
 fn row(member: &Member, counts: &Counts) -> Markup {
-    let (does, pid) = (member.does(), member.pid.map(|pid| pid.to_string()));
+    let does = member.does();
+    let pid = member.pid.map(|pid| pid.to_string());
     let label = match does {
         ProcessState::Serves => "",
         ProcessState::Starts => " starting",

@@ -77,8 +77,10 @@ fn query_of(product: &Product, strategy: Option<StrategyId>) -> String {
 }
 
 async fn list(app: &App) -> Page {
-    let (deadline, mut budget) = (Instant::now() + AUDIT_TIMEOUT, LISTED_MAX);
-    let (mut rows, mut omitted) = (Vec::new(), 0);
+    let deadline = Instant::now() + AUDIT_TIMEOUT;
+    let mut budget = LISTED_MAX;
+    let mut rows = Vec::new();
+    let mut omitted = 0;
     for (prefix, members) in families(app.shop.latest()) {
         if budget == 0 {
             omitted += members.len();
@@ -249,7 +251,8 @@ pub async fn product(
 async fn one(app: &App, (product, mut fields): (Product, Fields<'_>)) -> Result<Page, Problem> {
     let store_strategy = fields.take(&STORE_STRATEGY)?;
     let query = query_of(&product, store_strategy);
-    let (name, local_clock) = (product.clone(), app.shop.clock());
+    let name = product.clone();
+    let local_clock = app.shop.clock();
     let draw =
         move |store, evidence: AuditInput| draw(&name, store, &evidence, &query, local_clock);
     let main = with_audit_input(app, &product, store_strategy, draw).await?;

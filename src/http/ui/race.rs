@@ -48,7 +48,8 @@ fn recent(races: &[Arc<Race>]) -> Markup {
 }
 
 pub fn one(race: &Race, requires_token: bool) -> Page {
-    let ((title, story), is_pending) = (race.wanted.told(), race.ended().is_none());
+    let (title, story) = race.wanted.told();
+    let is_pending = race.ended().is_none();
     let events = is_pending.then(|| format!("/races/{}/events", race.id));
     let main = html! {
         div.race-head {

@@ -87,10 +87,8 @@ async fn exhaustive_locklabs_own_strategies() {
     let (_, module) = module_path!().split_once("::").unwrap();
     let worker = |strategy: &str| {
         let binary = env::current_exe().unwrap().display().to_string();
-        let (strategy, test) = (
-            format!("WORKER_STRATEGY={strategy}"),
-            format!("{module}::exhaustive_locklabs_own_strategies"),
-        );
+        let strategy = format!("WORKER_STRATEGY={strategy}");
+        let test = format!("{module}::exhaustive_locklabs_own_strategies");
         ["env", &strategy, &binary, "--ignored", "--exact", &test].map(str::to_owned)
     };
     for (strategy, mistakes, slow, late_write) in [

@@ -51,7 +51,8 @@ fn interface() -> Vec<String> {
 
 #[test]
 fn public_interface_stays_backward_compatible() {
-    let (metrics, make) = (repository::read("docs/metrics.md"), repository::read("Makefile"));
+    let metrics = repository::read("docs/metrics.md");
+    let make = repository::read("Makefile");
     let metrics = metrics.lines().filter(|line| line.starts_with("| `"));
     let metrics = metrics.map(|row| {
         let cells: Vec<&str> = row.split('|').map(str::trim).collect();

@@ -217,7 +217,8 @@ async fn postgres_password_is_found_where_psql_finds_it() {
     let url = reqwest::Url::parse(&postgres.url()).unwrap();
     let user = url.username();
     let password = url.password().unwrap();
-    let (host, database) = (url.host_str().unwrap(), url.path().trim_start_matches('/'));
+    let host = url.host_str().unwrap();
+    let database = url.path().trim_start_matches('/');
     let base_url = format!("postgres://{host}:{}", url.port().unwrap());
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("pgpass");

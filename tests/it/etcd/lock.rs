@@ -259,7 +259,8 @@ async fn a_predecessor_that_left_before_the_watch_is_not_waited_for() {
             }
             proxy.pass();
         };
-        let (cancel, until) = (CancellationToken::new(), Instant::now() + Duration::from_secs(120));
+        let cancel = CancellationToken::new();
+        let until = Instant::now() + Duration::from_secs(120);
         let limit = WaitLimit { until, gone: &cancel };
         let (attempt, ()) = tokio::join!(lock.queue(&claim, limit), delete);
         assert!(matches!(attempt, Ok(Attempt::Granted(_))), "{is_compacted}: {attempt:?}");
@@ -284,7 +285,8 @@ async fn lease_expiry_before_key_creation_is_not_an_outage() {
         }
         proxy.pass();
     };
-    let (cancel, until) = (CancellationToken::new(), Instant::now() + Duration::from_secs(60));
+    let cancel = CancellationToken::new();
+    let until = Instant::now() + Duration::from_secs(60);
     let limit = WaitLimit { until, gone: &cancel };
     let (attempt, ()) = tokio::join!(lock.queue(&claim, limit), end);
     assert!(matches!(attempt, Ok(Attempt::Busy)), "{attempt:?}");
@@ -296,7 +298,8 @@ async fn lease_expiry_before_key_creation_is_not_an_outage() {
 async fn waiters_share_one_watch_stream() {
     const WAITERS: usize = 50;
     let etcd = Etcd::pooled().await;
-    let (client, mut direct) = (etcd.client(&Exporter::default()).await, etcd.connect().await);
+    let client = etcd.client(&Exporter::default()).await;
+    let mut direct = etcd.connect().await;
     client.health().until(true).await;
     let put = direct.put("locklab/p/stranger", "", None).await.unwrap();
     let revision = put.header().unwrap().revision();
@@ -317,7 +320,8 @@ async fn waiters_share_one_watch_stream() {
 #[tokio::test]
 async fn waiters_get_only_their_own_watch_events() {
     const WAITERS: usize = 40;
-    let (etcd, port) = (Etcd::pooled().await, Port::take());
+    let etcd = Etcd::pooled().await;
+    let port = Port::take();
     let address = format!("127.0.0.1:{}", port.number());
     let members = etcd.endpoints().replace("http://", "");
     let mut proxy = Command::new("etcd");
@@ -334,7 +338,8 @@ async fn waiters_get_only_their_own_watch_events() {
             let put = direct.put(key(waiter), "", None).await.unwrap();
             revision = put.header().unwrap().revision();
         }
-        let (client, woken) = (&client, AtomicUsize::new(0));
+        let client = &client;
+        let woken = AtomicUsize::new(0);
         let waits = (0..WAITERS).map(async |waiter| {
             client.until_deleted(&key(waiter), revision).await;
             assert!(waiter % 2 == 0, "waiter {waiter} was told of a key that is there");

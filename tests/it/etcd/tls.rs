@@ -25,7 +25,8 @@ struct TlsServer {
 
 impl TlsServer {
     fn start(authority: &Authority, certificate: &Certificate, address: SocketAddr) -> Self {
-        let (data, reserved) = (TempDir::new().unwrap(), Port::take());
+        let data = TempDir::new().unwrap();
+        let reserved = Port::take();
         let peer = format!("http://127.0.0.1:{}", reserved.number());
         let client = format!("https://{address}");
         let process = Command::new("etcd")
@@ -54,7 +55,8 @@ impl Drop for TlsServer {
 #[ignore = "slow"]
 async fn etcd_with_tls() {
     let authority = Authority::new();
-    let (certificate, client) = (authority.sign("localhost"), authority.sign("shop"));
+    let certificate = authority.sign("localhost");
+    let client = authority.sign("shop");
     let copy = |signed: &Certificate| {
         fs::copy(&signed.cert, &certificate.cert).unwrap();
         fs::copy(&signed.key, &certificate.key).unwrap();
@@ -93,8 +95,10 @@ async fn etcd_with_tls() {
 /// of TLS. That is given up, and the next connection leads to a member.
 #[tokio::test]
 async fn unanswered_tls_handshake_times_out() {
-    let (authority, reserved) = (Authority::new(), Port::take());
-    let (certificate, client) = (authority.sign("127.0.0.1"), authority.sign("shop"));
+    let authority = Authority::new();
+    let reserved = Port::take();
+    let certificate = authority.sign("127.0.0.1");
+    let client = authority.sign("shop");
     let address = SocketAddr::from(([127, 0, 0, 1], reserved.number()));
     let _etcd = TlsServer::start(&authority, &certificate, address);
     let silent_listener = listen().await;

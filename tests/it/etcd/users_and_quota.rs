@@ -74,7 +74,8 @@ async fn authentication_failure_is_reported() {
     assert_eq!(anonymous.get("/readyz").await.status, 200, "the stock is there");
     drop(anonymous);
 
-    let (before, start) = (backends.etcd.calls("Authenticate").await, Instant::now());
+    let before = backends.etcd.calls("Authenticate").await;
+    let start = Instant::now();
     let wrong_password = server(&backends, "shop:hunter2@", &[]);
     wait_for_reason(&wrong_password, &["authentication failed, invalid user ID or password"]).await;
     time::sleep(Duration::from_secs(2)).await;
@@ -165,7 +166,9 @@ async fn exceeded_space_quota_is_reported() {
 /// would grant the same lock, so nobody is sold anything.
 #[tokio::test]
 async fn endpoints_of_different_clusters_are_rejected() {
-    let (redis, one, other) = (Redis::start().await, Etcd::pooled().await, Etcd::pooled().await);
+    let redis = Redis::start().await;
+    let one = Etcd::pooled().await;
+    let other = Etcd::pooled().await;
     let members = [one.endpoints(), other.endpoints()].join(",");
     let server = redis.server(&["--etcd-endpoints", &members]);
     wait_for_reason(&server, &["List only members of one cluster"]).await;

@@ -172,7 +172,8 @@ async fn disconnect_during_a_timed_out_command_leaks_no_lock() {
         let it = ProxiedLock::start(lock, MEDIUM_TIMEOUT).await;
         let other = Server::start_async(&["--redis-url", &it.redis.url()]).await;
         let name = lock.name;
-        let (mut writes, mut disconnects) = (0.0, 0);
+        let mut writes = 0.0;
+        let mut disconnects = 0;
         let disconnect = async |product: &str, client: Client| {
             // The timeout has the same effect if its reply comes before the disconnect.
             disconnects += usize::from(client.half_close().await.is_empty());

@@ -80,7 +80,8 @@ async fn accepted_parameters_match_the_openapi_document() {
 #[tokio::test]
 async fn numbers_and_booleans_have_one_type() {
     let mut description = Server::start(&[]).get("/openapi.json").await.json;
-    let (mut plain, mut unions) = (0, BTreeSet::new());
+    let mut plain = 0;
+    let mut unions = BTreeSet::new();
     each_schema(&mut description, "", &mut |name, schema| match &schema["type"] {
         Value::Array(types)
             if types.contains(&json!("string")) && !types.contains(&json!("null")) =>
@@ -195,7 +196,8 @@ async fn exhaustive_fuzzed_requests_match_the_openapi_document() {
 /// only injected crashes may cause a server error.
 async fn fuzz(extent: &[&str]) {
     let _cpu = reserve(Share::Core).await;
-    let (server, folder) = (Server::start(&[]), TempDir::new().unwrap());
+    let server = Server::start(&[]);
+    let folder = TempDir::new().unwrap();
     let schemathesis = async |name: &str, description: &Value, extra: &[&str]| {
         let folder = folder.path().join(name);
         fs::create_dir(&folder).unwrap();
@@ -218,8 +220,10 @@ async fn fuzz(extent: &[&str]) {
     let rejected = format!(
         "--checks={described},negative_data_rejection,unsupported_method,allow_header_conformance"
     );
-    let (allowed, fast) = (format!("--checks={described}"), fast_description());
-    let (rejected, allowed) = ([rejected.as_str()], ["--mode=positive", &allowed]);
+    let allowed = format!("--checks={described}");
+    let fast = fast_description();
+    let rejected = [rejected.as_str()];
+    let allowed = ["--mode=positive", &allowed];
     // The other runs may contain no valid purchase.
     let some = ["--include-path=/purchase", "--phases=fuzzing", "--max-examples=20"];
     schemathesis("purchases", &fast, &[&allowed[..], &some].concat()).await;

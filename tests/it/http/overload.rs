@@ -95,7 +95,8 @@ async fn probes_are_answered_at_the_connection_limit() {
 #[ignore = "slow"]
 async fn silent_connection_is_closed_early() {
     let server = Server::start(&[]);
-    let (mut silent, mut slow) = (connect(&server).await, connect(&server).await);
+    let mut silent = connect(&server).await;
+    let mut slow = connect(&server).await;
     slow.write_all(b"GET /li").await.unwrap();
     until("both are left", async || {
         let remaining = [&mut silent, &mut slow].map(|stream| stream.try_read(&mut [0]));

@@ -43,7 +43,8 @@ async fn cross_site_requests_change_nothing() {
         server.metric(&series).await
     };
     until("all of them were refused", async || {
-        let (bought, reset) = (rejected("GET", "/purchase").await, rejected("GET", "/reset").await);
+        let bought = rejected("GET", "/purchase").await;
+        let reset = rejected("GET", "/reset").await;
         let posted = (rejected("POST", "/purchase").await, rejected("POST", "/reset").await);
         (bought, reset, posted) == (2.0, 1.0, (1.0, 1.0))
     })

@@ -203,7 +203,8 @@ async fn summaries_are_written_to_files() {
     let race = [&files[..], &["VUS=2"]].concat();
     let run = k6(&stub.url, "oversell-test.js", &race).await.assert_exit_code(THRESHOLD_CROSSED);
     let read = |name: &str| fs::read_to_string(run.folder.path().join(name)).unwrap();
-    let (thresholds, crossed) = (&run.report["thresholds"], run.crossed());
+    let thresholds = &run.report["thresholds"];
+    let crossed = run.crossed();
 
     // Without k6's samples in Prometheus, the link opens the overview.
     let overview = "http://127.0.0.1:3000/d/locklab-overview?var-lock=safe&from=";

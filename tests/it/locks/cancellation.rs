@@ -57,8 +57,8 @@ async fn dropped_waiter_leaves_the_queue() {
                 let holder = harness.acquire(&product).await.unwrap();
                 let order = harness.order(&product);
                 let until = Instant::now() + Duration::from_millis(200);
-                let (options, limit) =
-                    (order.lease_options(), WaitLimit { until, gone: &order.patience.gone });
+                let options = order.lease_options();
+                let limit = WaitLimit { until, gone: &order.patience.gone };
                 let wait = harness.manager.attempt(&product, &options, Some(limit));
                 let done = drop_after(polls, wait).await;
                 assert_eq!(holder.release().await, ReleaseOutcome::Released);
@@ -254,7 +254,8 @@ async fn relay_on_this_thread(url: &str) -> String {
 /// Whether a lease, and what it is renewed to, ends by the time at which the answer began to be
 /// waited for.
 async fn lease_starts_at_request(harness: &LockHarness) -> bool {
-    let (row, claim) = (harness.strategy.row(), harness.claim(&Product::default()));
+    let row = harness.strategy.row();
+    let claim = harness.claim(&Product::default());
     let lasts = if row.backend == Backend::Redlock { validity(TTL) } else { TTL };
     let (attempt, sent) = with_send_time(harness.lock.attempt(&claim)).await;
     let Ok(Attempt::Granted(grant)) = attempt else { panic!("{}: {attempt:?}", row.name) };
@@ -270,7 +271,8 @@ async fn lease_starts_at_request(harness: &LockHarness) -> bool {
 
 /// What a future comes to, and when it began to wait for the last of its answers.
 async fn with_send_time<T>(future: impl Future<Output = T>) -> (T, Instant) {
-    let (mut future, mut sent) = (std::pin::pin!(future), Instant::now());
+    let mut future = std::pin::pin!(future);
+    let mut sent = Instant::now();
     let output = std::future::poll_fn(|context| {
         let polled = future.as_mut().poll(context);
         if polled.is_pending() {
@@ -290,7 +292,8 @@ async fn etcd_lease_starts_at_the_grant_request() {
                    {backend=\"etcd\",op=\"lease_grant\",outcome=\"ok\"}";
     let leases = || value(&harness.exporter.render(), granted);
     for is_queueing in [false, true] {
-        let (claim, cancel) = (harness.claim(&Product::default()), CancellationToken::new());
+        let claim = harness.claim(&Product::default());
+        let cancel = CancellationToken::new();
         let mut attempt = match is_queueing {
             true => {
                 let until = Instant::now() + TTL;
@@ -298,7 +301,8 @@ async fn etcd_lease_starts_at_the_grant_request() {
             }
             false => harness.lock.attempt(&claim),
         };
-        let (before, mut answered) = (leases(), None);
+        let before = leases();
+        let mut answered = None;
         let attempt = std::future::poll_fn(|context| {
             let woken = Instant::now();
             let polled = attempt.as_mut().poll(context);

@@ -34,7 +34,8 @@ use crate::support::{
 #[ignore = "slow"]
 async fn faults_can_be_injected_at_every_step() {
     let backends = Backends::start().await;
-    let (server, mut crashes) = (backends.server(&[]), 0.0);
+    let server = backends.server(&[]);
+    let mut crashes = 0.0;
     let series = "locklab_faults_injected_total{fault=\"crash\"}";
     for strategy in STRATEGIES {
         let name = strategy.name;
@@ -102,7 +103,8 @@ async fn fencing_rejects_a_stale_write() {
 
 /// A purchase that stands still at a step until its lab ends all pauses.
 async fn paused_at(lab: &HttpLab, product: &Product, step: Step) -> JoinHandle<Receipt> {
-    let (shop, faults) = (Arc::clone(lab.shop()), Arc::clone(lab.faults()));
+    let shop = Arc::clone(lab.shop());
+    let faults = Arc::clone(lab.faults());
     let pauses = faults.pauses();
     let pause = Fault { action: Action::Pause(PAUSE_MAX), step };
     let order = Order {
@@ -119,11 +121,13 @@ async fn paused_at(lab: &HttpLab, product: &Product, step: Step) -> JoinHandle<R
 /// Nothing refuses the write, so the next buyer must not have read the stock before it.
 #[tokio::test]
 async fn fencing_token_is_registered_before_the_read() {
-    let (redis, product) = (Redis::start().await, "p".parse::<Product>().unwrap());
+    let redis = Redis::start().await;
+    let product = "p".parse::<Product>().unwrap();
     let arguments = ["locklab".to_owned(), format!("--redis-url={}", redis.url())];
     let config = Cli::parse_from(arguments.into_iter().chain(timeout_flags())).config;
     let open = async || HttpLab::open(&config, CancellationToken::new()).await.unwrap();
-    let (old, new) = (open().await, open().await);
+    let old = open().await;
+    let new = open().await;
     new.shop().reset(&product, 2, None).await.unwrap();
     let stale_holder = paused_at(&old, &product, Step::BeforeWrite).await;
     // As if its lease had run out.

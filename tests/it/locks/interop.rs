@@ -45,7 +45,8 @@ async fn foreign_holds(client: &str, servers: &str, name: &str) -> Vec<Hold> {
 /// When our buyers held it, by the history: from the grant to the sending of the release.
 async fn locklab_holds(server: &Server) -> Vec<Hold> {
     let history = server.get("/history/p").await.text;
-    let (mut granted, mut holds) = (HashMap::new(), Vec::new());
+    let mut granted = HashMap::new();
+    let mut holds = Vec::new();
     for line in history.lines() {
         let event: Value = serde_json::from_str(line).unwrap();
         let order = event["order_id"].as_str().unwrap().to_owned();

@@ -211,7 +211,8 @@ async fn waiter_gets_an_error_during_an_outage() {
 #[tokio::test(flavor = "multi_thread")]
 async fn grant_arriving_after_its_ttl_is_not_a_valid_lease() {
     let redis = Redis::start().await;
-    let (late, early) = (Proxy::start(&redis.url()).await, Proxy::start(&redis.url()).await);
+    let late = Proxy::start(&redis.url()).await;
+    let early = Proxy::start(&redis.url()).await;
     let [stale_holder, next] =
         [&late, &early].map(|proxy| Server::start(&["--redis-url", &proxy.url()]));
     for (lock, _) in redis_locks() {
@@ -219,7 +220,8 @@ async fn grant_arriving_after_its_ttl_is_not_a_valid_lease() {
         next.reset(lock, 1).await;
         assert_eq!(next.post(&buy).await.outcome(), "sold", "and Redis knows the scripts");
         next.reset(lock, 1).await;
-        let (stale_path, next_path) = (format!("{buy}&ttl=100ms"), format!("{buy}&ttl=600s"));
+        let stale_path = format!("{buy}&ttl=100ms");
+        let next_path = format!("{buy}&ttl=600s");
         // `naive` has a ttl from its second command on.
         let grant = if lock == "naive" { "PEXPIRE".to_owned() } else { format!("lock:{lock}") };
         late.hold_reply_to(&grant);

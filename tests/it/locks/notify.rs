@@ -31,7 +31,8 @@ async fn a_release_wakes_a_waiter() {
             if ended_by == "crash" && name != "mutex" {
                 continue;
             }
-            let (mut woken, claim) = (pin!(waiter.notified()), claim(LONG));
+            let mut woken = pin!(waiter.notified());
+            let claim = claim(LONG);
             woken.as_mut().enable();
             assert!(matches!(lock.attempt(&claim).await, Ok(Attempt::Granted(_))), "{name}");
             let remaining = lock.time_left(&product).await.unwrap();
@@ -95,7 +96,8 @@ async fn waiter_retries_only_when_notified() {
     let (redis, client) = start().await;
     let lock = lock("safe", client);
     for ended_by in ["release", "ttl", "clear"] {
-        let (held, waiter_claim) = (claim(LONG), claim(LONG));
+        let held = claim(LONG);
+        let waiter_claim = claim(LONG);
         assert!(matches!(lock.attempt(&held).await, Ok(Attempt::Granted(_))));
         let end = async {
             until("it waits", async || redis.subscriber_count("released:default").await == 1).await;

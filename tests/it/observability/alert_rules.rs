@@ -80,7 +80,8 @@ async fn rule_unit_tests_pass() {
 /// Every rule is shown to fire, and not to.
 #[test]
 fn every_alert_is_tested_firing_and_not_firing() {
-    let (mut fires, mut is_silent) = (BTreeSet::new(), BTreeSet::new());
+    let mut fires = BTreeSet::new();
+    let mut is_silent = BTreeSet::new();
     let alerts = alerts();
     for test in rule_tests() {
         for check in test["alert_rule_test"].as_array().unwrap() {

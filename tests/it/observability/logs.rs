@@ -57,7 +57,8 @@ async fn log_is_quiet_without_failures() {
 #[ignore = "slow"]
 async fn row_lock_timeout_is_not_logged_as_a_failure() {
     let backends = Backends::with_postgres().await;
-    let (redis, postgres) = (backends.redis.url(), &backends.postgres.url);
+    let redis = backends.redis.url();
+    let postgres = &backends.postgres.url;
     let server = json(&["--redis-url", &redis, "--postgres-url", postgres]);
     server.wait_until_available("postgres-row").await;
     server.reset_for("postgres-row", "p", 9).await;
@@ -241,7 +242,8 @@ async fn embedded_server_startup_error_is_shown() {
 /// What fills the folder of a MariaDB says a page of advice after an error, which is told as well.
 #[tokio::test]
 async fn startup_error_is_shown_despite_trailing_output() {
-    let (filler, script) = ("mariadb-install-db", "exec mariadb-install-db \"$@\" --nonsense");
+    let filler = "mariadb-install-db";
+    let script = "exec mariadb-install-db \"$@\" --nonsense";
     let (command, _folder) = command_with_wrapper(filler, script, &["--embed", "mysql"]);
     let server = Server::run(command).discard_log();
     server.wait_for_reason("mysql-row", "--nonsense").await;

@@ -112,7 +112,8 @@ async fn only_configured_backends_have_series() {
     let request = server.request(Method::GET, "/metrics").header("accept-encoding", "gzip");
     let reply = request.send().await.unwrap();
     assert_eq!(reply.headers()["content-encoding"], "gzip");
-    let (compressed, mut plain) = (reply.bytes().await.unwrap(), String::new());
+    let compressed = reply.bytes().await.unwrap();
+    let mut plain = String::new();
     GzDecoder::new(&*compressed).read_to_string(&mut plain).unwrap();
     let sizes = format!("{} bytes, {} compressed", plain.len(), compressed.len());
     assert!(

@@ -133,7 +133,8 @@ async fn buyer_processes_inherit_the_configuration() {
     })
     .await;
     for buyer in &buyers {
-        let (arguments, variables) = (words(buyer, "cmdline"), words(buyer, "environ"));
+        let arguments = words(buyer, "cmdline");
+        let variables = words(buyer, "environ");
         assert!(!arguments.iter().any(|word| word.contains("hunter2")), "{arguments:?}");
         for (flag, value) in inherited {
             let is_inherited = variables.iter().any(|it| it.ends_with(&format!("={value}")));

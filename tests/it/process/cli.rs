@@ -254,7 +254,8 @@ fn help_lists_every_command_in_one_group_on_one_line() {
     for flag in ["-h", "--help"] {
         let help = text(&run(&[flag]).stdout);
         assert!(help.lines().all(|line| line.chars().count() <= 80), "{help}");
-        let (mut headings, mut listed) = (Vec::new(), Vec::new());
+        let mut headings = Vec::new();
+        let mut listed = Vec::new();
         for (heading, lines) in help.split("\n\n").filter_map(|group| group.split_once(":\n")) {
             headings.push(heading);
             if heading == "Options" {
@@ -382,8 +383,8 @@ fn manual_pages_name_every_subcommand_and_every_flag() {
     let subcommands = subcommands();
     for name in &subcommands {
         assert!(page.contains(&format!("locklab-{name}(1)")), "{name}: {page}");
-        let (own, help) =
-            (strip_roff(&read(&format!("locklab-{name}"))), run(&[name, "--help"]).stdout);
+        let own = strip_roff(&read(&format!("locklab-{name}")));
+        let help = run(&[name, "--help"]).stdout;
         let flags = flags(&text(&help));
         assert!(flags.contains(&"help".to_owned()), "{flags:?}");
         for flag in flags {

@@ -192,8 +192,9 @@ async fn redis_requires_a_login() {
         locklab_embedded::sentinel::start(),
         locklab_embedded::cluster::start()
     );
-    let (standalone, sentinel, cluster) =
-        (standalone.unwrap(), sentinel.unwrap(), cluster.unwrap());
+    let standalone = standalone.unwrap();
+    let sentinel = sentinel.unwrap();
+    let cluster = cluster.unwrap();
     assert_closed([&standalone].into_iter().chain(&sentinel.servers).chain(&cluster.servers)).await;
 }
 

@@ -99,8 +99,8 @@ async fn the_banner_shows_the_versions_of_the_servers() {
     let mut locklab = tokio::process::Command::from(locklab);
     locklab.stdout(Stdio::piped()).stderr(Stdio::null()).kill_on_drop(true);
     let mut locklab = locklab.spawn().unwrap();
-    let (mut lines, mut banner) =
-        (BufReader::new(locklab.stdout.take().unwrap()).lines(), String::new());
+    let mut lines = BufReader::new(locklab.stdout.take().unwrap()).lines();
+    let mut banner = String::new();
     while !banner.contains("  try ") {
         let line = time::timeout(Duration::from_secs(200), lines.next_line()).await;
         banner += &line.unwrap().unwrap().expect("locklab prints its banner");

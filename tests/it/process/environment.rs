@@ -269,7 +269,8 @@ async fn colours(terminal: bool, environment: &[(&str, &str)]) -> [bool; 2] {
             command.stdout(pty.slave)
         };
         let mut child = command.spawn().unwrap();
-        let (mut text, mut terminal) = (vec![0; 4_096], File::from(pty.master));
+        let mut text = vec![0; 4_096];
+        let mut terminal = File::from(pty.master);
         let length = terminal.read(&mut text).unwrap();
         child.kill().unwrap();
         child.wait().unwrap();

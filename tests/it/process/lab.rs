@@ -111,7 +111,8 @@ async fn a_lab_does_not_wait_for_all_resets() {
 async fn server_versions_are_reported() {
     let _cpu = reserve(Share::Core).await;
     let zookeeper = ZooKeeper::shared();
-    let (postgres, mysql) = (Postgres::shared().await, MySql::shared().await);
+    let postgres = Postgres::shared().await;
+    let mysql = MySql::shared().await;
     let arguments = [
         ["--embed", "redlock,etcd"],
         ["--zookeeper-hosts", &zookeeper.hosts],
@@ -200,8 +201,9 @@ async fn samples_do_not_pile_up() {
 #[ignore = "slow"]
 async fn dropped_lab_stops_its_tasks_and_embedded_servers() {
     let _cpu = reserve(Share::Core).await;
-    let (zookeeper, postgres, mysql) =
-        (ZooKeeper::shared(), Postgres::shared().await, MySql::shared().await);
+    let zookeeper = ZooKeeper::shared();
+    let postgres = Postgres::shared().await;
+    let mysql = MySql::shared().await;
     let arguments = [
         ["--embed", "redlock,etcd"],
         ["--zookeeper-hosts", &zookeeper.hosts],

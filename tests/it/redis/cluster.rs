@@ -131,7 +131,8 @@ async fn records_are_added_once() {
     let nodes = Nodes::without_failover(&server).await;
     // These are at different nodes.
     server.reset_each(&["a", "b"], 9).await;
-    let ((_, healthy), (_, unhealthy)) = (nodes.locate("a").await, nodes.locate("b").await);
+    let (_, healthy) = nodes.locate("a").await;
+    let (_, unhealthy) = nodes.locate("b").await;
     let require_replicas = async |replicas: &str| {
         let () =
             nodes.send(&unhealthy, &["CONFIG", "SET", "min-replicas-to-write", replicas]).await;

@@ -32,7 +32,8 @@ impl Nodes {
         let (slot, from) = self.locate(product).await;
         let (old, new): (Vec<_>, Vec<_>) =
             self.primaries().await.into_iter().partition(|(_, host)| *host == from);
-        let (old, to) = (&old[0].0, new[0].clone());
+        let old = &old[0].0;
+        let to = new[0].clone();
         let () = self.send(&to.1, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", old]).await;
         let () = self.send(&from, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", &to.0]).await;
         SlotMigration { nodes: self, slot, from, to }
@@ -115,7 +116,8 @@ async fn slot_migration_loses_no_sale() {
         }
         let is_unknown = |reply: &&Reply| reply.text.contains("the outcome is unknown");
         let unknown = replies.iter().filter(is_unknown).count();
-        let (acknowledged, (sold, is_ok)) = (count(&replies, "sold"), sold(&server, name).await);
+        let acknowledged = count(&replies, "sold");
+        let (sold, is_ok) = sold(&server, name).await;
         let expected_range = acknowledged..=acknowledged + unknown;
         assert!(
             is_ok && expected_range.contains(&sold),
@@ -140,7 +142,8 @@ async fn keys_are_emptied_while_their_slot_moves() {
 async fn a_reset_is_whole(server: &Server, nodes: &Nodes) {
     // The reset waits until the slot has been moved.
     let client = connect(server.redis.clone(), Duration::from_secs(60)).await;
-    let (stock, product) = (RedisStock::new(Arc::new(client), 4), product("a"));
+    let stock = RedisStock::new(Arc::new(client), 4);
+    let product = product("a");
     stock.reset(&product, 5).await.unwrap();
     let (_, host) = nodes.locate("a").await;
     let _: u64 = nodes.send(&host, &["RPUSH", "history:{a}", "of a late order"]).await;

@@ -29,11 +29,13 @@ struct TlsCluster {
 impl TlsCluster {
     async fn start(authority: &Authority, certificate: &Certificate) -> Self {
         let password = "PASSWORD".to_owned();
-        let (mut running, mut ports) = (Vec::new(), Vec::new());
+        let mut running = Vec::new();
+        let mut ports = Vec::new();
         for _ in 0..2 {
             let reserved = [(); 2].map(|()| Port::take());
             let [tls, bus] = reserved.each_ref().map(|port| port.number().to_string());
-            let (folder, ca) = (tempfile::tempdir().unwrap(), authority.ca());
+            let folder = tempfile::tempdir().unwrap();
+            let ca = authority.ca();
             let settings = [
                 ["--dir", folder.path().to_str().unwrap()],
                 ["--requirepass", &password],
@@ -77,7 +79,8 @@ impl TlsCluster {
     /// Somebody else has the lock of a product, and gives it back: a buyer who waits is told.
     async fn wakes_a_waiter(&self, server: &Server, product: &str) {
         let (_, host) = self.nodes.locate(product).await;
-        let (lock, channel) = (format!("lock:{{{product}}}"), format!("released:{{{product}}}"));
+        let lock = format!("lock:{{{product}}}");
+        let channel = format!("released:{{{product}}}");
         let () = self.nodes.send(&host, &["SET", &lock, "a stranger"]).await;
         let release = async {
             until("the buyer listens", async || self.nodes.subscriber_count(&channel).await == 1)
@@ -144,7 +147,8 @@ async fn certificate_for_the_urls_host_is_accepted() {
     let start = |hosts: &str| {
         let url = format!("redis+cluster://:{}@{hosts}?tls", cluster.nodes.password);
         let files = ["--redis-tls-ca", &authority.ca(), "--redis-tls-cert", &certificate.cert];
-        let (url, key) = (["--redis-url", &url], ["--redis-tls-key", &certificate.key]);
+        let url = ["--redis-url", &url];
+        let key = ["--redis-tls-key", &certificate.key];
         Server::start(&[&url[..], &files, &key].concat())
     };
     let server = start(&cluster.hosts.replace("127.0.0.1", "localhost"));
@@ -187,7 +191,8 @@ fn cluster_permissions() -> Vec<String> {
 #[ignore = "slow"]
 async fn documented_acl_is_sufficient() {
     let _cpu = reserve(Share::Core).await;
-    let (host, more) = (Server::start(&EMBED), cluster_permissions());
+    let host = Server::start(&EMBED);
+    let more = cluster_permissions();
     assert_eq!(more.len(), 3, "{more:?}");
     let nodes = Nodes::without_failover(&host).await;
     let send_to_all = async |line: &str| {

@@ -13,7 +13,8 @@ use crate::support::{
 #[tokio::test]
 async fn hidden_sharding_is_detected() {
     let folder = tempfile::tempdir().unwrap();
-    let (path, bus) = (folder.path().to_str().unwrap(), Port::take());
+    let path = folder.path().to_str().unwrap();
+    let bus = Port::take();
     let hidden = ["--rename-command", "INFO", "", "--rename-command", "HELLO", ""];
     let cluster = ["--cluster-enabled", "yes", "--cluster-port", &bus.number().to_string()];
     let sharded = StandaloneRedis::start(&[&["--dir", path], &cluster[..], &hidden].concat());
@@ -87,7 +88,8 @@ async fn nodes_that_hide_their_run_id_can_vote() {
     let redis = Redis::start().await;
     let start =
         |delay: &str| redis.server(&["--redlock-urls", &urls, "--redlock-restart-delay", delay]);
-    let (guarded, open) = (start("60s"), start("0"));
+    let guarded = start("60s");
+    let open = start("0");
     until("it is said why they do not vote", async || {
         guarded.unavailable_reason("redlock").await.contains("it hides its run_id")
     })

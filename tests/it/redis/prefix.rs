@@ -32,7 +32,8 @@ async fn nothing_is_outside_of_the_prefix() {
     let backends = Backends { nodes: voters().await, ..Backends::start().await };
     let servers: Vec<&Redis> = backends.nodes.iter().chain([&backends.redis]).collect();
     let mut urls = join_all(servers.iter().map(|redis| create_restricted_user(redis))).await;
-    let (url, nodes) = (urls.pop().unwrap(), urls.join(","));
+    let url = urls.pop().unwrap();
+    let nodes = urls.join(",");
     for node in &backends.nodes {
         let () = node.send(&["RENAME", VOTER_KEY, &format!("{PREFIX}{VOTER_KEY}")]).await;
     }

@@ -79,8 +79,10 @@ async fn the_wakeup_of_a_dropped_waiter_goes_to_the_next() {
 async fn reconnect_wakes_one_waiter_per_channel() {
     let (redis, client) = start().await;
     for _ in 0..5 {
-        let (c, d) = (subscribe(&client, "c").await, subscribe(&client, "d").await);
-        let (mut first, mut second) = (pin!(c.notified()), pin!(c.notified()));
+        let c = subscribe(&client, "c").await;
+        let d = subscribe(&client, "d").await;
+        let mut first = pin!(c.notified());
+        let mut second = pin!(c.notified());
         first.as_mut().enable();
         second.as_mut().enable();
         let other = d.notified();
@@ -115,7 +117,8 @@ async fn concurrent_subscribe_and_unsubscribe_converge() {
     let (redis, client) = start().await;
     let client = Arc::new(client);
     let tasks = (0..8).map(|seed| {
-        let (redis, client) = (redis.clone(), Arc::clone(&client));
+        let redis = redis.clone();
+        let client = Arc::clone(&client);
         tokio::spawn(async move {
             let mut rng = StdRng::seed_from_u64(seed);
             let mut conn = redis.connect().await;

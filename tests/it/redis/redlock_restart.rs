@@ -80,7 +80,8 @@ async fn delayed_nodes_are_reported_apart_from_down_nodes() {
 /// and lose, until its tries are used up.
 #[tokio::test]
 async fn non_voting_node_does_not_count_as_free() {
-    let (nodes, product) = (pooled_voters().await, Product::default());
+    let nodes = pooled_voters().await;
+    let product = Product::default();
     let options = RedlockOptions {
         urls: nodes.iter().map(Redis::url).collect(),
         tls: TlsFiles::default(),

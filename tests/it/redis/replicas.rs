@@ -192,8 +192,8 @@ async fn cancelled_replica_wait_leaks_nothing() {
     let (releases, task) = release::channel();
     tokio::spawn(task.run(CancellationToken::new()));
     let manager = LockManager::without_metrics(SafeLock::new(redis), releases);
-    let (name, lease_options) =
-        ("p".parse().unwrap(), LeaseOptions::with_ttl(Duration::from_secs(600)));
+    let name = "p".parse().unwrap();
+    let lease_options = LeaseOptions::with_ttl(Duration::from_secs(600));
     for _ in 0..2 {
         replica.hang();
         tokio::select! {

@@ -190,8 +190,10 @@ async fn subscribes_to_sentinels_with_or_without_a_password() {
 /// which one it is, and who has named it.
 #[tokio::test]
 async fn unreachable_announced_address_is_reported() {
-    let (folder, closed_port) = (tempfile::tempdir().unwrap(), Port::take());
-    let (path, port) = (folder.path().to_str().unwrap(), closed_port.number().to_string());
+    let folder = tempfile::tempdir().unwrap();
+    let closed_port = Port::take();
+    let path = folder.path().to_str().unwrap();
+    let port = closed_port.number().to_string();
     let settings = folder.path().join("sentinel.conf");
     std::fs::write(&settings, format!("sentinel monitor main 127.0.0.1 {port} 1\n")).unwrap();
     let sentinel =

@@ -20,7 +20,8 @@ use crate::support::{
 /// Has a Redis speak TLS as well, at a port of its own.
 async fn enable_tls(redis: &Redis, authority: &Authority, server: &Certificate) -> u16 {
     let reserved = Port::take();
-    let (ca, port) = (authority.ca(), reserved.number().to_string());
+    let ca = authority.ca();
+    let port = reserved.number().to_string();
     let set = [
         ["CONFIG", "SET"],
         ["tls-cert-file", &server.cert],
@@ -70,7 +71,8 @@ async fn assert_all_sell(server: &Server, redis: &Redis, backends: &[Backend]) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_certificate_error_is_explained() {
-    let (authority, redis) = (Authority::new(), Redis::start().await);
+    let authority = Authority::new();
+    let redis = Redis::start().await;
     let good = authority.sign("127.0.0.1");
     let port = enable_tls(&redis, &authority, &good).await;
     let url = format!("rediss://127.0.0.1:{port}");
@@ -107,8 +109,11 @@ async fn every_certificate_error_is_explained() {
 /// of Redlock whose user may do what the document says and no more.
 #[tokio::test]
 async fn redis_and_redlock_work_over_tls() {
-    let (authority, redis, nodes) = (Authority::new(), Redis::start().await, voters().await);
-    let (certificate, page) = (authority.sign("localhost"), repository::read("docs/servers.md"));
+    let authority = Authority::new();
+    let redis = Redis::start().await;
+    let nodes = voters().await;
+    let certificate = authority.sign("localhost");
+    let page = repository::read("docs/servers.md");
     let permissions: Vec<&str> =
         page.lines().filter(|it| it.starts_with("ACL SETUSER node ")).collect();
     assert!(!permissions.is_empty());
@@ -125,7 +130,9 @@ async fn redis_and_redlock_work_over_tls() {
         reach(node, "node:PASSWORD@").await
     }))
     .await;
-    let (ca, urls, url) = (authority.ca(), urls.join(","), reach(&redis, "").await);
+    let ca = authority.ca();
+    let urls = urls.join(",");
+    let url = reach(&redis, "").await;
     let server = Server::start(
         &[
             ["--redis-url", &url],

@@ -76,7 +76,9 @@ fn examples(page: &str) -> Vec<Example> {
 
 /// The same page with what is printed now.
 fn rewritten(page: &str, printed: &[String]) -> String {
-    let (mut new, mut is_inside, mut printed) = (String::new(), false, printed.iter());
+    let mut new = String::new();
+    let mut is_inside = false;
+    let mut printed = printed.iter();
     let mut is_output = false;
     for line in page.lines() {
         if line.starts_with("```") {
@@ -118,7 +120,8 @@ fn first_chart(report: &str) -> String {
         let (_, rest) = chart.split_once(&format!(" {name}=\"")).unwrap();
         rest.split('"').next().unwrap().parse().unwrap()
     };
-    let (width, height) = (size("width") + 24, size("height") + 24);
+    let width = size("width") + 24;
+    let height = size("height") + 24;
     let (tokens, _) = html::STYLE.split_once("\n\n").unwrap();
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\" \
@@ -145,7 +148,8 @@ fn skeleton(printed: &str) -> String {
     for paragraph in printed.split("\n\n") {
         // Which of several was fastest is chance, and so is whether one of them clearly was. Either
         // is told in one sentence, which may take several lines.
-        let (verdicts, mut is_random) = (["Winner", "No clear winner"], false);
+        let verdicts = ["Winner", "No clear winner"];
+        let mut is_random = false;
         let is_kept = |line: &&str| {
             is_random |= verdicts.iter().any(|beginning| line.starts_with(beginning));
             let is_kept = !line.is_empty() && !is_random;
@@ -237,7 +241,8 @@ async fn check(name: &str) {
             "{name}: {}",
             documented.command
         );
-        let (old, new) = (skeleton(&documented.printed), skeleton(&now));
+        let old = skeleton(&documented.printed);
+        let new = skeleton(&now);
         assert_eq!(
             old, new,
             "{name}: `{}` prints something else now; `make docs`?\n{printed}",
@@ -262,7 +267,8 @@ async fn failover() {
 #[tokio::test]
 async fn screens() {
     if std::env::var(WRITE).is_ok() {
-        let (server, browser) = (Server::start(&[]), Browser::start().await);
+        let server = Server::start(&[]);
+        let browser = Browser::start().await;
         // The race starts with the first request for the page.
         until("the first page shows its race", async || {
             let page = server.request(reqwest::Method::GET, "/").header("accept", "text/html");
@@ -278,7 +284,8 @@ async fn screens() {
 /// A seed of the simulation does the same on every machine: the manual has what it did on another.
 #[test]
 fn simulation_seed_reproduces_the_manuals_output() {
-    let (strategy, faults) = (StrategyId::Safe, Cow::Borrowed(&[FaultKind::Pauses][..]));
+    let strategy = StrategyId::Safe;
+    let faults = Cow::Borrowed(&[FaultKind::Pauses][..]);
     let case = Case { strategy, troubles: faults, processes: 2, is_hasty: false };
     let explanation = locklab_simulator::explain(&case, 1, None).unwrap();
     let (trace, _) = explanation.split_once("  Lock timeline:").unwrap();
@@ -298,7 +305,8 @@ fn simulation_seed_reproduces_the_manuals_output() {
         let texts = chart.split("<text ").skip(1);
         texts.map(|text| text.split(['>', '<']).nth(1).unwrap().to_owned()).collect()
     };
-    let (old, new) = (labels(&fs::read_to_string(&image).unwrap()), labels(&chart));
+    let old = labels(&fs::read_to_string(&image).unwrap());
+    let new = labels(&chart);
     assert!(new.iter().any(|label| label == "TTL expires"), "{new:?}");
     assert_eq!(old, new, "{image} is out of date; run `make docs`");
 }

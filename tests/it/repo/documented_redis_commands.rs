@@ -24,7 +24,8 @@ fn below(title: &str) -> Vec<&'static str> {
 /// A command as the page writes it. There, `<names>` stand for values, each always for the same
 /// one, and `…` stands for all that follows.
 fn as_listed<'a>(commands: &str, listed: &'a str, values: &mut HashMap<&'a str, String>) -> String {
-    let (mut listed, mut rendered) = (listed.split(' '), Vec::new());
+    let mut listed = listed.split(' ');
+    let mut rendered = Vec::new();
     for word in words(commands) {
         let expected = listed.next().unwrap_or_default();
         if expected == "…" {

@@ -176,7 +176,8 @@ async fn details_and_html_show_the_full_report() {
         text(&output(command).await.stdout)
     };
     let summary = run(&["--html", file.to_str().unwrap()]).await;
-    let (details, page) = (run(&["--details"]).await, std::fs::read_to_string(&file).unwrap());
+    let details = run(&["--details"]).await;
+    let page = std::fs::read_to_string(&file).unwrap();
     assert!(!summary.contains("Strategies that") && details.starts_with(&summary), "{details}");
     assert_eq!(details.matches("No lock needed").count(), 1, "{details}");
     assert!(details.lines().all(|line| line.chars().count() <= 80), "{details}");

@@ -79,7 +79,8 @@ async fn every_anomaly_is_shown_beside_its_controls() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn external_servers_are_used_and_cleaned_up() {
-    let (postgres, mysql) = (Postgres::shared().await, MySql::shared().await);
+    let postgres = Postgres::shared().await;
+    let mysql = MySql::shared().await;
     let dropped = async || {
         let sql = "SELECT CAST(variable_value AS SIGNED) FROM information_schema.global_status \
                    WHERE variable_name = 'Com_drop_table'";
@@ -169,7 +170,8 @@ fn unknown_anomaly_lists_the_valid_names() {
 
 /// A Locklab that sells from both databases, with one connection each for locks.
 async fn server() -> (Server, Postgres, MySql) {
-    let (postgres, mysql) = (Postgres::shared().await, MySql::shared().await);
+    let postgres = Postgres::shared().await;
+    let mysql = MySql::shared().await;
     let one = ["--postgres-pool-size", "1", "--mysql-pool-size", "1"];
     let urls = ["--postgres-url", &postgres.url, "--mysql-url", &mysql.url];
     let server = Server::start(&[urls.as_slice(), &one].concat());
@@ -212,7 +214,8 @@ async fn locked_rows_are_counted_and_waited_for() {
         server.reset("p", 2).await;
         let buy = format!("/purchase?product=p&lock={lock}&ttl=60s&wait=60s");
         assert_eq!(server.post(&buy).await.outcome(), "sold", "{lock}");
-        let (mut in_postgres, mut in_mysql) = (postgres.connect().await, mysql.connect().await);
+        let mut in_postgres = postgres.connect().await;
+        let mut in_mysql = mysql.connect().await;
         let is_mysql = lock == "mysql-row";
         for sql in ["START TRANSACTION", &locks[0], &locks[1]] {
             if is_mysql {

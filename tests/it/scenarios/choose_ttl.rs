@@ -86,7 +86,8 @@ fn recommended_ttl_is_validated() {
     let (code, report) = measured(&[&QUICK[..], &["--seed", "11"]].concat(), "");
     assert_eq!((code, &report["seed"]), (0, &Value::from(11)), "{report:#}");
     let [held, risks, validation] = list(&report, "parts") else { panic!("{report:#}") };
-    let (holds, works) = (samples(held, "hold time"), samples(held, "simulated work"));
+    let holds = samples(held, "hold time");
+    let works = samples(held, "simulated work");
     assert_eq!((holds.len(), works.len()), (400, 400));
     let sum = |samples: &[Value]| samples.iter().filter_map(Value::as_f64).sum::<f64>();
     assert!(sum(holds) > sum(works), "the servers take time, too");

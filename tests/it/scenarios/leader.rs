@@ -91,11 +91,13 @@ async fn leaders_are_elected_under_faults() {
 #[tokio::test]
 async fn fenced_candidate_backs_off() {
     let harness = LockHarness::new("fenced", RedisMode::Multiplexed).await;
-    let (shop, product) = (harness.shop(), Product::default());
+    let shop = harness.shop();
+    let product = Product::default();
     shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
     let redis = &harness.backends.redis;
     redis.send::<()>(&["HSET", "ledger:default", "bar", "1000000"]).await;
-    let (manager, order) = (shop.leader_lock(harness.strategy).unwrap(), harness.order(&product));
+    let manager = shop.leader_lock(harness.strategy).unwrap();
+    let order = harness.order(&product);
     let since = Instant::now();
     let elections = async || redis.send::<Option<u64>>(&["GET", "fence:default"]).await;
     tokio::select! {

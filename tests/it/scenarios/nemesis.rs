@@ -84,7 +84,8 @@ async fn run_without_faults_is_inconclusive() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn uninstalled_servers_are_skipped() {
-    let (folder, path) = (tempfile::tempdir().unwrap(), env::var_os("PATH").unwrap());
+    let folder = tempfile::tempdir().unwrap();
+    let path = env::var_os("PATH").unwrap();
     for program in ["env", "redis-server", "rm", "sh", "valkey-server"] {
         let mut candidates = env::split_paths(&path).map(|folder| folder.join(program));
         if let Some(candidate) = candidates.find(|candidate| candidate.exists()) {

@@ -19,7 +19,8 @@ use crate::support::{
 
 /// A subcommand, and the servers that it is told to use.
 async fn prepared(flags: &[&str]) -> (Command, Option<Backends>) {
-    let (mut command, servers) = (command(flags), shared_servers::servers(flags).await);
+    let mut command = command(flags);
+    let servers = shared_servers::servers(flags).await;
     if let Some(backends) = &servers {
         shared_servers::set_backend_urls(&mut command, backends);
     }

@@ -73,7 +73,8 @@ fn purchase_stays_within_its_budget() {
         lab.shop().reset(&product, 1_000_000, None).await.unwrap();
         (redis, lab)
     });
-    let (service, mut violations) = (lab.service(), Vec::new());
+    let service = lab.service();
+    let mut violations = Vec::new();
 
     for (lock, allocations_max, commands_max) in BUDGETS {
         let count =
@@ -137,7 +138,8 @@ async fn concurrent_purchases_pipeline_their_commands() {
         let reads = info.lines().find_map(|line| line.strip_prefix("total_reads_processed:"));
         reads.unwrap().trim().parse::<usize>().unwrap()
     };
-    let (service, before) = (lab.service(), reads().await);
+    let service = lab.service();
+    let before = reads().await;
     join_all(products.iter().map(|product| buy(&service, &lab, product, "safe"))).await;
     let reads = reads().await - before;
     for product in &products {

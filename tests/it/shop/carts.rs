@@ -37,7 +37,9 @@ async fn all_or_nothing() {
     for strategy in cart_strategies() {
         let lock = format!("lock={}", strategy.name);
         let [a, b, c] = ["a", "b", "c"].map(|product| format!("{product}-{}", strategy.name));
-        let (a, b, c) = (a.as_str(), b.as_str(), c.as_str());
+        let a = a.as_str();
+        let b = b.as_str();
+        let c = c.as_str();
         for (product, stock) in [(a, 5), (b, 5), (c, 0)] {
             server.reset_for(strategy.name, product, stock).await;
         }
@@ -80,7 +82,8 @@ async fn aborted_cart_sells_nothing() {
     for strategy in cart_strategies() {
         let name = strategy.name;
         let [a, b] = ["a", "b"].map(|product| format!("{product}-{name}"));
-        let (a, b) = (a.as_str(), b.as_str());
+        let a = a.as_str();
+        let b = b.as_str();
         server.reset_for(name, a, 5).await;
         buy(&server, &[a, "never"], &format!("lock={name}")).await.with_status(404);
         for step in strategy.steps.iter().map(|step| step.name()) {
@@ -101,7 +104,9 @@ async fn overlapping_carts_do_not_oversell() {
     let exact = |strategy: &&Strategy| strategy.expected != Expected::Oversells;
     for strategy in cart_strategies().filter(exact) {
         let [a, b, c] = ["a", "b", "c"].map(|product| format!("{product}-{}", strategy.name));
-        let (a, b, c) = (a.as_str(), b.as_str(), c.as_str());
+        let a = a.as_str();
+        let b = b.as_str();
+        let c = c.as_str();
         for product in [a, b, c] {
             server.reset_for(strategy.name, product, BUYERS as u64).await;
         }
@@ -136,8 +141,8 @@ async fn opposite_orders_deadlock_until_the_ttl() {
             shops.reset(&["a", "b"], 2).await;
             let buy = async |products: [&str; 2], ttl_ms| {
                 // The pause before each lock gives both buyers the time to take their first one.
-                let (faults, retry_options) =
-                    (shops.fault("pause:400ms@acquire"), long_retry(policy));
+                let faults = shops.fault("pause:400ms@acquire");
+                let retry_options = long_retry(policy);
                 let cart =
                     Order { faults, patience: retry_options, ..shops.cart(&products, ttl_ms, 1) };
                 shops.buy(cart, Outcome::Sold).await

@@ -157,7 +157,8 @@ async fn concurrent_requests_with_one_key_sell_once() {
 #[tokio::test]
 async fn result_survives_a_server_crash() {
     let backends = Backends::start().await;
-    let (victim, other) = (backends.server(&[]), backends.server(&[]));
+    let victim = backends.server(&[]);
+    let other = backends.server(&[]);
     let mut requests = Vec::new();
     for strategy in STRATEGIES {
         let after = [Step::AfterWrite, Step::AfterTake];
@@ -291,7 +292,8 @@ async fn cart_has_one_stored_result() {
     for strategy in STRATEGIES.iter().filter(|strategy| strategy.sells_carts) {
         let name = strategy.name;
         let [a, b] = ["a", "b"].map(|product| format!("{product}-{name}"));
-        let (a, b) = (a.as_str(), b.as_str());
+        let a = a.as_str();
+        let b = b.as_str();
         for product in [a, b] {
             server.reset_for(name, product, 5).await;
         }

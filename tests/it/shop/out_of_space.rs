@@ -129,8 +129,8 @@ const WITH_A_DISK: &str =
 /// Starts `locklab` with private databases on a small disk. The path leads to that disk.
 fn on_a_small_disk(folder: &str) -> (Server, PathBuf) {
     let plain = command(&["--embed", "postgres,mysql"]);
-    let (user, group) =
-        (format!("--map-user={}", Uid::current()), format!("--map-group={}", Gid::current()));
+    let user = format!("--map-user={}", Uid::current());
+    let group = format!("--map-group={}", Gid::current());
     let mut command = Command::new("unshare");
     command.env_clear().envs(plain.get_envs().filter_map(|(name, value)| Some((name, value?))));
     // Only root may mount, and a user is root in a namespace of his own.

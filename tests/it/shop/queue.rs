@@ -45,7 +45,8 @@ async fn consumer_lease_covers_long_work() {
 #[tokio::test(start_paused = true)]
 async fn consumer_skips_tickets_that_would_time_out() {
     let shops = SimulatedShops::with_stock(Queue, 100).await;
-    let (sold, end) = (Cell::new(0), Instant::now() + ms(60_000));
+    let sold = Cell::new(0);
+    let end = Instant::now() + ms(60_000);
     let buyers = (0..3).map(async |_| {
         while Instant::now() < end {
             let receipt = shops.purchase(0, waiting(&shops, 2_000, 5_000, 800)).await;

@@ -284,9 +284,11 @@ async fn no_lease_is_handed_over_across_a_reset() {
 #[tokio::test]
 async fn reset_ends_the_holder_and_spares_waiters() {
     let harness = LockHarness::new("postgres-advisory", RedisMode::Multiplexed).await;
-    let (lock, product) = (&harness.lock, Product::default());
+    let lock = &harness.lock;
+    let product = Product::default();
     let _holder = harness.acquire(&product).await.expect("nobody holds it");
-    let (claim, cancel) = (harness.claim(&product), CancellationToken::new());
+    let claim = harness.claim(&product);
+    let cancel = CancellationToken::new();
     let reset = async {
         let names = [product.clone()];
         until("somebody waits", async || {
@@ -305,7 +307,8 @@ async fn reset_ends_the_holder_and_spares_waiters() {
 #[tokio::test]
 async fn reset_ends_all_holders_of_a_shared_lock() {
     let harness = LockHarness::new("postgres-advisory", RedisMode::Multiplexed).await;
-    let (postgres, product) = (&harness.backends.postgres, Product::default());
+    let postgres = &harness.backends.postgres;
+    let product = Product::default();
     let share = format!("SELECT pg_advisory_lock_shared({})", Advisory::key(&product));
     let mut sharers = [postgres.connect().await, postgres.connect().await];
     for sharer in &mut sharers {

@@ -58,7 +58,8 @@ const QUIET: Duration = Duration::from_millis(15);
 /// A server without a history, which reaches every backend through one of these proxies.
 async fn server_behind_proxies(backends: &Backends) -> (Server, Vec<(Backend, Proxy)>) {
     let mysql = format!("{}?ssl-mode=DISABLED", backends.mysql.url);
-    let (mut arguments, mut proxies) = (vec!["--history=0".to_owned()], Vec::new());
+    let mut arguments = vec!["--history=0".to_owned()];
+    let mut proxies = Vec::new();
     for (backend, flag, url) in [
         (Backend::Redis, "redis-url", backends.redis.url()),
         (Backend::Redlock, "redlock-urls", backends.redlock_urls()),

@@ -305,8 +305,10 @@ async fn long_sql_histories_are_read_in_chunks() {
 #[tokio::test]
 async fn records_of_many_products_are_batched() {
     let ((redis, _mysql), drivers) = stores().await;
-    let (it, names) = (&drivers[0], (10..50).map(|number| format!("p{number}")));
-    let (names, mut records): (Vec<String>, _) = (names.collect(), Vec::new());
+    let it = &drivers[0];
+    let names = (10..50).map(|number| format!("p{number}"));
+    let names: Vec<String> = names.collect();
+    let mut records = Vec::new();
     for name in &names {
         it.stock.reset_for(&product(name), 1, Duration::from_secs(3_600)).await.unwrap();
         records.extend(it.pending_records(name, 2, None));
@@ -338,7 +340,8 @@ async fn stock_and_ledger_are_read_in_one_snapshot() {
     server.send(&["HSET", "ledger:default", "sold", "0"]);
 
     let sent = Arc::<Mutex<Vec<String>>>::default();
-    let (observed, sells) = (Arc::clone(&sent), Arc::<AtomicBool>::default());
+    let observed = Arc::clone(&sent);
+    let sells = Arc::<AtomicBool>::default();
     let is_selling = Arc::clone(&sells);
     server.with(|server| {
         server.before = Some(Box::new(move |store, command| {

@@ -69,7 +69,8 @@ async fn expiry_refresh_rarely_modifies_the_product() {
 #[tokio::test]
 async fn malformed_record_does_not_hide_the_history() {
     let redis = Redis::start().await;
-    let (it, product) = (driver(redis.url()).await, product("p"));
+    let it = driver(redis.url()).await;
+    let product = product("p");
     it.stock.reset(&product, 1).await.unwrap();
     it.stock.record(&it.pending_records("p", 1, None)).await.unwrap();
     let add = "return redis.call('RPUSH', 'history:p', '\\255')";
@@ -83,7 +84,8 @@ async fn malformed_record_does_not_hide_the_history() {
 async fn no_history_is_read_across_a_reset() {
     let redis = Redis::start().await;
     let proxy = Proxy::start(&redis.url()).await;
-    let (it, product) = (driver(proxy.url()).await, product("p"));
+    let it = driver(proxy.url()).await;
+    let product = product("p");
     it.stock.reset(&product, 1).await.unwrap();
     it.stock.record(&it.pending_records("p", 300, None)).await.unwrap();
     // Only who reads a history sends this, once for each piece.

@@ -22,7 +22,8 @@ async fn values_in_a_batch_arrive_unchanged() {
         let client = database.open(&Proxy::start(database.address()).await).await.stock;
         let mut session = client.session_soon().await.unwrap();
         for text in ["", "it's", r"\'; SELECT 'x'; -- \", "?", "\"é\n"] {
-            let (sql, values) = ("SELECT ?; SELECT ?", [text.into(), "next".into()]);
+            let sql = "SELECT ?; SELECT ?";
+            let values = [text.into(), "next".into()];
             let rows: Vec<(String,)> =
                 session.rows_of_batch(Duration::ZERO, Op::Read, sql, &values).await.unwrap();
             assert_eq!(rows, [(text.to_owned(),), ("next".to_owned(),)], "{}", database.name());
@@ -36,7 +37,8 @@ async fn values_in_a_batch_arrive_unchanged() {
 async fn cancelled_write_to_a_locked_row_sells_nothing() {
     let postgres = Postgres::shared().await;
     let stock = SqlStock::new(postgres.open(&Exporter::default()).await.unwrap().stock, 0);
-    let (product, order_id) = (Product::default(), OwnerToken::random());
+    let product = Product::default();
+    let order_id = OwnerToken::random();
     stock.reset(&product, 2).await.unwrap();
     let generation = &stock.generation(&product).await.unwrap().unwrap();
     let sales = [Sale { product: &product, generation, read: 2, quantity: 1, fencing_token: None }];

@@ -111,7 +111,8 @@ async fn dropped_pool_waiter_passes_its_connection_on() {
         let mut bench = LockHarness::for_store(store).await;
         bench.replace_sql_client(1, BACKEND_TIMEOUT).await;
         let shop = bench.shop();
-        let (product, other) = (Product::default(), "other".parse::<Product>().unwrap());
+        let product = Product::default();
+        let other = "other".parse::<Product>().unwrap();
         shop.reset(&product, 50, Some(id)).await.unwrap();
         let order_of = |product: &Product| order(&bench, id, product);
         let order = || order_of(&product);

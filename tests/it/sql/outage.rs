@@ -111,7 +111,8 @@ async fn concurrent_startup_creates_the_tables_once() {
     for database in Database::both_shared().await {
         let starts: Vec<_> = (0..4)
             .map(|_| {
-                let (redis, flag) = (redis.url(), database.flag());
+                let redis = redis.url();
+                let flag = database.flag();
                 let url = database.url().to_owned();
                 thread::spawn(move || Server::start(&["--redis-url", &redis, flag, &url]))
             })
@@ -155,7 +156,8 @@ async fn assert_reported(redis: &Redis, database: &Database, url: &str, expected
 async fn wrong_database_or_password_is_reported() {
     let redis = Redis::start().await;
     let (postgres, mysql) = tokio::join!(Postgres::start(), MySql::shared());
-    let (postgres, mysql) = (Database::Postgres(postgres), Database::MySql(mysql));
+    let postgres = Database::Postgres(postgres);
+    let mysql = Database::MySql(mysql);
     let at = |database: &Database, scheme: &str, name: &str| {
         format!("{scheme}://locked:{PASSWORD}@{}/{name}", database.address())
     };
@@ -228,7 +230,8 @@ async fn failover_behind_one_address_is_followed() {
     let (_, name) = new.url.rsplit_once('/').unwrap();
     old.run(&format!("CREATE DATABASE {name}")).await;
     old.url = old.url.replace("/locklab", &format!("/{name}"));
-    let (old, new) = (Database::Postgres(old), Database::Postgres(new));
+    let old = Database::Postgres(old);
+    let new = Database::Postgres(new);
     let proxy = Proxy::start(old.address()).await;
     let client = old.open(&proxy).await.stock;
     let connects_to = async |database: &Database| {
@@ -247,7 +250,8 @@ async fn failover_behind_one_address_is_followed() {
 #[tokio::test]
 async fn vanished_server_does_not_hold_a_pool_slot() {
     let (old, new) = tokio::join!(Postgres::start(), Postgres::shared());
-    let (old, new) = (Database::Postgres(old), Database::Postgres(new));
+    let old = Database::Postgres(old);
+    let new = Database::Postgres(new);
     let proxy = Proxy::start(old.address()).await;
     let url = old.url().replace(old.address(), &proxy.address);
     // The short timeout must not expire during the setup.
@@ -291,13 +295,16 @@ async fn a_failover_ends_all_waiters() {
 /// A client waits for a lock when the server dies. The next one comes to its address, and has a
 /// session of the same number, which stays.
 async fn assert_kills_no_other_session(old: MySql, next: impl AsyncFnOnce() -> MySql) {
-    let (database, product) = (Database::MySql(old.clone()), Product::default());
+    let database = Database::MySql(old.clone());
+    let product = Product::default();
     let proxy = Proxy::start(database.address()).await;
     let lock = SessionLock::<MySqlNamedLock>::new(database.open(&proxy).await.locks);
     lock.attempt(&claim(&product)).await.unwrap();
     // More than the other one needs to start.
     join_all((0..100).map(|_| old.connect())).await;
-    let (waiter, since, cancel) = (claim(&product), Instant::now(), CancellationToken::new());
+    let waiter = claim(&product);
+    let since = Instant::now();
+    let cancel = CancellationToken::new();
     let limit = WaitLimit { until: since + TTL, gone: &cancel };
     let mut number = 0;
     tokio::select! {
@@ -334,7 +341,8 @@ async fn lock_lost_before_the_grant_arrives_is_not_granted() {
         assert_eq!(mysql.end_sessions("id = IS_USED_LOCK('locklab:default')").await, 1);
         proxy.pass();
     };
-    let (claim, cancel) = (claim(&Product::default()), CancellationToken::new());
+    let claim = claim(&Product::default());
+    let cancel = CancellationToken::new();
     let limit = WaitLimit { until: Instant::now() + TTL, gone: &cancel };
     let (attempt, ()) = tokio::join!(lock.queue(&claim, limit), close);
     assert!(matches!(attempt, Ok(Attempt::Busy)), "{attempt:?}");

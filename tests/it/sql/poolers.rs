@@ -86,7 +86,8 @@ async fn prepared_statements(url: &str) -> i64 {
     let metrics = BackendMetrics::noop(BackendKind::SqlStock, "postgres");
     let stock = Arc::new(SqlClient::connect(Dialect::Postgres, &options, metrics).await.unwrap());
     let mut session = stock.session_soon().await.unwrap();
-    let (sql, values) = ("SELECT ?", ["it's $1".into()]);
+    let sql = "SELECT ?";
+    let values = ["it's $1".into()];
     let rows: Vec<(String,)> =
         session.rows_prepared(Duration::ZERO, Op::Read, sql, &values).await.unwrap();
     assert_eq!(rows, [("it's $1".to_owned(),)]);
@@ -164,7 +165,8 @@ async fn refuses_commits(severity: &'static str, code: &'static str) -> String {
 
 /// Lets a client in, and gives no rows to any statement but COMMIT.
 async fn answer(mut client: TcpStream, error: &str) -> io::Result<()> {
-    let (ready, mut text) = (message(b'Z', b"I"), Vec::new());
+    let ready = message(b'Z', b"I");
+    let mut text = Vec::new();
     // A login has no kind.
     read_rest(&mut client, &mut text).await?;
     client.write_all(&[message(b'R', &[0; 4]), ready.clone()].concat()).await?;

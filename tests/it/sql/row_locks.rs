@@ -147,7 +147,8 @@ async fn pause_does_not_count_as_row_wait() {
     let all = native_sql_strategies().chain([StrategyId::Optimistic.row()]);
     join_all(all.filter(|row| row.steps.contains(&Step::Read)).map(async |row| {
         // Each has a product of its own, so no row is contended.
-        let (lock, step) = (row.name, row.steps[0].name());
+        let lock = row.name;
+        let step = row.steps[0].name();
         server.reset_for(lock, lock, 9).await;
         let path = format!("/purchase?product={lock}&lock={lock}&ttl=60s&fault=pause:200ms@{step}");
         let reply = server.post(&path).await.assert_outcome("sold");
@@ -268,13 +269,15 @@ async fn a_connection_killed_before_its_commit_sells_nothing() {
 #[ignore = "slow"]
 async fn a_commit_without_a_reply_is_unknown() {
     let backends = Backends::with_databases().await;
-    let (redis, direct) = (backends.redis.url(), backends.server(&[]));
+    let redis = backends.redis.url();
+    let direct = backends.server(&[]);
     // Of these, one step in Postgres is one statement, which commits by itself.
     let is_one = |row: &Strategy| row.steps.contains(&Step::Take);
     let commits =
         native_sql_strategies().filter(|row| !(is_one(row) && row.store == Store::Postgres));
     for row in commits {
-        let (lock, step) = (row.name, if is_one(row) { "take" } else { "write" });
+        let lock = row.name;
+        let step = if is_one(row) { "take" } else { "write" };
         // As it goes over the wire, where READ COMMITTED is no COMMIT.
         let (flag, url, commit) = match row.store {
             Store::MySql => ("--mysql-url", &backends.mysql.url, "\x03COMMIT"),

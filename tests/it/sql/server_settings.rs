@@ -268,9 +268,10 @@ async fn read_only_mysql_grants_no_lock() {
     let locks = mysql.open(&Exporter::default()).await.unwrap().locks;
     let (releases, _task) = release::channel();
     let manager = LockManager::without_metrics(SessionLock::<MySqlNamedLock>::new(locks), releases);
-    let (options, retry_options) =
-        (LeaseOptions::with_ttl(Duration::from_secs(60)), RetryOptions::default());
-    let (one, other) = ("one".parse().unwrap(), "other".parse().unwrap());
+    let options = LeaseOptions::with_ttl(Duration::from_secs(60));
+    let retry_options = RetryOptions::default();
+    let one = "one".parse().unwrap();
+    let other = "other".parse().unwrap();
     let Ok(Acquired::Lease(lease)) = manager.acquire(&one, &options, &retry_options).await else {
         panic!("the lock is free")
     };
@@ -395,7 +396,8 @@ async fn different_timeouts_use_the_same_statement() {
 async fn read_only_is_parsed_as_number_or_text() {
     let mysql = MySql::shared().await;
     let mut session = mysql.connect().await;
-    let (text, flag) = ("delay_key_write", "log_bin_trust_function_creators");
+    let text = "delay_key_write";
+    let flag = "log_bin_trust_function_creators";
     // The last ones are the defaults.
     for (value, is_reader, takes_writes) in
         [("OFF", 0, true), ("OFF", 1, false), ("ALL", 0, false), ("ON", 0, false)]

@@ -111,7 +111,8 @@ async fn lock_covers_work_longer_than_the_ttl() {
 #[ignore = "slow"]
 async fn paused_server_keeps_its_lock() {
     join_all(SqlAdmin::both().await.map(async |admin| {
-        let (server, other) = (admin.backends.server(&[]), admin.backends.server(&[]));
+        let server = admin.backends.server(&[]);
+        let other = admin.backends.server(&[]);
         server.reset("p", 1).await;
         let purchase = server.hold(&admin.buy("ttl=6s"), "work").await;
         server.signal(Signal::SIGSTOP);
@@ -132,7 +133,8 @@ async fn paused_server_keeps_its_lock() {
 #[tokio::test]
 async fn a_dead_server_frees_its_lock() {
     join_all(SqlAdmin::both().await.map(async |admin| {
-        let (server, other) = (admin.backends.server(&[]), admin.backends.server(&[]));
+        let server = admin.backends.server(&[]);
+        let other = admin.backends.server(&[]);
         server.reset("p", 1).await;
         server.kill_during(&admin.buy("ttl=600s&delay=60s"), admin.held()).await;
         until("it is free", async || !admin.is_locked().await).await;

@@ -103,7 +103,8 @@ async fn a_replica_sells_once_it_is_promoted() {
 async fn the_stock_is_never_read_from_a_standby() {
     let primary = Postgres::start().await;
     let database = Database::Postgres(primary.clone());
-    let (proxy, product) = (Proxy::start(database.address()).await, Product::default());
+    let proxy = Proxy::start(database.address()).await;
+    let product = Product::default();
     let direct = SqlStock::new(primary.open(&Exporter::default()).await.unwrap().stock, 0);
     direct.reset(&product, 1).await.unwrap();
     let replica = Replica::of(&primary).await;

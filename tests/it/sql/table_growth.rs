@@ -72,7 +72,8 @@ async fn long_ledger_is_deleted_in_batches() {
         (postgres.open(&metrics).await, Database::Postgres(postgres)),
         (mysql.open(&metrics).await, Database::MySql(mysql)),
     ] {
-        let (stock, name) = (SqlStock::new(opened.unwrap().stock, 1), database.name());
+        let stock = SqlStock::new(opened.unwrap().stock, 1);
+        let name = database.name();
         let labels = format!("backend=\"{name}\",op=\"reset\",outcome=\"ok\"");
         let series = format!("locklab_backend_request_duration_seconds_count{{{labels}}}");
         let statements = async || {

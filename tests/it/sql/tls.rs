@@ -29,7 +29,8 @@ async fn write_server_file(postgres: &Postgres, name: &str, text: &str) {
 #[ignore = "slow"]
 async fn postgres_with_tls() {
     let _cpu = reserve(Share::Core).await;
-    let (authority, postgres) = (Authority::new(), Postgres::start().await);
+    let authority = Authority::new();
+    let postgres = Postgres::start().await;
     let show = async |signed: &Certificate| {
         write_server_file(&postgres, "server.crt", &fs::read_to_string(&signed.cert).unwrap())
             .await;

@@ -72,8 +72,10 @@ impl Backends {
 
     /// Only a Redis.
     pub fn redis_only(redis: Redis) -> Self {
-        let (etcd, zookeeper) = (Etcd::absent(), ZooKeeper::absent());
-        let (postgres, mysql) = (Postgres::absent(), MySql::absent());
+        let etcd = Etcd::absent();
+        let zookeeper = ZooKeeper::absent();
+        let postgres = Postgres::absent();
+        let mysql = MySql::absent();
         Self { redis, nodes: Vec::new(), etcd, zookeeper, postgres, mysql }
     }
 
@@ -100,7 +102,8 @@ impl Backends {
 
     /// A Locklab that reaches its Redis through `redis_url`.
     pub fn server_at(&self, redis_url: &str, arguments: &[&str]) -> Server {
-        let (nodes, members) = (self.redlock_urls(), self.etcd.endpoints());
+        let nodes = self.redlock_urls();
+        let members = self.etcd.endpoints();
         let mut all = vec!["--redis-url", redis_url, "--etcd-endpoints", &members];
         all.extend(["--zookeeper-hosts", &self.zookeeper.hosts]);
         all.extend(["--postgres-url", &self.postgres.url, "--mysql-url", &self.mysql.url]);

@@ -136,7 +136,8 @@ pub fn run(arguments: &[&str]) -> Output {
 /// The error message for arguments that are rejected before anything runs.
 pub fn usage_error(arguments: &[&str]) -> String {
     let output = run(arguments);
-    let (stdout, stderr) = (text(&output.stdout), text(&output.stderr));
+    let stdout = text(&output.stdout);
+    let stderr = text(&output.stderr);
     assert_eq!(output.status.code(), Some(64), "{arguments:?}: {stderr}");
     assert!(stdout.is_empty() && !stderr.is_empty(), "{arguments:?}: {stdout}");
     stderr

@@ -180,7 +180,8 @@ impl Browser {
         // An update would replace controls that were already counted.
         self.eval(FREEZE).await;
         let all = self.eval(CONTROLS).await.as_u64().unwrap();
-        let (mut reached, mut presses) = (0, 0);
+        let mut reached = 0;
+        let mut presses = 0;
         while reached < all {
             self.driver.action_chain().send_keys(Key::Tab).perform().await.unwrap();
             presses += 1;
@@ -227,7 +228,8 @@ pub fn chromium(url: &str, arguments: &[&str]) -> (String, String) {
     browser.arg(format!("--user-data-dir={}", profile.path().display()));
     browser.args(arguments).arg(url);
     let output = browser.output().expect("make test installs chromium");
-    let (out, log) = (text(&output.stdout), text(&output.stderr));
+    let out = text(&output.stdout);
+    let log = text(&output.stderr);
     assert!(output.status.success(), "{log}");
     (out, log)
 }

@@ -27,7 +27,8 @@ pub struct Certificate {
 
 impl Authority {
     pub fn new() -> Self {
-        let (folder, key) = (TempDir::new().unwrap(), KeyPair::generate().unwrap());
+        let folder = TempDir::new().unwrap();
+        let key = KeyPair::generate().unwrap();
         let mut params = CertificateParams::default();
         params.distinguished_name.push(DnType::CommonName, "a CA of tests");
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -96,7 +97,8 @@ pub async fn assert_certificate_errors_are_reported(
     authority: &Authority,
     present: impl AsyncFn(&Certificate),
 ) {
-    let (other_authority, good) = (Authority::new(), authority.sign("127.0.0.1"));
+    let other_authority = Authority::new();
+    let good = authority.sign("127.0.0.1");
     let path = format!("/purchase?product=tls&lock={strategy}");
     server.reset_for(strategy, "tls", 100).await;
     for (bad, reason) in [

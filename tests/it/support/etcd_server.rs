@@ -126,7 +126,8 @@ impl Etcd {
         if self.members.is_empty() {
             return Vec::new();
         }
-        let (prefix, mut entries) = (format!("locklab/{product}/"), Vec::new());
+        let prefix = format!("locklab/{product}/");
+        let mut entries = Vec::new();
         // The read fails during a leader change.
         until("etcd says who holds the lock", async || {
             let options = GetOptions::new().with_prefix();
@@ -141,7 +142,8 @@ impl Etcd {
     /// How often a method of the API was called, by anybody, at the first member.
     pub async fn calls(&self, method: &str) -> f64 {
         let metrics = reqwest::get(format!("{}/metrics", self.members[0].url())).await.unwrap();
-        let (metrics, method) = (metrics.text().await.unwrap(), format!("\"{method}\""));
+        let metrics = metrics.text().await.unwrap();
+        let method = format!("\"{method}\"");
         let lines = metrics
             .lines()
             .filter(|line| line.starts_with("grpc_server_started_total") && line.contains(&method));

@@ -54,7 +54,8 @@ pub async fn product(lab: &HttpLab, strategy: StrategyId, stock: u64) -> Product
 
 /// An order with the default retry policy, and a TTL and a wait that outlast the test.
 pub fn order(strategy: StrategyId, product: &Product) -> Order {
-    let (order, long) = (Order::of(strategy, product.clone()), Duration::from_secs(50));
+    let order = Order::of(strategy, product.clone());
+    let long = Duration::from_secs(50);
     let retry = RetryOptions { wait: long, ..order.patience.clone() };
     Order { ttl: long, delay: Duration::ZERO, patience: retry, ..order }
 }
@@ -71,7 +72,8 @@ pub async fn paused(
     product: &Product,
     faults: &[&str],
 ) -> JoinHandle<Receipt> {
-    let (shop, pauses) = (Arc::clone(lab.shop()), lab.faults().pauses());
+    let shop = Arc::clone(lab.shop());
+    let pauses = lab.faults().pauses();
     let faults = faults.iter().map(|fault| fault.parse().unwrap()).collect();
     let faults = Faults::new(faults, Arc::clone(lab.faults()));
     let order = Order { faults, ..order(strategy, product) };

@@ -75,7 +75,8 @@ pub fn with_dependencies<T>(
 }
 
 pub fn claim(product: &Product) -> Claim {
-    let (name, faults) = (product.clone(), Faults::default());
+    let name = product.clone();
+    let faults = Faults::default();
     Claim { name, token: OwnerToken::random(), ttl: TTL, extensions: 0, faults }
 }
 
@@ -175,7 +176,8 @@ impl LockHarness {
         };
         let (releases, task) = release::channel();
         let manager = lock_manager(&clients, &metrics, &releases, strategy);
-        let (exporter, lock) = (metrics, Arc::clone(manager.lock()));
+        let exporter = metrics;
+        let lock = Arc::clone(manager.lock());
         let closing = CancellationToken::new();
         let task = tokio::spawn(task.run(closing.clone()));
         Self { backends, clients, exporter, manager, lock, strategy, releases, task, closing }

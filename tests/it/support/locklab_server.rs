@@ -87,7 +87,8 @@ impl Server {
             banner.read_line(&mut line).unwrap();
             line.trim().to_owned()
         };
-        let (first, second) = (line(), line());
+        let first = line();
+        let second = line();
         let Some((_, url)) = first.split_once(" on ") else {
             let mut log = String::new();
             child.stderr.take().unwrap().read_to_string(&mut log).unwrap();
@@ -133,9 +134,11 @@ impl Server {
     /// Sends a request, and validates the response against the OpenAPI document.
     pub async fn exchange(&self, request: reqwest::RequestBuilder) -> Reply {
         let request = request.build().unwrap();
-        let (method, url) = (request.method().clone(), request.url().clone());
+        let method = request.method().clone();
+        let url = request.url().clone();
         let body = request.body().and_then(Body::as_bytes).unwrap_or_default();
-        let (headers, body) = (request.headers(), String::from_utf8_lossy(body));
+        let headers = request.headers();
+        let body = String::from_utf8_lossy(body);
         let asked = format!("{method} {url} {headers:?} {body:.200}");
         let response = self.client.execute(request).await.expect("a reply");
         let reply = Reply { request: asked, ..Reply::read(response).await };
@@ -271,7 +274,8 @@ pub struct Reply {
 
 impl Reply {
     pub async fn read(response: Response) -> Self {
-        let (asked, status) = (response.url().to_string(), response.status());
+        let asked = response.url().to_string();
+        let status = response.status();
         let headers = response.headers().clone();
         let text = response.text().await.unwrap();
         let json = serde_json::from_str(&text).unwrap_or_default();
@@ -296,7 +300,8 @@ impl Reply {
             (HeaderName::try_from(name).unwrap(), HeaderValue::try_from(value).unwrap())
         };
         let json = serde_json::from_str(text).unwrap_or_default();
-        let (headers, text) = (fields.map(field).collect(), text.to_owned());
+        let headers = fields.map(field).collect();
+        let text = text.to_owned();
         Self { request: asked.to_owned(), status, headers, text, json }
     }
 

@@ -66,7 +66,8 @@ impl Contract {
         let paths = self.description["paths"].as_object().unwrap();
         let path = path.split('?').next().unwrap_or_default();
         let matches = |template: &str| {
-            let (mut expected, mut actual) = (template.split('/'), path.split('/'));
+            let mut expected = template.split('/');
+            let mut actual = path.split('/');
             let is_same = |(expected, actual): (&str, &str)| {
                 expected == actual || expected.starts_with('{') && !actual.is_empty()
             };

@@ -26,7 +26,8 @@ pub fn descendants(ancestor: i32) -> Vec<Process> {
     let all = all.filter_map(|process| Some((process.stat().ok()?.ppid, process)));
     let mut by_parent: HashMap<i32, Vec<Process>> = HashMap::new();
     all.for_each(|(parent, process)| by_parent.entry(parent).or_default().push(process));
-    let (mut parents, mut descendants) = (vec![ancestor], Vec::new());
+    let mut parents = vec![ancestor];
+    let mut descendants = Vec::new();
     while let Some(parent) = parents.pop() {
         let children = by_parent.remove(&parent).unwrap_or_default();
         parents.extend(children.iter().map(|child| child.pid));

@@ -85,7 +85,8 @@ impl Prometheus {
 
     /// What a query has shown since the start, each second.
     pub async fn query_range(&self, expr: &str) -> Result<Vec<Series>, String> {
-        let (start, end) = (self.started.to_string(), self.time().await.to_string());
+        let start = self.started.to_string();
+        let end = self.time().await.to_string();
         let times = [("query", expr), ("start", &start), ("end", &end), ("step", "1s")];
         self.call_api("query_range", &times).await
     }

@@ -103,7 +103,8 @@ impl Proxy {
         PROXY_RUNTIME.spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 accepted.fetch_add(1, Relaxed);
-                let (rules, count) = (rules.clone(), count.clone());
+                let rules = rules.clone();
+                let count = count.clone();
                 let counter = RequestCounter { total: Arc::clone(&total), http2: None };
                 let mut disconnected = disconnects.subscribe();
                 let target = targets.borrow().clone();

@@ -39,7 +39,8 @@ pub fn lock(name: &str, client: RedisClient) -> Arc<dyn Lock> {
 }
 
 pub fn claim(ttl: Duration) -> Claim {
-    let (product, faults) = (Product::default(), Faults::default());
+    let product = Product::default();
+    let faults = Faults::default();
     Claim { name: product, token: OwnerToken::random(), ttl, extensions: 0, faults }
 }
 

@@ -33,7 +33,8 @@ impl Monitor {
     /// The keys and channels used since the last call. Scripts must use only their declared keys.
     pub async fn names(&mut self, redis: &Redis) -> Vec<String> {
         let connection = redis.connect().await;
-        let (mut names, mut declared) = (Vec::new(), Vec::new());
+        let mut names = Vec::new();
+        let mut declared = Vec::new();
         for batch in self.commands(redis).await.chunks(100) {
             let keys = batch.iter().map(|line| keys(connection.clone(), words(line)));
             for (line, keys) in batch.iter().zip(join_all(keys).await) {

@@ -203,7 +203,8 @@ pub async fn pooled_voters() -> Vec<Redis> {
     };
     let pooled = Arc::new(POOL.checkout(start).await);
     let node = |server: &Arc<Embedded>| {
-        let (server, pooled) = (Arc::clone(server), Some(Arc::clone(&pooled)));
+        let server = Arc::clone(server);
+        let pooled = Some(Arc::clone(&pooled));
         Redis { server, pooled }
     };
     let nodes: Vec<Redis> = pooled.server.iter().map(node).collect();

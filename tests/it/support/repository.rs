@@ -16,7 +16,8 @@ pub fn read(path: &str) -> String {
 
 /// Every file below a folder with that extension, by its path from the root.
 pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
-    let (mut folders, mut files) = (vec![root().join(folder)], Vec::new());
+    let mut folders = vec![root().join(folder)];
+    let mut files = Vec::new();
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(folder).unwrap() {
             let path: PathBuf = entry.unwrap().path();

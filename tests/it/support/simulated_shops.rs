@@ -73,7 +73,8 @@ impl SimulatedShops {
         let network = Network::new((0..servers).map(|it| Server::new(it, 0, 0)).collect(), 0);
         tokio::spawn(network.clone().run());
         let exporter = Exporter::default();
-        let (restart_delay, registry) = (delay, exporter.shared_registry());
+        let restart_delay = delay;
+        let registry = exporter.shared_registry();
         let setting =
             Setting { strategy, restart_delay, servers, blunder: None, records: false, registry };
         let mut processes = Vec::new();
@@ -101,7 +102,9 @@ impl SimulatedShops {
     /// An order for one unit of each product, whose locks are taken in this order.
     pub fn cart(&self, products: &[&str], ttl_ms: u64, work_ms: u64) -> Order {
         let item = |product: &&str| Item { product: product.parse().unwrap(), quantity: 1 };
-        let (items, ttl, delay) = (products.iter().map(item).collect(), ms(ttl_ms), ms(work_ms));
+        let items = products.iter().map(item).collect();
+        let ttl = ms(ttl_ms);
+        let delay = ms(work_ms);
         Order { items, ttl, delay, ..Order::of(self.strategy, Product::default()) }
     }
 
@@ -149,7 +152,8 @@ impl SimulatedShops {
 
     /// Makes another client hold a product's lock on these servers for `ttl_ms`.
     pub fn occupy(&self, servers: &[usize], product: &str, ttl_ms: u64) {
-        let (key, ttl) = (format!("lock:{product}"), ttl_ms.to_string());
+        let key = format!("lock:{product}");
+        let ttl = ttl_ms.to_string();
         self.send(servers, &["SET", &key, "a stranger", "PX", &ttl]);
     }
 

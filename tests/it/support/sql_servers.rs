@@ -61,7 +61,8 @@ async fn start_postgres(settings: &[&str]) -> Embedded {
 
 /// The URL of a server for a user who needs no password.
 fn as_user(user: &str, server: &Embedded) -> String {
-    let (scheme, rest) = (server.url(), server.address());
+    let scheme = server.url();
+    let rest = server.address();
     format!("{}://{user}@{rest}/locklab", scheme.split("://").next().unwrap())
 }
 

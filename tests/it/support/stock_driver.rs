@@ -217,7 +217,8 @@ impl StockDriver {
 
     /// Executes an operation, and returns a summary of the store's reply.
     pub async fn execute(&mut self, operation: Operation) -> Result<String, BackendError> {
-        let (stock, done) = (&self.stock, |()| "done".to_owned());
+        let stock = &self.stock;
+        let done = |()| "done".to_owned();
         match operation {
             Operation::Open(name, units) => {
                 stock.open(&product(name), units).await.map(|created| created.to_string())

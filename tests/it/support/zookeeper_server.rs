@@ -126,7 +126,8 @@ impl ZooKeeper {
         if self.hosts.is_empty() {
             return Vec::new();
         }
-        let (mut client, parent) = (self.client().await.clone(), format!("/locklab/{product}"));
+        let mut client = self.client().await.clone();
+        let parent = format!("/locklab/{product}");
         let mut names: Vec<String> = Vec::new();
         until("it is known who holds the lock", async || {
             let listed = client.list_children(&parent).await;
@@ -148,8 +149,10 @@ impl ZooKeeper {
 
     /// Makes a node of a contender by hand.
     pub async fn contend(&self, product: &str, prefix: &str) -> String {
-        let (client, parent) = (self.client().await, format!("/locklab/{product}"));
-        let (parents, node) = (CreateMode::Container, CreateMode::EphemeralSequential);
+        let client = self.client().await;
+        let parent = format!("/locklab/{product}");
+        let parents = CreateMode::Container;
+        let node = CreateMode::EphemeralSequential;
         client.mkdir(&parent, &parents.with_acls(Acls::anyone_all())).await.unwrap();
         let path = format!("{parent}/{prefix}");
         let created = client.create(&path, &[], &node.with_acls(Acls::anyone_all())).await;

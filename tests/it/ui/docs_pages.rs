@@ -37,7 +37,8 @@ async fn html(server: &Server, path: &str) -> String {
 
 #[tokio::test]
 async fn links_images_and_code_survive_rendering() {
-    let (server, manual) = (Server::start(&[]), manual());
+    let server = Server::start(&[]);
+    let manual = manual();
     let mut pages = BTreeMap::new();
     for name in manual.keys() {
         pages.insert(name.as_str(), html(&server, &format!("/docs/{name}")).await);

@@ -76,7 +76,8 @@ async fn commands_shown_are_those_sent() {
         row.store == Store::Redis && [Backend::Redis, Backend::Redlock].contains(&row.backend)
     };
     for strategy in STRATEGIES.iter().filter(uses_redis) {
-        let (name, displayed) = (strategy.name, displayed_commands(strategy));
+        let name = strategy.name;
+        let displayed = displayed_commands(strategy);
         assert!(!displayed.is_empty(), "{name}");
         let buy = async |product: &str| {
             server.reset_for(name, product, 5).await;

@@ -302,7 +302,8 @@ async fn timeline_respects_reduced_motion() {
     let count =
         "return [window.places.size, document.querySelectorAll('li[data-after-ns]').length]";
     let count = browser.eval(count).await;
-    let (positions, moments) = (count[0].as_u64().unwrap(), count[1].as_u64().unwrap());
+    let positions = count[0].as_u64().unwrap();
+    let moments = count[1].as_u64().unwrap();
     assert!(positions > 0 && positions <= moments + 1, "{positions} places, {moments} moments");
 }
 

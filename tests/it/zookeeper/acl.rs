@@ -41,7 +41,8 @@ fn rejected_server(redis: &Redis, hosts: &str) -> Server {
 #[tokio::test]
 #[ignore = "slow"]
 async fn documented_acl_is_sufficient() {
-    let (redis, zookeeper) = (Redis::start().await, ZooKeeper::shared());
+    let redis = Redis::start().await;
+    let zookeeper = ZooKeeper::shared();
     let (address, root) = zookeeper.hosts.split_once('/').unwrap();
     let owner = session(address, Some("shop:p@ss/w")).await;
     let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
@@ -93,7 +94,8 @@ async fn documented_acl_is_sufficient() {
 /// sell, although he may create nothing beside it. Whoever has none is told that he may not.
 #[tokio::test]
 async fn root_created_by_another_user_works() {
-    let (redis, zookeeper) = (Redis::start().await, ZooKeeper::shared());
+    let redis = Redis::start().await;
+    let zookeeper = ZooKeeper::shared();
     let owner = zookeeper.client().await;
     let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
     owner.mkdir("/tenants/shop", &open).await.unwrap();
@@ -130,7 +132,8 @@ async fn deleted_root_is_recreated() {
 /// other products get their locks: the ensemble is well.
 #[tokio::test]
 async fn product_node_of_another_user_is_reported() {
-    let (redis, zookeeper) = (Redis::start().await, ZooKeeper::shared());
+    let redis = Redis::start().await;
+    let zookeeper = ZooKeeper::shared();
     let (address, root) = zookeeper.hosts.split_once('/').unwrap();
     let other = session(address, Some("other:secret")).await;
     let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
@@ -207,7 +210,8 @@ async fn read_only_server_grants_no_lock() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn servers_outside_one_ensemble_are_rejected() {
-    let (redis, other) = (Redis::start().await, ZooKeeper::start().await);
+    let redis = Redis::start().await;
+    let other = ZooKeeper::start().await;
     let hosts = format!("{},{}", ZooKeeper::shared().address(), other.address());
     let shop = rejected_server(&redis, &hosts);
     shop.wait_for_reason("zookeeper", "standalone").await;

@@ -49,7 +49,8 @@ async fn behind_proxy(backends: &Backends, arguments: &[&str]) -> (Proxy, Server
 #[tokio::test]
 async fn fencing_token_survives_parent_deletion() {
     let backends = Backends::with_zookeeper().await;
-    let (server, client) = (backends.server(&[]), backends.zookeeper.client().await);
+    let server = backends.server(&[]);
+    let client = backends.zookeeper.client().await;
     server.reset("p", 9).await;
     let mut last = 0;
     for _ in 0..2 {
@@ -301,7 +302,8 @@ async fn the_oldest_node_holds_the_lock_at_the_counter_limit() {
         let owner = held[0].as_ref().unwrap().owner.to_string();
         assert!(owner.starts_with("older"), "{older} before {newer}: {owner}");
 
-        let (claim, cancel) = (harness.claim(&product), CancellationToken::new());
+        let claim = harness.claim(&product);
+        let cancel = CancellationToken::new();
         let within =
             |ms| WaitLimit { until: Instant::now() + Duration::from_millis(ms), gone: &cancel };
         let attempt = harness.lock.queue(&claim, within(50)).await.unwrap();

@@ -69,9 +69,11 @@ impl TlsServer {
 #[tokio::test]
 #[ignore = "slow"]
 async fn zookeeper_with_tls() {
-    let (authority, reserved) = (Authority::new(), Port::take());
+    let authority = Authority::new();
+    let reserved = Port::take();
     let address = SocketAddr::from(([127, 0, 0, 1], reserved.number()));
-    let (good, client) = (authority.sign("127.0.0.1"), authority.sign("shop"));
+    let good = authority.sign("127.0.0.1");
+    let client = authority.sign("shop");
     let _zookeeper = TlsServer::start(&authority, &good, address).await;
     let proxy = Proxy::start(&address.to_string()).await;
     let hosts = format!("tls://{}", proxy.address);

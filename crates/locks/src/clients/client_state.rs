@@ -147,7 +147,8 @@ impl ClientState {
         };
         self.refusals.store(refusals, Ordering::Relaxed);
         self.metrics.up.set(f64::from(u8::from(new_status.is_healthy())));
-        let (backend, previous) = (self.name(), self.status.send_replace(new_status.clone()));
+        let backend = self.name();
+        let previous = self.status.send_replace(new_status.clone());
         match new_status {
             // A short outage may have opened the circuit, with no command since to close it.
             ServerStatus::Fit if previous.is_healthy() => self.circuit.close(),

@@ -85,7 +85,8 @@ impl EtcdClient {
     ) -> Result<Self, InvalidEndpoint> {
         let (endpoints, login) = options.split()?;
         let timeout = duration::timeout(options.timeout);
-        let (mut members, mut addresses) = (Vec::new(), Vec::new());
+        let mut members = Vec::new();
+        let mut addresses = Vec::new();
         for endpoint in endpoints {
             let mut connect = ConnectOptions::new()
                 .with_connect_timeout(timeout)
@@ -232,9 +233,12 @@ impl EtcdClient {
         send: impl Fn(Client) -> F,
     ) -> Result<Result<T, Error>, BackendError> {
         let until = started + self.timeout;
-        let (mut route, mut in_flight) = (self.route.clone(), FuturesUnordered::new());
-        let (mut tried_epoch, mut last_error) = (None, None);
-        let (mut backoff, mut resend_at) = (RESEND_AFTER, started + RESEND_AFTER);
+        let mut route = self.route.clone();
+        let mut in_flight = FuturesUnordered::new();
+        let mut tried_epoch = None;
+        let mut last_error = None;
+        let mut backoff = RESEND_AFTER;
+        let mut resend_at = started + RESEND_AFTER;
         loop {
             tokio::select! {
                 next = next_route(&mut route, tried_epoch, self.timeout) => {

@@ -221,7 +221,8 @@ impl BackendMetrics {
         kind: BackendKind,
         name: &'static str,
     ) -> Self {
-        let (series, backend) = (&**registry, [("backend", name)]);
+        let series = &**registry;
+        let backend = [("backend", name)];
         let pool = |state| POOL_CONNECTIONS.gauge(gauges, &[("backend", name), ("state", state)]);
         let metrics = Self {
             name,

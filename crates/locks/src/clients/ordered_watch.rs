@@ -99,9 +99,11 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn waiters_wake_in_fifo_order() {
-        let (watch, order) = (OrderedWatch::new(0), Arc::<Mutex<Vec<u32>>>::default());
+        let watch = OrderedWatch::new(0);
+        let order = Arc::<Mutex<Vec<u32>>>::default();
         let waiting = (0..50).map(|number| {
-            let (watch, order) = (watch.clone(), Arc::clone(&order));
+            let watch = watch.clone();
+            let order = Arc::clone(&order);
             tokio::spawn(async move {
                 watch.until(|value| *value == 2).await;
                 order.lock().push(number);

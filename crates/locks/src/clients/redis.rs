@@ -104,7 +104,8 @@ impl RedisClient {
         options: &RedisOptions,
         metrics: Arc<BackendMetrics>,
     ) -> Result<Self, InvalidUrl> {
-        let (address, options) = (Address::parse(&options.url)?, &options.in_bounds());
+        let address = Address::parse(&options.url)?;
+        let options = &options.in_bounds();
         let role = match address.nodes[..] {
             [] => Role::Standalone,
             _ => Role::ClusterEntry(Cluster::new(&address, options, &metrics)?),

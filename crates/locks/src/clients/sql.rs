@@ -143,7 +143,8 @@ impl SqlClient {
         metrics: Arc<BackendMetrics>,
     ) -> Result<Self, InvalidUrl> {
         let target = Target::parse(dialect, &options.url)?;
-        let (needs, pool_size) = (options.needs, options.pool_size.max(1));
+        let needs = options.needs;
+        let pool_size = options.pool_size.max(1);
         let timeout = duration::timeout(options.timeout);
         let connector = SqlConnector::new(target.clone(), needs, timeout);
         let pool = Pool::new(connector, pool_size as usize, timeout);

@@ -97,7 +97,8 @@ impl Watch {
 
     /// When the next poll is due. `None` if this caller must poll now.
     fn due(&self, max_interval: Duration) -> Option<Instant> {
-        let (mut last_poll, now) = (self.last_poll.lock(), Instant::now());
+        let mut last_poll = self.last_poll.lock();
+        let now = Instant::now();
         let max_interval = max_interval.min(TIME_MAX);
         let due = last_poll
             .map(|(at, time_left)| at + time_left.min(max_interval))

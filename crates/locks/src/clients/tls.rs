@@ -119,7 +119,8 @@ impl TlsFiles {
         })?;
         let config = config.with_client_auth_cert(certificates(cert)?, key);
         config.map_err(|error| {
-            let (cert, key) = (cert.display(), path.display());
+            let cert = cert.display();
+            let key = path.display();
             InvalidFiles(format!("{cert} and {key} do not match: {error}"))
         })
     }
@@ -260,7 +261,8 @@ impl ServerCertVerifier for CustomVerifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
         if let Some((root_store, names)) = &self.trust {
-            let (cert, all) = (ParsedCertificate::try_from(cert)?, self.algorithms.all);
+            let cert = ParsedCertificate::try_from(cert)?;
+            let all = self.algorithms.all;
             verify_server_cert_signed_by_trust_anchor(&cert, root_store, others, now, all)?;
             if !names.iter().any(|name| verify_server_name(&cert, name).is_ok()) {
                 verify_server_name(&cert, host)?;

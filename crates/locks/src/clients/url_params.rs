@@ -56,7 +56,8 @@ pub(super) fn only_known(mut url: Url, known: &[&str]) -> Result<Url, &'static s
         );
     }
     if !others.is_empty() {
-        let (scheme, ignored) = (url.scheme(), others.len());
+        let scheme = url.scheme();
+        let ignored = others.len();
         tracing::warn!(scheme, ignored, ?known, "ignoring unknown URL parameters");
         url.set_query(None);
         if !kept.is_empty() {

@@ -65,7 +65,8 @@ impl ZooKeeperClient {
         let client_state = ClientState::new(metrics);
         let health = Health::new(&client_state);
         let (sender, session) = watch::channel(None);
-        let (timeout, connector) = (options.timeout, Arc::new(EnsembleConnector::new(options)));
+        let timeout = options.timeout;
+        let connector = Arc::new(EnsembleConnector::new(options));
         let supervisor = Supervisor {
             connector: Arc::clone(&connector),
             session: sender,
@@ -306,7 +307,8 @@ impl Supervisor {
                 },
             };
             if state.is_terminated() {
-                let (backend, id) = (self.client_state.name(), session.session_id());
+                let backend = self.client_state.name();
+                let id = session.session_id();
                 tracing::warn!(
                     backend, %id, %state,
                     "session ended; all its locks are lost"

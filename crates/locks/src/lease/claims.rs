@@ -72,7 +72,8 @@ mod tests {
 
     #[test]
     fn claim_is_registered_until_dropped() {
-        let (claims, token) = (Claims::default(), OwnerToken::random());
+        let claims = Claims::default();
+        let token = OwnerToken::random();
         let predicate = |it: &OwnerToken| *it == token;
         let registered = claims.register(&token);
         assert!(claims.any(predicate) && !claims.any_abandoned(predicate));

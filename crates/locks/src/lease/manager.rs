@@ -109,7 +109,9 @@ impl LockManager {
     #[must_use]
     pub fn suspended_by(self, suspension: Suspension) -> Self {
         let Shared { lock, releases, metrics, .. } = &*self.shared;
-        let (lock, releases, metrics) = (Arc::clone(lock), releases.clone(), Arc::clone(metrics));
+        let lock = Arc::clone(lock);
+        let releases = releases.clone();
+        let metrics = Arc::clone(metrics);
         let shared = Arc::new(Shared { lock, releases, metrics, suspension });
         Self { shared, ..self }
     }

@@ -117,7 +117,8 @@ impl ReleaseQueue {
             }
             (error, _) => {
                 let Some(claims) = self.dropped.lock().count() else { return };
-                let (why, last) = (error.to_string(), error.into_inner().claim.name);
+                let why = error.to_string();
+                let last = error.into_inner().claim.name;
                 tracing::warn!(claims, %last, why, "release failed; locks will expire by TTL");
             }
         }
@@ -155,7 +156,8 @@ impl ReleaseTask {
             };
             let Some(orphan) = orphan else { break };
             let Ok(permit) = Arc::clone(&in_flight).acquire_owned().await else { break };
-            let (sending, closing) = (Arc::clone(&sending), closing.clone());
+            let sending = Arc::clone(&sending);
+            let closing = closing.clone();
             tracker.spawn(async move {
                 orphan.end(&sending, &closing).await;
                 drop(permit);
@@ -180,7 +182,8 @@ impl Orphan {
             }
         }
         let expires_at = Instant::now() + self.claim.ttl;
-        let (mut backoff, mut checks) = (BACKOFF_MIN, 0);
+        let mut backoff = BACKOFF_MIN;
+        let mut checks = 0;
         loop {
             let permit = sending.acquire().await;
             let result = self.lock.undo(&self.claim).await;

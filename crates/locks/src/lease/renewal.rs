@@ -61,7 +61,8 @@ impl Watchdog {
             shared: Arc::clone(shared),
         };
         // The guard also fires if the task panics, or its runtime shuts down.
-        let (stopped, guard) = (lost.clone(), lost.clone().drop_guard());
+        let stopped = lost.clone();
+        let guard = lost.clone().drop_guard();
         let task = tokio::spawn(async move {
             renewer.run(&stopped).await;
             drop(guard);
@@ -104,7 +105,8 @@ impl Renewer {
             if stop.run_until_cancelled(pause).await.is_none() {
                 return;
             }
-            let (now, deadline) = (Instant::now(), self.expires_at());
+            let now = Instant::now();
+            let deadline = self.expires_at();
             if now >= deadline {
                 return;
             }

@@ -61,7 +61,8 @@ impl Suspension {
     /// Safe: nothing is changed.
     pub async fn until(&self, deadline: Instant, before_ns: u64) {
         loop {
-            let (due, now) = (self.due(deadline, before_ns), Instant::now());
+            let due = self.due(deadline, before_ns);
+            let now = Instant::now();
             if now >= due {
                 return;
             }

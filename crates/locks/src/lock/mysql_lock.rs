@@ -296,7 +296,8 @@ impl SessionLockSql for MySqlNamedLock {
 
     async fn guard(session: &mut Session, name: &String) -> Result<bool, BackendError> {
         session.expire_when_silent(Duration::ZERO);
-        let (sql, guard) = ("SELECT CAST(GET_LOCK(?, 0) AS SIGNED)", guard_name(name));
+        let sql = "SELECT CAST(GET_LOCK(?, 0) AS SIGNED)";
+        let guard = guard_name(name);
         let rows: Vec<(Option<i64>,)> =
             session.rows(Op::Clear, sql, &[guard.as_str().into()]).await?;
         Ok(rows == [(Some(1),)])
@@ -339,7 +340,8 @@ mod tests {
         let name = |name: &str| MySqlNamedLock::key(&name.parse().unwrap());
         assert_eq!(name("default"), "locklab:default");
         assert_eq!(name(&"x".repeat(56)), format!("locklab:{}", "x".repeat(56)));
-        let (one, two) = (name(&"x".repeat(57)), name(&"x".repeat(58)));
+        let one = name(&"x".repeat(57));
+        let two = name(&"x".repeat(58));
         assert_eq!((one.len(), two.len()), (NAME_MAX, NAME_MAX));
         assert_ne!(one, two);
     }

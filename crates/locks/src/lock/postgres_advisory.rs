@@ -198,7 +198,8 @@ impl SessionLockSql for Advisory {
             "CASE WHEN pg_try_advisory_lock_shared({TAGS}, {TAG_KEY}) IS NOT FALSE \
              THEN pg_backend_pid() END"
         );
-        let (sql, tag) = (Self::TRY.replace("pg_backend_pid()", &granted), tag.map(tag_text));
+        let sql = Self::TRY.replace("pg_backend_pid()", &granted);
+        let tag = tag.map(tag_text);
         let values = [(*key).into(), Value::Text(tag.as_deref())];
         let rows: Vec<(Option<i64>,)> =
             session.rows_prepared(Duration::ZERO, Op::Acquire, &sql, &values).await?;

@@ -169,7 +169,8 @@ impl RedlockLock {
     /// command without replying.
     fn no_quorum_error<T>(&self, answers: Vec<Result<T, BackendError>>) -> BackendError {
         let backend = "redlock";
-        let (total, mut causes) = (answers.len(), Vec::new());
+        let total = answers.len();
+        let mut causes = Vec::new();
         let mut is_unknown = false;
         for error in answers.into_iter().filter_map(Result::err) {
             is_unknown |= error.is_unknown();
@@ -198,7 +199,8 @@ impl Lock for RedlockLock {
         let Round { votes, answers, is_free } = round;
         if votes.granted >= self.nodes.quorum() {
             let grant = Grant::until(sent + validity(claim.ttl));
-            let (renewals_max, votes) = (claim.extensions, Some(votes));
+            let renewals_max = claim.extensions;
+            let votes = Some(votes);
             return Ok(Attempt::Granted(Grant { renewals_max, votes, ..grant }));
         }
         let is_unknown = |vote: &Vote| vote.as_ref().is_err_and(BackendError::is_unknown);
@@ -246,7 +248,8 @@ impl Lock for RedlockLock {
     async fn release(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
         let answers = self.release_on_nodes(claim, true).await;
         let count = |of: i64| answers.iter().flatten().filter(|&&answer| answer == of).count();
-        let (freed, stolen) = (count(1), count(-1));
+        let freed = count(1);
+        let stolen = count(-1);
         if freed >= self.nodes.quorum() {
             return Ok(ReleaseOutcome::Released);
         }
@@ -282,7 +285,8 @@ impl Lock for RedlockLock {
     async fn evict(&self, name: &Name, eviction: Eviction<'_>) -> Result<(), BackendError> {
         let tag = eviction.tag;
         let evict = |node: Arc<RedisClient>| async move {
-            let (name, mut evict) = (name.as_str(), ScriptCall::of(&EVICT, 1));
+            let name = name.as_str();
+            let mut evict = ScriptCall::of(&EVICT, 1);
             evict
                 .arg(lock_key(&node, name))
                 .arg(released_channel(&node, name))

@@ -202,7 +202,8 @@ impl<K: Clone + Eq + Hash, W, T> Shared<K, W, T> {
                     }
                 }
             };
-            let (shared, key) = (Arc::clone(self), key.clone());
+            let shared = Arc::clone(self);
+            let key = key.clone();
             let turn = FifoPermit { shared, key, item: item.take(), is_done: false };
             match waiter.sender.send(turn) {
                 Ok(()) => return Ok(()),

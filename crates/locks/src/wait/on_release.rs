@@ -73,7 +73,8 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
             return outcome;
         }
         let is_free = async {
-            let (watch, mut is_due) = (subscription.watch(), was_woken);
+            let watch = subscription.watch();
+            let mut is_due = was_woken;
             loop {
                 let poll_interval =
                     if watch.is_disconnected() { interval } else { retry_options.cap };
@@ -221,7 +222,8 @@ mod tests {
         ] {
             let stub = Stub::held_for(held_for.map(Duration::from_secs));
             *stub.refusals.lock() = refusals;
-            let (retry_options, started) = (notify_options(), Instant::now());
+            let retry_options = notify_options();
+            let started = Instant::now();
             let event = async {
                 time::sleep(3 * SECOND).await;
                 after_three_seconds(&stub);
@@ -235,7 +237,8 @@ mod tests {
     /// When a lease expires without a notification, only one waiter retries.
     #[tokio::test(start_paused = true)]
     async fn one_waiter_watches_the_lease() {
-        let (stub, retry_options) = (Stub::held_for(Some(5 * SECOND)), notify_options());
+        let stub = Stub::held_for(Some(5 * SECOND));
+        let retry_options = notify_options();
         let tries = Cell::new(0);
         let attempt = || {
             tries.set(tries.get() + 1);
@@ -253,17 +256,20 @@ mod tests {
     /// Each holder outlasts its lease, so there are no notifications.
     #[tokio::test(start_paused = true)]
     async fn every_expiry_is_noticed_in_time() {
-        let (stub, retry_options, ttl) =
-            (Stub::held_for(Some(SECOND)), notify_options(), SECOND / 25);
+        let stub = Stub::held_for(Some(SECOND));
+        let retry_options = notify_options();
+        let ttl = SECOND / 25;
         let attempt = || {
-            let (mut free_at, now) = (stub.free_at.lock(), Instant::now());
+            let mut free_at = stub.free_at.lock();
+            let now = Instant::now();
             let won = free_at.is_some_and(|free_at| free_at <= now);
             if won {
                 *free_at = Some(now + ttl);
             }
             future::ready(Ok::<_, ()>(won.then_some(now)))
         };
-        let (started, name) = (Instant::now(), Name::default());
+        let started = Instant::now();
+        let name = Name::default();
         let wait = || on_release(&retry_options, &stub, &name, attempt);
         let all = join_all([wait(), wait(), wait()]).await;
         let mut won: Vec<_> =
@@ -275,7 +281,8 @@ mod tests {
     /// A task may keep a waiter and do something else. The others get the lock all the same.
     #[tokio::test(start_paused = true)]
     async fn unpolled_waiter_blocks_no_other() {
-        let (stub, retry_options) = (Stub::held_for(None), notify_options());
+        let stub = Stub::held_for(None);
+        let retry_options = notify_options();
         let mut first = Box::pin(stub.run(&retry_options));
         assert!(time::timeout(SECOND, &mut first).await.is_err(), "it is held");
         let release = async {
@@ -289,7 +296,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn spurious_wakeup_rechecks_ttl_immediately() {
-        let (stub, retry_options) = (Stub::held_for(None), notify_options());
+        let stub = Stub::held_for(None);
+        let retry_options = notify_options();
         let event = async {
             time::sleep(3 * SECOND).await;
             *stub.free_at.lock() = Some(Instant::now() + SECOND / 2);
@@ -302,7 +310,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn lost_subscription_polls_more_often() {
-        let (stub, retry_options) = (Stub::held_for(None), notify_options());
+        let stub = Stub::held_for(None);
+        let retry_options = notify_options();
         stub.watch.set_connected(false);
         let release = async {
             time::sleep(3 * SECOND + POLL_INTERVAL_MIN).await;
@@ -317,7 +326,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn unknown_ttl_falls_back_to_polling() {
         let stub = Stub { ttl_fails: true, ..Stub::held_for(Some(SECOND)) };
-        let (retry_options, started) = (notify_options(), Instant::now());
+        let retry_options = notify_options();
+        let started = Instant::now();
         let outcome = stub.run(&retry_options).await;
         assert_eq!(outcome.result, Ok(Some(started + SECOND)));
         assert_eq!(retry_options.base * (outcome.retries - 1), SECOND, "the first is at once");
@@ -325,11 +335,13 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_release_during_a_try_is_not_missed() {
-        let (stub, started) = (Stub::held_for(None), Instant::now());
+        let stub = Stub::held_for(None);
+        let started = Instant::now();
         let mut tries = 0;
         let attempt = || {
             tries += 1;
-            let (is_busy, at_try) = (stub.attempt(), tries);
+            let is_busy = stub.attempt();
+            let at_try = tries;
             let stub = &stub;
             async move {
                 if at_try == 2 {
@@ -346,7 +358,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_release_before_the_subscription_is_found() {
-        let (stub, started) = (Stub::held_for(None), Instant::now());
+        let stub = Stub::held_for(None);
+        let started = Instant::now();
         let mut tries = 0;
         let attempt = || {
             tries += 1;
@@ -362,7 +375,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn wait_ends_on_timeout_retry_limit_or_cancellation() {
-        let (stub, started) = (Stub::held_for(None), Instant::now());
+        let stub = Stub::held_for(None);
+        let started = Instant::now();
         let outcome = stub.run(&notify_options()).await;
         assert_eq!((outcome.result, outcome.retries), (Ok(None), 2), "one last try");
         assert_eq!(started.elapsed(), 100 * SECOND);
@@ -393,8 +407,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn an_unused_wakeup_is_passed_on() {
         for end in ["dropped while it waits", "dropped while it tries", "fails", "gone"] {
-            let (stub, name) = (Stub::held_for(None), Name::default());
-            let (leaving, staying) = (notify_options(), notify_options());
+            let stub = Stub::held_for(None);
+            let name = Name::default();
+            let leaving = notify_options();
+            let staying = notify_options();
             let mut tries = 0;
             let attempt = || {
                 tries += 1;

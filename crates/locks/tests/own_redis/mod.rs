@@ -28,7 +28,8 @@ pub struct Redis {
 impl Redis {
     /// Starts it, and waits until it answers.
     pub async fn start() -> Self {
-        let (folder, port) = (TempDir::new().unwrap(), TcpSocket::new_v4().unwrap());
+        let folder = TempDir::new().unwrap();
+        let port = TcpSocket::new_v4().unwrap();
         // So the server can listen there nevertheless.
         port.set_reuseaddr(true).unwrap();
         port.bind("127.0.0.1:0".parse().unwrap()).unwrap();

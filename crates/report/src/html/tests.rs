@@ -17,7 +17,8 @@ fn report() -> Report {
     part.pictures.push(Picture::bars("how <long>", "ms", groups));
     part.table("a table", &["lock", "ms"], vec![vec!["safe".to_owned(), "<1".to_owned()]]);
     let server = ServerVersion { backend: "redis", version: "Redis 7.0.15".to_owned() };
-    let (parts, servers) = (vec![part], vec![server]);
+    let parts = vec![part];
+    let servers = vec![server];
     Report { parts, servers, seed: Some(42), ..Report::new("test") }
 }
 
@@ -77,7 +78,8 @@ fn only_checks_of_user_code_pass_or_are_red() {
 fn a_page_tells_timelines_in_words() {
     let span = Span { from_ns: 3_004_000, until_ns: 9_000_000, shade: Shade::Primary };
     let lane = Lane { name: "redis 1".to_owned(), spans: vec![span], marks: Vec::new() };
-    let (legend, lanes) = (vec![(Shade::Primary, "takes the writes")], vec![lane]);
+    let legend = vec![(Shade::Primary, "takes the writes")];
+    let lanes = vec![lane];
     let timeline = Timeline { until_ns: 9_000_000, legend, lanes, ..Timeline::default() };
     let page = card(&Picture::Timeline(timeline)).into_string();
     assert!(page.contains("3.004 ms</span> <span>redis 1: takes the writes</span>"), "{page}");

@@ -90,7 +90,9 @@ pub fn legend<S>(
     indent: i32,
     symbol: impl Fn(S, Point) -> Markup,
 ) -> (Markup, i32) {
-    let (mut x, mut y, mut height) = (MARGIN, top + ROW / 2, top);
+    let mut x = MARGIN;
+    let mut y = top + ROW / 2;
+    let mut height = top;
     let drawn = entries.map(|(what, caption)| {
         let lines = wrapped(&caption, FONT.size, across - 2 * MARGIN - indent);
         let wide = indent + lines.iter().map(|line| width(line, FONT.size)).max().unwrap_or(0);

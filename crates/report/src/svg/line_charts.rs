@@ -50,7 +50,8 @@ impl Chart {
     }
 
     fn axes(&self, x_shows: &str, y_shows: &str) -> Markup {
-        let ((left, right), (bottom, top)) = (self.x.pixels, self.y.pixels);
+        let (left, right) = self.x.pixels;
+        let (bottom, top) = self.y.pixels;
         html! {
             (self.x.across((top, bottom), x_shows))
             (self.y.up((left, right), y_shows))
@@ -144,7 +145,9 @@ pub fn course(course: &TimeSeries, across: i32) -> Markup {
     let scale = Scale::from_zero(scale::span(values().chain(*limit)).unwrap_or((0.0, 0.0)));
     let ticks = value_ticks(&scale, unit, values().all(|it| it.is_nan() || it.fract() == 0.0));
     let labels = ticks.iter().map(|(_, label)| width(label, SIZE)).max().unwrap_or(0);
-    let (left, right, bottom) = (labels.max(24) + 12, across - 18, SMALL_HEIGHT - 26);
+    let left = labels.max(24) + 12;
+    let right = across - 18;
+    let bottom = SMALL_HEIGHT - 26;
     let chart = Chart {
         x: Axis { scale: Scale::exactly(-seconds..0.0), pixels: (left, right) },
         y: Axis { scale, pixels: (bottom, 18) },

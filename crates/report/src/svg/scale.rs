@@ -42,7 +42,8 @@ pub struct Scale {
 impl Scale {
     /// An axis that begins at 0, or at the least value if that is negative.
     pub fn from_zero((min, max): (f64, f64)) -> Self {
-        let (min, max) = (min.min(0.0), max.max(0.0));
+        let min = min.min(0.0);
+        let max = max.max(0.0);
         let room = (max - min) * 0.04;
         Self::exactly(match room {
             room if room < VALUE_MIN => 0.0..1.0,
@@ -87,12 +88,14 @@ impl Scale {
         let Range { start, end } = self.range;
         let max = f64::from(max);
         let ticks: Vec<f64> = if self.is_logarithmic {
-            let (first, last) = (start.log10().ceil() as i32, end.log10().floor() as i32);
+            let first = start.log10().ceil() as i32;
+            let last = end.log10().floor() as i32;
             let stride = 1 + f64::from(last - first).div_euclid(max) as usize;
             (first..=last).step_by(stride).map(|it| 10f64.powi(it)).collect()
         } else {
             let step = round_step(end - start, max);
-            let (first, last) = ((start / step).ceil() as i32, (end / step).floor() as i32);
+            let first = (start / step).ceil() as i32;
+            let last = (end / step).floor() as i32;
             (first..=last).map(|number| f64::from(number) * step).collect()
         };
         ticks.into_iter().map(|value| (value, (self.label)(value))).collect()
@@ -115,7 +118,8 @@ pub struct Axis {
 impl Axis {
     /// The pixel of a value. A value outside of the axis is drawn at its nearer end.
     pub fn at(&self, value: f64) -> i32 {
-        let (Range { start, end }, (first, last)) = (&self.scale.range, self.pixels);
+        let Range { start, end } = &self.scale.range;
+        let (first, last) = self.pixels;
         let value = value.clamp(*start, *end);
         let part = if self.scale.is_logarithmic {
             (value / start).ln() / (end / start).ln()
@@ -158,7 +162,8 @@ impl Axis {
     /// Draws the axis upwards, at the left. Its grid reaches to `right`.
     pub fn up(&self, (left, right): (i32, i32), axis_title: &str) -> Markup {
         let (bottom, top) = self.pixels;
-        let (x, y) = (left - 70, (top + bottom) / 2);
+        let x = left - 70;
+        let y = (top + bottom) / 2;
         html! {
             @for (value, label) in self.scale.ticks() {
                 @let y = self.at(value);

@@ -121,7 +121,8 @@ pub fn fit(text: &str, size: f64, room: i32) -> String {
     }
     let letters: Vec<char> = text.chars().collect();
     let cut = |kept: usize| {
-        let (head, tail) = (&letters[..kept - kept / 3], &letters[letters.len() - kept / 3..]);
+        let head = &letters[..kept - kept / 3];
+        let tail = &letters[letters.len() - kept / 3..];
         head.iter().chain(&['…']).chain(tail).collect::<String>()
     };
     let fits = |kept: &usize| width(&cut(*kept), size) <= room;

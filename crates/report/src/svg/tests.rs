@@ -54,11 +54,13 @@ fn any_samples_render() {
     ];
     for samples in sets {
         let pairs = |samples: &Vec<f64>| {
-            let (up, down) = (samples.iter(), samples.iter().rev());
+            let up = samples.iter();
+            let down = samples.iter().rev();
             up.copied().zip(down.copied()).collect()
         };
         let lines = samples.iter().map(|it| Curve { name: "a line".to_owned(), points: pairs(it) });
-        let (lines, title) = (lines.collect(), "one against the other".to_owned());
+        let lines = lines.collect();
+        let title = "one against the other".to_owned();
         let curves = Curves { title, x: "buyers", in_ratios: true, y: "ms", lines };
         drawn(&Picture::Lines(curves));
         drawn(&Picture::Bars(groups(samples.clone())));

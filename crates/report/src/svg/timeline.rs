@@ -52,7 +52,9 @@ pub fn draw(timeline: &Timeline, across: i32) -> Markup {
     }
     let lanes = &timeline.lanes[..timeline.lanes.len().min(LANES_MAX)];
     let layout = Layout::new(timeline, lanes, across);
-    let (mut drawn, mut unexplained, mut bottom) = (Vec::new(), BTreeSet::new(), TOP);
+    let mut drawn = Vec::new();
+    let mut unexplained = BTreeSet::new();
+    let mut bottom = TOP;
     for lane in lanes {
         let lane = lane::draw(&layout, lane, bottom, &mut unexplained);
         bottom += lane.height;

@@ -103,7 +103,8 @@ pub fn timeline(
 /// in a timeline with these ends.
 fn waiting(trace: &Trace<'_>, from_ns: u64, until_ns: u64) -> Vec<Mark> {
     let Some((invoked, _)) = trace.invoked() else { return Vec::new() };
-    let (mut at_ns, mut marks) = (invoked.event.at_ns.max(from_ns), Vec::new());
+    let mut at_ns = invoked.event.at_ns.max(from_ns);
+    let mut marks = Vec::new();
     for lease in trace.leases().filter(|lease| lease.exclusive) {
         if lease.at_ns.saturating_sub(at_ns) > until_ns.saturating_sub(from_ns) / 50 {
             marks.push(Mark { at_ns, letter: WAITING });
@@ -185,7 +186,8 @@ fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<
     if leases.is_empty() {
         return lock_free_lane(tally, sales, trace);
     }
-    let (mut spans, mut marks) = (Vec::new(), read_marks(trace).collect::<Vec<_>>());
+    let mut spans = Vec::new();
+    let mut marks = read_marks(trace).collect::<Vec<_>>();
     for lease in leases {
         let from_ns = lease.at_ns;
         let believed_ns = lease.believed_until().max(from_ns);

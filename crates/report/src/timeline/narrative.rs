@@ -19,7 +19,9 @@ impl Timeline {
                 }));
             }
             let (name, item) = split(&lane.name);
-            let (who, on, of) = (noun_phrase(name), about("on", item), about("of", item));
+            let who = noun_phrase(name);
+            let on = about("on", item);
+            let of = about("of", item);
             moments.extend(begins.map(|span| {
                 let mut granted = lane.spans.iter().filter(|other| other.shade == Shade::Granted);
                 let has_lock = granted.any(|other| other.from_ns == span.from_ns);
@@ -94,7 +96,9 @@ pub fn noun_phrase(name: &str) -> String {
 /// Describes an event as a sentence, given its label in the legend. An unknown label is quoted.
 fn event(lane: &str, label: &str) -> String {
     let (name, item) = split(lane);
-    let (who, on, of) = (noun_phrase(name), about("on", item), about("of", item));
+    let who = noun_phrase(name);
+    let on = about("on", item);
+    let of = about("of", item);
     sentence(&match label {
         "waiting" => format!("{who} starts waiting for the lock{on}"),
         "TTL expires" => format!("{who}'s lock{on} expires"),
@@ -128,10 +132,8 @@ mod tests {
         };
         let first = vec![span(10, 30, Shade::Believed), span(10, 20, Shade::Granted)];
         let second = vec![span(20, 40, Shade::Believed), span(20, 40, Shade::Granted)];
-        let (letters, lanes) = (
-            vec![(SOLD, "sold")],
-            vec![lane("buyer 1", first, 29), lane("next buyer", second, 39)],
-        );
+        let letters = vec![(SOLD, "sold")];
+        let lanes = vec![lane("buyer 1", first, 29), lane("next buyer", second, 39)];
         let timeline = Timeline { from_ns: 10, letters, lanes, ..Timeline::default() };
         let expected = [
             (0, "Buyer 1 acquires the lock."),

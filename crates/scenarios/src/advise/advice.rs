@@ -177,7 +177,9 @@ fn advice(
     (risk, risk_page): Risk,
     guide_page: &'static str,
 ) -> Advice {
-    let (code, limit, note) = (code.to_owned(), None, None);
+    let code = code.to_owned();
+    let limit = None;
+    let note = None;
     Advice { headline, reason, strategy, language, code, limit, note, risk, risk_page, guide_page }
 }
 
@@ -215,7 +217,8 @@ fn atomic_update(case: &Case) -> Advice {
          lock that can expire. If a request is retried, the code below makes a second sale. To \
          prevent that, also record a unique order ID in the same transaction or script.",
     );
-    let (code, (_, risk)) = ([snippets::ATOMIC_SQL, snippets::ATOMIC_LUA], atomic(case.store()));
+    let code = [snippets::ATOMIC_SQL, snippets::ATOMIC_LUA];
+    let (_, risk) = atomic(case.store());
     sell_first(case, texts, code, risk, "choosing.md")
 }
 

@@ -46,7 +46,8 @@ impl Decision {
     #[must_use]
     pub fn from_query(query: &[(String, String)]) -> Self {
         let given = |name: &str| query.iter().find(|(key, _)| key == name).map(|(_, it)| &**it);
-        let (mut case, mut workload) = (Case::default(), Workload::default());
+        let mut case = Case::default();
+        let mut workload = Workload::default();
         let Ok((steps, pattern)) = walk::<Infallible>(&mut case, |question| {
             let answer = given(question.name).and_then(|value| question.answer(value));
             Ok(answer.or(question.answers.first()))

@@ -78,7 +78,8 @@ pub async fn measure(
     lock: StrategyId,
     seed: u64,
 ) -> (Part, Measurement) {
-    let (row, load) = (lock.row(), load(case));
+    let row = lock.row();
+    let load = load(case);
     let title = compare::title(lock, &load);
     let mut part = Part::new(format!("Test of {title}{}", scaled(case, &load)));
     let mut measurement = Measurement { race: None, paused: None };

@@ -277,7 +277,8 @@ pub fn walk<E>(
     case: &mut Case,
     mut ask: impl FnMut(&'static Question) -> Result<Option<&'static Answer>, E>,
 ) -> Result<(Vec<Step>, Pattern), E> {
-    let (mut question, mut steps) = (&RESOURCE, Vec::new());
+    let mut question = &RESOURCE;
+    let mut steps = Vec::new();
     loop {
         let answer = match ask(question)? {
             Some(answer) => {

@@ -111,7 +111,8 @@ fn without_lease(case: &Case, row: &Strategy) -> Result<&'static str, &'static s
 }
 
 fn with_lease(case: &Case, row: &Strategy) -> Fit {
-    let (ttl, worst) = (case.ttl, case.worst);
+    let ttl = case.ttl;
+    let worst = case.worst;
     match row.expected {
         Expected::ExactInLayers if case.is_job() => {
             return Err("Its row lock protects only stock. For a job, it is no better than the \

@@ -59,7 +59,8 @@ impl Workload {
 
     /// Parses a figure. On an error, which says what is valid, nothing changes.
     pub fn set(&mut self, figure: Figure, text: &str) -> Result<(), String> {
-        let (mut new, text) = (*self, text.trim());
+        let mut new = *self;
+        let text = text.trim();
         match figure {
             Figure::Work => new.work = Some(parse_flag(text)?),
             Figure::Worst => new.worst = Some(parse_flag(text)?),
@@ -108,7 +109,8 @@ pub fn serial_limit(case: &Case) -> Option<String> {
     if case.work.is_zero() {
         return None;
     }
-    let ((number, unit), buyers) = (in_units(case.work), case.buyers);
+    let (number, unit) = in_units(case.work);
+    let buyers = case.buyers;
     let rate = rounded(case.work.as_secs_f64().recip());
     let limit = format!("{number} {unit} of work allows at most {rate} sales a second per product");
     Some(match buyers {

@@ -61,8 +61,8 @@ pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioE
         // The key is random, because advisory locks are shared by all users of the database.
         let key = i64::from(rand::random::<u32>());
         let values = [item.into(), item.into()];
-        let (mut first, mut second) =
-            (ledger.open_session("first").await?, ledger.open_session("second").await?);
+        let mut first = ledger.open_session("first").await?;
+        let mut second = ledger.open_session("second").await?;
         open_session(&mut first, statements, key).await?;
         let first_read = first.read_stock(item, &left, &values).await?;
         let second_id = second.id;

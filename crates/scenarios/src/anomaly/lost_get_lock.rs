@@ -83,7 +83,8 @@ async fn race(
     let lock = format!("{}_{item}", ledger.stock);
     let left = format!("SELECT stock FROM {} WHERE item = ?", ledger.stock);
     let mut holder = ledger.open_session("first").await?;
-    let (holder_id, mut other) = (holder.id, ledger.open_session("first").await?);
+    let holder_id = holder.id;
+    let mut other = ledger.open_session("first").await?;
     holder.number("SELECT CAST(GET_LOCK(?, 0) AS SIGNED)", &[lock.as_str().into()]).await?;
     let first = if works == WorkConnection::LockHolder { &mut holder } else { &mut other };
     let first_read = first.read_stock(item, &left, &[item.into()]).await?;
@@ -129,7 +130,8 @@ async fn check_ownership_first(
     if let Some(reason) = lab.backends().unavailable_reason(strategy.row()) {
         return Err(ScenarioError::NotMeasured(reason));
     }
-    let (product, shop) = (harness::product("anomaly", strategy)?, lab.shop());
+    let product = harness::product("anomaly", strategy)?;
+    let shop = lab.shop();
     shop.reset(&product, 1, Some(strategy)).await?;
     let lock = format!("locklab:{product}");
     let holder = async || Ok(ledger.query_number(HOLDER, &[lock.as_str().into()]).await?);
@@ -149,7 +151,9 @@ async fn check_ownership_first(
         .tally(&product, Store::MySql)
         .await?
         .ok_or_else(|| harness::missing_product(&product))?;
-    let (initial, sold, oversold) = (tally.initial, tally.sold, tally.oversold());
+    let initial = tally.initial;
+    let sold = tally.sold;
+    let oversold = tally.oversold();
     let outcomes = [first.outcome, second.outcome];
     let [of_first, of_second] = outcomes.map(<&str>::from);
     let observed = format!(

@@ -77,7 +77,8 @@ impl Ledger {
     /// Creates empty tables with random, unique names.
     pub async fn create(client: Arc<SqlClient>) -> Result<Self, ScenarioError> {
         let prefix = format!("locklab_anomaly_{}", &OwnerToken::random().as_str()[..8]);
-        let (stock, sales) = (format!("{prefix}_stock"), format!("{prefix}_sales"));
+        let stock = format!("{prefix}_stock");
+        let sales = format!("{prefix}_sales");
         let sql = format!(
             "CREATE TABLE {stock} (item VARCHAR(64) NOT NULL, unit BIGINT NOT NULL, \
              units BIGINT NOT NULL, stock BIGINT NOT NULL, PRIMARY KEY (item, unit)); \
@@ -173,7 +174,9 @@ impl Ledger {
         purchases: &[Purchase],
     ) -> Result<(), ScenarioError> {
         let tally = self.tally(item).await?;
-        let (initial, sold, oversold) = (tally.initial, tally.sold, tally.oversold());
+        let initial = tally.initial;
+        let sold = tally.sold;
+        let oversold = tally.oversold();
         let mut observed = vec![narrative];
         observed.extend(purchases.iter().map(Purchase::seen));
         observed.push(totals(&tally));

@@ -62,7 +62,8 @@ async fn count(
 
 /// Each unit is a row of its own, and each buyer picks an unlocked one.
 async fn pick(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
-    let (item, stock) = ("picked", &ledger.stock);
+    let item = "picked";
+    let stock = &ledger.stock;
     ledger.create_product(item, UNITS, 1).await?;
     let pick = format!(
         "SELECT unit FROM {stock} WHERE item = ? AND stock > 0 ORDER BY unit \

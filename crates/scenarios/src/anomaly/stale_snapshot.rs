@@ -84,8 +84,8 @@ async fn race(
     let plain = format!("SELECT stock FROM {} WHERE item = ?", ledger.stock);
     let locking = format!("{plain} FOR UPDATE");
     let values = [item.into()];
-    let (mut first, mut second) =
-        (ledger.open_session("first").await?, ledger.open_session("second").await?);
+    let mut first = ledger.open_session("first").await?;
+    let mut second = ledger.open_session("second").await?;
     first.begin(begin).await?;
     let first_read = first.read_stock(item, &locking, &values).await?;
     second.begin(begin).await?;

@@ -117,7 +117,8 @@ async fn strand(pooled: &Pooled) -> Result<LockAttempts, ScenarioError> {
         query_bool(&mut same, &release).await?;
     }
     same.run(Op::Rollback, "ROLLBACK").await?;
-    let (released, same) = (Some(released), Some(granted));
+    let released = Some(released);
+    let same = Some(granted);
     let holders = holders(pooled, key).await?;
     Ok(LockAttempts { taken, released, meanwhile: None, next, same, holders })
 }

@@ -140,7 +140,8 @@ impl Tables {
 
 /// Replaces named parameters with `?`, and returns the values to bind.
 fn bind_parameters<'a>(statement: &str, id: &'a str) -> (String, Vec<Value<'a>>) {
-    let (mut sql, mut values) = (String::new(), Vec::new());
+    let mut sql = String::new();
+    let mut values = Vec::new();
     for (index, fragment) in statement.split(':').enumerate() {
         let named = [("id", id), ("product", PRODUCT)].into_iter();
         let named = named.filter(|_| index > 0).find(|(name, _)| fragment.starts_with(name));
@@ -240,7 +241,8 @@ impl Keys {
     ) -> Result<T, BackendError> {
         let script = Script::new(&script.replace("+ 600", "+ 2"));
         let mut call = ScriptCall::of(&script, 2);
-        let (units, reservations) = ("charge:units:", "charge:reservations:");
+        let units = "charge:units:";
+        let reservations = "charge:reservations:";
         call.arg(self.client.key(units, &self.shop)).arg(self.client.key(reservations, &self.shop));
         self.client.script(Op::Write, call.arg(value)).await
     }

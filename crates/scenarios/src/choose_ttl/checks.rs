@@ -151,7 +151,8 @@ pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
     part.pictures.push(Picture::Lines(lines(samples)));
     let claim =
         format!("at most {} of purchases exceed the recommended TTL", percent(samples.risk));
-    let (n, needed) = (samples.holds.len(), samples_for(1.0 - samples.risk));
+    let n = samples.holds.len();
+    let needed = samples_for(1.0 - samples.risk);
     let chosen = ttl_risk.iter().find(|ttl_risk| ttl_risk.bounds.1 <= samples.risk);
     if let Some(TtlRisk { multiple, ttl, longer: Proportion { k, n }, bounds: (_, high) }) = chosen
     {

@@ -48,7 +48,8 @@ impl Proportion {
     /// The probabilities at which the upper and the lower binomial tail of `k` equal `alpha`. Both
     /// are quantiles of beta distributions.
     fn bounds(self, alpha: f64) -> (f64, f64) {
-        let (k, rest) = (self.k as f64, (self.n - self.k) as f64);
+        let k = self.k as f64;
+        let rest = (self.n - self.k) as f64;
         let quantile = |a: f64, b: f64, part: f64| Some(Beta::new(a, b).ok()?.inverse_cdf(part));
         // If `k` is 0, there is no lower bound; if it is `n`, there is no upper bound.
         let min = quantile(k, rest + 1.0, alpha).unwrap_or(0.0);

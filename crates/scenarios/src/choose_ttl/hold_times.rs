@@ -23,7 +23,8 @@ pub fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioErro
     let usage_error =
         |what: String| ScenarioError::Usage(format!("--holds {}: {what}", path.display()));
     // One byte more than the limit tells a file that is too large from one that fits.
-    let (mut bytes, limit) = (Vec::new(), BYTES_MAX as u64 + 1);
+    let mut bytes = Vec::new();
+    let limit = BYTES_MAX as u64 + 1;
     let read = if path.as_os_str() == "-" {
         io::stdin().lock().take(limit).read_to_end(&mut bytes)
     } else {
@@ -48,7 +49,8 @@ impl Work {
             let text = format!("--work-p99 must be at least --work-p50 ({median:?})");
             return Err(ScenarioError::Usage(text));
         }
-        let (median_ms, p99_ms) = (median.as_secs_f64() * 1e3, p99.as_secs_f64() * 1e3);
+        let median_ms = median.as_secs_f64() * 1e3;
+        let p99_ms = p99.as_secs_f64() * 1e3;
         let millis = LogNormal::new(median_ms.ln(), (p99_ms / median_ms).ln() / Z_99);
         let millis =
             millis.map_err(|error| ScenarioError::Usage(format!("--work-p99: {error}")))?;

@@ -49,10 +49,12 @@ impl Load {
     pub fn race(&self, Cell { lock, policy }: Cell) -> Race {
         let Self { buyers, duration, work, ttl, base, cap, processes } = *self;
         // Long enough for any lease that was left behind to expire.
-        let (wait, max_retries) = (duration + ttl, u32::MAX);
+        let wait = duration + ttl;
+        let max_retries = u32::MAX;
         let retry =
             RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() };
-        let (scenario, units) = ("compare", STOCK_MAX);
+        let scenario = "compare";
+        let units = STOCK_MAX;
         Race { scenario, lock, units, buyers, processes, work, ttl, patience: retry }
     }
 }

@@ -43,7 +43,8 @@ mod tests {
 
     #[test]
     fn incomplete_handoffs_are_skipped() {
-        let (first, next) = (held("a", 1, Some(10)), held("b", 12, Some(25)));
+        let first = held("a", 1, Some(10));
+        let next = held("b", 12, Some(25));
         let elsewhere = Record { clock: "of another machine".into(), ..next.clone() };
         let mut shared = first.clone();
         if let EventKind::Granted { exclusive, .. } = &mut shared.events[0].kind {

@@ -44,7 +44,8 @@ fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
     best.sort_by(|one, other| speed(other).total_cmp(&speed(one)));
     let max = best.first().map_or(0.0, speed).max(1.0);
     let row = |of: &CellSamples<'_>| {
-        let (rate, waits) = (speed(of), of.values(|it| sample::quantile(&it.waits_ms, 0.99)));
+        let rate = speed(of);
+        let waits = of.values(|it| sample::quantile(&it.waits_ms, 0.99));
         let outcome = of.samples.iter().filter_map(|it| it.did).max();
         let bar = "█".repeat((rate / max * BAR_WIDTH).ceil() as usize);
         let wrong = outcome.filter(|outcome| !outcome.is_right()).map_or("", LockOutcome::words);
@@ -314,7 +315,8 @@ mod tests {
 
     #[test]
     fn winner_must_lead_in_every_run() {
-        let (slow, quick) = (("safe", &[200.0, 232.0][..]), ("atomic", &[1e3, 3e3, 1.5e3][..]));
+        let slow = ("safe", &[200.0, 232.0][..]);
+        let quick = ("atomic", &[1e3, 3e3, 1.5e3][..]);
         let clear = "Winner: atomic sold 1500 units/s (1000 to 3000), with no oversell.";
         assert_eq!(winner_text(&[slow, quick]), clear);
         let near = ("queue", &[900.0, 1_000.0][..]);

@@ -79,7 +79,8 @@ pub async fn kill(
     if run == 1 {
         part.pictures.extend(killed.picture());
     }
-    let (name, buyers) = (lock.row().name, killed.buyers());
+    let name = lock.row().name;
+    let buyers = killed.buyers();
     let conditions = json!({ "run": run, "lock": name, "killed_ns": killed_ns, "buyers": buyers });
     killed.final_state.show(part, conditions);
     Ok(killed.next.success.then(|| killed.blocked_ms()))
@@ -123,7 +124,8 @@ impl Killed {
             outcome(at_once),
             outcome(next)
         );
-        let (is_served, was_blocked) = (next.success, !before.success);
+        let is_served = next.success;
+        let was_blocked = !before.success;
         let released_by = ReleasedBy::of(self.lock);
         // The lease was granted after the holder had begun, so it lasts at least this long.
         let expiry_ns = self.began_ns + ttl.as_nanos() as u64;
@@ -170,7 +172,8 @@ impl Killed {
         let successes = [before, at_once, next].into_iter().filter(|entry| entry.success).count();
         let confirmed = counted(successes as u64, "purchase was", "purchases were");
         let observed = format!("{confirmed} confirmed. {}", final_state.numbers());
-        let (is_ok, sold) = (final_state.verdict.ok, final_state.tally.sold - successes as i64);
+        let is_ok = final_state.verdict.ok;
+        let sold = final_state.tally.sold - successes as i64;
         if self.lock.row().steps.contains(&Step::Enqueue) {
             // The ticket of the dead holder is still in the queue, and may be served.
             let claim = "the killed buyer's order is processed at most once";
@@ -193,7 +196,8 @@ impl Killed {
 
     /// A timeline of who held the lock, with the kill.
     fn picture(&self) -> Option<Picture> {
-        let (killed_ns, acquired_ns) = (self.killed_ns, self.acquired_ns);
+        let killed_ns = self.killed_ns;
+        let acquired_ns = self.acquired_ns;
         let buyers = self.buyers();
         let mut timeline =
             self.final_state.timeline(|id| buyers.get(id).copied().map(str::to_owned))?;

@@ -53,7 +53,10 @@ pub async fn run_ttl_edge(
 ) -> Vec<Run> {
     let CrashArgs { ttl, work, .. } = *args;
     let retry = holder_process::fixed_retry(ARRIVAL_DELAY, ttl + work + SLACK);
-    let (scenario, units, buyers, processes) = ("crash", 1, 2, 2);
+    let scenario = "crash";
+    let units = 1;
+    let buyers = 2;
+    let processes = 2;
     let race = Race { scenario, lock, units, buyers, processes, work, ttl, patience: retry };
     let guarantee = Guarantee::listed(&race);
     let mut runs = Vec::new();
@@ -61,7 +64,8 @@ pub async fn run_ttl_edge(
         // The two processes are not synchronized, so a race may lack the overlap.
         let met = run_until_conclusive(&race, guarantee, async |races| {
             let (entries, final_state) = run_buyers(harness, &race).await?;
-            let (name, buyers) = (lock.row().name, names(&entries));
+            let name = lock.row().name;
+            let buyers = names(&entries);
             let conditions =
                 json!({ "run": number, "race": races, "lock": name, "buyers": buyers });
             final_state.show(part, conditions);

@@ -67,7 +67,8 @@ impl Pair {
             Family::Lock => StrategyId::PostgresRow,
             Family::LockFree => lock,
         };
-        let (product, elsewhere) = (product("failover", lock)?, Some(store_strategy.row().store));
+        let product = product("failover", lock)?;
+        let elsewhere = Some(store_strategy.row().store);
         let order = Order { ttl: TTL, elsewhere, ..Order::of(lock, product.clone()) };
         let pair = Self { labs, product, order, monitor: StallMonitor::start() };
         for buyer in 0..pair.labs.len() {
@@ -79,7 +80,8 @@ impl Pair {
 
     /// Waits until the lab of a buyer has its lock and its stock.
     pub async fn until_ready(&self, buyer: usize) -> Result<(), ScenarioError> {
-        let (backends, lock) = (self.labs[buyer].backends(), self.order.strategy.row());
+        let backends = self.labs[buyer].backends();
+        let lock = self.order.strategy.row();
         until("the lock backend is available", async || {
             backends.unavailable_reason(lock).is_none()
         })
@@ -90,7 +92,8 @@ impl Pair {
     /// Waits until the lab of a buyer can read its stock. After a failover, it may not have noticed
     /// yet that its connections are dead.
     async fn until_read(&self, buyer: usize) -> Result<(), ScenarioError> {
-        let (shop, store) = (self.labs[buyer].shop(), self.order.store());
+        let shop = self.labs[buyer].shop();
+        let store = self.order.store();
         let is_read = async || shop.tally(&self.product, store).await.is_ok();
         until("the stock is readable", is_read).await
     }
@@ -105,7 +108,8 @@ impl Pair {
     pub async fn second(&self) -> Result<Receipt, ScenarioError> {
         poll("the second buyer gets a response", async || {
             self.until_read(1).await?;
-            let (id, retry) = (OwnerToken::random(), fixed_retry(BASE, ACQUIRE_TIMEOUT));
+            let id = OwnerToken::random();
+            let retry = fixed_retry(BASE, ACQUIRE_TIMEOUT);
             let order = Order { id, patience: retry, ..self.order.clone() };
             let receipt = self.labs[1].shop().purchase(&order).await;
             let is_late = receipt.outcome == Outcome::Busy && receipt.failure.is_some();
@@ -117,7 +121,8 @@ impl Pair {
     /// Waits until the store has the record of the first buyer. If the record came only after the
     /// failover, the next primary would get it, and the audit would miss the sale there.
     pub async fn until_recorded(&self) -> Result<(), ScenarioError> {
-        let (shop, store) = (self.labs[0].shop(), self.order.store());
+        let shop = self.labs[0].shop();
+        let store = self.order.store();
         until("the first purchase is in the history", async || shop.flush_to(store).await).await
     }
 

@@ -62,7 +62,8 @@ async fn run_buyers(
     .await?;
     // The replicas follow in the order of their primaries.
     let primaries = nodes.len() / 2;
-    let (primary, replica) = (&nodes[at], &nodes[at + primaries]);
+    let primary = &nodes[at];
+    let replica = &nodes[at + primaries];
     let mut roles = PrimaryTimeline::new(&["primary", "replica"], 0);
     if !is_replicated {
         replica.signal(Signal::SIGSTOP).map_err(io::Error::from)?;

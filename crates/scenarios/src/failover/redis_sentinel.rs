@@ -184,11 +184,13 @@ pub async fn fenced(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
 /// Several grants are lost, so the counter falls behind the tokens that the store has seen.
 async fn token_rollback(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Rolling back the fencing token counter");
-    let (lock, units) = (StrategyId::Fenced, LOST_GRANTS as u64 + 1);
+    let lock = StrategyId::Fenced;
+    let units = LOST_GRANTS as u64 + 1;
     let mut redis = Replicated::start().await?;
     let pair = Pair::open(context, (lock, units), [&redis.url; 2], &|_| ()).await?;
     (0..2).for_each(|replica| redis.cut(replica));
-    let (mut before, mut after) = (Vec::new(), Vec::new());
+    let mut before = Vec::new();
+    let mut after = Vec::new();
     for _ in 0..LOST_GRANTS {
         let order = Order { id: OwnerToken::random(), ..pair.order.clone() };
         before.push(pair.labs[0].shop().purchase(&order).await);

@@ -56,7 +56,8 @@ async fn run_buyers(
     // The first buyer does not reach the third node.
     away.set_mode(LinkMode::Nothing);
     let urls = |third: String| [one.url(), front.url(&two), third].join(",");
-    let (here, there) = (urls(away.url(&three)), urls(three.url()));
+    let here = urls(away.url(&three));
+    let there = urls(three.url());
     let configure = |config: &mut Config| {
         (config.redlock_timeout, config.redlock_new) = (NODE_TIMEOUT, true);
         config.redlock_restart_delay = restart_delay;

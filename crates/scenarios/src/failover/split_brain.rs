@@ -77,7 +77,8 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
     let pair = Pair::open(context, (StrategyId::Safe, 1), urls, &|_| ()).await?;
     redis.cut_off();
     let cut = Instant::now();
-    let (mut both, mut refused) = (Duration::ZERO, Duration::ZERO);
+    let mut both = Duration::ZERO;
+    let mut refused = Duration::ZERO;
     let first = match guard {
         Guard::None => {
             redis.until_replaced(&[]).await?;

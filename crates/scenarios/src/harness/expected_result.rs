@@ -99,7 +99,8 @@ fn format_runs(runs: &[Run]) -> String {
         1 => String::new(),
         all => format!("in each of {all} runs, "),
     };
-    let (sold, initial) = (range(|run| run.sold), range(|run| run.initial_stock));
+    let sold = range(|run| run.sold);
+    let initial = range(|run| run.initial_stock);
     let units = if sold == "1" { "unit was" } else { "units were" };
     let oversold = match runs.iter().any(|run| run.oversold) {
         true => format!("The product was oversold by {}", range(|run| run.units_oversold)),
@@ -124,7 +125,8 @@ fn format_runs(runs: &[Run]) -> String {
 }
 
 pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
-    let (claim, observed) = (guarantee.claim(), format_runs(runs));
+    let claim = guarantee.claim();
+    let observed = format_runs(runs);
     let is_exact = |run: &Run| run.audit["ok"] == true && !run.oversold;
     let has_ttl_violation = |run: &Run| run.entries.iter().any(|entry| entry.ttl_violated);
     let all_are_exact = runs.iter().all(is_exact);
@@ -193,8 +195,11 @@ mod tests {
     use locklab_shop::strategy::StrategyId;
 
     fn race() -> Race {
-        let (work, ttl) = (Duration::from_millis(5), Duration::from_secs(5));
-        let (scenario, lock, retry) = ("test", StrategyId::Safe, RetryOptions::default());
+        let work = Duration::from_millis(5);
+        let ttl = Duration::from_secs(5);
+        let scenario = "test";
+        let lock = StrategyId::Safe;
+        let retry = RetryOptions::default();
         Race { scenario, lock, units: 1, buyers: 50, processes: 1, work, ttl, patience: retry }
     }
 

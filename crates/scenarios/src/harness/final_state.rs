@@ -65,7 +65,9 @@ impl FinalState {
         let evidence = evidence.ok_or_else(|| missing_product(product))?;
         let verdict = Verdict::over(&evidence);
         let dropped = evidence.recorded.saturating_sub(evidence.history.len() as u64);
-        let (tally, history, product) = (evidence.tally, evidence.history, product.clone());
+        let tally = evidence.tally;
+        let history = evidence.history;
+        let product = product.clone();
         Ok(Self { tally, history, verdict, dropped, product, lock })
     }
 

@@ -63,7 +63,8 @@ pub fn first_supported_step(strategy: StrategyId, steps: &[Step]) -> Option<Step
 
 /// Makes one purchase from this process. If it fails because of a server, that is an error.
 pub async fn buy(harness: &Harness, plan: Plan) -> Result<RunEntry, ScenarioError> {
-    let (shop, faults) = (harness.lab.shop(), harness.lab.faults());
+    let shop = harness.lab.shop();
+    let faults = harness.lab.faults();
     let entry =
         single_entry(worker_process::buy(shop, faults, plan, Instant::now()).await, "a purchase")?;
     if entry.outcome.is_decided() {

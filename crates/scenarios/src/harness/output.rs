@@ -82,7 +82,8 @@ fn check(output: &OutputArgs) -> Result<(), ScenarioError> {
 }
 
 fn invalid_path(flag: &str, path: &Path, reason: &dyn Display) -> ScenarioError {
-    let (path, valid) = (path.display(), "expected a file in a writable directory");
+    let path = path.display();
+    let valid = "expected a file in a writable directory";
     ScenarioError::Usage(format!("{flag} {path}: {reason}; {valid}"))
 }
 

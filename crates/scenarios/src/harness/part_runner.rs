@@ -14,11 +14,13 @@ pub async fn run_parts<N: Copy>(
     title: fn(N) -> &'static str,
     run_part: impl AsyncFn(N, &mut Part) -> Result<(), ScenarioError>,
 ) -> Result<Vec<Part>, ScenarioError> {
-    let (mut parts, mut errors) = (Vec::new(), Vec::new());
+    let mut parts = Vec::new();
+    let mut errors = Vec::new();
     for &name in names {
         let mut part = Part::new(title(name));
         for run in 1..=runs {
-            let (first, pictures) = (part.checks.len(), part.pictures.len());
+            let first = part.checks.len();
+            let pictures = part.pictures.len();
             match config.stop.run_until_cancelled(run_part(name, &mut part)).await {
                 Some(Err(error)) if error.exit() == EXIT_USAGE => return Err(error),
                 Some(Err(error)) => {

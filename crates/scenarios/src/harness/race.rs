@@ -65,7 +65,9 @@ impl Race {
 
     /// What a buyer orders in this race.
     pub fn order(&self, product: &Product) -> Order {
-        let (delay, ttl, retry) = (self.work, self.ttl, self.patience.clone());
+        let delay = self.work;
+        let ttl = self.ttl;
+        let retry = self.patience.clone();
         Order { delay, ttl, patience: retry, ..Order::of(self.lock, product.clone()) }
     }
 
@@ -106,8 +108,8 @@ pub async fn run(
         // Dropping the set aborts the buyers.
         let mut buyers = JoinSet::new();
         for plan in plans {
-            let (shop, metrics) =
-                (Arc::clone(harness.lab.shop()), Arc::clone(harness.lab.faults()));
+            let shop = Arc::clone(harness.lab.shop());
+            let metrics = Arc::clone(harness.lab.faults());
             buyers.spawn(async move { worker_process::buy(&shop, &metrics, plan, start).await });
         }
         let mut entries = Vec::new();

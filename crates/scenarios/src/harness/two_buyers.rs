@@ -42,7 +42,8 @@ impl FirstBuyer {
         step: Step,
         pause: Duration,
     ) -> Result<Self, ScenarioError> {
-        let (shop, faults) = (Arc::clone(lab.shop()), Arc::clone(lab.faults()));
+        let shop = Arc::clone(lab.shop());
+        let faults = Arc::clone(lab.faults());
         let pauses = faults.pauses();
         let pause = Fault { action: Action::Pause(pause), step };
         let order = Order { faults: Faults::new(vec![pause], Arc::clone(&faults)), ..order };

@@ -40,7 +40,8 @@ pub fn carry_out<'a>(
             true => "the server is shutting down".to_owned(),
             false => format!("races are limited to {} s", RACE_TIMEOUT.as_secs()),
         };
-        let (mut config, stop) = (config.clone(), shutdown.child_token());
+        let mut config = config.clone();
+        let stop = shutdown.child_token();
         config.stop = stop.clone();
         let context = RunContext { config, host: Some((Arc::clone(lab), watched.clone())) };
         let run = run_scenario(&context, &scenario);

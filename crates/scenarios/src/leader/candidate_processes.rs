@@ -74,7 +74,8 @@ impl Election {
         plan: Plan,
         candidates: u8,
     ) -> Result<Self, ScenarioError> {
-        let (marks, from_ns) = (Vec::new(), clock::now_ns());
+        let marks = Vec::new();
+        let from_ns = clock::now_ns();
         let mut election =
             Self { candidates: WorkerPool::new(harness), plan, marks, leader: 0, from_ns };
         for _ in 0..candidates {
@@ -169,7 +170,8 @@ impl Election {
 
     /// Pauses the leader in the middle of a job, until its successor has completed one.
     async fn stop(&mut self) -> Result<(Duration, StaleWrite), ScenarioError> {
-        let (now_ns, leader) = (clock::now_ns(), self.leader);
+        let now_ns = clock::now_ns();
+        let leader = self.leader;
         let begins = |worker, at_ns, leader_event| {
             worker == leader && leader_event == Some(LeaderEvent::Begun) && at_ns > now_ns
         };

@@ -44,12 +44,14 @@ pub fn judge(
     part.did(strategy.row().name, final_state.did());
     let stops: Vec<StaleWrite> = handovers.iter().filter_map(|it| it.late).collect();
     let count = |late| stops.iter().filter(|it| **it == late).count();
-    let (grants, stale_holders) = (verdict.overlaps.grants, verdict.overlaps.beliefs);
+    let grants = verdict.overlaps.grants;
+    let stale_holders = verdict.overlaps.beliefs;
     let claim = "the backend never grants leadership to two processes at once";
     let periods = counted(grants, "period", "periods");
     let observed = format!("the audit found {periods} in which two leaders had a valid lease");
     check(part, claim, observed, (grants == 0, grants > 0), *dropped);
-    let (all, missed) = (stops.len(), count(StaleWrite::Missed));
+    let all = stops.len();
+    let missed = count(StaleWrite::Missed);
     let claim = "a paused leader still acts as the leader after a new leader is elected";
     let pauses = counted(all as u64, "time", "times");
     let periods = counted(stale_holders, "period", "periods");
@@ -87,11 +89,11 @@ pub fn judge(
             counted(epochs as u64, "fencing token", "fencing tokens")
         );
         check(part, claim, observed, (are_in_order, !are_in_order), *dropped);
-        let (duplicate_count, late) =
-            (verdict.overlaps.effects, verdict.fencing.unwrap_or_default());
+        let duplicate_count = verdict.overlaps.effects;
+        let late = verdict.fencing.unwrap_or_default();
         let tasks = counted(tally.sold.max(0) as u64, "task", "tasks");
-        let (duplicate_count, late) =
-            (counted(duplicate_count, "duplicate", "duplicates"), counted(late, "write", "writes"));
+        let duplicate_count = counted(duplicate_count, "duplicate", "duplicates");
+        let late = counted(late, "write", "writes");
         let observed = format!(
             "the leaders committed {tasks}, with {duplicate_count}. The data store accepted {late} with a \
              stale fencing token"

@@ -99,7 +99,8 @@ impl Record {
         batch: &Arc<Batch>,
         is_first: bool,
     ) -> Result<(), ScenarioError> {
-        let (row, effect) = (self.lock.row(), batch.fault.map(FaultEffect::of));
+        let row = self.lock.row();
+        let effect = batch.fault.map(FaultEffect::of);
         let audited = match workload.audit(self.lock, &batch.product).await {
             Err(ScenarioError::NotMeasured(reason)) => {
                 self.unaudited.push(reason);

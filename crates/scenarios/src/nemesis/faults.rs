@@ -194,7 +194,8 @@ pub fn draw(
     ttl: Duration,
 ) -> impl Iterator<Item = ScheduledFault> {
     let mut rng = SmallRng::seed_from_u64(seed);
-    let (mut names, mut next) = (names, 0);
+    let mut names = names;
+    let mut next = 0;
     std::iter::from_fn(move || {
         if next == 0 {
             names.shuffle(&mut rng);

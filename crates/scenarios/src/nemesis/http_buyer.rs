@@ -76,7 +76,8 @@ pub struct Buyer {
 
 impl Buyer {
     pub fn new(workload: &Arc<Workload>, strategy_index: usize, seed: u64) -> Self {
-        let (workload, rng) = (Arc::clone(workload), SmallRng::seed_from_u64(seed));
+        let workload = Arc::clone(workload);
+        let rng = SmallRng::seed_from_u64(seed);
         Self { workload, strategy_index, rng, connections: HashMap::new() }
     }
 
@@ -121,7 +122,8 @@ impl Buyer {
             wait.as_millis(),
             work.as_millis()
         );
-        let (key, began) = (self.rng.random_bool(0.5).then(OwnerToken::random), Instant::now());
+        let key = self.rng.random_bool(0.5).then(OwnerToken::random);
+        let began = Instant::now();
         let mut result = self.send(batch, &path, key.as_ref()).await;
         let mut was_unknown = result == PurchaseResult::Unknown;
         while key.is_some()

@@ -160,7 +160,9 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
 
 fn check_guarantee(part: &mut Part, record: &Record) {
     let Record { lock, excused, ledgers: (ledgers, _), count, .. } = record;
-    let (name, sold, excused) = (lock.row().name, count.sold, *excused);
+    let name = lock.row().name;
+    let sold = count.sold;
+    let excused = *excused;
     let oversells = violations_of(std::slice::from_ref(record), &Violation::Oversell);
     let is_wrong = excused > 0 || !oversells.is_empty();
     part.did(
@@ -271,7 +273,8 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
 
 /// A timeline of the faults, and of the sales of each strategy.
 fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
-    let (from_ns, until_ns) = (phases.first()?.span.from_ns, phases.last()?.span.until_ns);
+    let from_ns = phases.first()?.span.from_ns;
+    let until_ns = phases.last()?.span.until_ns;
     let lane = |name: &str, spans| Lane { name: name.to_owned(), spans, marks: Vec::new() };
     let faults = lane("faults", phases.iter().map(|phase| phase.span).collect());
     let strategies = workload.strategies.iter().map(|products| {
@@ -312,7 +315,8 @@ mod tests {
     fn unchecked_control_is_unknown() {
         let met = |ledgers, excused| {
             let mut part = Part::new("a run");
-            let (lock, ledgers) = (StrategyId::None, (ledgers, 0));
+            let lock = StrategyId::None;
+            let ledgers = (ledgers, 0);
             check_guarantee(&mut part, &Record { lock, ledgers, excused, ..Record::default() });
             part.checks[0].met
         };
@@ -331,12 +335,14 @@ mod tests {
                 is_healthy: true,
             };
             let phases: Vec<Phase> = injected.iter().map(phase).collect();
-            let (mut part, all) = (Part::new("a run"), Count { unheard, ..Count::default() });
+            let mut part = Part::new("a run");
+            let all = Count { unheard, ..Count::default() };
             let records = [Record { lock, ..Record::default() }];
             check_coverage(&mut part, &records, &phases, faults, &all);
             part.checks.pop().map(|check| (check.met, check.seen.contains("never injected")))
         };
-        let (atomic, replies) = (StrategyId::Atomic, [FaultName::RedisReplies]);
+        let atomic = StrategyId::Atomic;
+        let replies = [FaultName::RedisReplies];
         assert_eq!(met(atomic, &replies, &[], 0), Some((CheckResult::Unknown, true)));
         assert_eq!(met(atomic, &replies, &replies, 0), Some((CheckResult::Unknown, false)));
         assert_eq!(met(atomic, &replies, &replies, 2), Some((CheckResult::Yes, false)));

@@ -78,7 +78,9 @@ impl Testbed {
         };
         let backends = Backend::VARIANTS.iter().copied().filter(is_needed);
         let started = join_all(backends.map(async |backend| (backend, start(backend).await))).await;
-        let (mut nodes, mut urls, mut absent) = (Vec::new(), Vec::new(), Vec::new());
+        let mut nodes = Vec::new();
+        let mut urls = Vec::new();
+        let mut absent = Vec::new();
         for (backend, started) in started {
             match started {
                 Ok((servers, url)) => {
@@ -166,7 +168,8 @@ impl Testbed {
     /// Injects a fault, and heals it when its time is up.
     pub async fn inject(&mut self, scheduled: &ScheduledFault) -> Result<(), ScenarioError> {
         let ScheduledFault { name, victim, length } = *scheduled;
-        let (effect, deadline) = (FaultEffect::of(name), Instant::now() + length);
+        let effect = FaultEffect::of(name);
+        let deadline = Instant::now() + length;
         let Some(backend) = effect.server else {
             return self.take_down_instances(effect.action, victim, deadline).await;
         };

@@ -103,7 +103,8 @@ impl StrategyProducts {
         {
             *recovery = Some(healed.elapsed());
         }
-        let (mut sales, now) = (self.sales.lock(), clock::now_ns());
+        let mut sales = self.sales.lock();
+        let now = clock::now_ns();
         match sales.last_mut() {
             Some(last) if now < last.until_ns + STRETCH_NS => last.until_ns = now,
             _ => sales.push(Span { from_ns: now, until_ns: now, shade: Shade::Granted }),
@@ -116,7 +117,8 @@ impl Workload {
     pub fn new(locks: &[StrategyId]) -> Result<Self, ScenarioError> {
         let strategies =
             locks.iter().map(|&lock| StrategyProducts::new(lock)).collect::<Result<_, _>>()?;
-        let (ledgers, next_server) = (Semaphore::new(CONCURRENT_AUDITS), AtomicUsize::new(0));
+        let ledgers = Semaphore::new(CONCURRENT_AUDITS);
+        let next_server = AtomicUsize::new(0);
         Ok(Self { servers: RwLock::default(), strategies, ledgers, next_server })
     }
 
@@ -136,7 +138,8 @@ impl Workload {
         if !Arc::ptr_eq(old, &products.batch.read()) {
             return Ok(false);
         }
-        let (lock, mut number) = (products.lock.row().name, 0);
+        let lock = products.lock.row().name;
+        let mut number = 0;
         let units = UNITS * (products.past.lock().len() + 1).min(TIMES_MAX) as u64;
         // A reset whose reply was lost may still run after purchases have begun, so each attempt
         // uses a new product.

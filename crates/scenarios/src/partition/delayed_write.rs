@@ -60,7 +60,8 @@ async fn run_buyers(
     lock: StrategyId,
     gives_up: bool,
 ) -> Result<TwoBuyerRun, ScenarioError> {
-    let (stock, product) = (Node::start(None, None).await?, Product::default());
+    let stock = Node::start(None, None).await?;
+    let product = Product::default();
     let mut labs = Vec::new();
     for url in [stock.url.clone(), stock.server()?.url()] {
         let mut config = context.config.with_servers(&[(Backend::Redis, url)]);
@@ -99,7 +100,8 @@ async fn run_buyers(
     for lab in labs {
         lab.close().await;
     }
-    let (receipts, timeline) = ([first, second], final_state.timeline(|_| None));
+    let receipts = [first, second];
+    let timeline = final_state.timeline(|_| None);
     let descriptions = receipts.each_ref().map(|receipt| two_buyers::format_receipt(receipt, None));
     let conditions = json!({ "lock": lock.row().name, "given_up": gives_up });
     let schedule = monitor.schedule(TTL);

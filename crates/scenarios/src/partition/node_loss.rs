@@ -110,11 +110,14 @@ async fn run_outage(
     unavailable: usize,
     part: &mut Part,
 ) -> Result<Outage, ScenarioError> {
-    let (args, lock, product) = (context.args, StrategyId::Redlock, Product::default());
+    let args = context.args;
+    let lock = StrategyId::Redlock;
+    let product = Product::default();
     let shops: Vec<_> = testbed.labs.iter().map(|lab| Arc::clone(lab.shop())).collect();
     shops[0].reset(&product, args.purchases, Some(lock)).await?;
     let retry = || {
-        let (base, cap) = (Duration::from_millis(10), Duration::from_millis(100));
+        let base = Duration::from_millis(10);
+        let cap = Duration::from_millis(100);
         RetryOptions { policy: RetryPolicy::Jitter, base, cap, ..RetryOptions::default() }
     };
     let monitor = StallMonitor::start();

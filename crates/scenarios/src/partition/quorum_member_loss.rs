@@ -92,7 +92,8 @@ pub async fn unavailable(
 
 impl Ensemble {
     async fn open(context: &Context<'_>, lock: StrategyId) -> Result<Self, ScenarioError> {
-        let (name, backend) = (lock.row().name, lock.row().backend);
+        let name = lock.row().name;
+        let backend = lock.row().backend;
         let _progress = Progress::spinner(format!("Starting {SERVERS} servers for `{name}`"));
         let (servers, spec) = ensemble(backend).await?;
         // The lab starts the Redis of the stock.
@@ -106,7 +107,8 @@ impl Ensemble {
     }
 
     async fn until_available(&self) -> Result<(), ScenarioError> {
-        let (backends, lock) = (self.lab.backends(), self.lock.row());
+        let backends = self.lab.backends();
+        let lock = self.lock.row();
         until("the servers are available", async || backends.unavailable_reason(lock).is_none())
             .await
     }
@@ -143,7 +145,9 @@ impl Ensemble {
         how: How,
         part: &mut Part,
     ) -> Result<(), ScenarioError> {
-        let (args, lock, product) = (context.args, self.lock, Product::default());
+        let args = context.args;
+        let lock = self.lock;
+        let product = Product::default();
         let what = format!("{} is {}", target.label(how), state(how));
         let _progress =
             Progress::spinner(format!("Selling with `{}` while {what}", lock.row().name));

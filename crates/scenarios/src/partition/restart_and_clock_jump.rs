@@ -58,7 +58,8 @@ pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
             .testbed(TestbedOptions { restart_delay: delay, ..context.options() }, part)
             .await?;
         let conditions = json!({ "restart_delay_ms": ms });
-        let (lock, fault) = (StrategyId::Redlock, Fault::NodeCrashes);
+        let lock = StrategyId::Redlock;
+        let fault = Fault::NodeCrashes;
         let mut observed = run_buyers(context, &mut testbed, lock, fault, conditions).await?;
         if is_control {
             let claim = "control: without a restart delay, two buyers hold the lock and oversell";
@@ -77,8 +78,8 @@ pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
 
 /// The clock of a node is stepped by more than the TTL, so that its key expires too early.
 pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let (lock, step_ms) =
-        (StrategyId::Redlock, (context.args.ttl + CLOCK_STEP_MARGIN).as_millis() as u64);
+    let lock = StrategyId::Redlock;
+    let step_ms = (context.args.ttl + CLOCK_STEP_MARGIN).as_millis() as u64;
     let stepped_claim = format!(
         "when one node's clock jumps by {step_ms} ms, two buyers hold the lock and oversell"
     );
@@ -113,7 +114,8 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     observed.draw(part);
     control.check(part, control_claim, control.is_second_blocked());
     for lock in fenced() {
-        let (name, claim) = (lock.row().name, fenced_claim(lock));
+        let name = lock.row().name;
+        let claim = fenced_claim(lock);
         if let Some(reason) = testbed.labs[0].backends().unavailable_reason(lock.row()) {
             part.unknown(claim, reason);
             continue;
@@ -137,7 +139,8 @@ async fn run_buyers(
     fault: Fault,
     conditions: Value,
 ) -> Result<TwoBuyerRun, ScenarioError> {
-    let (ttl, product) = (context.args.ttl, Product::default());
+    let ttl = context.args.ttl;
+    let product = Product::default();
     testbed.until_all_up().await?;
     testbed.labs[0].shop().reset(&product, 1, Some(lock)).await?;
     let has_nodes = fault != Fault::StockSteps;
@@ -188,7 +191,8 @@ async fn run_buyers(
     let second = testbed.labs[1].shop().purchase(&second).await;
     let (first, _) = first.end().await?;
     let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
-    let (receipts, timeline) = ([first, second], final_state.timeline(|_| None));
+    let receipts = [first, second];
+    let timeline = final_state.timeline(|_| None);
     let descriptions = receipts.each_ref().map(format_receipt);
     let schedule = monitor.schedule((ttl - work).min(NODE_TIMEOUT));
     Ok(TwoBuyerRun { receipts, descriptions, final_state, timeline, conditions, schedule })

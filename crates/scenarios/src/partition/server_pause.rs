@@ -52,14 +52,16 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     }
     let monitor = StallMonitor::start();
     let purchases = locks.iter().map(|&lock| {
-        let (address, path) = (stale.address(), path(context, lock));
+        let address = stale.address();
+        let path = path(context, lock);
         tokio::spawn(async move { ask(address, Method::POST, &path).await })
     });
     let purchases: Vec<_> = purchases.collect();
     until_paused(&stale, locks.len()).await?;
     stale.signal(Signal::SIGSTOP).map_err(io::Error::from)?;
     let sales = locks.iter().map(async |&lock| {
-        let (ttl, retry) = (context.args.ttl, fixed_retry(BASE, STEP_TIMEOUT));
+        let ttl = context.args.ttl;
+        let retry = fixed_retry(BASE, STEP_TIMEOUT);
         fresh.purchase(&Order { ttl, patience: retry, ..Order::of(lock, product(lock)) }).await
     });
     let sales = join_all(sales).await;
@@ -70,7 +72,8 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     })?;
     let schedule = monitor.schedule(context.args.ttl.min(PAUSE));
     for ((lock, sale), reply) in locks.into_iter().zip(sales).zip(replies) {
-        let (name, product) = (lock.row().name, product(lock));
+        let name = lock.row().name;
+        let product = product(lock);
         let (status, body) = reply.map_err(io::Error::other)?.map_err(io::Error::other)?;
         let reply: Value = serde_json::from_slice(&body).map_err(io::Error::other)?;
         // An audit request makes the server flush its records.
@@ -83,7 +86,8 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
             [Outcome::Sold, Outcome::Sold] => !is_fenced(lock) && final_state.tally.oversold() == 1,
             _ => false,
         };
-        let ([late, other], numbers) = (outcomes.map(<&str>::from), final_state.numbers());
+        let [late, other] = outcomes.map(<&str>::from);
+        let numbers = final_state.numbers();
         let observed = format!(
             "the paused buyer's outcome was {late}. The other buyer's outcome was {other}. \
              {numbers}"
@@ -121,7 +125,9 @@ fn claim(lock: StrategyId) -> String {
 
 /// The request for a purchase that pauses after its lease check.
 fn path(context: &Context<'_>, lock: StrategyId) -> String {
-    let (name, product, pause) = (lock.row().name, product(lock), PAUSE.as_millis());
+    let name = lock.row().name;
+    let product = product(lock);
+    let pause = PAUSE.as_millis();
     let ttl = context.args.ttl.as_micros();
     format!("/purchase?product={product}&lock={name}&ttl={ttl}us&fault=pause:{pause}ms@write")
 }

@@ -58,10 +58,12 @@ impl Clients {
         retry: fn() -> RetryOptions,
     ) -> Result<Self, ScenarioError> {
         let (sender, attempts) = watch::channel(Vec::new());
-        let (mut buyers, ttl) = (JoinSet::new(), args.ttl);
+        let mut buyers = JoinSet::new();
+        let ttl = args.ttl;
         let early_units = Arc::new(Semaphore::new(args.purchases as usize / 2));
         for (_, shop) in (0..args.concurrency).zip(shops.iter().cycle()) {
-            let (shop, sender) = (Arc::clone(shop), sender.clone());
+            let shop = Arc::clone(shop);
+            let sender = sender.clone();
             let early_units = Arc::clone(&early_units);
             buyers.spawn(async move {
                 loop {
@@ -70,7 +72,8 @@ impl Clients {
                     let order = Order { delay: WORK, ttl, patience: retry(), ..order };
                     let began = Instant::now();
                     let Receipt { outcome, votes, failure, .. } = shop.purchase(&order).await;
-                    let (ended, failure) = (Instant::now(), failure.map(|it| it.to_string()));
+                    let ended = Instant::now();
+                    let failure = failure.map(|it| it.to_string());
                     let attempt = Attempt { began, ended, outcome, votes, failure };
                     sender.send_modify(|attempts| attempts.push(attempt));
                     match (outcome, permit) {
@@ -167,7 +170,8 @@ mod tests {
         buyers.spawn(async move {
             for pause in pauses {
                 time::sleep(Duration::from_secs(*pause)).await;
-                let (outcome, now) = (Outcome::Sold, Instant::now());
+                let outcome = Outcome::Sold;
+                let now = Instant::now();
                 let sale = Attempt { began: now, ended: now, outcome, votes: None, failure: None };
                 sender.send_modify(|attempts| attempts.push(sale));
             }

@@ -71,7 +71,8 @@ fn clock_windows<'s, 'a>(intervals: &'s [Interval<'a>]) -> Vec<ClockWindow<'s, '
     with_clock.sort_by_key(|(_, clock)| clock.since_us);
     let mut windows: Vec<ClockWindow<'_, '_>> = Vec::new();
     for (interval, clock) in with_clock {
-        let ((until_us, _), slack_us) = (clock.bounds(interval.to_ns), clock.width_us());
+        let (until_us, _) = clock.bounds(interval.to_ns);
+        let slack_us = clock.width_us();
         match windows.last_mut() {
             Some(last) if clock.since_us <= last.until_us => {
                 last.until_us = last.until_us.max(until_us);
@@ -111,7 +112,8 @@ impl<'s, 'a> ClockWindow<'s, 'a> {
     /// bounds of an interval's start, the bounds of its end, and the slack.
     fn spans(&self, ends: impl Fn((i64, i64), (i64, i64), i64) -> (i64, i64)) -> Vec<Span<'s, 'a>> {
         let span = |&(interval, clock): &(&'s Interval<'a>, StoreClock)| {
-            let (from, to) = (clock.bounds(interval.from_ns), clock.bounds(interval.to_ns));
+            let from = clock.bounds(interval.from_ns);
+            let to = clock.bounds(interval.to_ns);
             let (from_us, to_us) = ends(from, to, self.slack_us);
             (from_us, to_us, interval)
         };

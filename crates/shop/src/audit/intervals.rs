@@ -23,7 +23,8 @@ pub(super) fn intervals<'a>(
 ) -> Vec<Interval<'a>> {
     let mut segments: Vec<Interval<'_>> = leases
         .map(|(lease, to_ns)| {
-            let (from_ns, store_clock) = (lease.at_ns, lease.store_clock);
+            let from_ns = lease.at_ns;
+            let store_clock = lease.store_clock;
             Interval { from_ns, to_ns, store_clock, lease }
         })
         .filter(|segment| segment.from_ns < segment.to_ns)
@@ -54,7 +55,8 @@ pub(super) fn intervals<'a>(
 pub(super) fn count<T: Copy + Ord>(spans: &[(T, T)]) -> u64 {
     let mut ends: Vec<T> = spans.iter().map(|(_, to)| *to).collect();
     ends.sort_unstable();
-    let (mut ended, mut disjoint) = (0, 0);
+    let mut ended = 0;
+    let mut disjoint = 0;
     for (from, _) in spans {
         while ends.get(ended).is_some_and(|end| end <= from) {
             ended += 1;

@@ -40,8 +40,8 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> LeaseOverla
     };
     let (grants, examples, cross) = overlaps_of_each_lock(traces, &leases, findings);
     let examples = examples.iter().map(|(first, second)| {
-        let ((one, granted, ended), (other, other_granted, _)) =
-            (describe(first), describe(second));
+        let (one, granted, ended) = describe(first);
+        let (other, other_granted, _) = describe(second);
         format!(
             "{one} held the lock from {granted} to {ended}. But the same lock was also granted to \
              {other} at {other_granted}"
@@ -53,7 +53,9 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> LeaseOverla
                 "{one} and {other} both held a valid lease for {ms}. They ran on different machines"
             )
         }));
-    let (grants, unclear, is_complete) = (grants + cross.certain, cross.unclear, cross.is_complete);
+    let grants = grants + cross.certain;
+    let unclear = cross.unclear;
+    let is_complete = cross.is_complete;
     findings.add_examples("double grant", examples.take(EXAMPLES_MAX).collect(), grants);
     let lost = leases.iter().filter(|lease| lease.was_lost());
     let lost = lost.filter_map(|lease| {
@@ -75,7 +77,8 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> LeaseOverla
     findings.add("lease revoked", forced);
     let (beliefs, examples, cross) = overlaps(traces, &leases, HeldLease::believed_until);
     let examples = examples.iter().map(|(first, second)| {
-        let ((one, from, to), (other, since, until)) = (describe(first), describe(second));
+        let (one, from, to) = describe(first);
+        let (other, since, until) = describe(second);
         format!(
             "{one} assumed that it held the lock from {from} to {to}. But {other} also assumed \
              that it held the lock from {since} to {until}"
@@ -128,7 +131,8 @@ fn overlaps_of_each_lock<'a>(
         return all;
     }
     let (all, _, CrossClockOverlaps { certain: all_cross, unclear, is_complete, .. }) = all;
-    let (mut grants, mut examples) = (0, Vec::new());
+    let mut grants = 0;
+    let mut examples = Vec::new();
     let mut cross = CrossClockOverlaps { unclear, is_complete, ..CrossClockOverlaps::default() };
     for leases in by_backend.values() {
         let (pairs, first, across) = overlaps(traces, leases, HeldLease::stood_until);
@@ -156,7 +160,9 @@ fn overlaps<'a>(
     leases: &[HeldLease<'a>],
     until: impl Fn(&HeldLease<'a>) -> u64,
 ) -> (u64, Vec<(Interval<'a>, Interval<'a>)>, CrossClockOverlaps<'a>) {
-    let (mut pairs, mut first, mut all) = (0, Vec::new(), Vec::new());
+    let mut pairs = 0;
+    let mut first = Vec::new();
+    let mut all = Vec::new();
     for clock in traces.clocks() {
         let leases = leases.iter().filter(|lease| lease.origin.clock == clock);
         let intervals = intervals(leases.map(|lease| (*lease, until(lease))));

@@ -72,7 +72,8 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
 /// Returns two numbers of units: those that the store confirmed although the ledger lacks them, and
 /// those in the ledger that neither a confirmed sale nor an order with an unknown end explains.
 fn reconcile(tally: &Tally, traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> (i64, i64) {
-    let (mut confirmed, mut possible) = (0, 0);
+    let mut confirmed = 0;
+    let mut possible = 0;
     for trace in traces.iter() {
         let written: i64 = trace.sales().map(|sale| sale.quantity).sum();
         let requested = trace.invoked().map_or(0, |(_, quantity)| i64::from(quantity));
@@ -97,7 +98,8 @@ fn duplicate_sales(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<Stri
     for trace in traces.iter() {
         let counts: Vec<String> = trace.sales().map(|sale| unit(&sale)).collect();
         if counts.len() > 1 {
-            let (order, times) = (short(trace.order_id), counts.len());
+            let order = short(trace.order_id);
+            let times = counts.len();
             let counts = counts.join(", then as ");
             lines.push(format!("order {order} was recorded {times} times, first as {counts}"));
         }
@@ -207,6 +209,7 @@ fn first_unit(sale: &ConfirmedSale<'_>) -> i64 {
 
 /// The units of a sale, as numbered by the ledger: `unit 7`, `units 7 to 9`.
 fn unit(sale: &ConfirmedSale<'_>) -> String {
-    let (first, last) = (first_unit(sale).saturating_add(1), sale.sold);
+    let first = first_unit(sale).saturating_add(1);
+    let last = sale.sold;
     if first == last { format!("unit {last}") } else { format!("units {first} to {last}") }
 }

@@ -35,12 +35,14 @@ fn written(at: u64, stock: i64, sold: i64) -> Event {
 }
 
 fn fenced(at: u64, stock: i64, sold: i64, fencing_token: Option<u64>) -> Event {
-    let (since_ns, quantity) = (at * MS, 1);
+    let since_ns = at * MS;
+    let quantity = 1;
     event(at * MS, EventKind::Written { since_ns, stock, quantity, sold, fencing_token })
 }
 
 fn released(at: u64, until: Option<u64>, how: &str) -> Event {
-    let (until_ns, how) = (until.map(|until| until * MS), how.to_owned());
+    let until_ns = until.map(|until| until * MS);
+    let how = how.to_owned();
     event(at * MS, EventKind::Released { since_ns: at * MS, until_ns, how })
 }
 

@@ -79,7 +79,8 @@ impl Offset {
     pub fn since(&self, at_ns: u64, now_ns: u64) -> Option<StoreClock> {
         let held = self.held.filter(|held| held.since_us <= held.bounds(at_ns).0)?;
         let drift_us = self.drift_us(now_ns);
-        let (least_us, most_us) = (held.least_us - drift_us, held.most_us + drift_us);
+        let least_us = held.least_us - drift_us;
+        let most_us = held.most_us + drift_us;
         Some(StoreClock { least_us, most_us, ..held })
     }
 }
@@ -92,7 +93,8 @@ fn fastest(times: Vec<StoreTime>) -> Option<StoreTime> {
 /// The offset bounds that one reading gives. The store truncates to microseconds.
 fn reading(StoreTime { sent_ns, store_us, got_ns }: StoreTime) -> StoreClock {
     let exact = StoreClock { since_us: store_us, least_us: 0, most_us: 0 };
-    let ((sent_us, _), (_, got_us)) = (exact.bounds(sent_ns), exact.bounds(got_ns));
+    let (sent_us, _) = exact.bounds(sent_ns);
+    let (_, got_us) = exact.bounds(got_ns);
     StoreClock {
         since_us: store_us,
         least_us: store_us - got_us - DRIFT_US,

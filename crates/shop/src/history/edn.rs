@@ -63,7 +63,8 @@ struct Operation<'a> {
 #[must_use]
 pub fn edn(history: &[Record]) -> String {
     let traces = Traces::new(history);
-    let (mut steps, mut standalone) = (Vec::new(), Vec::new());
+    let mut steps = Vec::new();
+    let mut standalone = Vec::new();
     let mut unseen_writes = 0;
     for trace in traces.iter() {
         standalone.extend(purchase(trace));
@@ -120,7 +121,8 @@ fn failed_acquire<'a>(trace: &Trace<'a>) -> Option<Operation<'a>> {
         End::Unknown(Step::Acquire | Step::BetweenSetnxAndExpire) => Completion::Info,
         _ => return None,
     };
-    let ((invoked, _), ended) = (trace.invoked()?, trace.ended()?);
+    let (invoked, _) = trace.invoked()?;
+    let ended = trace.ended()?;
     (invoked.origin == ended.origin).then(|| Operation {
         ended: Some((ended.event.at_ns, completion)),
         ..op(invoked.origin, "acquire", invoked.event.at_ns)
@@ -135,7 +137,8 @@ fn access<'a>(&TracedEvent { origin, event, .. }: &TracedEvent<'a>) -> Option<Op
             Some(Operation { ended, output: stock.to_string(), ..op(origin, "read", since_ns) })
         }
         EventKind::Written { since_ns, stock, .. } => {
-            let (input, output) = (stock.to_string(), stock.to_string());
+            let input = stock.to_string();
+            let output = stock.to_string();
             Some(Operation { ended, input, output, ..op(origin, "write", since_ns) })
         }
         _ => None,
@@ -145,7 +148,8 @@ fn access<'a>(&TracedEvent { origin, event, .. }: &TracedEvent<'a>) -> Option<Op
 /// A write that may have been sent after the last read of a lane, and was never answered.
 fn unconfirmed_write<'a>(trace: &Trace<'a>, lane: &[TracedEvent<'a>]) -> Option<Operation<'a>> {
     let (_, quantity) = trace.invoked().filter(|_| trace.may_have_sold())?;
-    let (quantity, read) = (i64::from(quantity), last_read(lane, u64::MAX)?);
+    let quantity = i64::from(quantity);
+    let read = last_read(lane, u64::MAX)?;
     let origin = lane.first()?.origin;
     let lost = lane.iter().find(|traced| matches!(traced.event.kind, EventKind::Unknown { .. }));
     let ended = lost.map(|traced| (traced.event.at_ns, Completion::Info));
@@ -192,7 +196,8 @@ fn add_lease_operations<'a>(
                 _ => Completion::Info,
             };
             confirmed = completion != Completion::Fail && released.since_ns <= lease.stood_until();
-            let (input, output) = (token.clone(), token.clone());
+            let input = token.clone();
+            let output = token.clone();
             let ended = Some((released.at_ns, completion));
             let release = op(origin, "release", released.since_ns);
             steps.push(Operation { ended, input, output, ..release });

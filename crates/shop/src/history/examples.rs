@@ -9,7 +9,9 @@ pub fn event(at_ns: u64, kind: EventKind) -> Event {
 
 /// The grant of an exclusive lease, which was requested at the same time.
 pub fn granted(at_ns: u64, token: &str, until_ns: Option<u64>) -> Event {
-    let (since_ns, token, fencing_token) = (at_ns, token.to_owned(), None);
+    let since_ns = at_ns;
+    let token = token.to_owned();
+    let fencing_token = None;
     event(at_ns, EventKind::Granted { since_ns, token, fencing_token, until_ns, exclusive: true })
 }
 

@@ -107,7 +107,8 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
                 continue;
             }
             EventKind::Released { since_ns, until_ns, how } if lease.released.is_none() => {
-                let (since_ns, at_ns) = (*since_ns, *at_ns);
+                let since_ns = *since_ns;
+                let at_ns = *at_ns;
                 lease.released = Some(Released { since_ns, at_ns, how });
                 lease.until_ns = until_ns.or(lease.until_ns);
             }

@@ -146,7 +146,8 @@ impl SimulatedShop {
 
     fn serve(&mut self, number: usize, buyer: &Buyer) {
         let Buyer { strategy, scenario, server, quantity, .. } = *buyer;
-        let (mut client, mut seller) = (Vec::new(), Vec::new());
+        let mut client = Vec::new();
+        let mut seller = Vec::new();
         let invoked_ns = self.now_ns - buyer.waited_ns.min(self.now_ns);
         client.push(event(invoked_ns, EventKind::Invoke { quantity }));
         let end = match (strategy, scenario) {
@@ -198,10 +199,12 @@ impl SimulatedShop {
         let inherited = self.handed_over.take().filter(|it| (it.0, it.1) == (server, strategy));
         self.fencing_token += u64::from(inherited.is_none());
         let token = inherited.map_or_else(|| format!("t{number}"), |(.., token)| token);
-        let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
+        let since_ns = self.tick(buyer);
+        let at_ns = self.tick(buyer);
         let until_ns = (strategy != LockStrategy::Mutex).then_some(since_ns + TTL_NS);
         let fencing_token = (strategy == LockStrategy::Fenced).then_some(self.fencing_token);
-        let (exclusive, held) = (true, token.clone());
+        let exclusive = true;
+        let held = token.clone();
         log.push(event(
             at_ns,
             EventKind::Granted { since_ns, token, fencing_token, until_ns, exclusive },
@@ -209,7 +212,8 @@ impl SimulatedShop {
         let enough = self.read(buyer, log);
         if scenario == Scenario::Paused && strategy == LockStrategy::Fenced {
             self.has_paused_holder = true;
-            let (since_ns, how) = (at_ns + 5 * TTL_NS, "expired".to_owned());
+            let since_ns = at_ns + 5 * TTL_NS;
+            let how = "expired".to_owned();
             log.push(event(since_ns + 1, EventKind::Released { since_ns, until_ns, how }));
             self.now_ns = at_ns + TTL_NS;
             return Some(EventKind::Fail { outcome: Outcome::Fenced });
@@ -233,7 +237,8 @@ impl SimulatedShop {
             }
             _ => "released",
         };
-        let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
+        let since_ns = self.tick(buyer);
+        let at_ns = self.tick(buyer);
         let how = how.to_owned();
         log.push(event(at_ns, EventKind::Released { since_ns, until_ns, how }));
         end
@@ -241,7 +246,8 @@ impl SimulatedShop {
 
     /// Reads the stock. Returns whether there are enough units.
     fn read(&mut self, buyer: &Buyer, log: &mut Vec<Event>) -> bool {
-        let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
+        let since_ns = self.tick(buyer);
+        let at_ns = self.tick(buyer);
         let Counts { stock, sold, .. } = self.counts;
         log.push(event(at_ns, EventKind::Read { since_ns, stock, sold }));
         stock >= i64::from(buyer.quantity)
@@ -258,7 +264,8 @@ impl SimulatedShop {
         if !matches!(scenario, Scenario::WriteLost(false) | Scenario::Crashed(false)) {
             self.sell(quantity);
         }
-        let (since_ns, at_ns) = (self.tick(buyer), self.tick(buyer));
+        let since_ns = self.tick(buyer);
+        let at_ns = self.tick(buyer);
         let Counts { stock, sold, .. } = self.counts;
         match scenario {
             Scenario::WriteLost(took_effect) | Scenario::Crashed(took_effect) => {
@@ -287,7 +294,8 @@ impl SimulatedShop {
     fn exec(&mut self, buyer: &Buyer, invoked_ns: u64, log: &mut Vec<Event>) -> Option<EventKind> {
         let (sold_ns, Counts { stock, sold, .. }) = self.before;
         if invoked_ns < sold_ns {
-            let (since_ns, at_ns) = (invoked_ns, self.tick(buyer));
+            let since_ns = invoked_ns;
+            let at_ns = self.tick(buyer);
             log.push(event(at_ns, EventKind::Read { since_ns, stock, sold }));
         }
         if !self.read(buyer, log) {

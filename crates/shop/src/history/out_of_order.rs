@@ -19,7 +19,8 @@ impl SimulatedShop {
         let lanes = self.lanes.iter().filter(|lane| !lane.events.is_empty()).map(|lane| {
             let (clock, zero_ns) = clocks[lane.server / 2];
             let events: Vec<Event> = lane.events.iter().map(|it| it.later(zero_ns)).collect();
-            let (clock, lock) = (clock.to_owned().into(), lane.lock.into());
+            let clock = clock.to_owned().into();
+            let lock = lane.lock.into();
             let server = format!("server-{}", lane.server);
             Record { clock, lock, ..record(&lane.order_id, &server, &events) }
         });

@@ -97,13 +97,15 @@ pub fn channel(recording: bool, registry: &Registry) -> (Recorder, Vec<RecorderT
     let queue = |&store: &Store| {
         let (sender, receiver) = mpsc::channel(QUEUE_MAX);
         let (failing, is_failing) = watch::channel(false);
-        let (dropped, error_log_limit) = (dropped.clone(), LogRateLimit::per_minute());
+        let dropped = dropped.clone();
+        let error_log_limit = LogRateLimit::per_minute();
         let task = RecorderTask { store, receiver, failing, dropped, error_log_limit };
         (StoreQueue { store, sender, failing: is_failing }, task)
     };
     let stores = if recording { Store::VARIANTS } else { &[] };
     let (queues, tasks) = stores.iter().map(queue).unzip();
-    let (identity, owners) = (ProcessIdentity::new(), LeaseOwners::default());
+    let identity = ProcessIdentity::new();
+    let owners = LeaseOwners::default();
     (Recorder(Arc::new(RecorderInner { queues, identity, owners, dropped })), tasks)
 }
 
@@ -303,7 +305,8 @@ impl OrderRecorder {
                 run_id: self.run_id.clone(),
                 events: std::mem::take(&mut item_log.events),
             };
-            let (product, generation) = (item_log.product.clone(), item_log.generation.clone());
+            let product = item_log.product.clone();
+            let generation = item_log.generation.clone();
             self.recorder.send(PendingRecord { store: self.store, product, generation, record });
         }
     }
@@ -314,7 +317,8 @@ impl Drop for OrderRecorder {
         for item in 0..self.item_logs.len() {
             if self.releases_on_drop && self.item_logs[item].holds_lock {
                 // The release task will end the lease at some time from now on.
-                let (since_ns, how) = (self.now(), UNKNOWN.to_owned());
+                let since_ns = self.now();
+                let how = UNKNOWN.to_owned();
                 self.note(item, EventKind::Released { since_ns, until_ns: None, how });
             }
         }
@@ -349,7 +353,8 @@ mod tests {
         let machine = Suspension::simulated();
         let identity = &mut Arc::get_mut(&mut recorder.0).unwrap().identity;
         (identity.suspension, identity.suspended_ns) = (machine.clone(), 0);
-        let (now, hour) = (Instant::now(), Duration::from_secs(3_600));
+        let now = Instant::now();
+        let hour = Duration::from_secs(3_600);
         let before_ns = recorder.ns(now);
         machine.suspend(hour);
         assert_eq!(recorder.ns(now) - before_ns, hour.as_nanos() as u64);
@@ -381,7 +386,9 @@ mod tests {
         for (end, last) in [(Some(crashed), "unknown"), (None, "released")] {
             let (recorder, mut tasks) = channel(true, Exporter::default().registry());
             let mut order_recorder = recorder.begin(&order);
-            let (token, fencing_token, until_ns) = (OrderRecorder::token(&order.id), None, None);
+            let token = OrderRecorder::token(&order.id);
+            let fencing_token = None;
+            let until_ns = None;
             let exclusive = true;
             order_recorder.note(
                 0,

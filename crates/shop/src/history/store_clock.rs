@@ -36,7 +36,8 @@ impl StoreClock {
     #[must_use]
     pub fn bounds(self, at_ns: u64) -> (i64, i64) {
         let us = |ns: u64| i64::try_from(ns).unwrap_or(i64::MAX);
-        let (earliest, latest) = (us(at_ns / 1_000), us(at_ns.div_ceil(1_000)));
+        let earliest = us(at_ns / 1_000);
+        let latest = us(at_ns.div_ceil(1_000));
         (earliest.saturating_add(self.least_us), latest.saturating_add(self.most_us))
     }
 }

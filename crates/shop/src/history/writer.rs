@@ -79,7 +79,8 @@ impl RecorderTask {
     pub async fn run(self, stocks: Arc<Stocks>, backends: Arc<Backends>) {
         // Without this store, no order is executed there, and there is nothing to record.
         let Ok(stock) = stocks.of(self.store) else { return };
-        let (store, offset) = (self.store, Mutex::default());
+        let store = self.store;
+        let offset = Mutex::default();
         tokio::select! {
             // The clock is read first, so that the first records have something to go by.
             biased;
@@ -91,9 +92,10 @@ impl RecorderTask {
     async fn send(mut self, stock: &dyn Stock, offset: &Mutex<Offset>) {
         let mut messages = Vec::with_capacity(BATCH_MAX);
         // What the store does not have yet, and who waits until it has everything.
-        let (mut pending, mut flush_waiters) =
-            (Vec::<PendingRecord>::new(), Vec::<oneshot::Sender<()>>::new());
-        let (mut retry_state, mut is_open) = (RetryState::default(), true);
+        let mut pending = Vec::<PendingRecord>::new();
+        let mut flush_waiters = Vec::<oneshot::Sender<()>>::new();
+        let mut retry_state = RetryState::default();
+        let mut is_open = true;
         while is_open || !pending.is_empty() {
             tokio::select! {
                 count = self.receiver.recv_many(&mut messages, BATCH_MAX),

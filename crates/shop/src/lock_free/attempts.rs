@@ -38,7 +38,8 @@ pub struct Attempts<'a> {
 impl<'a> Attempts<'a> {
     /// The attempts of a purchase that begins now.
     pub fn begin(receipt: &'a mut Receipt, recorder: &'a mut OrderRecorder) -> Mutex<Self> {
-        let (started, spent) = (Instant::now(), Duration::ZERO);
+        let started = Instant::now();
+        let spent = Duration::ZERO;
         Mutex::new(Self { receipt, recorder, started, spent, rollback: None })
     }
 

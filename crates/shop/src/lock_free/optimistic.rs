@@ -136,7 +136,8 @@ impl Optimistic {
                 watched;
             let quantity = item.quantity;
             // EXEC succeeded, so the stock was still the one that was read.
-            let (found, stock) = (read, read - i64::from(quantity));
+            let found = read;
+            let stock = read - i64::from(quantity);
             Sold { generation, quantity, read, found, stock, sold, initial }
         };
         let sales = items.iter().zip(watched).zip(sold).map(sale).collect();

@@ -194,7 +194,8 @@ impl Queue {
             return Err(failed(outage.map_or(disconnected, BackendError::into_unknown)));
         }
         let lines = receipt.lines.clone();
-        let (outcome, order) = (Outcome::Busy, key.order.clone());
+        let outcome = Outcome::Busy;
+        let order = key.order.clone();
         let busy = StoredResult { order, outcome, reset: false, order_id: None, lines };
         let final_result = stock.conclude(&key, busy).await;
         if let (Ok(_), Some(entry)) = (&final_result, &entry) {

@@ -243,7 +243,8 @@ impl Rows {
         }
         let mut sold: Vec<Option<Sold>> = vec![None; rows.len()];
         for item in indexes {
-            let (row, ordered) = (&rows[item], &items[item]);
+            let row = &rows[item];
+            let ordered = &items[item];
             let mut found = row.stock;
             // If a fault left out the lock, the stock may have changed. It is read again, to tell
             // what this write overwrites.

@@ -34,7 +34,8 @@ mod tests {
 
     #[test]
     fn work_takes_processor_time() {
-        let (before, mut sum) = (here().unwrap(), 0_u64);
+        let before = here().unwrap();
+        let mut sum = 0_u64;
         while here().unwrap() < before + Duration::from_millis(30) {
             sum = std::hint::black_box(sum.wrapping_add(1));
         }

@@ -137,7 +137,8 @@ fn recorder() -> PrometheusRecorder {
     });
     let recorder = with_buckets.build_recorder();
     for definition in definitions() {
-        let (name, help) = (definition.name.into(), definition.help.into());
+        let name = definition.name.into();
+        let help = definition.help.into();
         match definition.kind {
             Kind::Counter => recorder.describe_counter(name, None, help),
             Kind::Gauge => recorder.describe_gauge(name, None, help),

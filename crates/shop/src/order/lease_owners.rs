@@ -143,11 +143,13 @@ mod tests {
 
     #[test]
     fn dropped_guard_marks_its_lease_abandoned() {
-        let (owners, product) = (LeaseOwners::default(), Product::default());
+        let owners = LeaseOwners::default();
+        let product = Product::default();
         let enter = |token| owners.enter(StrategyId::Safe, &product, token, None);
         let tokens: Vec<OwnerToken> =
             (0..ABANDONED_MAX + 2).map(|_| OwnerToken::random()).collect();
-        let (ended, active) = (enter(&tokens[0]), enter(&tokens[1]));
+        let ended = enter(&tokens[0]);
+        let active = enter(&tokens[1]);
         ended.end();
         assert_eq!(owners.all().len(), 1);
         tokens[1..].iter().for_each(|token| drop(enter(token)));

@@ -111,7 +111,8 @@ impl LogRateLimit {
     /// If one more line may be written, returns how many were suppressed before it.
     #[must_use]
     pub fn admit(&self) -> Option<u64> {
-        let (mut window, now) = (self.window.lock(), Instant::now());
+        let mut window = self.window.lock();
+        let now = Instant::now();
         if now >= window.ends_at {
             (window.ends_at, window.lines) = (now + self.within, 0);
         }

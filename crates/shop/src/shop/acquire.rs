@@ -134,9 +134,11 @@ impl LockedPurchase<'_> {
         group: Option<&Group>,
     ) -> Option<ItemLock> {
         let Self { order, metrics, shop, .. } = *self;
-        let (retry_options, started) = (&order.patience, Instant::now());
+        let retry_options = &order.patience;
+        let started = Instant::now();
         let waiter_guard = shop.metrics.presence.wait(order.strategy, &order.items[item].product);
-        let (mut turn, mut busy_failure) = (None, None);
+        let mut turn = None;
+        let mut busy_failure = None;
         let mut outcome = RetryOutcome { result: Ok(None), retries: 0 };
         // A cart that has a session must not wait behind a request that still needs one.
         let has_session = group.is_some_and(|group| group.held.is_some());
@@ -200,7 +202,8 @@ impl LockedPurchase<'_> {
         self.recorder.learn(item, &leased.generation);
         let sent_ns = self.recorder.ns(sent_at);
         note_grant(self.recorder, item, &leased.lease, sent_ns);
-        let (product, token) = (&order.items[item].product, leased.lease.token());
+        let product = &order.items[item].product;
+        let token = leased.lease.token();
         let owner_guard = self.shop.recorder.lease_owners().enter(
             order.strategy,
             product,
@@ -236,7 +239,8 @@ impl LockedPurchase<'_> {
         last_attempt: &Mutex<(Option<Votes>, Option<Failure>)>,
     ) -> RetryOutcome<(TransferableLease, Instant), Failure> {
         let Self { order, manager, stock, metrics, .. } = *self;
-        let (product, options) = (&order.items[item].product, order.lease_options());
+        let product = &order.items[item].product;
+        let options = order.lease_options();
         let options = &options;
         let attempt = |limit| async move {
             // Read before the lease is requested, at each attempt: see `Generation`.
@@ -283,7 +287,8 @@ impl LockedPurchase<'_> {
         for (item, ItemLock { leased, turn, owner_guard }) in held.into_iter().enumerate().rev() {
             let is_expired = leased.lease.is_past_deadline();
             self.receipt.renewals += leased.lease.renewals();
-            let (strategy, product) = (self.order.strategy, &self.order.items[item].product);
+            let strategy = self.order.strategy;
+            let product = &self.order.items[item].product;
             if has_crashed {
                 leased.lease.crash();
                 continue;
@@ -308,8 +313,10 @@ impl LockedPurchase<'_> {
                 && self.is_current_generation(item, &leased).await
                 && !owner_guard.was_forced();
             let ttl = leased.lease.fixed_deadline().map(|_| leased.lease.ttl());
-            let (now, since) = (Instant::now(), owner_guard.since);
-            let (age, since_ns) = (now - leased.granted, self.recorder.ns(now));
+            let now = Instant::now();
+            let since = owner_guard.since;
+            let age = now - leased.granted;
+            let since_ns = self.recorder.ns(now);
             let until_ns = leased.lease.deadline().map(|deadline| self.recorder.ns(deadline));
             let (leased, turn) = match turn {
                 Some(turn) if may_hand_over => match turn.hand_over(leased) {
@@ -337,7 +344,8 @@ impl LockedPurchase<'_> {
             if let Some(turn) = turn {
                 // The turn is passed on only after the release: before, the next waiter would find
                 // the lock taken.
-                let (lock, product) = (Arc::clone(self.manager.lock()), product.clone());
+                let lock = Arc::clone(self.manager.lock());
+                let product = product.clone();
                 tokio::spawn(async move {
                     if is_hand_over_limit {
                         yield_to_others(&*lock, &product).await;

@@ -57,7 +57,8 @@ impl ContentionTracker {
     #[must_use]
     pub fn new<'a>(of: impl Fn(StrategyId) -> &'a Registry) -> Self {
         let contention = |id: StrategyId| {
-            let (registry, lock) = (registry_of_locks(of(id), id), [("lock", id.row().name)]);
+            let registry = registry_of_locks(of(id), id);
+            let lock = [("lock", id.row().name)];
             StrategyContention {
                 by_product: Mutex::default(),
                 waiters: def::LOCK_WAITERS.gauge(registry, &lock),
@@ -249,12 +250,14 @@ mod tests {
     async fn handoff_is_measured_only_with_waiters() {
         use tokio::time::{Duration, advance};
         let (recorder, presence) = presence();
-        let (safe, product) = (StrategyId::default(), Product::default());
+        let safe = StrategyId::default();
+        let product = Product::default();
         let count = "locklab_lock_handoff_seconds_count{lock=\"safe\"}";
         presence.free(safe, &product);
         presence.wait(safe, &product).granted();
         assert_eq!(value(&recorder, count), "0", "nobody waited");
-        let (next, cancelled) = (presence.wait(safe, &product), presence.wait(safe, &product));
+        let next = presence.wait(safe, &product);
+        let cancelled = presence.wait(safe, &product);
         presence.free(safe, &product);
         advance(Duration::from_millis(250)).await;
         drop(cancelled);

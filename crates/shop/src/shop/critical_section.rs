@@ -78,7 +78,8 @@ impl LockedPurchase<'_> {
             let snapshot = snapshot.await.map_err(failed_at(Step::Read))?;
             let snapshot = snapshot.ok_or_else(|| Failure::Absent(product.clone()))?;
             if access.relies_on_reads() {
-                let (stock, sold) = (snapshot.stock, snapshot.sold);
+                let stock = snapshot.stock;
+                let sold = snapshot.sold;
                 self.recorder.note(item, EventKind::Read { since_ns, stock, sold });
             }
             self.receipt.lines[item].stock_before = Some(snapshot.stock);
@@ -136,7 +137,8 @@ impl LockedPurchase<'_> {
                 continue;
             }
             faults.inject(Step::RaiseBar).await.map_err(failed_at(Step::RaiseBar))?;
-            let (product, generation) = (&items[item].product, &held.leased.generation);
+            let product = &items[item].product;
+            let generation = &held.leased.generation;
             let is_accepted =
                 self.stock.raise_bar_as(self.order.strategy, product, generation, token).await;
             if !faults.reply(Step::RaiseBar, is_accepted).map_err(failed_at(Step::RaiseBar))? {
@@ -203,7 +205,8 @@ impl LockedPurchase<'_> {
         let mut sales = Vec::with_capacity(items.len());
         let items = items.iter().zip(&self.receipt.lines);
         for ((Item { product, quantity }, line), held) in items.zip(&*held) {
-            let (generation, quantity) = (&held.leased.generation, *quantity);
+            let generation = &held.leased.generation;
+            let quantity = *quantity;
             // The stock of every item was read by now.
             let read = line.stock_before.unwrap_or_default();
             let fencing_token = held.leased.lease.fencing_token();

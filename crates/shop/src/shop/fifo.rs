@@ -118,9 +118,10 @@ mod tests {
     /// A lease of ten seconds, granted just now.
     async fn leased(lock: Stub, hand_overs: u32) -> TransferableLease {
         let (releases, _) = release::channel();
-        let (manager, product) = (LockManager::without_metrics(lock, releases), Product::default());
-        let (options, retry_options) =
-            (LeaseOptions::with_ttl(10 * SECOND), RetryOptions::default());
+        let manager = LockManager::without_metrics(lock, releases);
+        let product = Product::default();
+        let options = LeaseOptions::with_ttl(10 * SECOND);
+        let retry_options = RetryOptions::default();
         let acquired = manager.acquire(&product, &options, &retry_options).await;
         let Acquired::Lease(lease) = acquired.unwrap() else { panic!("it grants everything") };
         let generation = Generation("1".to_owned());
@@ -151,7 +152,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn hand_over_needs_enough_remaining_ttl() {
-        let (fixed, renewed) = (leased(Stub::Fixed, 0).await, leased(Stub::Renewed, 0).await);
+        let fixed = leased(Stub::Fixed, 0).await;
+        let renewed = leased(Stub::Renewed, 0).await;
         assert!(can_hand_over(&fixed, &LeaseRequirements { delay: 5 * SECOND, ..REQUIREMENTS }));
         assert!(
             !can_hand_over(&fixed, &LeaseRequirements { delay: 6 * SECOND, ..REQUIREMENTS }),

@@ -93,10 +93,12 @@ impl Shop {
         manager: &LockManager,
         order: &Order,
     ) -> Result<Option<(Generation, Lease)>, BackendError> {
-        let (retry_options, product) = (&order.patience, &order.items[0].product);
+        let retry_options = &order.patience;
+        let product = &order.items[0].product;
         let stock = self.stock(order.strategy.row().store)?;
         let options = order.lease_options();
-        let (stock, options) = (&stock, &options);
+        let stock = &stock;
+        let options = &options;
         let attempt = |limit| async move {
             let Some(generation) = stock.generation(product).await? else { return Ok(None) };
             let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
@@ -179,7 +181,8 @@ impl Shop {
         on_event(LeaderEvent::Begun);
         Receipt::work(order.delay).await;
         let since_ns = recorder.now();
-        let (quantity, fencing_token) = (item.quantity, lease.fencing_token());
+        let quantity = item.quantity;
+        let fencing_token = lease.fencing_token();
         let sale = Sale { product, generation, read: snapshot.stock, quantity, fencing_token };
         lease.write_begins();
         let written = stock.write_as(order.strategy, &job.id, &[sale], None).await;

@@ -42,10 +42,12 @@ pub struct RecentProducts(Mutex<HashMap<Product, Entry>>);
 impl RecentProducts {
     /// Records that a product was requested under this strategy or, with `None`, put on sale.
     pub fn note(&self, product: &Product, strategy: Option<StrategyId>) {
-        let (at, needs_refresh, mut latest) = (Instant::now(), strategy.is_some(), self.0.lock());
+        let at = Instant::now();
+        let needs_refresh = strategy.is_some();
+        let mut latest = self.0.lock();
         if let Some(entry) = latest.get_mut(product) {
-            let (strategy, needs_refresh) =
-                (strategy.or(entry.strategy), needs_refresh || entry.needs_refresh);
+            let strategy = strategy.or(entry.strategy);
+            let needs_refresh = needs_refresh || entry.needs_refresh;
             *entry = Entry { at, strategy, needs_refresh };
         } else {
             latest.insert(product.clone(), Entry { at, strategy, needs_refresh });

@@ -52,7 +52,8 @@ impl Shop {
                 let how = FORCED.to_owned();
                 recorder.note(0, EventKind::Released { since_ns, until_ns: None, how });
                 self.metrics.ended_by_force.increment(1);
-                let (order_id, lock) = (order_id.as_str(), owner.strategy.row().name);
+                let order_id = order_id.as_str();
+                let lock = owner.strategy.row().name;
                 tracing::warn!(%product, order_id, lock, "lease revoked");
             }
             Ok(Some(release))

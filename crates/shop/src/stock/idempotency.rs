@@ -124,7 +124,8 @@ impl IdempotencyRecord {
     /// The stored result for a sale of these items.
     #[must_use]
     pub fn sold(&self, lines: Vec<ItemResult>) -> StoredResult {
-        let (order, order_id) = (self.order.clone(), Some(self.order_id.as_str().to_owned()));
+        let order = self.order.clone();
+        let order_id = Some(self.order_id.as_str().to_owned());
         StoredResult { order, outcome: Outcome::Sold, reset: false, order_id, lines }
     }
 

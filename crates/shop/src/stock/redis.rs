@@ -343,7 +343,8 @@ impl Stock for RedisStock {
         for batch in products.chunks(batch_size) {
             let mut call = ScriptCall::of(&scripts::EXTEND_EXPIRY, 4 * batch.len());
             for product in batch {
-                let (stock, ledger) = (self.stock(product), self.ledger(product));
+                let stock = self.stock(product);
+                let ledger = self.ledger(product);
                 call.arg(ledger).arg(stock).arg(self.history(product)).arg(self.recorded(product));
             }
             call.arg(self.keep_ms());

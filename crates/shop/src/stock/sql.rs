@@ -85,8 +85,8 @@ impl SqlStock {
     ) -> Result<WriteOutcome, BackendError> {
         let wait = self.client.timeout();
         if let ([sale], None) = (sales, key) {
-            let (session, update) =
-                (self.client.session_soon().await?, overwrite_update(order_id, sale, sale.read));
+            let session = self.client.session_soon().await?;
+            let update = overwrite_update(order_id, sale, sale.read);
             let sold = transaction::sell_if_unchanged(session, wait, &update, sale.read).await?;
             if let Some(sold) = sold {
                 return Ok(WriteOutcome::Sold(vec![sold]));

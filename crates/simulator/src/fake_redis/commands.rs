@@ -71,7 +71,8 @@ pub fn run(data: &mut Data, args: &[&str]) -> Result<Reply, String> {
             text(list.and_then(|list| list.get(range(at, at, list.len()).next()?)))
         }
         ["LRANGE", key, from, to] => {
-            let (from, to) = (integer(from)?, integer(to)?);
+            let from = integer(from)?;
+            let to = integer(to)?;
             let some = |list: &mut List| {
                 let items = list.range(range(from, to, list.len()));
                 items.cloned().map(Text).collect()
@@ -84,7 +85,8 @@ pub fn run(data: &mut Data, args: &[&str]) -> Result<Reply, String> {
         })?,
         ["LPOP", key] => data.change(key, |list: &mut List| Ok(text(list.pop_front().as_ref())))?,
         ["LTRIM", key, from, to] => {
-            let (from, to) = (integer(from)?, integer(to)?);
+            let from = integer(from)?;
+            let to = integer(to)?;
             data.change(key, |list: &mut List| {
                 *list = list.range(range(from, to, list.len())).cloned().collect();
                 Ok(OK)
@@ -117,7 +119,8 @@ pub fn run(data: &mut Data, args: &[&str]) -> Result<Reply, String> {
             score.map_or(Nothing, |score| Text(score.to_string()))
         }
         ["ZRANGE", key, from, to, ref options @ ..] => {
-            let (from, to) = (integer(from)?, integer(to)?);
+            let from = integer(from)?;
+            let to = integer(to)?;
             let set = data.read::<Ranked>(key)?.cloned().unwrap_or_default();
             let mut members: Vec<(String, f64)> = set.into_iter().collect();
             // Members with the same score stay in their order.
@@ -147,7 +150,8 @@ fn integer(text: &str) -> Result<i64, String> {
 }
 
 fn set(data: &mut Data, key: &str, value: &str, options: &[&str]) -> Result<Reply, String> {
-    let (mut ttl_ms, mut options) = (None, options.iter());
+    let mut ttl_ms = None;
+    let mut options = options.iter();
     while let Some(option) = options.next() {
         match *option {
             "NX" if data.has(key) => return Ok(Nothing),

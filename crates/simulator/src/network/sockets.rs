@@ -103,7 +103,8 @@ impl Drop for ClientStream {
     fn drop(&mut self) {
         let now_ms = self.network.now_ms();
         let mut state = self.network.state.lock();
-        let (connection, late_ms) = (self.connection, state.pace.late_ms.max(state.pace.usual_ms));
+        let connection = self.connection;
+        let late_ms = state.pace.late_ms.max(state.pace.usual_ms);
         state
             .in_transit
             .retain(|(at_ms, _), (of, _)| *of != connection || *at_ms <= now_ms + late_ms);

@@ -20,7 +20,8 @@ pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Durat
     let is_redlock = strategy.row().backend == Backend::Redlock;
     match app.backends.ttl_max(strategy.row()) {
         Some(max) if ttl > max => {
-            let (max, name) = (max.as_millis(), strategy.row().name);
+            let max = max.as_millis();
+            let name = strategy.row().name;
             let valid = format!("at most {max} ms with lock={name}");
             let detail = format!(
                 "with lock={name}, the ttl cannot exceed the server's --redlock-restart-delay. \
@@ -49,7 +50,8 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
     }
     let extending = StrategyId::all().map(StrategyId::row).filter(|row| row.extends_leases);
     let extending: Vec<&str> = extending.map(|row| row.name).collect();
-    let (name, extending) = (strategy.row().name, extending.join(", "));
+    let name = strategy.row().name;
+    let extending = extending.join(", ");
     let valid = format!("0 with lock={name}, or up to {EXTENSIONS_MAX} with lock={extending}");
     let detail = format!(
         "lock={name} does not support the extensions parameter. Remove extensions={extensions}, or \

@@ -192,7 +192,8 @@ mod tests {
 
     #[test]
     fn server_timing_is_in_milliseconds() {
-        let (wait, work) = (Duration::from_micros(1_020), Duration::from_millis(50));
+        let wait = Duration::from_micros(1_020);
+        let work = Duration::from_millis(50);
         let receipt =
             Receipt { wait, work, duration: Duration::from_micros(51_021), ..Receipt::default() };
         let timing = server_timing(&receipt).unwrap();

@@ -21,7 +21,8 @@ pub struct Section {
 
 pub fn render(markdown: &str) -> Document {
     let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES);
-    let (mut events, mut sections) = (Vec::new(), Vec::<Section>::new());
+    let mut events = Vec::new();
+    let mut sections = Vec::<Section>::new();
     let raw = |html: String| Event::InlineHtml(html.into());
     let mut is_linked = true;
     while let Some(event) = parser.next() {

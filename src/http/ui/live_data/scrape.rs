@@ -101,7 +101,8 @@ impl Buckets {
     pub fn quantile(&self, part: f64) -> Option<f64> {
         let all = self.count();
         let rank = part * all;
-        let (mut from, mut below) = (0.0, 0.0);
+        let mut from = 0.0;
+        let mut below = 0.0;
         for &(bound, count) in &self.bounds {
             if all > 0.0 && count >= rank && bound.is_finite() {
                 return Some(from + (bound - from) * (rank - below) / (count - below).max(1e-9));

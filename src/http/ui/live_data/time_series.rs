@@ -57,7 +57,8 @@ impl TimeSeriesStore {
     pub fn add(&mut self, at: Instant, reading: Scrape, others: BTreeMap<ProcessKey, Scrape>) {
         self.began.get_or_insert(at);
         if let Some((before_at, before)) = &self.last {
-            let (elapsed, mut happened) = (at - *before_at, happened(before, &reading));
+            let elapsed = at - *before_at;
+            let mut happened = happened(before, &reading);
             let mut strategies = tagged(LOCAL_SERVER, reading.since(before));
             for (other, reading) in &others {
                 let before = self.others.get(other).cloned().unwrap_or_default();
@@ -144,7 +145,8 @@ fn happened(before: &Scrape, now: &Scrape) -> Vec<String> {
 /// The resets, revocations and injected faults between two readings.
 fn admin_events(before: &Scrape, now: &Scrape) -> Vec<String> {
     let mut happened = Vec::new();
-    let (resets, ended) = (now.resets - before.resets, now.ended_by_force - before.ended_by_force);
+    let resets = now.resets - before.resets;
+    let ended = now.ended_by_force - before.ended_by_force;
     for (count, one, many) in
         [(resets, "Product reset", "products reset"), (ended, "Lease revoked", "leases revoked")]
     {
@@ -177,7 +179,8 @@ mod tests {
     /// again counts from 0.
     #[test]
     fn every_server_counts() {
-        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
         let sold = |retries| reading(retries, true, "closed");
         let seconds = [
             vec![((1, 10), sold(3.0)), ((2, 20), sold(5.0))],
@@ -200,7 +203,8 @@ mod tests {
 
     #[test]
     fn only_the_last_minutes_are_kept() {
-        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
         for second in 0..1_000 {
             let reading = reading(second as f64, true, "closed");
             series_store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
@@ -212,7 +216,8 @@ mod tests {
 
     #[test]
     fn events_are_reported_once() {
-        let (mut series_store, start) = (TimeSeriesStore::default(), Instant::now());
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
         let readings = [
             reading(7.0, true, "closed"),
             reading(9.0, true, "closed"),

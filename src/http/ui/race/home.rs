@@ -24,7 +24,8 @@ pub async fn page(app: &App) -> Page {
         Some(reason) => Some(Err(reason).into()),
         None => app.races.example().get().await,
     };
-    let (start, races) = (Start::of(app), app.races.all());
+    let start = Start::of(app);
+    let races = app.races.all();
     let main = html! {
         div.hero {
             h1 { (TITLE) }

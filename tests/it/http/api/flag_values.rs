@@ -40,11 +40,13 @@ fn assert_accepted(mut command: Command) {
 /// clap checks the flags before `--help`, so no scenario has to run.
 #[test]
 fn every_list_and_numeric_flag_accepts_untidy_values() {
-    let (line, mut count) = (Cli::command_line(), 0);
+    let line = Cli::command_line();
+    let mut count = 0;
     for subcommand in line.get_subcommands() {
         let name = subcommand.get_name();
         let flags = subcommand.get_arguments().filter(|it| name == "serve" || !it.is_global_set());
-        let (mut joined, mut separate) = (command(&[name]), command(&[name]));
+        let mut joined = command(&[name]);
+        let mut separate = command(&[name]);
         for flag in flags {
             let (Some(long), Some([one, other])) = (flag.get_long(), untidy(flag)) else {
                 continue;

@@ -45,7 +45,8 @@ fn oversold(lab: &HttpLab) -> Vec<(&'static str, usize)> {
 #[ignore = "slow"]
 async fn an_oversell_counts_under_the_strategy_that_lost_the_update() {
     let backends = Backends::start().await;
-    let (losing, selling) = (open(&backends).await, open(&backends).await);
+    let losing = open(&backends).await;
+    let selling = open(&backends).await;
     let mut expected = Vec::new();
     for culprit in STRATEGIES.iter().filter(|row| lossy_faults(row).is_some()) {
         for seller in strategies_for_store(culprit.store) {

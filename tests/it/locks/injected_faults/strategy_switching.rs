@@ -55,7 +55,8 @@ async fn every_strategy_sells_after_every_other() {
 #[ignore = "slow"]
 async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
     let backends = Backends::start().await;
-    let (pausing, other) = (open(&backends).await, open(&backends).await);
+    let pausing = open(&backends).await;
+    let other = open(&backends).await;
     let holders = strategies_for_store(Store::Redis);
     for stale in holders.filter(|row| row.family == Family::Lock || is_fenced(row)) {
         for next in
@@ -104,7 +105,8 @@ async fn versions_fence_each_other() {
         (generation, token, stock.read(product).await.unwrap().unwrap().stock)
     };
     let old_write = async |product: &Product, (generation, token, read)| {
-        let (generation, fencing_token) = (&generation, Some(token));
+        let generation = &generation;
+        let fencing_token = Some(token);
         let sale = Sale { product, generation, read, quantity: 1, fencing_token };
         stock.write(&OwnerToken::random(), &[sale], None).await.unwrap()
     };

@@ -20,10 +20,12 @@ fn plain(text: &str) -> String {
 
 #[tokio::test]
 async fn page_and_command_agree_on_every_case() {
-    let (server, decisions) = (Server::start(&[]), cases::all());
+    let server = Server::start(&[]);
+    let decisions = cases::all();
     assert!(decisions.len() >= 22, "{} cases", decisions.len());
     for decision in decisions {
-        let (advice, path) = (&decision.advice, cases::path(&decision));
+        let advice = &decision.advice;
+        let path = cases::path(&decision);
         let html = server.get(&path).await.with_status(200).text;
         let page = without_tags(&html);
         assert!(
@@ -40,7 +42,8 @@ async fn page_and_command_agree_on_every_case() {
         let code: String = advice.code.lines().map(|line| format!("  {line}\n")).collect();
         assert!(printed.contains(&code), "{path}: the code is not wrapped: {printed}");
 
-        let (page, printed) = (plain(&page), plain(&printed));
+        let page = plain(&page);
+        let printed = plain(&printed);
         assert!(printed.starts_with(&plain(advice.headline)), "{path}: {printed}");
         let strategy = advice.strategy.map(|id| id.row().name);
         let optional = [strategy, advice.limit.as_deref(), advice.note].into_iter().flatten();
@@ -78,7 +81,8 @@ fn documented_questions() -> Vec<(String, Vec<String>)> {
 
 /// Follows the manual's "go to" references with the answers of a decision, and returns its advice.
 fn documented_advice(decision: &Decision) -> String {
-    let (questions, mut next) = (documented_questions(), ": go to 1.".to_owned());
+    let questions = documented_questions();
+    let mut next = ": go to 1.".to_owned();
     for (question, answer) in &decision.steps {
         let number = next.strip_prefix(": go to ").unwrap_or_else(|| panic!("too early: {next}"));
         let (text, answers) =
@@ -94,7 +98,8 @@ fn documented_advice(decision: &Decision) -> String {
 #[test]
 fn manual_agrees_on_every_case() {
     for decision in cases::all() {
-        let (advice, documented) = (&decision.advice, documented_advice(&decision));
+        let advice = &decision.advice;
+        let documented = documented_advice(&decision);
         assert!(plain(&documented).contains(&plain(advice.headline)), "{advice:?}: {documented}");
         // The manual names no strategy for advice that has a page of its own.
         if let (Some(id), true) = (advice.strategy, documented.contains("(`")) {

@@ -19,7 +19,8 @@ fn record(run: &str) -> Vec<Statement> {
 /// The page's Send step. Returns the idempotency key of each API call. With `crashes`, the process
 /// dies after its calls.
 async fn send(database: &Database, crashes: bool) -> Vec<String> {
-    let (script, mut session) = (section(PAGE, "Send"), database.connect().await);
+    let script = section(PAGE, "Send");
+    let mut session = database.connect().await;
     let keys = session.query(&statements(&script, &[])[0].sql).await.unwrap();
     for key in keys.iter().filter(|_| !crashes) {
         assert!(session.run(&statements(&script, &[("id", key)])[1..]).await);

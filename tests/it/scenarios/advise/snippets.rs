@@ -40,7 +40,8 @@ async fn sql_admits_one_of_several_clients() {
             } else {
                 sessions[0].query("UPDATE stock SET units = 1").await.unwrap();
                 let clients = sessions.iter_mut().enumerate().map(async |(client, session)| {
-                    let (run, id) = (case.to_string(), format!("{case}:{client}"));
+                    let run = case.to_string();
+                    let id = format!("{case}:{client}");
                     let values = [("product", "p"), ("run", &run), ("id", &id), ("payload", "")];
                     session.run(&statements(code, &values)).await
                 });

@@ -25,7 +25,9 @@ pub struct Statement {
 
 /// Splits a script into statements, with each parameter replaced by a literal.
 pub fn statements(script: &str, parameters: &[(&str, &str)]) -> Vec<Statement> {
-    let (mut all, mut sql, mut comment) = (Vec::new(), String::new(), String::new());
+    let mut all = Vec::new();
+    let mut sql = String::new();
+    let mut comment = String::new();
     for line in script.lines().filter(|line| !line.starts_with("--")) {
         let (code, remark) = line.split_once("--").unwrap_or((line, ""));
         sql += &format!("{code}\n");

@@ -52,8 +52,10 @@ impl Terminal {
             _ => command.stdout(device()).stderr(Stdio::null()),
         };
         let child = command.spawn().unwrap();
-        let (keyboard, screen) = (File::from(pty.master), Arc::new(Mutex::new(Vec::new())));
-        let (mut output, screen_buffer) = (keyboard.try_clone().unwrap(), Arc::clone(&screen));
+        let keyboard = File::from(pty.master);
+        let screen = Arc::new(Mutex::new(Vec::new()));
+        let mut output = keyboard.try_clone().unwrap();
+        let screen_buffer = Arc::clone(&screen);
         thread::spawn(move || {
             let mut bytes = [0; 4_096];
             while let Ok(count @ 1..) = output.read(&mut bytes) {

@@ -55,7 +55,8 @@ async fn advice_uses_the_given_figures() {
 async fn every_card_has_its_cost_and_working_links() {
     let server = Server::start(&[]);
     for decision in cases::all() {
-        let (advice, html) = (&decision.advice, server.get(&cases::path(&decision)).await.text);
+        let advice = &decision.advice;
+        let html = server.get(&cases::path(&decision)).await.text;
         // The benchmarks have no row for a mutex.
         let is_measured = advice.strategy.is_some_and(|id| id.row().name != "mutex");
         assert!(html.contains("Throughput, hot key") || !is_measured, "{html}");
@@ -73,7 +74,8 @@ async fn every_card_has_its_cost_and_working_links() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn page_is_accessible() {
-    let (server, browser) = (Server::start(&[]), Browser::start().await);
+    let server = Server::start(&[]);
+    let browser = Browser::start().await;
     browser.assert_usable_at(&server.url, "/which?between=undo&work=soon").await;
     browser.assert_no_console_or_external_requests(&server.url).await;
 }

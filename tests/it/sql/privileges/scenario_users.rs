@@ -26,8 +26,8 @@ async fn missing_privileges_are_named_and_nothing_is_left_behind() {
         async |begin| database.run(&documented_statements(SECTION, begin, &user, &name)).await;
     grant("GRANT SELECT").await;
     grant("GRANT CREATE").await;
-    let (redis_url, mysql_url) =
-        (redis_acl::create_restricted_user(&redis).await, database.url_of(&user));
+    let redis_url = redis_acl::create_restricted_user(&redis).await;
+    let mysql_url = database.url_of(&user);
     let scenario = |arguments: &[&str]| {
         let mut scenario = command(&[arguments, &["--json"]].concat());
         scenario.env("REDIS_URL", &redis_url).env("LOCKLAB_REDIS_PREFIX", "shop:");

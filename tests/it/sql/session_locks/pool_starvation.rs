@@ -35,7 +35,8 @@ async fn waiters_leave_connections_for_other_products() {
     for Strategy { name: lock, family, .. } in waiting_in_sql() {
         let server = backends.server(&["--postgres-pool-size", "6", "--mysql-pool-size", "6"]);
         let name = |product: &str| format!("{product}-{lock}");
-        let (hot, free) = ([name("x"), name("y")], name("free"));
+        let hot = [name("x"), name("y")];
+        let free = name("free");
         let firsts: Vec<_> = (0..6).map(|number| name(&format!("a{number}"))).collect();
         for product in firsts.iter().chain(&hot).chain([&free]) {
             server.reset_for(lock, product, 99).await;
@@ -80,7 +81,8 @@ async fn carts_do_not_starve_each_other() {
         for product in &products {
             server.reset_for(lock, product, 99).await;
         }
-        let (same, disjoint) = ([&products[..2]; 6], products.chunks(2).collect::<Vec<_>>());
+        let same = [&products[..2]; 6];
+        let disjoint = products.chunks(2).collect::<Vec<_>>();
         let mixed = [&products[..], &products[..1], &products[1..2], &products[1..]];
         for retry in ["notify", "fifo"] {
             let query = format!("lock={lock}&retry={retry}&ttl=60s&wait=60s&delay=10ms");
@@ -171,7 +173,8 @@ async fn a_waiting_cart_keeps_and_loses_its_first_lock() {
 /// A pool of two admits only the first caller of each name.
 #[tokio::test]
 async fn a_queued_cart_blocks_no_free_product() {
-    let (admission, cancel) = (Admission::new(2), CancellationToken::new());
+    let admission = Admission::new(2);
+    let cancel = CancellationToken::new();
     let deadline = Instant::now() + Duration::from_secs(30);
     let admit = |names: &[&str]| {
         let names = names.iter().map(|name| name.parse().unwrap()).collect();

@@ -46,7 +46,8 @@ async fn outcome(server: &Server, lock: &str, product: &str) -> String {
 async fn a_reset_spares_other_products() {
     let _cpu = reserve(Share::Core).await;
     let backends = Backends::start().await;
-    let (server, prefixed) = (backends.server(&[]), backends.server(&["--lock-prefix", "a:"]));
+    let server = backends.server(&[]);
+    let prefixed = backends.server(&["--lock-prefix", "a:"]);
     join_all(locks().map(async |Strategy { name: lock, .. }| {
         let product = format!("a:shoe-{lock}");
         while_holding(&server, lock, &product, async {
@@ -66,13 +67,15 @@ async fn a_reset_spares_other_products() {
 async fn a_reset_spares_other_shops() {
     let _cpu = reserve(Share::Core).await;
     let (backends, redis) = tokio::join!(Backends::start(), Redis::start());
-    let (mut postgres, mut mysql) = (backends.postgres.clone(), backends.mysql.clone());
+    let mut postgres = backends.postgres.clone();
+    let mut mysql = backends.mysql.clone();
     postgres.run("CREATE SCHEMA other").await;
     postgres.url += "?options=-csearch_path%3Dother";
     let (_, database) = mysql.url.rsplit_once('/').unwrap();
     mysql.run(&format!("CREATE DATABASE {database}_other")).await;
     mysql.url += "_other";
-    let (local, peer) = (backends.server(&[]), backends.server(&[]));
+    let local = backends.server(&[]);
+    let peer = backends.server(&[]);
     let other = Backends { redis, postgres, mysql, ..backends };
     let remote = other.server(&[]);
     let failures = join_all(locks().map(async |Strategy { name: lock, backend, .. }| {
@@ -98,10 +101,13 @@ async fn a_reset_spares_other_shops() {
 #[ignore = "slow"]
 async fn a_shop_is_identified_by_its_stock_and_not_by_an_address() {
     let (backends, redis) = tokio::join!(Backends::with_redlock(), Redis::start());
-    let (proxy, nodes) = (Proxy::start(&backends.redis.url()).await, backends.redlock_urls());
+    let proxy = Proxy::start(&backends.redis.url()).await;
+    let nodes = backends.redlock_urls();
     let url = proxy.url();
     let arguments = ["--redis-url", &url, "--redlock-urls", &nodes];
-    let (local, peer, lock) = (Server::start(&arguments), backends.server(&[]), "redlock");
+    let local = Server::start(&arguments);
+    let peer = backends.server(&[]);
+    let lock = "redlock";
     while_holding(&local, lock, "p", async {
         // Only new connections are redirected.
         proxy.set_upstream(&redis.url());
@@ -130,7 +136,8 @@ async fn a_shop_is_identified_by_its_stock_and_not_by_an_address() {
 #[tokio::test]
 async fn reset_spares_an_untagged_holder_of_unknown_origin() {
     let admin = SqlAdmin::mysql().await;
-    let (mysql, server) = (&admin.backends.mysql, admin.backends.server(&[]));
+    let mysql = &admin.backends.mysql;
+    let server = admin.backends.server(&[]);
     let ignores_case = !mysql.fetch::<String>("SELECT VERSION()").await.contains("MariaDB");
     for (database, product, survives) in
         [("", "P", true), ("USE mysql;", "p", true), ("", "p", ignores_case)]
@@ -149,7 +156,8 @@ async fn reset_spares_an_untagged_holder_of_unknown_origin() {
 #[ignore = "slow"]
 async fn a_late_reset_spares_the_next_user_of_a_session() {
     join_all(SqlAdmin::both().await.map(async |admin| {
-        let (backends, lock) = (&admin.backends, admin.lock);
+        let backends = &admin.backends;
+        let lock = admin.lock;
         let (flag, url, end) = match lock {
             "mysql-lock" => ("--mysql-url", &backends.mysql.url, "KILL"),
             _ => ("--postgres-url", &backends.postgres.url, "pg_terminate_backend"),
@@ -191,7 +199,8 @@ async fn a_cart_may_have_products_that_differ_only_in_case() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
     join_all(STRATEGIES.iter().filter(|row| row.sells_carts).map(async |row| {
-        let (lock, products) = (row.name, ["shoe", "Shoe"].map(|it| format!("{it}-{}", row.name)));
+        let lock = row.name;
+        let products = ["shoe", "Shoe"].map(|it| format!("{it}-{}", row.name));
         for product in &products {
             server.reset_for(lock, product, 9).await;
         }

@@ -34,7 +34,8 @@ async fn only_an_unresponsive_holder_is_disconnected() {
     let url = &backends.mysql.url;
     let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
     let proxy = Proxy::start(address).await;
-    let (redis, proxied_url) = (backends.redis.url(), url.replace(address, &proxy.address));
+    let redis = backends.redis.url();
+    let proxied_url = url.replace(address, &proxy.address);
     let silent = Server::start(&["--redis-url", &redis, "--mysql-url", &proxied_url]);
     let live = backends.server(&[]);
     let holds = STRATEGIES.iter().filter(|row| row.has_lock() || row.locks_rows());
@@ -72,7 +73,8 @@ async fn timeouts(session: &mut Session) -> (i64, i64, i64) {
 
 /// A client whose callers all get the same connection.
 async fn single_connection_client(mysql: &MySql) -> Arc<SqlClient> {
-    let (url, timeout) = (mysql.url.clone(), Duration::from_secs(60));
+    let url = mysql.url.clone();
+    let timeout = Duration::from_secs(60);
     let options = SqlOptions { url, pool_size: 1, timeout, needs: Requirements::Nothing };
     let metrics = BackendMetrics::noop(BackendKind::SqlStock, "mysql");
     Arc::new(SqlClient::connect(Dialect::MySql, &options, metrics).await.unwrap())

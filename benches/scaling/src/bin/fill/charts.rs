@@ -82,7 +82,8 @@ fn strategies(page: &str) -> Option<String> {
     let high = (values().reduce(f64::max)? * 2.0).floor() / 2.0 + 0.5;
     let middle = |index: usize| TOP + ROW * (index as f64 + 0.5);
     let bottom = TOP + ROW * tables[0].len() as f64;
-    let (width, height) = (NAMES + 2.0 * PANEL, bottom + 58.0);
+    let width = NAMES + 2.0 * PANEL;
+    let height = bottom + 58.0;
     let title = "Throughput by strategy, in purchases per second";
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" font-family=\"sans-serif\" \
@@ -103,7 +104,8 @@ fn strategies(page: &str) -> Option<String> {
         let x = |log: f64| left + (log - low) / (high - low) * (PANEL - FIGURES);
         svg += &text(title, (left, TOP - 14.0), colour, "font-weight=\"bold\"");
         for power in low.ceil() as i32..=high.floor() as i32 {
-            let (at, value) = (x(power.into()), 10_f64.powi(power));
+            let at = x(power.into());
+            let value = 10_f64.powi(power);
             let label = if power < 3 { value.to_string() } else { format!("{}k", value / 1e3) };
             svg += &line((at, TOP), (at, bottom), GRID, 1.0);
             svg += &text(&label, (at, bottom + 13.0), FAINT, "text-anchor=\"middle\"");

@@ -40,7 +40,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 /// Updates the README's uncontended throughputs, and counts them. They are the figures that are
 /// followed by ``under `strategy` ``, in a paragraph that contains "purchases/s".
 fn headline(readme: &str, page: &str) -> (String, usize) {
-    let (rows, mut count) = (rows(page, "uncontended"), 0);
+    let rows = rows(page, "uncontended");
+    let mut count = 0;
     let mut update = |paragraph: &str| {
         // Each word keeps the space or line break after it.
         let mut words: Vec<String> =

@@ -98,7 +98,8 @@ impl EtcdOptions {
         if self.endpoints.is_empty() {
             return Err(Malformed);
         }
-        let (mut endpoints, mut login) = (Vec::new(), Login::Anonymous);
+        let mut endpoints = Vec::new();
+        let mut login = Login::Anonymous;
         for endpoint in &self.endpoints {
             let mut url = Url::parse(endpoint).map_err(|_| Malformed)?;
             let is_plain = url.query().is_none() && url.fragment().is_none();

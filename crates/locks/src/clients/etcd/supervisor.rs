@@ -147,7 +147,9 @@ impl Supervisor {
         };
         let mut probes: FuturesUnordered<_> =
             self.members.iter().enumerate().map(probe_member).collect();
-        let (mut preferred, mut other, mut last_error) = (current, None, None);
+        let mut preferred = current;
+        let mut other = None;
+        let mut last_error = None;
         let mut until = Instant::now() + PROBE_TIMEOUT.min(self.timeout);
         while let Ok(Some((member, probe_result))) = time::timeout_at(until, probes.next()).await {
             match probe_result {
@@ -197,7 +199,8 @@ impl Supervisor {
             let put = Txn::new().when([never]).and_then([TxnOp::put(KEYS, "", None)]);
             let mut in_flight = FuturesUnordered::new();
             let response = loop {
-                let (mut client, put) = (client.clone(), put.clone());
+                let mut client = client.clone();
+                let put = put.clone();
                 in_flight.push(async move { client.txn(put).await });
                 // A member that has just got another leader may have lost the question.
                 if let Ok(Some(response)) = time::timeout(PROBE_TIMEOUT, in_flight.next()).await {

@@ -66,7 +66,8 @@ async fn serve(mut client: Client, mut requests: UnboundedReceiver<WatchRequest>
     let mut stream = client.watch(key, Some(deletion(after))).await.ok()?;
     // The member assigns watch ids. Only one watch is requested at a time: etcd's own proxy may
     // reorder replies.
-    let (mut awaiting_id, mut waiting) = (Some(notify), Waiting::new());
+    let mut awaiting_id = Some(notify);
+    let mut waiting = Waiting::new();
     loop {
         tokio::select! {
             request = requests.recv(), if awaiting_id.is_none() => {

@@ -161,7 +161,8 @@ impl Cluster {
     /// Starts the client of a node. It connects in the background.
     fn start(&self, host: Host, slot: u16) -> Arc<Node> {
         let role = Role::Primary(format!("{}:{}", host.0, host.1));
-        let (connector, metrics) = (self.connector(&host), self.metrics.of_node());
+        let connector = self.connector(&host);
+        let metrics = self.metrics.of_node();
         let key = probe_key(&self.options.prefix, slot);
         let (client, mut supervisor) =
             RedisClient::new(connector, &self.options, metrics, role, key);
@@ -212,7 +213,8 @@ impl Cluster {
     /// are missing.
     fn apply_topology(&self, reply: Topology) {
         let mut owners = vec![None; usize::from(SLOTS)];
-        let (mut primaries, mut known) = (BTreeMap::new(), Vec::new());
+        let mut primaries = BTreeMap::new();
+        let mut known = Vec::new();
         let mut nodes = self.nodes.lock();
         for Range { slots, hosts } in reply.ranges {
             let Some(host) = hosts.first() else { continue };

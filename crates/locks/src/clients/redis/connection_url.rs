@@ -155,7 +155,8 @@ impl Address {
         let info = plain
             .into_connection_info()
             .map_err(|_| Malformed("invalid host, user, password or database"))?;
-        let (server, mut connection_info) = (info.addr().clone(), info.redis_settings().clone());
+        let server = info.addr().clone();
+        let mut connection_info = info.redis_settings().clone();
         // Other clients take the database from this parameter as well, where redis-rs would use
         // database 0.
         if let Some((_, db)) = url.query_pairs().find(|(name, _)| name == "db") {

@@ -123,7 +123,8 @@ impl Connect for Tcp {
         let Some(tls) = &self.tls else { return Ok(Box::new(self.stream().await?)) };
         let server = ServerName::try_from(self.host.0.clone())
             .map_err(|_| io::Error::other("the host is not a valid TLS server name"))?;
-        let (config, stream) = (tls.config().await?, self.stream().await?);
+        let config = tls.config().await?;
+        let stream = self.stream().await?;
         let handshake = TlsConnector::from(config).connect(server, stream);
         let on_timeout =
             |_| io::Error::other("the TLS handshake timed out; this port may not use TLS");
@@ -167,7 +168,8 @@ impl TlsContext {
     async fn config(&self) -> io::Result<Arc<ClientConfig>> {
         let mut known = self.known.lock().await;
         if known.0.elapsed() >= TLS_FILES_TTL {
-            let (files, names) = (self.files.clone(), self.names.clone());
+            let files = self.files.clone();
+            let names = self.names.clone();
             let skip_verify = self.skip_verify;
             // Loading the system's CAs reads hundreds of files and takes milliseconds, which must
             // not block what may be the only worker thread.
@@ -304,7 +306,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn connect_timeout_follows_response_timeout() {
         for (seconds, expected) in [(0, TIMED_OUT), (2, TIMED_OUT), (5, "it was reached")] {
-            let (connect, timeout) = (Arc::new(SlowConnect), Duration::from_secs(seconds));
+            let connect = Arc::new(SlowConnect);
+            let timeout = Duration::from_secs(seconds);
             let connector =
                 Connector { connect, connection_info: RedisConnectionInfo::default(), timeout };
             let reason = connector.link().await.err().map(|reason| reason.to_string());

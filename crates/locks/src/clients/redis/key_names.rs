@@ -59,7 +59,9 @@ enum Tag<'a> {
 
 impl<T: fmt::Display> fmt::Display for RedisKey<'_, T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (prefix, kind, owner) = (self.prefix, self.kind, &self.owner);
+        let prefix = self.prefix;
+        let kind = self.kind;
+        let owner = &self.owner;
         match self.tag {
             // The common case. `write!` would take several times as long.
             Tag::Untagged => {

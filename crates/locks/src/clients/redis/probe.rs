@@ -61,7 +61,8 @@ pub(super) async fn probe(
     probe_key: &str,
     replicas: u32,
 ) -> ProbeResult {
-    let (mut info_conn, mut write) = (link.connection.clone(), link.connection.clone());
+    let mut info_conn = link.connection.clone();
+    let mut write = link.connection.clone();
     let mut write_probe = WRITE_PROBE.key(probe_key);
     if let Role::Standalone = role {
         write_probe.key(format!("{probe_key}/"));
@@ -69,7 +70,8 @@ pub(super) async fn probe(
     let (info, write_probe) =
         tokio::join!(server_info(&mut info_conn), write_probe.invoke_async::<Value>(&mut write));
     let policy = info.get::<String>("maxmemory_policy").filter(|policy| policy != "noeviction");
-    let (evicted, fullness) = (info.get("evicted_keys"), fullness(&info));
+    let evicted = info.get("evicted_keys");
+    let fullness = fullness(&info);
     let unusable_reason = unusable_reason(&info, role);
     let replication = replication(&info).filter(|_| unusable_reason.is_none());
     let (status, keep_connection) = match (unusable_reason, write_probe) {

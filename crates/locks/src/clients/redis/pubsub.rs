@@ -112,7 +112,8 @@ struct Listener {
 
 impl Listener {
     async fn run(self) {
-        let (mut backoff, mut refusals) = (BACKOFF_MIN, 0);
+        let mut backoff = BACKOFF_MIN;
+        let mut refusals = 0;
         loop {
             self.table.wanted().await;
             self.manager.opened().await;

@@ -64,7 +64,8 @@ impl Sentinels {
     /// Asks one Sentinel. `None`: it does not know the service.
     async fn query_primary(&self, host: &Host) -> Result<Option<Primary>, ConnectError> {
         let stream = self.open_stream(host).await?;
-        let (anonymous, config) = (RedisConnectionInfo::default(), AsyncConnectionConfig::new());
+        let anonymous = RedisConnectionInfo::default();
+        let config = AsyncConnectionConfig::new();
         let (mut sentinel, driver) =
             MultiplexedConnection::new_with_config(&anonymous, stream, config).await?;
         let _driver = AbortOnDropHandle::new(tokio::spawn(driver));

@@ -217,7 +217,8 @@ impl Session {
         let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && !is_batch;
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
-                let (sql, values) = (numbered(sql), arguments::<Postgres>(values)?);
+                let sql = numbered(sql);
+                let values = arguments::<Postgres>(values)?;
                 let query = query_with(AssertSqlSafe(sql), values);
                 query.fetch_all(&mut *connection).await.map(Rows::Postgres)
             }
@@ -284,7 +285,8 @@ impl Session {
         let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && before.is_empty();
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
-                let (sql, values) = (numbered(sql), arguments::<Postgres>(values)?);
+                let sql = numbered(sql);
+                let values = arguments::<Postgres>(values)?;
                 let query = query_with(AssertSqlSafe(sql), values).execute(&mut *connection);
                 Ok(query.await?.rows_affected())
             }
@@ -421,7 +423,8 @@ impl Session {
         wait: Duration,
         send: impl AsyncFnOnce(&mut Connection) -> Result<T, sqlx::Error>,
     ) -> Result<T, BackendError> {
-        let (client, client_state) = (&self.client, &self.client.client_state);
+        let client = &self.client;
+        let client_state = &self.client.client_state;
         if self.in_doubt {
             let cause = "an earlier statement in this session got no reply".into();
             return Err(BackendError::Unavailable { backend: client_state.name(), cause });

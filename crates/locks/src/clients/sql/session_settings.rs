@@ -163,7 +163,8 @@ async fn accepted_settings(
 pub(super) fn lock_timeout_sql(dialect: Dialect, wait: Duration) -> String {
     match dialect {
         Dialect::Postgres => {
-            let (each, all) = (milliseconds(wait), milliseconds(wait + GRACE));
+            let each = milliseconds(wait);
+            let all = milliseconds(wait + GRACE);
             format!(
                 "SELECT 1 WHERE concat(set_config('lock_timeout', '{each}', true), \
                  set_config('statement_timeout', '{all}', true)) IS NULL"
@@ -196,7 +197,8 @@ impl Settings {
 
     /// The settings that go before a statement of Postgres that is a transaction of its own.
     pub(super) fn before(&self, timeout: Duration) -> String {
-        let (lock, newer) = (milliseconds(timeout), self.newer.read());
+        let lock = milliseconds(timeout);
+        let newer = self.newer.read();
         format!(
             "SET TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE; \
              SET LOCAL lock_timeout = {lock}; SET LOCAL statement_timeout = 0; {POSTGRES}{newer}; "

@@ -42,7 +42,8 @@ impl EnsembleConnector {
     pub(super) fn new(options: ZooKeeperOptions) -> Self {
         let session_timeout = options.session_timeout.min(SESSION_MAX);
         let options = ZooKeeperOptions { session_timeout, ..options };
-        let (tls_error, are_separate) = (LastError::default(), AtomicBool::default());
+        let tls_error = LastError::default();
+        let are_separate = AtomicBool::default();
         Self { options, tunnel: OnceCell::new(), tls_error, are_separate }
     }
 

@@ -50,7 +50,8 @@ impl Tunnel {
             *tls_error.lock() = Some(why.to_owned());
             return Err(io::Error::new(io::ErrorKind::Unsupported, why));
         }
-        let (mut ports, mut tasks) = (Vec::new(), Vec::new());
+        let mut ports = Vec::new();
+        let mut tasks = Vec::new();
         for server in servers.split(',') {
             let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
             ports.push(listener.local_addr()?.to_string());
@@ -172,7 +173,8 @@ mod tests {
     /// The client abandons a server that goes silent without closing the connection.
     #[tokio::test(start_paused = true)]
     async fn tunnel_closes_with_its_client() {
-        let ((mut client, downstream), (upstream, mut server)) = (duplex(64), duplex(64));
+        let (mut client, downstream) = duplex(64);
+        let (upstream, mut server) = duplex(64);
         client.write_all(b"ping").await.unwrap();
         drop(client);
         let copied = time::timeout(CONNECT_TIMEOUT, copy_both_ways(downstream, upstream)).await;

@@ -116,7 +116,8 @@ impl EtcdLock {
 
     /// Requests a lease for a claim. Returns the TTL that etcd granted.
     async fn lease(&self, claim: &Claim) -> Result<Duration, BackendError> {
-        let (id, seconds) = (lease_id(&claim.token), whole_seconds(claim.ttl));
+        let id = lease_id(&claim.token);
+        let seconds = whole_seconds(claim.ttl);
         let grant = |mut client: Client| async move {
             let options = LeaseGrantOptions::new().with_id(id);
             match client.lease_grant(seconds, Some(options)).await {

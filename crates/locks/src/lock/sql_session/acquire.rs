@@ -131,7 +131,8 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
                 (Some(permit), session?)
             }
         };
-        let (locks, ttl) = (0, claim.ttl);
+        let locks = 0;
+        let ttl = claim.ttl;
         let open = OpenSession { session, locks, ttl, is_targeted: false, _permit: permit };
         Ok(Some(Arc::new(SharedSession {
             open: Some(open).into(),
@@ -164,7 +165,8 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         WaitLimit { until, gone: cancel_token }: WaitLimit<'_>,
         interrupt: &CancellationToken,
     ) -> (Option<OpenSession>, Answer) {
-        let (key, has_others) = (W::key(&claim.name), open.locks > 0);
+        let key = W::key(&claim.name);
+        let has_others = open.locks > 0;
         let waiting = match Waiting::of::<W>(&mut open.session).await {
             Ok(waiting) => waiting,
             Err(_) if has_others => return (None, Err(self.lost_group())),

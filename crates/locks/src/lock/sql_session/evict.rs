@@ -60,7 +60,8 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
     /// Sleeps until the next poll, or fails with `cause` once `until` has passed.
     async fn pause(&self, until: Instant, cause: &'static str) -> Result<(), BackendError> {
         if Instant::now() >= until {
-            let (backend, cause) = (self.client.name(), cause.into());
+            let backend = self.client.name();
+            let cause = cause.into();
             return Err(BackendError::Unavailable { backend, cause });
         }
         time::sleep(POLL).await;

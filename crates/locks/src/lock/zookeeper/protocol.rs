@@ -57,7 +57,8 @@ impl ZooKeeperLock {
     /// Creates the lock over this client.
     #[must_use]
     pub fn new(zookeeper: &Arc<ZooKeeperClient>) -> Self {
-        let (dedicated_sessions, nodes) = (Mutex::default(), Mutex::default());
+        let dedicated_sessions = Mutex::default();
+        let nodes = Mutex::default();
         Self {
             zookeeper: Arc::clone(zookeeper),
             dedicated_sessions,
@@ -168,7 +169,8 @@ impl ZooKeeperLock {
         let path = parent(name);
         let list = async |session: &Client| {
             // Both are pipelined, and processed in order.
-            let (synced, listed) = (session.sync(&path), session.list_children(&path));
+            let synced = session.sync(&path);
+            let listed = session.list_children(&path);
             synced.await?;
             none_if_no_auth(listed.await)
         };
@@ -183,7 +185,8 @@ impl ZooKeeperLock {
         session: &Client,
         claim: &Claim,
     ) -> Result<(String, Stat), BackendError> {
-        let (parent, prefix) = (parent(&claim.name), prefix(&claim.token));
+        let parent = parent(&claim.name);
+        let prefix = prefix(&claim.token);
         let path = format!("{parent}/{prefix}");
         let mut tries = 1;
         loop {
@@ -238,7 +241,8 @@ impl ZooKeeperLock {
         let path = format!("{}/{name}", parent(&claim.name));
         let read_stat = async |session: &Client| {
             // Both are sent at once, as in `all_contenders`.
-            let (synced, stat) = (session.sync(&path), session.check_stat(&path));
+            let synced = session.sync(&path);
+            let stat = session.check_stat(&path);
             synced.await?;
             stat.await
         };

@@ -45,8 +45,8 @@ fn queues() -> TestQueues {
 fn waiter<'a>(queues: &'a TestQueues, requirements: u32) -> Waiting<'a> {
     // The tests poll by hand, far more often than tokio lets a task do.
     Box::pin(task::unconstrained(async move {
-        let (later, cancel_token) =
-            (Instant::now() + Duration::from_secs(600), CancellationToken::new());
+        let later = Instant::now() + Duration::from_secs(600);
+        let cancel_token = CancellationToken::new();
         queues.turn("p", requirements, later, &cancel_token).await
     }))
 }
@@ -58,7 +58,8 @@ fn now(waiting: &mut Waiting<'_>) -> Option<TestTurn> {
 
 #[tokio::test(start_paused = true)]
 async fn waiter_leaves_on_timeout_or_cancellation() {
-    let (queues, cancel_token) = (queues(), CancellationToken::new());
+    let queues = queues();
+    let cancel_token = CancellationToken::new();
     let mut first = waiter(&queues, 0);
     let turn = now(&mut first).unwrap();
     let deadline = Instant::now() + Duration::from_secs(1);
@@ -78,7 +79,8 @@ async fn waiter_leaves_on_timeout_or_cancellation() {
 /// goes to the next waiter.
 #[tokio::test(start_paused = true)]
 async fn item_skips_a_cancelled_waiter() {
-    let (queues, alive) = (queues(), Arc::default());
+    let queues = queues();
+    let alive = Arc::default();
     let turn = now(&mut waiter(&queues, 0)).unwrap();
     {
         // The head of the queue, which has closed its channel but is still queued.
@@ -98,7 +100,8 @@ async fn item_skips_a_cancelled_waiter() {
 async fn waiters_are_served_in_fifo_order() {
     for seed in 0..300 {
         let mut rng = StdRng::seed_from_u64(seed);
-        let (queues, alive) = (queues(), Arc::default());
+        let queues = queues();
+        let alive = Arc::default();
         let mut queue: VecDeque<(u32, Waiting)> = VecDeque::new();
         // The model knows that the turn is taken before the woken waiter is polled.
         let mut turn: Option<TestTurn> = None;
@@ -176,16 +179,19 @@ async fn waiters_are_served_in_fifo_order() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nothing_is_lost_between_threads() {
     const KEYS: [&str; 2] = ["p", "q"];
-    let (queues, alive) = (Arc::new(queues()), Arc::<AtomicUsize>::default());
+    let queues = Arc::new(queues());
+    let alive = Arc::<AtomicUsize>::default();
     let inside: Arc<[AtomicBool; 2]> = Arc::default();
     let tasks = (0..16).map(|seed| {
-        let (queues, alive, inside) =
-            (Arc::clone(&queues), Arc::clone(&alive), Arc::clone(&inside));
+        let queues = Arc::clone(&queues);
+        let alive = Arc::clone(&alive);
+        let inside = Arc::clone(&inside);
         tokio::spawn(async move {
             let mut rng = StdRng::seed_from_u64(seed);
             let mut turns = 0;
             for _ in 0..2_000 {
-                let (at, requirements) = (rng.random_range(0..2), rng.random_range(0..2));
+                let at = rng.random_range(0..2);
+                let requirements = rng.random_range(0..2);
                 let now = Instant::now();
                 let max_wait = match rng.random_range(0..3) {
                     0 => Duration::ZERO,

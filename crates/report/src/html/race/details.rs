@@ -18,7 +18,8 @@ const FINDINGS_SHOWN: usize = 3;
 
 /// Renders the details of one strategy's race. Only served pages link to other pages.
 pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Markup {
-    let (part, run) = (raced.part, raced.run);
+    let part = raced.part;
+    let run = raced.run;
     html! {
         section {
             h2 { (raced.heading()) }
@@ -91,7 +92,8 @@ fn names(part: &Part, run: Option<&Run>) -> Vec<(String, String)> {
 }
 
 fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
-    let (recorded, names) = (recorded(part, run), names(part, run));
+    let recorded = recorded(part, run);
+    let names = names(part, run);
     let products = recorded.iter().filter_map(|evidence| evidence["product_id"].as_str());
     let products: Vec<&str> = products.collect();
     let lines = |member: &str| -> Vec<String> {
@@ -99,7 +101,8 @@ fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
         let lines = lines.flatten().filter_map(Value::as_str);
         lines.map(|line| by_name(line, &names)).collect()
     };
-    let (findings, gaps) = (lines("evidence"), lines("gaps"));
+    let findings = lines("evidence");
+    let gaps = lines("gaps");
     let (shown, more) = findings.split_at(findings.len().min(FINDINGS_SHOWN));
     let has_gaps = !gaps.is_empty();
     html! {

@@ -48,7 +48,8 @@ pub fn draw(
     let mut labels = Labels::new(left - 4..layout.across, middle);
     let mut marks = lane.marks.clone();
     marks.sort_by_key(|mark| mark.at_ns);
-    let (waits, pauses) = (take_waits(layout, lane, &mut marks), take_pauses(&mut marks));
+    let waits = take_waits(layout, lane, &mut marks);
+    let pauses = take_pauses(&mut marks);
     let runs = runs(layout, lane);
     for &(shade, from, until) in &runs {
         labels.avoid(from..until);
@@ -95,7 +96,8 @@ fn take_pauses(marks: &mut Vec<Mark>) -> Vec<(u64, u64)> {
 
 /// Draws each pause as a band that reaches below the bars. Also returns their labels.
 fn draw_pauses(layout: &Layout<'_>, pauses: &[(u64, u64)], middle: i32) -> (Markup, Markup) {
-    let (y, font) = (middle + 16, Font { colour: INK, weight: "600", ..LABEL });
+    let y = middle + 16;
+    let font = Font { colour: INK, weight: "600", ..LABEL };
     let mut labels = Labels::new(layout.axis.pixels.0..layout.across, y);
     let ends = |&(from_ns, until_ns): &(u64, u64)| (layout.x(from_ns), layout.x(until_ns));
     for (from, until) in pauses.iter().map(ends) {
@@ -130,7 +132,8 @@ fn runs(layout: &Layout<'_>, lane: &Lane) -> Vec<(Shade, i32, i32)> {
             *pixel = Some(span.shade).max(*pixel);
         }
     }
-    let (mut runs, mut from) = (Vec::new(), 0);
+    let mut runs = Vec::new();
+    let mut from = 0;
     for run in pixels.chunk_by(PartialEq::eq) {
         let until = from + run.len() as i32;
         // Release latency leaves slivers of this shade, which would only add to the legend.

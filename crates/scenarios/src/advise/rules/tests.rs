@@ -8,7 +8,8 @@ use crate::advise::{prompts, summary, workload::Workload};
 use locklab_cli::{AdviseOptions, Failover, Scenario, WorkWhen};
 
 fn case(change: Change, double_sale: DoubleSale) -> Case {
-    let (work, worst) = (Duration::from_millis(5), Duration::from_secs(1));
+    let work = Duration::from_millis(5);
+    let worst = Duration::from_secs(1);
     Case { work, worst, buyers: 8, double_sale, change, ..Case::default() }
 }
 
@@ -193,13 +194,15 @@ fn unsafe_strategies_never_fit() {
 #[tokio::test]
 async fn case_round_trips_through_flags() {
     let servers = vec![Backend::Redis, Backend::ZooKeeper];
-    let (work, worst) = (Duration::ZERO, Duration::from_micros(1_500));
+    let work = Duration::ZERO;
+    let worst = Duration::from_micros(1_500);
     let case = Case { work, worst, servers, ..case(Change::Row, DoubleSale::Costly) };
     let command = format!("advise {}", case.flags());
     let words: Vec<String> = command.split(' ').map(str::to_owned).collect();
     let parsed = Scenario::parse(&words);
     let Ok(Scenario::Advise(args)) = parsed else { panic!("{command}: {parsed:?}") };
-    let (options, stop) = (AdviseOptions::default(), CancellationToken::new());
+    let options = AdviseOptions::default();
+    let stop = CancellationToken::new();
     let decision = prompts::decide(&args, &options, &stop).await.unwrap();
     assert_eq!(format!("{:?}", decision.case), format!("{case:?}"));
 }

@@ -161,7 +161,8 @@ impl Column {
         let point = cells().find(|(_, it)| it.with_point.is_some() && it.with_comma.is_none());
         let comma = cells().find(|(_, it)| it.with_comma.is_some() && it.with_point.is_none());
         if let (Some((point, _)), Some((comma, _))) = (point, comma) {
-            let (line, text) = (point.line, quote(&point.text));
+            let line = point.line;
+            let text = quote(&point.text);
             let problem = format!(
                 "this number has a decimal comma, but {text} on line {line} has a decimal \
                  point. Use the same decimal mark in all rows"

@@ -59,7 +59,8 @@ pub(super) enum UnitHint {
 
 /// The lowercase words of `hold_ms`, `Hold (ms)`, `holdMs` or `holdms`.
 pub(super) fn words(heading: &str) -> Vec<String> {
-    let (mut spaced, mut previous) = (String::new(), ' ');
+    let mut spaced = String::new();
+    let mut previous = ' ';
     // The `s` of a possessive is not a unit.
     for c in heading.replace("'s", "").chars().take(200) {
         if c.is_uppercase() && previous.is_lowercase() && !spaced.ends_with(" m") && previous != 'µ'

@@ -115,7 +115,8 @@ fn history(text: &str, column: &mut Column) -> Result<(), String> {
             column.skipped.add("duplicate event");
         }
     }
-    let (mut events, mut holds) = (events.into_iter().peekable(), Vec::new());
+    let mut events = events.into_iter().peekable();
+    let mut holds = Vec::new();
     while let Some(((holder, granted_ns, is_release), _)) = events.next() {
         match events.next_if(|((next, _, ends), _)| !is_release && *ends && *next == holder) {
             Some(((_, released_ns, _), line)) => holds.push((line, released_ns - granted_ns)),

@@ -56,7 +56,8 @@ fn value(cell: &str, decimal: char, thousands: char) -> Option<Value> {
         Some(rest) => (-1.0, rest),
         None => (1.0, cell.strip_prefix('+').unwrap_or(cell)),
     };
-    let (mut millis, mut previous) = (0.0, None::<Unit>);
+    let mut millis = 0.0;
+    let mut previous = None::<Unit>;
     loop {
         let (digits, tail) = rest.split_at(unit_start(rest));
         let number = sign * number(digits.trim_end(), decimal, thousands)?;

@@ -59,7 +59,8 @@ pub(super) fn rows(text: &str, delimiter: u8) -> impl Iterator<Item = Result<Row
     let mut builder = ReaderBuilder::new();
     builder.has_headers(false).flexible(true).delimiter(delimiter);
     let mut reader = builder.from_reader(text.as_bytes());
-    let (mut end, mut next_line) = (0, 1);
+    let mut end = 0;
+    let mut next_line = 1;
     let next = move || {
         let mut record = StringRecord::new();
         match reader.read_record(&mut record) {

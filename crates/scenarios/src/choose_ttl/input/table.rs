@@ -42,7 +42,8 @@ pub(super) fn read(text: &str, requested: Option<&str>) -> Result<Column, String
     };
     let mut column = layout.column(index)?;
     let units = layout.unit_column(index);
-    let (mut metrics, mut statistics) = (Vec::new(), 0);
+    let mut metrics = Vec::new();
+    let mut statistics = 0;
     for row in rows::rows(text, delimiter) {
         let row = row?;
         if layout.heading.is_some_and(|heading| heading.line == row.line) {

@@ -110,7 +110,8 @@ impl Node {
         let node = match namespace {
             Some(namespace) => {
                 let server = server::start_at(&spec).await?;
-                let (url, link) = (server.url(), Link::Namespace(namespace));
+                let url = server.url();
+                let link = Link::Namespace(namespace);
                 Self { link, url, spec: None, server: Some(server), clock: None }
             }
             None => {
@@ -125,7 +126,8 @@ impl Node {
     /// Puts a server behind a proxy. If it is killed, it stays down.
     pub async fn of(server: Embedded) -> io::Result<Self> {
         let proxy = Proxy::open(server.address()).await?;
-        let (url, link) = (proxy.url(&server), Link::Proxy(proxy));
+        let url = proxy.url(&server);
+        let link = Link::Proxy(proxy);
         Ok(Self { link, url, spec: None, server: Some(server), clock: None })
     }
 

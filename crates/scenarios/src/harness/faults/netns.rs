@@ -47,7 +47,8 @@ impl Namespace {
             .spawn()
             .map_err(|error| with_program("unshare", &error))?;
         let stdout = anchor.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
-        let (mut line, mut stdout) = (String::new(), BufReader::new(stdout));
+        let mut line = String::new();
+        let mut stdout = BufReader::new(stdout);
         if time::timeout(COMMAND_TIMEOUT, stdout.read_line(&mut line)).await?? == 0 {
             return Err(io::Error::other("unshare --net is not permitted: it requires root"));
         }
@@ -66,7 +67,8 @@ impl Namespace {
             }
         };
         let first = BASE_ADDRESS + 4 * network;
-        let (host_address, address) = (Ipv4Addr::from(first + 1), Ipv4Addr::from(first + 2));
+        let host_address = Ipv4Addr::from(first + 1);
+        let address = Ipv4Addr::from(first + 2);
         let namespace = Self { anchor, address };
         run("ip", &["address", "add", &format!("{host_address}/30"), "dev", &device]).await?;
         run("ip", &["link", "set", "dev", &device, "up"]).await?;

@@ -91,9 +91,10 @@ async fn proxy_connection(
     // Small commands must be sent at once. Sockets that reject this setting work too.
     client.set_nodelay(true).ok();
     server.set_nodelay(true).ok();
-    let ((from_client, to_client), (from_server, to_server)) =
-        (client.into_split(), server.into_split());
-    let (requests, replies) = (modes.clone(), modes);
+    let (from_client, to_client) = client.into_split();
+    let (from_server, to_server) = server.into_split();
+    let requests = modes.clone();
+    let replies = modes;
     let forwards_requests = |passes: &LinkMode| *passes != LinkMode::Nothing;
     let forwards_replies =
         |passes: &LinkMode| !matches!(passes, LinkMode::Nothing | LinkMode::Requests);

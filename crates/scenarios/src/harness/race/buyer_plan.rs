@@ -27,7 +27,9 @@ pub struct Plan {
 impl Plan {
     /// A plan to buy once, at the start.
     pub fn new(buyer: u32, order: Order) -> Self {
-        let (faults, after, until) = (Vec::new(), Duration::ZERO, None);
+        let faults = Vec::new();
+        let after = Duration::ZERO;
+        let until = None;
         Self { buyer, order, faults, after, until, leads: false }
     }
 

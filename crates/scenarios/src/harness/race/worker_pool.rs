@@ -87,7 +87,8 @@ impl WorkerPool {
         let broken_pipe = || io::Error::from(io::ErrorKind::BrokenPipe);
         let stdout = child.stdout.take().ok_or_else(broken_pipe)?;
         let pid = child.id().and_then(|pid| i32::try_from(pid).ok()).ok_or_else(broken_pipe)?;
-        let (index, sender) = (self.workers.len(), self.sender.clone());
+        let index = self.workers.len();
+        let sender = self.sender.clone();
         tokio::spawn(async move {
             let mut lines = BufReader::new(stdout).lines();
             while let Ok(Some(line)) = lines.next_line().await {
@@ -193,7 +194,8 @@ impl WorkerPool {
 
     /// Waits until every buyer has finished, and returns all purchases.
     pub async fn entries(&mut self) -> Result<Vec<RunEntry>, ScenarioError> {
-        let (mut entries, mut pending) = (Vec::new(), std::mem::take(&mut self.pending));
+        let mut entries = Vec::new();
+        let mut pending = std::mem::take(&mut self.pending);
         let have_ended = |_, event| {
             if let WorkerEvent::Ended(worker_entries) = event {
                 entries.extend(worker_entries);

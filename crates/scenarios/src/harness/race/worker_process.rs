@@ -77,9 +77,12 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
             }
         }
     });
-    let (mut plans, mut buyers, mut leaders) = (Vec::new(), JoinSet::new(), JoinSet::new());
+    let mut plans = Vec::new();
+    let mut buyers = JoinSet::new();
+    let mut leaders = JoinSet::new();
     let cancel = CancellationToken::new();
-    let (mut pauses, shop) = (lab.faults().pauses(), Arc::clone(lab.shop()));
+    let mut pauses = lab.faults().pauses();
+    let shop = Arc::clone(lab.shop());
     tokio::spawn(async move {
         while pauses.changed().await.is_ok() {
             // The process may be killed now, so its records are sent to the store first.
@@ -97,7 +100,8 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
                 let start =
                     Instant::now() + Duration::from_nanos(at_ns.saturating_sub(clock::now_ns()));
                 for mut plan in std::mem::take(&mut plans) {
-                    let (shop, metrics) = (Arc::clone(lab.shop()), Arc::clone(lab.faults()));
+                    let shop = Arc::clone(lab.shop());
+                    let metrics = Arc::clone(lab.faults());
                     if plan.leads {
                         plan.order.patience.gone = cancel.clone();
                         leaders.spawn(async move { lead(&shop, &plan.order).await });

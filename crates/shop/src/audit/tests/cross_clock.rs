@@ -29,9 +29,12 @@ fn recorded(number: usize, &(at, from, length): &Held, machines: &[Machine]) -> 
     let clock_us = |true_us: i64| zero_us + true_us + true_us * drift_ppm / 1_000_000;
     let ahead_us = |true_us: i64| STORE_US + true_us - clock_us(true_us);
     let until = from + length;
-    let (one, other) = (ahead_us(from), ahead_us(until));
-    let (least_us, most_us) = (one.min(other) - below, one.max(other) + above);
-    let (since_ns, until_ns) = (clock_us(from) as u64 * 1_000, clock_us(until) as u64 * 1_000);
+    let one = ahead_us(from);
+    let other = ahead_us(until);
+    let least_us = one.min(other) - below;
+    let most_us = one.max(other) + above;
+    let since_ns = clock_us(from) as u64 * 1_000;
+    let until_ns = clock_us(until) as u64 * 1_000;
     let granted = granted(since_ns, &format!("t{number}"), None);
     let events = [granted, released(until_ns, None, "released")];
     Record {
@@ -64,7 +67,8 @@ proptest! {
             pairs.filter(|(one, other)| overlap(one, other) > longer).count() as u64
         };
         let Overlaps { grants, beliefs, unclear, .. } = verdict.overlaps;
-        let (certain, true_pairs) = (grants - pairs(true, 0), pairs(false, 0));
+        let certain = grants - pairs(true, 0);
+        let true_pairs = pairs(false, 0);
         prop_assert_eq!(beliefs, grants);
         prop_assert!(certain <= true_pairs && true_pairs <= certain + unclear);
         let uncertainty = 4 * (machines.iter().map(|it| it.2 + it.3).max().unwrap_or_default() + 20);
@@ -79,8 +83,8 @@ proptest! {
 fn unmonitored_clock_proves_no_overlap() {
     let machines = [(5, 0, 1, 1), (7_000, 0, 1, 1)];
     let tally = Tally { initial: 0, stock: 0, sold: 0 };
-    let (one, other) =
-        (recorded(0, &(0, 0, 900), &machines), recorded(1, &(1, 100, 900), &machines));
+    let one = recorded(0, &(0, 0, 900), &machines);
+    let other = recorded(1, &(1, 100, 900), &machines);
     let audit_of = |other: Record| judge(&tally, &[one.clone(), other], 2);
     assert_eq!(audit_of(other.clone()).overlaps.grants, 1);
     let late = other.store_clock.map(|it| StoreClock { since_us: STORE_US + 950, ..it });

@@ -202,7 +202,8 @@ proptest! {
             .map(|event| event.clone())
             .collect();
         prop_assume!(!sold.is_empty());
-        let (order_id, events) = ("again".to_owned(), vec![at.get(&sold).clone()]);
+        let order_id = "again".to_owned();
+        let events = vec![at.get(&sold).clone()];
         shop.lanes.push(Lane { order_id, server: 0, lock: "atomic", events });
         // The ledger counted these units once, so it lacks a sale; unless it has a sale that no
         // client was told of.
@@ -212,7 +213,8 @@ proptest! {
     /// A write was sent again although the first one had taken effect.
     #[test]
     fn an_order_that_was_written_twice_is_found(mut shop in shops(), at: Index) {
-        let (now_ns, counts) = (shop.now_ns, shop.counts);
+        let now_ns = shop.now_ns;
+        let counts = shop.counts;
         let mut sellers: Vec<(&mut Lane, u32)> = Vec::new();
         for lane in &mut shop.lanes {
             let sold = lane.events.iter().find_map(|event| match event.kind {
@@ -233,7 +235,8 @@ proptest! {
         lane.events.push(event(now_ns + 2, again));
         let units = i64::from(*quantity);
         // There were more units from the start, so that nothing is oversold.
-        let (initial, sold) = (counts.initial + units, counts.sold + units);
+        let initial = counts.initial + units;
+        let sold = counts.sold + units;
         shop.counts = Counts { initial, sold, ..counts };
         // Other requests may have sold between the read and the second write.
         find(&shop, "duplicate sale", &["stale read"])?;

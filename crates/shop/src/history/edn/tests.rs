@@ -143,7 +143,9 @@ fn record(order_id: &str, events: Vec<Event>) -> Record {
 }
 
 fn granted(at_ns: u64, token: &str, until_ns: Option<u64>) -> Event {
-    let (since_ns, token, fencing_token) = (at_ns - 1, token.to_owned(), Some(7));
+    let since_ns = at_ns - 1;
+    let token = token.to_owned();
+    let fencing_token = Some(7);
     event(at_ns, EventKind::Granted { since_ns, token, fencing_token, until_ns, exclusive: true })
 }
 
@@ -247,7 +249,8 @@ fn sold_out_read_exports_no_write() {
 /// A write that was answered appears once, even if its order later ended as unknown.
 #[test]
 fn acknowledged_write_is_exported_once() {
-    let (since_ns, fencing_token) = (3, None);
+    let since_ns = 3;
+    let fencing_token = None;
     let events = vec![
         event(1, EventKind::Invoke { quantity: 1 }),
         event(2, EventKind::Read { since_ns: 1, stock: 5, sold: 0 }),
@@ -282,7 +285,8 @@ fn lease_endings_are_exported() {
     let late = ["invoke@50", "info@50", "invoke@89", "info@90"];
     assert_eq!(one(vec![released(90, Some(50), "unknown")]), late, "it had expired before");
     // A lease that two orders had one after the other ends once.
-    let (first, second) = (vec![granted(1, "aa", Some(50))], vec![granted(20, "aa", Some(70))]);
+    let first = vec![granted(1, "aa", Some(50))];
+    let second = vec![granted(20, "aa", Some(70))];
     let records = [record("a", first), record("b", second)];
     assert_eq!(releases(&records), ["invoke@70", "info@70"]);
     let acquired = read_back(&edn(&records));

@@ -120,8 +120,9 @@ impl Consumers {
         let mut candidates = self.candidates.lock();
         let candidate = candidates.entry(product.clone()).or_insert_with(|| {
             let cancel_token = self.closing.child_token();
-            let (consumers, product, task_token) =
-                (Arc::clone(self), product.clone(), cancel_token.clone());
+            let consumers = Arc::clone(self);
+            let product = product.clone();
+            let task_token = cancel_token.clone();
             self.tasks.spawn(async move { consumers.campaign(&product, &task_token).await });
             Candidate { waiting: 0, ttl, cancel_token }
         });
@@ -217,7 +218,8 @@ impl Consumers {
         {
             return Err(refused("the data store has seen a newer consumer"));
         }
-        let (mut done, mut next) = (None, None);
+        let mut done = None;
+        let mut next = None;
         while !lease.is_lost() {
             let head = match next.take() {
                 Some(head) => Some(head),
@@ -252,7 +254,8 @@ impl Consumers {
                 break;
             }
             // The ticket before is removed at the same time, so that this one waits for less.
-            let (before, sent_at) = (done.take(), Instant::now());
+            let before = done.take();
+            let sent_at = Instant::now();
             let (prefetched, served) = tokio::join!(
                 self.tickets.next(product, before.as_ref(), Some(&head)),
                 self.serve(product, lease, &head),
@@ -299,7 +302,8 @@ impl Consumers {
     ) -> Result<Served, BackendError> {
         let ticket = &head.ticket;
         let faults = self.tickets.faults(ticket).await?;
-        let (order_id, run_id) = (&ticket.key.order_id, ticket.run_id.clone());
+        let order_id = &ticket.key.order_id;
+        let run_id = ticket.run_id.clone();
         let mut recorder = self.recorder.join(order_id, run_id, StrategyId::Queue, [product]);
         recorder.learn(0, &ticket.key.generation);
         let since_ns = recorder.now();
@@ -344,7 +348,8 @@ impl Consumers {
         };
         recorder.note(0, EventKind::Read { since_ns, stock: snapshot.stock, sold: snapshot.sold });
         if snapshot.stock < i64::from(*quantity) {
-            let (stock_before, stock_after) = (Some(snapshot.stock), Some(snapshot.stock));
+            let stock_before = Some(snapshot.stock);
+            let stock_after = Some(snapshot.stock);
             let line = ItemResult { stock_before, stock_after, fencing_token };
             return self.conclude(ticket, Outcome::SoldOut, line).await;
         }

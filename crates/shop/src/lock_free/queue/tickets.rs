@@ -123,7 +123,8 @@ impl Ticket {
     pub fn new(key: IdempotencyRecord, order: &Order) -> Self {
         let quantity = order.items[0].quantity;
         let faults = order.faults.iter().map(ToString::to_string).collect();
-        let (run_id, delay_us) = (order.run_id.clone(), order.delay.as_micros() as u64);
+        let run_id = order.run_id.clone();
+        let delay_us = order.delay.as_micros() as u64;
         Self { key, quantity, run_id, delay_us, faults }
     }
 

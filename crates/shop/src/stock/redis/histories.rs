@@ -83,7 +83,9 @@ impl RedisStock {
         conn: &mut DedicatedConnection<'_>,
         product: &Product,
     ) -> Result<Option<Option<AuditInput>>, BackendError> {
-        let (mut first_page, mut texts, mut next) = (None, Vec::new(), 0);
+        let mut first_page = None;
+        let mut texts = Vec::new();
+        let mut next = 0;
         loop {
             let mut pipe = redis::pipe();
             // Loaded each time: a pipeline cannot be retried after NOSCRIPT.
@@ -145,7 +147,8 @@ impl RedisStock {
 
     /// Says of each product whether there may be a place for its records.
     fn with_slots<'a>(&self, all: impl Iterator<Item = &'a [PendingRecord]>) -> Vec<Batch<'a>> {
-        let (mut without_history_slot, now) = (self.without_history_slot.lock(), Instant::now());
+        let mut without_history_slot = self.without_history_slot.lock();
+        let now = Instant::now();
         without_history_slot.retain(|_, since| now - *since < NO_SLOT_TTL);
         let has_no_slot = |pending: &[PendingRecord]| {
             let generation = pending[0].generation.as_ref();
@@ -202,7 +205,8 @@ impl RedisStock {
         // JSON comes in pieces of a few bytes. A command takes longer for each than a buffer does.
         let mut json: Vec<u8> = Vec::with_capacity(1_024);
         for batch in batches {
-            let (pending, given) = (batch.0, given(batch));
+            let pending = batch.0;
+            let given = given(batch);
             let generation = &pending[0].generation;
             call.arg(generation.as_ref().map_or("", |generation| &generation.0));
             call.arg(pending.len()).arg(given);

@@ -53,7 +53,8 @@ impl SqlStock {
         let PendingRecord { product, generation, .. } = &pending[0];
         let is_uniform = pending.iter().all(|entry| entry.generation == *generation);
         let Some(generation) = generation.as_ref().filter(|_| is_uniform) else { return Ok(false) };
-        let (name, generation) = (Value::from(product.as_str()), generation.0.as_str().into());
+        let name = Value::from(product.as_str());
+        let generation = generation.0.as_str().into();
         // Locks the history's row. A reset deletes that row, so it cannot come in between.
         let sql = format!(
             "UPDATE locklab_histories SET recorded = recorded + ?, added_ms = {} \

@@ -102,7 +102,8 @@ pub(super) async fn store_result(
          VALUES (?, ?, ?, ?, {now} + ?) {on_conflict}"
     );
     let answer = serde_json::to_string(answer).map_err(refused)?;
-    let (claim, ttl) = (key.claim.as_str().into(), (key.ttl.as_millis() as i64).into());
+    let claim = key.claim.as_str().into();
+    let ttl = (key.ttl.as_millis() as i64).into();
     let values = [primary_key(key).as_slice(), &[claim, answer.as_str().into(), ttl]].concat();
     session.change(Duration::ZERO, Op::Answer, &sql, &values).await.map(|_| ())
 }
@@ -178,7 +179,8 @@ impl IdempotencyStore for SqlStock {
              VALUES (?, ?, ?, {now} + ?) {}",
             insert.0, insert.1
         );
-        let (claim, ttl) = (key.claim.as_str().into(), (ttl.as_millis().max(1) as i64).into());
+        let claim = key.claim.as_str().into();
+        let ttl = (ttl.as_millis().max(1) as i64).into();
         let values = [primary_key(key).as_slice(), &[claim, ttl]].concat();
         if session.change(Duration::ZERO, Op::Answer, &sql, &values).await? == 1 {
             return Ok(IdempotencyState::First);

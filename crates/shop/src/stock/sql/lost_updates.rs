@@ -29,7 +29,8 @@ impl Transaction {
         if sale.lost_updates() == 0 {
             return Ok(());
         }
-        let (name, generation) = (strategy.row().name, sale.generation.0.as_str());
+        let name = strategy.row().name;
+        let generation = sale.generation.0.as_str();
         let values =
             [MARK.into(), product.as_str().into(), name.into(), generation.into(), i64::MAX.into()];
         self.delete_lost_update(Op::Write, product).await?;

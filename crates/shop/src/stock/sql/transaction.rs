@@ -367,7 +367,8 @@ fn update<'a>(sale: &Selling<'a>, expected: Option<i64>) -> (String, Vec<Value<'
         (" AND stock = ?", number(expected)),
         (" AND (bar IS NULL OR bar <= ?)", expected.map(|_| fencing_token.into())),
     ];
-    let (mut sql, mut values) = ("UPDATE locklab_products SET ".to_owned(), Vec::new());
+    let mut sql = "UPDATE locklab_products SET ".to_owned();
+    let mut values = Vec::new();
     for (clause, value) in clauses {
         if let Some(value) = value {
             sql += clause;

@@ -73,7 +73,10 @@ impl RedisClient {
         is_dedicated: bool,
     ) -> BoxFuture<'a, Result<(Value, Option<DedicatedConnection<'static>>), BackendError>> {
         Box::pin(async move {
-            let (started, own, node, unsent) = (Instant::now(), None, None, None);
+            let started = Instant::now();
+            let own = None;
+            let node = None;
+            let unsent = None;
             let mut route =
                 Route { entry_client: self, cluster, op, started, is_dedicated, own, node, unsent };
             let reply = request.send_through(&mut route).await;
@@ -120,7 +123,8 @@ impl Route<'_> {
     /// tried last. Follows redirects until the command timeout.
     async fn send(&mut self, slot: Option<u16>, packet: Packet<'_>) -> RedisResult<Vec<Value>> {
         let deadline = Instant::now() + self.entry_client.manager.connector.timeout;
-        let (mut tries, mut next) = (0, None);
+        let mut tries = 0;
+        let mut next = None;
         loop {
             let is_asking = next.is_some();
             let node = match (next.take(), slot) {
@@ -163,7 +167,8 @@ impl Route<'_> {
     ) -> RedisResult<Vec<Value>> {
         self.node = Some(Arc::clone(node));
         self.own = None;
-        let (mut own, mut shared) = (None, None);
+        let mut own = None;
+        let mut shared = None;
         let link: &mut RedisConnection = if self.is_dedicated {
             let checked_out = ClientRef::Node(Arc::clone(node)).dedicated_connection().await;
             &mut own.insert(checked_out.map_err(|error| self.fail_unsent(error))?).conn

@@ -74,7 +74,8 @@ pub(in crate::clients::redis) async fn latest(
     mut queries: FuturesUnordered<impl Future<Output = Result<Topology, ConnectError>>>,
     timeout: Duration,
 ) -> Result<Topology, ConnectError> {
-    let (mut latest, mut until) = (None::<Topology>, Instant::now() + (timeout / 2).max(TIMEOUT));
+    let mut latest = None::<Topology>;
+    let mut until = Instant::now() + (timeout / 2).max(TIMEOUT);
     let mut failure = ConnectError::Away("all nodes timed out on CLUSTER SLOTS".into());
     while let Ok(Some(reply)) = time::timeout_at(until, queries.next()).await {
         match reply {

@@ -134,7 +134,8 @@ impl SubscriptionTable {
     pub(super) fn changes(&self) -> (Vec<Arc<str>>, Vec<Arc<str>>) {
         let mut guard = self.rows.lock();
         let rows = &mut *guard;
-        let (mut to_subscribe, mut to_unsubscribe) = (Vec::new(), Vec::new());
+        let mut to_subscribe = Vec::new();
+        let mut to_unsubscribe = Vec::new();
         for channel in mem::take(&mut rows.changed) {
             let Some(row) = rows.channels.get_mut(&channel) else { continue };
             if row.subscribers == 0 {
@@ -162,7 +163,8 @@ impl SubscriptionTable {
     /// Records that Redis denied access to a channel, and notifies its subscribers and those that
     /// subscribe soon. Returns whether there was no other recent denial.
     pub(super) fn deny(&self, channel: &Arc<str>, reason: Arc<str>) -> bool {
-        let (mut denied, now) = (self.denied.lock(), Instant::now());
+        let mut denied = self.denied.lock();
+        let now = Instant::now();
         denied.retain(|_, (_, until)| *until > now);
         let is_first = denied.is_empty();
         denied.insert(Arc::clone(channel), (reason, now + DENIAL_TTL));

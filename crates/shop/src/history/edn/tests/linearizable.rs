@@ -50,7 +50,8 @@ pub(super) fn is_linearizable(lines: &[Line], initial: i64, model: Model) -> boo
             ops.push((line.index, ended.map_or(i64::MAX, |it| it.index), op));
         }
     }
-    let (mut seen, mut open) = (HashSet::new(), vec![(0_u128, initial)]);
+    let mut seen = HashSet::new();
+    let mut open = vec![(0_u128, initial)];
     while let Some((done, state)) = open.pop() {
         let left = || (0..ops.len()).filter(|at| done & (1 << at) == 0);
         let first_end = left().map(|at| ops[at].1).min().unwrap_or(i64::MAX);
