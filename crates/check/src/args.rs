@@ -110,7 +110,7 @@ pub struct CheckArgs {
     pub(crate) jobs: u8,
 
     #[arg(hide = true, value_parser = missing_separator)]
-    _command_without_separator: Option<String>,
+    _command_without_separator: Vec<String>,
 
     /// Your program and its arguments. If your program ignores REDIS_URL, it may connect to your
     /// real Redis

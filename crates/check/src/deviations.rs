@@ -159,6 +159,10 @@ pub(crate) fn further_starts() -> Vec<Candidate> {
     starts.map(|(trial, actors, deviations)| start(RANK_NEW_STEP, trial, actors, deviations)).into()
 }
 
+fn candidate(rank: u8, goal: Goal, item: Plan) -> Candidate {
+    Candidate { rank, group: item.trial as u8, goal, item }
+}
+
 fn held() -> Deviation<Label, Action> {
     before(0, Label::Work, contend(1))
 }
@@ -178,7 +182,7 @@ fn start(
     deviations: Vec<Deviation<Label, Action>>,
 ) -> Candidate {
     let item = Plan { schedule: Schedule { actors, deviations }, trial };
-    Candidate { rank, goal: Goal::Start(item.clone()), item }
+    candidate(rank, Goal::Start(item.clone()), item)
 }
 
 /// What one worker has done before a step.
@@ -301,7 +305,10 @@ impl Point<'_> {
             // A finished worker leaves a lock as it found it, but not a run-once guard.
             Move::Overtake => self.is_run_once,
             Move::Inject(Action::Expire) => false,
-            _ => !is_fault || faults == 0,
+            _ if is_fault => {
+                faults == 0 && (self.facts.is_lock_command || self.progress.path.is_empty())
+            }
+            _ => true,
         };
         if is_essential {
             let has_waiter = self.facts.has_waiter
@@ -314,13 +321,13 @@ impl Point<'_> {
                 is_held,
                 has_waiter,
             };
-            candidates.push(Candidate { rank: RANK_NEW_STEP, goal, item: item.clone() });
+            candidates.push(candidate(RANK_NEW_STEP, goal, item.clone()));
         }
         if !item.needs_patience() {
             let path = self.progress.path.clone();
             let is_after_expiry = self.facts.is_after_expiry && !is_fault;
             let goal = Goal::Path { action, label, path, is_held, is_after_expiry };
-            candidates.push(Candidate { rank: RANK_NEW_PATH, goal, item });
+            candidates.push(candidate(RANK_NEW_PATH, goal, item));
         }
         candidates
     }
@@ -365,10 +372,6 @@ impl Point<'_> {
         let is_after_expiry = self.facts.is_after_expiry;
         let goal =
             Goal::Probe { label: self.label.clone(), path: self.last_command(), is_after_expiry };
-        Some(Candidate {
-            rank: RANK_NEW_STEP,
-            goal,
-            item: Plan { schedule, trial: self.plan.trial },
-        })
+        Some(candidate(RANK_NEW_STEP, goal, Plan { schedule, trial: self.plan.trial }))
     }
 }

@@ -4,6 +4,7 @@ use tokio::time::Instant;
 
 use crate::{
     keyspace_observer::{Effect, KeyId},
+    trial::Finding,
     worker_history::{History, Step},
 };
 use locklab_report::{
@@ -24,6 +25,20 @@ const LETTERS: [(char, &str); 9] = [
     ('N', "partitioned"),
     ('L', "Redis loses the lock"),
 ];
+
+/// A finding, and the histories of the run that it comes from.
+pub(crate) struct Outcome {
+    pub finding: Finding,
+    pub workers: Vec<History>,
+    /// Later events are not shown.
+    pub ended: Instant,
+}
+
+impl From<Finding> for Outcome {
+    fn from(finding: Finding) -> Self {
+        Self { finding, workers: Vec::new(), ended: Instant::now() }
+    }
+}
 
 /// The commands that were delivered, each with its time and reply. The middle of a long list is
 /// left out.

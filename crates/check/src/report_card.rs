@@ -8,11 +8,11 @@ use serde_json::json;
 use crate::{
     args::CheckArgs,
     deviations::Action,
-    evidence,
+    evidence::{self, Outcome},
     lock_profile::{Profile, TTL_PLAUSIBLE},
     resp::shorten,
     search_results::SearchResults,
-    trial::{Finding, Outcome, Trial, Verdict, seconds},
+    trial::{Finding, Trial, Verdict, seconds},
     worker_history::Phase,
 };
 use locklab_report::{Part, Picture, Report, counted};

@@ -12,6 +12,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     args::CheckArgs,
+    evidence::Outcome,
     limit_trials,
     process_group::Reaper,
     profiling_run,
@@ -20,7 +21,7 @@ use crate::{
     schedule_run::{Run, count_permits},
     search::Search,
     search_results::SearchResults,
-    trial::{Finding, Inconclusive, Measured, Outcome, Trial, Verdict, inconclusive},
+    trial::{Finding, Inconclusive, Measured, Trial, Verdict, inconclusive},
     trial_run::{Case, Context},
     worker_history::Fault,
 };

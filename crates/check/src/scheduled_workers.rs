@@ -108,7 +108,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
             match &self.slots[actor] {
                 Slot { worker: Some(worker), has_started: false, .. } => worker.kill().await?,
                 Slot { worker: Some(worker), has_ended: false, .. } => {
-                    survivors.push(Rc::clone(worker))
+                    survivors.push(Rc::clone(worker));
                 }
                 _ => {}
             }
@@ -402,12 +402,12 @@ impl System for ScheduledWorkers<'_, '_> {
         }
         let worker = self.worker(actor)?;
         let inject = |fault, description| {
-            worker.history.send_modify(|it| it.inject(fault, 'E', description))
+            worker.history.send_modify(|it| it.inject(fault, 'E', description));
         };
         match *action {
             Action::Outwait => {}
             Action::WorkLong => {
-                self.slots[actor].works_until = Some(now + self.case.profile.work_time(timeout))
+                self.slots[actor].works_until = Some(now + self.case.profile.work_time(timeout));
             }
             Action::Expire => self.expire(&worker).await?,
             Action::Crash => {

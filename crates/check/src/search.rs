@@ -73,7 +73,7 @@ impl<'a> Search<'a> {
             self.replay_findings().await;
             let pending = self.frontier.pending();
             self.results.left_out =
-                pending.iter().map(|(rank, plan)| (plan.trial, *rank <= RANK_NEW_STEP)).collect();
+                pending.map(|(rank, plan)| (plan.trial, rank <= RANK_NEW_STEP)).collect();
         }
         self.suggest_holders().await;
     }
@@ -134,7 +134,7 @@ impl<'a> Search<'a> {
             while !self.finished.contains_key(number) {
                 let done = self.started - self.running.len();
                 (self.context.progress)(format!(
-                    "Searching schedules: {done} of {} found so far",
+                    "Searching: {done} of {} schedules discovered so far",
                     self.started
                 ));
                 let Some((number, plan, run)) = self.running.next().await else { return };

@@ -7,9 +7,10 @@ use tokio::time::Duration;
 use crate::{
     args::CheckArgs,
     deviations::{Action, Plan},
+    evidence::Outcome,
     lock_profile::Profile,
     schedule_run::Run,
-    trial::{Finding, Inconclusive, Measured, Outcome, Trial, Verdict, seconds},
+    trial::{Finding, Inconclusive, Measured, Trial, Verdict, seconds},
 };
 use locklab_report::counted;
 

@@ -1,7 +1,7 @@
 //! Recognizes clock readings in values. A lock that stores one may end its lease by the clock,
 //! which pinning cannot prevent.
 
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, UNIX_EPOCH};
 
 /// Numbers that are further from the current time are no clock readings.
 const RANGE_SECONDS: f64 = 86_400.0;
@@ -44,8 +44,9 @@ pub(crate) fn may_contain(text: &str) -> bool {
         || text.contains(['\0', char::REPLACEMENT_CHARACTER])
 }
 
+/// The wall clock, which workers and Redis read too.
 pub(crate) fn since_epoch() -> Duration {
-    SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default()
+    UNIX_EPOCH.elapsed().unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -4,9 +4,7 @@ use std::error::Error;
 
 use clap::ValueEnum;
 use serde::Serialize;
-use tokio::time::{Duration, Instant};
-
-use crate::worker_history::History;
+use tokio::time::Duration;
 
 /// One question about a lock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum, strum::Display)]
@@ -167,20 +165,6 @@ pub(crate) struct Finding {
     pub blocks_for: Option<Duration>,
     /// The fix for this schedule, if it is not the trial's usual one.
     pub fix: Option<String>,
-}
-
-/// A finding, and the histories of the run that it comes from.
-pub(crate) struct Outcome {
-    pub finding: Finding,
-    pub workers: Vec<History>,
-    /// Later events are not shown.
-    pub ended: Instant,
-}
-
-impl From<Finding> for Outcome {
-    fn from(finding: Finding) -> Self {
-        Self { finding, workers: Vec::new(), ended: Instant::now() }
-    }
 }
 
 impl Verdict {

@@ -106,7 +106,7 @@ impl<'a> Context<'a> {
         loop {
             match case().await {
                 Err(Inconclusive(reason)) if reasons.len() + 1 < TRIES => {
-                    reasons.push((trial, reason))
+                    reasons.push((trial, reason));
                 }
                 Ok(result) => {
                     self.retries.borrow_mut().extend(reasons);

@@ -162,7 +162,12 @@ fn branch_keeps_only_the_preceding_deviations() {
 /// Preempts each step once. Returns the schedules that lose an update, and how many ran.
 fn search(script: Script) -> (Vec<String>, usize) {
     let mut frontier = Frontier::new(100);
-    frontier.add(Candidate { rank: 0, goal: "", item: Plan { actors: 1, deviations: Vec::new() } });
+    frontier.add(Candidate {
+        rank: 0,
+        group: 0,
+        goal: "",
+        item: Plan { actors: 1, deviations: Vec::new() },
+    });
     let mut failures = Vec::new();
     let mut runs = 0;
     while let batch @ [_, ..] = &frontier.next_batch(1)[..] {
@@ -174,7 +179,7 @@ fn search(script: Script) -> (Vec<String>, usize) {
             }
             for (index, (step, _)) in trace.steps.iter().enumerate() {
                 let item = schedule.branch(&trace, index, vec![switch(trace.started_by(index))]);
-                frontier.add(Candidate { rank: 1, goal: step.label, item });
+                frontier.add(Candidate { rank: 1, group: 0, goal: step.label, item });
             }
         }
     }
@@ -193,11 +198,23 @@ fn frontier_spends_its_budget_by_rank_and_keeps_the_rest() {
     for (rank, goal, item) in
         [(2, 1, 'a'), (1, 2, 'b'), (1, 2, 'c'), (1, 3, 'b'), (2, 4, 'd'), (2, 5, 'e')]
     {
-        frontier.add(Candidate { rank, goal, item });
+        frontier.add(Candidate { rank, group: 0, goal, item });
     }
     assert_eq!(frontier.next_batch(2), ['b']);
     assert!(frontier.next_batch(1).is_empty());
     assert_eq!(frontier.next_batch(2), ['a', 'd']);
     assert!(frontier.next_batch(2).is_empty());
-    assert_eq!(frontier.pending(), [(2, 'e')]);
+    assert_eq!(Vec::from_iter(frontier.pending()), [(2, &'e')]);
+}
+
+#[test]
+fn frontier_shares_a_short_budget_among_groups_and_later_discoveries() {
+    let mut frontier = Frontier::new(40);
+    for item in 0..102 {
+        frontier.add(Candidate { rank: 1, group: u8::from(item >= 100), goal: item, item });
+    }
+    let batch = frontier.next_batch(1);
+    assert_eq!((batch.len(), &batch[..5]), (20, &[0, 100, 1, 101, 2][..]));
+    frontier.add(Candidate { rank: 1, group: 2, goal: 200, item: 200 });
+    assert_eq!(frontier.next_batch(1)[0], 200);
 }
