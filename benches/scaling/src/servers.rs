@@ -151,7 +151,7 @@ impl Locklab {
         let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn()?;
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
         let mut locklab = Self { child, address, uses: Vec::new() };
-        let stdout = locklab.child.stdout.take().ok_or("nobody hears what locklab says")?;
+        let stdout = locklab.child.stdout.take().ok_or("Locklab's output is not piped")?;
         for line in BufReader::new(stdout).lines() {
             let line = line?;
             let words: Vec<&str> = line.split_whitespace().collect();

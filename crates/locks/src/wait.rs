@@ -328,7 +328,7 @@ mod tests {
                 (Ok(Some(4)), 3, ms(300)),
             ),
             ("a deadline", RetryOptions { wait: ms(250), ..fixed() }, 99, (Ok(None), 3, ms(250))),
-            ("nobody wants the answer", cancelled, 99, (Ok(None), 0, ms(0))),
+            ("the caller has gone", cancelled, 99, (Ok(None), 0, ms(0))),
         ] {
             assert_eq!(run(&retry_options, busy_attempts).await, expected, "{case}");
         }

@@ -144,7 +144,7 @@ mod tests {
         let stop = CancellationToken::new();
         let forwarded = to_supervisor(address, &stop, Request::new(Body::empty()));
         let reply =
-            time::timeout(FORWARD_TIMEOUT * 2, forwarded).await.expect("nobody waits for ever");
+            time::timeout(FORWARD_TIMEOUT * 2, forwarded).await.expect("the wait is bounded");
         assert_eq!(reply.status(), StatusCode::SERVICE_UNAVAILABLE);
     }
 

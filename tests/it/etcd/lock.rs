@@ -67,7 +67,7 @@ async fn earlier_waiters_are_served_first() {
     server.reset("p", 1).await;
     assert_eq!(server.post(buy).await.outcome(), "sold");
     assert_eq!(backends.etcd.keys("pp").await.len(), 1, "and a reset leaves it alone");
-    until("nobody leaves a lease behind", async || backends.etcd.leases().await == 0).await;
+    until("no lease is left behind", async || backends.etcd.leases().await == 0).await;
 }
 
 /// A private etcd counts anew with each start, while the Redis of the stock remembers the highest
@@ -149,7 +149,7 @@ async fn tolerates_a_minority_of_members_down() {
 
     backends.etcd.signal(1, Signal::SIGCONT);
     until("they sell again", sells).await;
-    until("nobody holds it", async || backends.etcd.keys("p").await.is_empty()).await;
+    until("the lock is free", async || backends.etcd.keys("p").await.is_empty()).await;
     assert_eq!(server.audit("p").await["ok"], true);
 }
 
@@ -225,7 +225,7 @@ async fn waiter_keeps_its_position_as_predecessors_leave() {
     // That is due three times while a lease lasts.
     while server.backend_requests("etcd", "renew", "ok").await < 4.0 {
         remaining -= 1;
-        assert!(remaining > 0, "nobody keeps the lease alive while predecessors leave");
+        assert!(remaining > 0, "the lease is not kept alive while predecessors leave");
         // The newest of them is the one that is waited for.
         etcd.delete(key(remaining), None).await.unwrap();
         sleep(Duration::from_millis(500)).await;

@@ -96,7 +96,7 @@ async fn late_renewal_does_not_restore_a_released_lock() {
         harness.lock.attempt(&claim).await.unwrap();
         assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
         assert_eq!(harness.lock.renew(&claim).await.unwrap(), None, "there is nothing to renew");
-        let next = harness.acquire(&product).await.expect("nobody holds it");
+        let next = harness.acquire(&product).await.expect("the lock is free");
         assert_eq!(harness.lock.renew(&claim).await.unwrap(), None, "it is the lease of the next");
         assert_eq!(next.release().await, ReleaseOutcome::Released);
     }
@@ -140,7 +140,7 @@ async fn a_dropped_release_leaves_no_lock() {
     for mut harness in all_harnesses().await {
         let products = harness
             .at_every_await(async |product, polls| {
-                let lease = harness.acquire(&product).await.expect("nobody holds it");
+                let lease = harness.acquire(&product).await.expect("the lock is free");
                 drop_after(polls, lease.release()).await
             })
             .await;

@@ -144,5 +144,6 @@ async fn every_waiter_eventually_acquires() {
         .expect("everybody was woken");
     let retries: u32 = waiters.into_iter().map(|waiter| waiter.unwrap()).sum();
     assert!(retries >= 50, "{retries}");
-    until("nobody listens", async || redis.subscriber_count("released:default").await == 0).await;
+    until("no subscriber is left", async || redis.subscriber_count("released:default").await == 0)
+        .await;
 }

@@ -119,7 +119,7 @@ async fn waiters_are_served_in_arrival_order() {
             assert!(token(&reply) > last, "and so are their tokens");
             last = token(&reply);
         }
-        assert_eq!(reads().await - before, WAITERS as f64, "nobody looks who is not called");
+        assert_eq!(reads().await - before, WAITERS as f64, "only notified waiters read");
         queue.wait_until_empty().await;
         assert!(watches(0).await, "{}", queue.lock);
     }))

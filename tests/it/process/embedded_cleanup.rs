@@ -142,7 +142,7 @@ async fn embedded_mysql_responds() {
 
 /// A process that starts a server and waits to be killed, and what there is of that server.
 fn start_owner(mut command: Command, name: &str) -> (Child, Resources) {
-    let test = format!("process::embedded_cleanup::{name}_answers");
+    let test = format!("process::embedded_cleanup::embedded_{name}_responds");
     command.args(["--exact", &test, "--include-ignored", "--nocapture"]).env(HOLD, name);
     let mut owner = command.stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
     let lines = BufReader::new(owner.stderr.take().unwrap()).lines();

@@ -216,7 +216,7 @@ async fn readiness_fails_before_the_drain() {
     .await;
     time::sleep(Duration::from_millis(200)).await;
     assert_eq!(server.post("/purchase").await.outcome(), "sold");
-    assert_eq!(server.terminate().await.code(), Some(143), "nobody waits for so long");
+    assert_eq!(server.terminate().await.code(), Some(143), "the shutdown does not wait that long");
     let server = Server::run(command_with_sighup(&["--drain-delay", "200ms"])).discard_log();
     server.signal(Signal::SIGHUP);
     assert!(server.wait().await.success(), "the drain begins after it");

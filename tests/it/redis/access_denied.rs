@@ -203,7 +203,7 @@ async fn each_missing_acl_permission_is_reported() {
         let () = redis.send(&["ACL", "SETUSER", &user, &format!("-{permission}")]).await;
         match status().await {
             ServerStatus::Refusing(reason) => {
-                assert!(reason.contains(&format!("'{permission}'")), "{reason}")
+                assert!(reason.contains(&format!("'{permission}'")), "{reason}");
             }
             other => panic!("{permission}: {other:?}"),
         }

@@ -58,7 +58,7 @@ async fn sale_rejected_halfway_is_rolled_back() {
     let answers: Vec<String> = redis.send(&["KEYS", "shop:answer:*"]).await;
     for answer in answers {
         let stored: Option<String> = redis.send(&["GET", &answer]).await;
-        assert!(!stored.unwrap_or_default().contains("\"sold\""), "nobody was sold anything");
+        assert!(!stored.unwrap_or_default().contains("\"sold\""), "nothing was sold");
     }
 }
 

@@ -105,7 +105,7 @@ async fn last_waiter_unsubscribes() {
     settle(&redis, &client).await;
     assert_eq!(redis.subscriber_count("c").await, 1);
     drop(two);
-    until("nobody listens", async || redis.subscriber_count("c").await == 0).await;
+    until("no subscriber is left", async || redis.subscriber_count("c").await == 0).await;
     assert!(format!("{:?}", client.subscriber()).contains("channels: 0"), "nothing is kept");
 }
 
@@ -144,7 +144,7 @@ async fn concurrent_subscribe_and_unsubscribe_converge() {
         task.unwrap();
     }
     for channel in CHANNELS {
-        until("nobody listens", async || redis.subscriber_count(channel).await == 0).await;
+        until("no subscriber is left", async || redis.subscriber_count(channel).await == 0).await;
         let subscription = subscribe(&client, channel).await;
         assert_eq!(publish(&redis, channel).await, 1);
         expect_wakeup(subscription.notified()).await;
@@ -226,6 +226,6 @@ async fn the_connection_ends_with_its_client() {
     let (redis, client) = start().await;
     let subscription = subscribe(&client, "c").await;
     drop(client);
-    until("nobody listens", async || redis.subscriber_count("c").await == 0).await;
+    until("no subscriber is left", async || redis.subscriber_count("c").await == 0).await;
     drop(subscription);
 }

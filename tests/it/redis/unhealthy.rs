@@ -70,7 +70,7 @@ async fn failover_behind_one_address_is_followed() {
         // Somebody who waits for messages.
         let () = old.send(&["SET", "lock:p", "a stranger", "PX", "600000"]).await;
         let fail_over = async {
-            until("somebody waits", async || old.subscriber_count("released:p").await == 1).await;
+            until("a client waits", async || old.subscriber_count("released:p").await == 1).await;
             new.replicate_from(&old).await;
             let () = new.send(&["REPLICAOF", "NO", "ONE"]).await;
             proxy.set_upstream(&new.url());

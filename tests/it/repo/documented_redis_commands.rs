@@ -57,7 +57,7 @@ async fn awaited(server: &Server) -> f64 {
 
 /// Buys a ticket, and waits for its record. Gives all that Redis was told of tickets meanwhile.
 async fn buy(server: &Server, redis: &Redis, monitor: &mut Monitor, lock: &str) -> Vec<String> {
-    // The lease outlasts any pause of a busy machine.
+    // The lease outlasts the test.
     let path = format!("/purchase?product=tickets&lock={lock}&ttl=600s");
     assert_eq!(server.post(&path).await.outcome(), "sold", "{lock}");
     let mut commands = Vec::<String>::new();

@@ -188,7 +188,7 @@ async fn no_pooled_connection_keeps_a_lock() {
         let buy = format!("/purchase?product=p&lock={lock}");
         for fault in ["", "&fault=crash@after-acquire", "&fault=drop-reply@acquire"] {
             server.post(&format!("{buy}{fault}")).await;
-            let description = format!("nobody has the lock: {lock}{fault}");
+            let description = format!("the lock is free: {lock}{fault}");
             until(&description, async || !is_locked().await).await;
         }
         // A holder whose client disconnects completes its purchase.

@@ -286,12 +286,12 @@ async fn reset_ends_the_holder_and_spares_waiters() {
     let harness = LockHarness::new("postgres-advisory", RedisMode::Multiplexed).await;
     let lock = &harness.lock;
     let product = Product::default();
-    let _holder = harness.acquire(&product).await.expect("nobody holds it");
+    let _holder = harness.acquire(&product).await.expect("the lock is free");
     let claim = harness.claim(&product);
     let cancel = CancellationToken::new();
     let reset = async {
         let names = [product.clone()];
-        until("somebody waits", async || {
+        until("a client waits", async || {
             let held = lock.holders().unwrap().held(&names).await.unwrap().remove(0);
             held.is_some_and(|holder| holder.queue == Some(1))
         })
@@ -327,7 +327,7 @@ async fn a_reset_leaves_other_databases_alone() {
     let harness = || LockHarness::new("postgres-advisory", RedisMode::Multiplexed);
     let (local, remote) = tokio::join!(harness(), harness());
     let product = Product::default();
-    let ours = local.acquire(&product).await.expect("nobody holds it");
+    let ours = local.acquire(&product).await.expect("the lock is free");
     let theirs = remote.acquire(&product).await.expect("it is another lock");
     local.lock.clear(&product).await.unwrap();
     assert!(!ours.confirm().await, "the reset has ended this session");

@@ -91,7 +91,7 @@ impl Etcd {
 
     /// Sends a member a signal: STOP hangs it, CONT ends that, KILL is a crash.
     pub fn signal(&self, member: usize, signal: Signal) {
-        assert!(self.pooled.is_none(), "only one that nobody uses again may be broken");
+        assert!(self.pooled.is_none(), "a pooled server must not be broken");
         self.members[member].signal(signal).expect("the member runs");
     }
 

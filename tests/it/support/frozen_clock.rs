@@ -1,7 +1,7 @@
 //! Stops the clock of a test's runtime while real I/O goes on, so that a short timeout of a client
 //! in the test's process expires only when the test advances the clock.
 
-use std::{sync::mpsc, thread, time::Instant};
+use std::{sync::mpsc, thread};
 
 use tokio::{
     task,
@@ -28,7 +28,8 @@ impl FrozenClock {
 
     /// Waits until a condition holds, without advancing the clock.
     pub async fn until(what: &str, condition: impl Fn() -> bool) {
-        let started = Instant::now();
+        #[expect(clippy::disallowed_types, reason = "tokio's clock is paused")]
+        let started = std::time::Instant::now();
         while !condition() {
             assert!(started.elapsed() < DEADLINE, "never came true: {what}");
             task::spawn_blocking(|| thread::sleep(Duration::from_millis(10))).await.unwrap();

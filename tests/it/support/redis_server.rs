@@ -117,7 +117,7 @@ impl Redis {
 
     /// Makes it hang: it keeps its connections and answers nothing.
     pub fn hang(&self) {
-        assert!(self.pooled.is_none(), "only one that nobody uses again may be broken");
+        assert!(self.pooled.is_none(), "a pooled server must not be broken");
         self.server.signal(Signal::SIGSTOP).expect("redis runs");
     }
 

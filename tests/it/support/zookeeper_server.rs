@@ -13,7 +13,6 @@ use locklab_locks::{
 use locklab_shop::measure::exporter::Exporter;
 use std::sync::{Arc, LazyLock};
 
-use nix::sys::signal::Signal;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
@@ -56,8 +55,8 @@ pub async fn session(address: &str, login: Option<&str>) -> Client {
 pub struct ZooKeeper {
     /// The connect string, as a flag value.
     pub hosts: String,
-    /// The server, if it is not shared.
-    server: Option<Arc<Embedded>>,
+    /// Keeps a dedicated server alive.
+    _server: Option<Arc<Embedded>>,
     client: Arc<OnceCell<Client>>,
 }
 
@@ -65,30 +64,24 @@ impl ZooKeeper {
     /// A unique root on the shared server.
     pub fn shared() -> Self {
         let hosts = format!("{}/{}", SHARED.address(), OwnerToken::random().as_str());
-        Self { hosts, server: None, client: Arc::default() }
+        Self { hosts, _server: None, client: Arc::default() }
     }
 
-    /// A dedicated server for fault injection.
+    /// A dedicated server, which a test may reconfigure.
     pub async fn start() -> Self {
         let server = start().await;
         let hosts = server.address().to_string();
-        Self { hosts, server: Some(Arc::new(server)), client: Arc::default() }
+        Self { hosts, _server: Some(Arc::new(server)), client: Arc::default() }
     }
 
     /// None, for a test that needs none.
     pub fn absent() -> Self {
-        Self { hosts: String::new(), server: None, client: Arc::default() }
+        Self { hosts: String::new(), _server: None, client: Arc::default() }
     }
 
     /// Where the server is, without the root.
     pub fn address(&self) -> &str {
         self.hosts.split('/').next().unwrap()
-    }
-
-    /// Sends it a signal: STOP hangs it, CONT ends that, KILL is a crash.
-    pub fn signal(&self, signal: Signal) {
-        let server = self.server.as_ref().expect("only one that is not shared may be broken");
-        server.signal(signal).expect("it runs");
     }
 
     /// Opens the client that Locklab's strategies use.

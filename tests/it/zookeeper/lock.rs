@@ -93,7 +93,7 @@ async fn earlier_waiters_are_served_first() {
     client.create("/locklab/p/leases", &[], &persistent).await.unwrap();
     assert_eq!(server.post(BUY).await.outcome(), "busy");
     server.reset("p", 1).await;
-    assert!(backends.zookeeper.nodes("p").await.is_empty(), "a reset forgets whoever holds it");
+    assert!(backends.zookeeper.nodes("p").await.is_empty(), "a reset removes the holder");
     assert_eq!(backends.zookeeper.nodes("pp").await.len(), 1, "and leaves the other alone");
     client.mkdir("/locklab/p/leases", &persistent).await.unwrap();
     assert_eq!(server.post(BUY).await.outcome(), "sold");

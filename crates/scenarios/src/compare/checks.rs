@@ -52,7 +52,7 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
     match guarantee {
         _ if sold == 0 => part.unknown(claim, "a run that sells nothing proves nothing"),
         _ if no_contention.is_some() && is_clean => {
-            part.unknown(claim, no_contention.unwrap_or_default())
+            part.unknown(claim, no_contention.unwrap_or_default());
         }
         Guarantee::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
             let reason = "Locks expired although the work is shorter than the TTL. Raise --ttl";

@@ -172,7 +172,7 @@ impl Buyer {
             // product.
             PurchaseResult::UnknownProduct => count.unknown += u64::from(was_unknown),
             PurchaseResult::NotSold(outcome) => {
-                count.fenced += u64::from(*outcome == Outcome::Fenced)
+                count.fenced += u64::from(*outcome == Outcome::Fenced);
             }
             PurchaseResult::NotSent => {}
         }

@@ -80,7 +80,11 @@ fn clock_windows<'s, 'a>(intervals: &'s [Interval<'a>]) -> Vec<ClockWindow<'s, '
                 last.intervals.push((interval, clock));
             }
             _ => {
-                windows.push(ClockWindow { until_us, slack_us, intervals: vec![(interval, clock)] })
+                windows.push(ClockWindow {
+                    until_us,
+                    slack_us,
+                    intervals: vec![(interval, clock)],
+                });
             }
         }
     }

@@ -78,7 +78,7 @@ fn conservation() {
     assert_eq!(audit_of(10, 0, 10), (true, 0, 0), "sold out");
     assert_eq!(audit_of(1, 0, 7), (false, 6, 6), "the race that the stock hides");
     assert_eq!(audit_of(10, 8, 3), (false, 0, 1), "a lost update without oversell");
-    assert_eq!(audit_of(10, 6, 3), (false, 0, 0), "somebody else took a unit");
+    assert_eq!(audit_of(10, 6, 3), (false, 0, 0), "another client took a unit");
     assert_eq!(audit_of(1, -1, 2), (false, 1, 0), "an oversell that the stock shows");
     assert_eq!(audit_of(i64::MIN, 0, i64::MAX), (false, i64::MAX, i64::MAX), "no shop's numbers");
 }

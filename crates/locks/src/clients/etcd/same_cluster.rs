@@ -54,7 +54,7 @@ mod tests {
     #[test]
     fn clusters_differ_by_their_id_or_by_their_data() {
         assert!(!is_other_cluster((1, 7), (1, 7)));
-        assert!(!is_other_cluster((1, 7), (1, 8)), "somebody has written meanwhile");
+        assert!(!is_other_cluster((1, 7), (1, 8)), "another client has written meanwhile");
         assert!(is_other_cluster((1, 7), (2, 8)));
         assert!(is_other_cluster((1, 7), (1, 6)), "they have the same id, as by default");
     }

@@ -195,7 +195,7 @@ mod tests {
         let call = ScriptCall::of(&script, 0);
         let request = Request::Script(&call);
         let executed = request.send_through(&mut Strict(":1")).await;
-        assert_eq!(executed.unwrap(), Value::Int(1), "somebody else has loaded it");
+        assert_eq!(executed.unwrap(), Value::Int(1), "another client has loaded it");
         let refused = request.send_through(&mut Strict(UNKNOWN)).await.unwrap_err();
         assert_eq!(refused.code(), Some("NOPERM"), "this says what to do");
     }

@@ -63,7 +63,7 @@ fn check_rules(lines: &[Line]) {
         now = line.time;
         match line.kind.as_str() {
             "invoke" => {
-                assert!(!crashed.contains(&line.process), "{line:?}: nobody knows where it is");
+                assert!(!crashed.contains(&line.process), "{line:?}: its state is unknown");
                 let other = outstanding.insert(line.process, line.clone());
                 assert!(other.is_none(), "{line:?} while {other:?}");
             }
