@@ -224,6 +224,45 @@ def takes_over_in_three_commands() -> None:
     release(value)
 
 
+def loser_overwrites() -> None:
+    if redis("SET", "stock", TOKEN, "GET", "PX", TTL_MS) is None:
+        work()
+        release()
+
+
+def ranks_by_own_clock() -> None:
+    take = """redis.call('ZADD', KEYS[1], ARGV[2], ARGV[1])
+        if redis.call('ZRANK', KEYS[1], ARGV[1]) > 0 then
+            redis.call('ZREM', KEYS[1], ARGV[1]) return 0 end
+        return redis.call('PEXPIRE', KEYS[1], ARGV[3])"""
+    if redis("EVAL", take, 1, "stock", TOKEN, time.time(), TTL_MS) == "1":
+        work()
+        redis("ZREM", "stock", TOKEN)
+
+
+def renews_in_seconds() -> None:
+    extend = EXTEND.replace("PEXPIRE", "EXPIRE")
+    if acquire():
+        work(lambda: redis("EVAL", extend, 1, "stock", TOKEN, TTL_MS))
+        release()
+
+
+def keeps_connection_after_timeout() -> None:
+    with connect() as connection:
+
+        def send_line(line: str) -> bytes:
+            connection.sendall(f"{line}\r\n".encode())
+            return connection.recv(5)
+
+        send_line(f"AUTH {os.environ['REDIS_PASSWORD']}")
+        connection.settimeout(1)
+        with contextlib.suppress(TimeoutError):
+            send_line("SELECT 0")
+        if send_line(f"SET stock {TOKEN} NX PX {TTL_MS}") == b"+OK\r\n":
+            work()
+            release()
+
+
 def renews_without_owner() -> None:
     if acquire():
         work(lambda: redis("PEXPIRE", "stock", TTL_MS))

@@ -27,7 +27,7 @@ async fn a_pass_names_its_schedules_and_what_the_lock_does_not_withstand() {
     let output = run(&flags, &handwritten("correct", LONG_TTL_MS)).await;
     let card = on_one_line(&output.stdout);
     assert_eq!(output.status.code(), Some(0), "{card}");
-    assert!(card.starts_with("No mistakes in 3 schedules"), "{card}");
+    assert!(card.starts_with("No mistakes in 4 schedules."), "{card}");
     for part in ["It does not withstand a failover.", "pass: release", "handwritten.py correct"] {
         assert!(card.contains(part), "{part}: {card}");
     }

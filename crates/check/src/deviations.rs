@@ -23,6 +23,8 @@ pub(crate) const RANK_NEW_PATH: u8 = 2;
 const DEVIATIONS_MAX: usize = 6;
 /// Later turns of a retry loop are not reached reliably, and show nothing new.
 const OCCURRENCES_MAX: usize = 3;
+/// How many of the commands that set up a connection get a late reply.
+const SETUP_COMMANDS_MAX: usize = 3;
 
 const OOM: &str = "OOM command not allowed when used memory > 'maxmemory'.";
 const READONLY: &str = "READONLY You can't write against a read only replica.";
@@ -52,6 +54,8 @@ pub(crate) enum Action {
     Outwait,
     /// A fault of this command only.
     Deliver(Delivery),
+    /// The reply to this setup command, such as `SELECT`, arrives after the worker's timeout.
+    DelaySetupReply(usize),
     /// From now on, the worker's connections are refused.
     Refuse,
     /// From now on, the worker gets no reply.
@@ -63,11 +67,19 @@ pub(crate) enum Action {
 impl Action {
     /// Whether a worker may take all of `--patience` to react to it.
     pub(crate) fn needs_patience(self) -> bool {
-        matches!(self, Self::Outwait | Self::Refuse | Self::Silence | Self::Loading)
+        matches!(
+            self,
+            Self::Outwait
+                | Self::Deliver(Delivery::DelayReply)
+                | Self::DelaySetupReply(_)
+                | Self::Refuse
+                | Self::Silence
+                | Self::Loading
+        )
     }
 
     pub(crate) fn is_redis_fault(self) -> bool {
-        matches!(self, Self::Deliver(_) | Self::Refuse | Self::Silence | Self::Loading)
+        !matches!(self, Self::Expire | Self::Crash | Self::WorkLong | Self::Outwait)
     }
 }
 
@@ -147,7 +159,7 @@ pub(crate) fn prerequisites() -> Vec<Candidate> {
 }
 
 /// The start states that need no discovered step.
-pub(crate) fn further_starts() -> Vec<Candidate> {
+pub(crate) fn further_starts(setup_commands: usize) -> Vec<Candidate> {
     let inject = |actor, label, action| before(actor, label, Change::Inject(action));
     let starts = [
         (Trial::Held, 1, vec![held(), inject(1, Label::Start, Action::Outwait)]),
@@ -156,7 +168,13 @@ pub(crate) fn further_starts() -> Vec<Candidate> {
         (Trial::Handover, 2, vec![inject(0, Label::Work, Action::Crash)]),
         (Trial::LateRenewal, 1, vec![inject(0, Label::Read, Action::WorkLong)]),
     ];
-    starts.map(|(trial, actors, deviations)| start(RANK_NEW_STEP, trial, actors, deviations)).into()
+    let delays = (0..setup_commands.min(SETUP_COMMANDS_MAX)).map(|number| {
+        (Trial::Down, 1, vec![held(), inject(1, Label::Start, Action::DelaySetupReply(number))])
+    });
+    let starts = starts.into_iter().chain(delays);
+    starts
+        .map(|(trial, actors, deviations)| start(RANK_NEW_STEP, trial, actors, deviations))
+        .collect()
 }
 
 fn candidate(rank: u8, goal: Goal, item: Plan) -> Candidate {
@@ -258,9 +276,10 @@ impl Point<'_> {
         let is_held = self.facts.holder.is_some();
         let is_first = self.progress.path.is_empty();
         let mut moves = Vec::new();
-        if !is_first && !is_held {
+        if !is_held {
+            // Even a first command can be out of date, if it carries a clock reading.
             moves.push(Move::Contend);
-            moves.extend(phase.map(|_| Move::Overtake));
+            moves.extend(phase.filter(|_| !is_first).map(|_| Move::Overtake));
         }
         if phase.is_some() && self.progress.has_mutated && !is_held {
             moves.extend([Move::ExpireAndContend, Move::Inject(Action::Expire)]);
@@ -282,7 +301,8 @@ impl Point<'_> {
                     .any(|it| it.needs_patience() || it.is_redis_fault())
             {
                 let oom = Action::Deliver(Delivery::Reject(OOM));
-                faults.extend([oom, Action::Refuse, Action::Silence, Action::Loading]);
+                let late = Action::Deliver(Delivery::DelayReply);
+                faults.extend([oom, late, Action::Refuse, Action::Silence, Action::Loading]);
             }
         }
         moves.extend(faults.into_iter().map(Move::Inject));

@@ -1,8 +1,8 @@
 //! The faults that a correct lock may not withstand. Time is real here: expiring a lease by force
 //! would wrongly accuse a lock that renews it, or that watches its own clock.
 //!
-//! All but `lost-reply` share one schedule. The holder reads, and the fault is injected. If a contender gets
-//! the lock, it reads, writes and releases. Only then does the holder's work end.
+//! All but `lost-reply` share one schedule. The holder reads, and the fault is injected. If a
+//! contender gets the lock, it reads, writes and releases. Only then does the holder's work end.
 
 use std::rc::Rc;
 

@@ -29,6 +29,8 @@ pub(crate) struct Profile {
     pub ttl: Option<Duration>,
     /// Whether the worker sends `WAIT`, and so needs a replica.
     pub needs_replica: bool,
+    /// How many of its commands only set up a connection.
+    pub setup_commands: usize,
     /// The type of each of `keys`, such as `string`.
     pub kinds: Vec<String>,
     /// Whether the lock stores a clock reading.

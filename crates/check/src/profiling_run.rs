@@ -59,7 +59,7 @@ pub(crate) async fn measure(
                 tries = 0;
             }
             Ok(profile) if tries == TRIES || worker.get(|it| profile.released_in_time(it)) => {
-                return Ok((profile, version));
+                return Ok((with_all_permits(args, profile, progress).await?, version));
             }
             Err(reason) if tries == TRIES || !may_have_stalled => {
                 return inconclusive(explain(&worker, reason).await);
@@ -67,6 +67,37 @@ pub(crate) async fn measure(
             _ => {}
         }
     }
+}
+
+/// Takes all permits of a semaphore, and adds the keys of the others if each has its own.
+async fn with_all_permits(
+    args: &CheckArgs,
+    mut profile: Profile,
+    progress: &dyn Fn(String),
+) -> Measured<Profile> {
+    if args.holders == 1 {
+        return Ok(profile);
+    }
+    let held = {
+        let context = Context::new(args, &profile, progress);
+        let mut case = Case::start(&context, true).await?;
+        if let Some(permits) = case.count_permits(args.holders).await? {
+            return inconclusive(format!(
+                "it admits only {permits} at once, which is fewer than --holders"
+            ));
+        }
+        keys(&case).await?
+    };
+    let stem =
+        |(_, name): &KeyId| Vec::from_iter(name.iter().copied().filter(|it| !it.is_ascii_digit()));
+    for (id, key) in held {
+        if !profile.keys.contains(&id) && profile.keys.iter().any(|it| stem(it) == stem(&id)) {
+            profile.named_keys.extend((!profile.named_keys.is_empty()).then(|| id.clone()));
+            profile.keys.push(id);
+            profile.kinds.push(key.kind);
+        }
+    }
+    Ok(profile)
 }
 
 fn sends_wait(history: &History) -> bool {
@@ -143,6 +174,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
         needs_replica: case.profile.needs_replica,
         has_timestamps: !times.is_empty(),
         ends_by_clock: needs_clock && ttl.is_some_and(|ttl| ttl <= TTL_MAX),
+        setup_commands: history.setup_commands,
         has_token: history.token.is_some(),
         acquire,
         release,
@@ -172,7 +204,9 @@ fn warnings(
         |key: &&Key| key.content.parse().is_ok_and(|id: i32| id > 1 && process_ids.contains(&id));
     if values.iter().any(is_process_id) {
         warnings.push(
-            "The owner token is the process id. Other hosts and containers reuse it, and can then release this lock. Use a random token.".to_owned(),
+            "The owner token is the process id. Other hosts and containers reuse it, \
+             and can then release this lock. Use a random token."
+                .to_owned(),
         );
     }
     let is_current_second = |key: &&Key| {
@@ -181,13 +215,16 @@ fn warnings(
     };
     if values.iter().any(is_current_second) && args.ttl.is_none() && !args.once {
         warnings.push(
-            "The lock's value is the current second. If it serves as the owner token, two workers that start in the same second share it. Use a random token.".to_owned(),
+            "The lock's value is the current second. If it serves as the owner token, \
+             two workers that start in the same second share it. Use a random token."
+                .to_owned(),
         );
     }
     if let Some(ttl) = ttl.filter(|ttl| *ttl > TTL_PLAUSIBLE && !args.once && args.ttl.is_none()) {
         let count = ttl.as_secs();
         warnings.push(format!(
-            "The TTL is {count} s, so a crash blocks everyone for {} minutes. If you meant {count} ms, use PX instead of EX.",
+            "The TTL is {count} s, so a crash blocks everyone for {} minutes. If you meant \
+             {count} ms, use PX instead of EX.",
             count / 60
         ));
     }
@@ -232,7 +269,8 @@ async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> Strin
     if let Some(deployment) = worker.get(|it| it.probed_for) {
         write!(
             text,
-            "\nIf your program uses {deployment}, which is not supported, connect to REDIS_URL with an ordinary single-server client."
+            "\nIf your program uses {deployment}, which is not supported, connect to REDIS_URL \
+             with an ordinary single-server client."
         )
         .ok();
     }

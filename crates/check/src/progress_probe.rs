@@ -8,7 +8,7 @@ use tokio::time::{self, Duration, Instant};
 use crate::{
     keyspace_observer::{Effect, KeyId, PINNED},
     properties::Violation,
-    trial::{Measured, Trial, inconclusive},
+    trial::{Measured, Trial, inconclusive, seconds},
     trial_run::Case,
     worker::{Attempt, Worker},
     worker_history::{Fault, History, Phase, Step},
@@ -68,7 +68,8 @@ pub(crate) async fn after_release(
         (true, true) => (
             Trial::Handover,
             "a contender left something behind",
-            "Undo a failed or abandoned attempt, or make the attempt one atomic command that changes nothing if it fails.",
+            "Undo a failed or abandoned attempt, or make the attempt one atomic command that \
+             changes nothing if it fails.",
         ),
         (false, true) => {
             (Trial::Release, "its release did not free the lock", Trial::Release.fix())
@@ -121,7 +122,8 @@ pub(crate) async fn after_expiry(
             }
         }
         let detail = format!(
-            "a worker stopped before it could clean up, and left a lock that never expires: {} could not acquire it",
+            "a worker stopped before it could clean up, and left a lock that never expires: {} \
+             could not acquire it",
             refused.name()
         );
         let has_renewal_dropped_ttl = case
@@ -137,6 +139,21 @@ pub(crate) async fn after_expiry(
         };
         return Ok(Progress::Blocked(Violation::new(Trial::Crash, detail, fix, Instant::now())));
     }
+}
+
+/// A crash that leaves a thousand times the lock's TTL: milliseconds were passed as seconds.
+pub(crate) fn wrong_unit(case: &Case<'_>) -> Option<Violation> {
+    let (left, ttl) = case.blocks_for.zip(case.profile.ttl).filter(|_| !case.args.once)?;
+    (left == ttl * 1_000).then(|| {
+        let detail = format!(
+            "the TTL is {}, but a killed worker's lock lasted {}",
+            seconds(ttl),
+            seconds(left)
+        );
+        let fix = "Use the same unit in every command: EXPIRE and EX take seconds, PEXPIRE \
+             and PX milliseconds.";
+        Violation::new(Trial::Crash, detail, fix, Instant::now())
+    })
 }
 
 /// Lets `permits` new workers enter. Returns the first one that is refused.

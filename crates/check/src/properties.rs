@@ -3,6 +3,8 @@
 //! The judgement must be right for any order of steps and any stall. So a worker is accused only
 //! of what the record proves, and a lease that may have ended by the clock proves nothing.
 
+use std::slice::from_ref;
+
 use tokio::time::Instant;
 
 use crate::{
@@ -11,7 +13,7 @@ use crate::{
     lock_profile::Profile,
     timestamps,
     trial::{Measured, Trial, inconclusive},
-    worker_history::{Delivery, History, Phase, Step},
+    worker_history::{Delivery, History, Phase, ReplyKind, Step},
 };
 
 /// A mistake that one run shows.
@@ -98,7 +100,8 @@ impl<'a> Record<'a> {
             || sections.iter().find_map(|holder| self.interference(&sections, holder));
         match unlocked().or_else(interference) {
             None if is_doubtful => inconclusive(
-                "two workers entered, but the first lease may have expired by then. Use a longer TTL",
+                "two workers entered, but the first lease may have expired by then. Use a longer \
+                 TTL",
             ),
             violation => Ok(violation),
         }
@@ -250,7 +253,8 @@ impl<'a> Record<'a> {
         }
         let is_member = |worker: &History| group.iter().any(|it| it.worker.name == worker.name);
         let culprit = self.foreign_changes(first, at).find(|(worker, _)| !is_member(worker));
-        // A lease that ends by the clock stays in Redis, and its holder may remove it until a takeover.
+        // A lease that ends by the clock stays in Redis, and its holder may remove it until a
+        // takeover.
         let expiry = self.expiries.iter().copied().rfind(|expiry| *expiry < at);
         let lost = if self.profile.ends_by_clock { Some(first.granted()) } else { expiry };
         let late = sections.iter().filter(|section| section.is_stale_at(at)).find_map(|stale| {
@@ -271,7 +275,8 @@ impl<'a> Record<'a> {
                 "{} had not got the lock, but its {} changed it, and {result}",
                 worker.name, step.name
             );
-            let fix = "Change or release the lock only if you acquired it, and compare the token when you do.";
+            let fix = "Change or release the lock only if you acquired it, and compare the \
+                 token when you do.";
             return Violation::new(self.entry_trial(), detail, fix, at);
         }
         if has_finished {
@@ -339,12 +344,18 @@ impl<'a> Record<'a> {
     fn entry_cause(&self, section: &Section<'_>) -> (String, &'static str) {
         let fault = self.plan.schedule.actions().filter(|action| action.is_redis_fault()).last();
         let (cause, fix) = match (fault, self.entry_trial()) {
+            (Some(Action::Deliver(Delivery::DelayReply) | Action::DelaySetupReply(_)), _) => (
+                "After a late reply, ",
+                "Treat a timeout as a failed acquire, and close the connection, so that the late \
+                 reply is not taken for the next one.",
+            ),
             (Some(Action::Silence), _) => {
                 ("After a timeout, ", "Treat a timeout as a failed acquire.")
             }
             (Some(Action::Loading | Action::Deliver(Delivery::Reject(_))), _) => (
                 "After an error reply, ",
-                "Treat an error reply as a failed acquire. Enter only on the reply that means success.",
+                "Treat an error reply as a failed acquire. Enter only on the reply that means \
+                 success.",
             ),
             (Some(_), _) => ("After a connection error, ", Trial::Down.fix()),
             (None, _) if section.worker.steps_in(Phase::Acquire).next().is_none() => {
@@ -367,31 +378,65 @@ impl<'a> Record<'a> {
     fn interference(&self, sections: &[Section<'_>], holder: &Section<'_>) -> Option<Violation> {
         let grant = holder.grant.filter(|_| self.holders_max == 1)?;
         let others = self.workers.iter().filter(|worker| worker.name != holder.worker.name);
-        let mut steps =
-            others.flat_map(|worker| worker.steps.iter().map(move |step| (worker, step)));
-        steps.find_map(|(worker, step)| {
+        for (worker, step) in others.flat_map(|it| it.steps.iter().map(move |step| (it, step))) {
             let at = step.finished();
-            let is_holders = |key: &KeyId| self.profile.keys.contains(key) && grant.stores(std::slice::from_ref(key));
-            let (key, effect) = step.effects().iter().find(|(key, _)| is_holders(key) && holder.is_valid_at(at))?;
-            let name = holder.worker.name;
+            let is_lease =
+                |key: &KeyId| self.profile.keys.contains(key) && grant.stores(from_ref(key));
+            let change = step.effects().iter().find(|(key, _)| is_lease(key));
+            let Some((key, effect)) = change.filter(|_| holder.is_valid_at(at)) else { continue };
             // Contenders keep their own entries in a key that they write to, such as a queue.
-            let is_shared = worker.steps.iter().any(|it| it.finished() > grant.finished() && it.stores(std::slice::from_ref(key)));
-            let is_prolonged = *effect == Effect::TtlChanged && self.profile.is_lease_key(key) && !is_shared;
-            let is_stale = sections.iter().any(|it| it.worker.name == worker.name && it.is_stale_at(at));
-            if step.phase != Phase::Acquire && is_stale {
-                let is_replaced = effect.changes_value() && self.profile.is_plain_key();
-                let verb = if is_prolonged { "changed the TTL of" } else if *effect == Effect::Deleted { "deleted" } else { "overwrote" };
-                return (is_prolonged || is_replaced).then(|| late_step(worker, step, &format!("{verb} {name}'s lock"), at));
+            let mut later = worker.steps.iter().filter(|it| it.finished() > grant.finished());
+            let is_shared = later.any(|it| it.stores(from_ref(key)));
+            let change = match effect {
+                Effect::TtlChanged if self.profile.is_lease_key(key) && !is_shared => {
+                    "changed the TTL of"
+                }
+                Effect::Deleted if self.profile.is_plain_key() => "deleted",
+                Effect::Overwritten if self.profile.is_plain_key() => "overwrote",
+                _ => continue,
+            };
+            let change = format!("{change} {}'s lock", holder.worker.name);
+            let is_stale =
+                sections.iter().any(|it| it.worker.name == worker.name && it.is_stale_at(at));
+            let violation = match step.phase {
+                Phase::Acquire => self.failed_attempt(holder, worker, step, &change),
+                _ => is_stale.then(|| late_step(worker, step, &change, at)),
+            };
+            if violation.is_some() {
+                return violation;
             }
+        }
+        None
+    }
+
+    /// The harm that a contender's `step` did to the lease of `holder`, if the record shows any.
+    fn failed_attempt(
+        &self,
+        holder: &Section<'_>,
+        contender: &History,
+        step: &Step,
+        change: &str,
+    ) -> Option<Violation> {
+        let keys = &self.profile.keys;
+        let cause = format!("{}'s failed attempt {change}", contender.name);
+        if step.effect(keys) == Some(Effect::TtlChanged) {
             // A contender that began earlier may be repairing a TTL that was missing then.
-            let is_newcomer = worker.steps.first().is_some_and(|first| first.finished() > holder.from);
-            (step.phase == Phase::Acquire && is_prolonged && is_newcomer).then(|| {
-                let detail = format!(
-                    "{}'s failed attempt reset the TTL of {name}'s lock, so a crashed holder's lock never expires under traffic",
-                    worker.name
-                );
-                Violation::new(Trial::Crash, detail, Trial::Crash.fix(), at)
-            })
+            contender.steps.first().filter(|first| first.finished() > holder.from)?;
+            let detail = format!("{cause}, so a crashed holder's lock never expires under traffic");
+            return Some(Violation::new(Trial::Crash, detail, Trial::Crash.fix(), step.finished()));
+        }
+        let release = holder.worker.steps_in(Phase::Release).rfind(|it| it.was_executed())?;
+        let is_in_vain = holder
+            .worker
+            .steps_in(Phase::Release)
+            .all(|it| it.effect(keys).is_none() && (it.was_executed() || it.lacked_script()));
+        let is_loser = contender.entered.is_none() && step.reply_kind() == ReplyKind::Effective;
+        let is_in_time = self.profile.is_valid_at(release.finished() - clock_read_by(holder));
+        (step.stores(keys) && is_loser && is_in_vain && is_in_time).then(|| {
+            let detail = format!("{cause}, so that its release freed nothing");
+            let fix = "Compare and replace the value in one Lua script, so that a failed \
+                 attempt changes nothing.";
+            Violation::new(self.entry_trial(), detail, fix, release.finished())
         })
     }
 }

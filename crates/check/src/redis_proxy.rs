@@ -235,12 +235,19 @@ impl<'a> Relay<'a> {
         let Some(command) = self.as_step(command) else {
             self.pass_partition().await?;
             let reply = self.exchange(&frame.bytes, false).await?;
+            let is_setup = self.transaction.is_none();
+            let mut is_delayed = false;
             self.history.send_modify(|it| {
+                is_delayed = is_setup && it.fault == Fault::DelaySetupReply(it.setup_commands);
+                it.setup_commands += usize::from(is_setup);
                 it.last_received = Instant::now();
                 if matches!(reply.value, Value::ServerError(_)) && !is_client_command {
                     it.last_error = Some(resp::words(&reply.value).join(" "));
                 }
             });
+            if is_delayed {
+                self.outlast_timeout().await?;
+            }
             self.client.send(&reply.bytes).await;
             return Ok(());
         };
@@ -286,9 +293,18 @@ impl<'a> Relay<'a> {
             self.history.send_modify(|it| it.inject(Fault::None, 'E', note));
             return Err(Closed::Disconnected);
         }
+        if step.delivery == Some(Delivery::DelayReply) {
+            self.outlast_timeout().await?;
+        }
         self.pass_partition().await?;
         self.client.send(&bytes).await;
         Ok(())
+    }
+
+    /// Waits until the worker sends more on this connection, or closes it.
+    async fn outlast_timeout(&mut self) -> Result<(), Closed> {
+        self.history.send_modify(|it| it.note('E', "the reply is delayed past its timeout"));
+        if self.client.is_eof { Ok(()) } else { self.client.fill().await }
     }
 
     /// Answers a step in place of Redis, and returns the reply.

@@ -9,7 +9,7 @@ use crate::{
     args::CheckArgs,
     deviations::Action,
     evidence::{self, Outcome},
-    lock_profile::{Profile, TTL_PLAUSIBLE},
+    lock_profile::Profile,
     resp::shorten,
     search_results::SearchResults,
     trial::{Finding, Trial, Verdict, seconds},
@@ -109,7 +109,8 @@ impl ReportCard<'_> {
         }
         if self.search.undecided.contains(&Action::Outwait) {
             gaps.push(format!(
-                "a waiter was still waiting after {}, so what it does when it gives up was not seen (raise --patience)",
+                "a waiter was still waiting after {}, so what it does when it gives up was not \
+                 seen (raise --patience)",
                 seconds(self.args.patience)
             ));
         }
@@ -154,16 +155,10 @@ impl ReportCard<'_> {
 
     fn warnings(&self) -> Vec<String> {
         let mut warnings = self.profile.warnings.clone();
-        let is_usually_short = self.profile.ttl.is_some_and(|ttl| ttl <= TTL_PLAUSIBLE);
-        if is_usually_short && self.search.blocks_for > TTL_PLAUSIBLE && !self.args.once {
-            warnings.push(format!(
-                "A command other than the acquire sets a TTL of {}, so a crash after it blocks everyone for that long. Check its unit: EXPIRE takes seconds, and PEXPIRE milliseconds.",
-                seconds(self.search.blocks_for)
-            ));
-        }
         if self.search.has_stuck_waiter {
             warnings.push(format!(
-                "A waiter still waited {} after the lock was released. It may have missed the notification. Subscribe before you try again, and wait with a timeout.",
+                "A waiter still waited {} after the lock was released. It may have missed the \
+                 notification. Subscribe before you try again, and wait with a timeout.",
                 seconds(self.args.patience)
             ));
         }

@@ -18,7 +18,7 @@ use crate::{
     profiling_run,
     progress_probe::FreeStates,
     report_card::ReportCard,
-    schedule_run::{Run, count_permits},
+    schedule_run::Run,
     search::Search,
     search_results::SearchResults,
     trial::{Finding, Inconclusive, Measured, Trial, Verdict, inconclusive},
@@ -60,14 +60,6 @@ async fn check(
     let baseline = stop.run_until_cancelled(profiling_run::measure(args, progress)).await;
     let (profile, version) = baseline.ok_or_else(|| Inconclusive("interrupted".to_owned()))??;
     let context = Context::new(args, &profile, progress);
-    if args.holders > 1
-        && let Some(counted) = stop.run_until_cancelled(count_permits(&context, args.holders)).await
-        && let Some(permits) = counted?
-    {
-        return inconclusive(format!(
-            "it admits only {permits} at once, which is fewer than --holders"
-        ));
-    }
     let free = FreeStates::default();
     let mut search = Search::new(&context, &free);
     let mut outcomes = Outcomes::new();
@@ -133,7 +125,8 @@ fn with_reversed_tokens(trial: Trial, outcome: Outcome, results: &SearchResults)
             if trial == Trial::Pause && outcome.finding.verdict.withstands() =>
         {
             let detail = format!(
-                "a holder that paused while acquiring got token {stale}, above its successor's {new}"
+                "a holder that paused while acquiring got token {stale}, above its successor's \
+                 {new}"
             );
             let fix =
                 Some("Draw the fencing token in the script that acquires the lock.".to_owned());
@@ -188,7 +181,8 @@ async fn limit(context: &Context<'_>, trial: Trial) -> Outcome {
             .into();
     };
 
-    // A stall that Locklab cannot see makes a correct lock miss a renewal. So three runs must agree.
+    // A stall that Locklab cannot see makes a correct lock miss a renewal. So three runs must
+    // agree.
     let verdict = worst.finding.verdict;
     if limit_trials::must_renew(trial) && !matches!(verdict, Verdict::Holds | Verdict::NotMeasured)
     {

@@ -10,7 +10,7 @@ use crate::{
     scheduler,
     trial::{Measured, Trial, inconclusive},
     trial_run::{Case, Context},
-    worker_history::{Fault, History, Phase},
+    worker_history::{History, Phase},
 };
 
 /// What one run of a schedule showed.
@@ -113,6 +113,7 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
         }
     }
     run.blocks_for = case.blocks_for;
+    run.violation = run.violation.or_else(|| progress_probe::wrong_unit(case));
     if run.violation.is_some() || run.reversed_tokens.is_some() {
         run.workers = case.histories();
     }
@@ -120,15 +121,4 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
         run.branches = deviations::branches(plan, &trace, &facts, case.args.once);
     }
     Ok(run)
-}
-
-/// How many workers can hold the lock at once. `None` if that is at least `max`.
-pub(crate) async fn count_permits(context: &Context<'_>, max: u8) -> Measured<Option<u8>> {
-    let mut case = Case::start(context, true).await?;
-    for holders in 0..max {
-        if !case.worker(Fault::None).await?.contends(case.profile).await? {
-            return Ok(Some(holders));
-        }
-    }
-    Ok(None)
 }

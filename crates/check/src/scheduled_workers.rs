@@ -296,7 +296,10 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         let delivery = self.slots[actor].delivery.take().unwrap_or(Delivery::Execute);
         worker.history.send_modify(|it| it.steps[index].delivery = Some(delivery));
         let (is_blocking, fault) = worker.get(|it| (it.steps[index].is_blocking, it.fault));
-        let is_settled = |it: &History| it.steps[index].is_settled;
+        let is_settled = |it: &History| {
+            let step = &it.steps[index];
+            step.is_settled || delivery == Delivery::DelayReply && step.reply.is_some()
+        };
         if is_blocking || fault == Fault::Partition {
             worker.within(SAMPLE_INTERVAL, is_settled).await?;
         } else if !worker.within(worker.timeout, is_settled).await? {
@@ -397,7 +400,11 @@ impl System for ScheduledWorkers<'_, '_> {
             self.slots[actor].patience = Some((*action, now + timeout));
         }
         if self.slots[actor].worker.is_none() {
-            let fault = if *action == Action::Refuse { Fault::Down } else { Fault::None };
+            let fault = match *action {
+                Action::Refuse => Fault::Down,
+                Action::DelaySetupReply(number) => Fault::DelaySetupReply(number),
+                _ => Fault::None,
+            };
             self.slots[actor].worker = Some(self.case.scheduled_worker(fault).await?);
         }
         let worker = self.worker(actor)?;
@@ -405,7 +412,7 @@ impl System for ScheduledWorkers<'_, '_> {
             worker.history.send_modify(|it| it.inject(fault, 'E', description));
         };
         match *action {
-            Action::Outwait => {}
+            Action::Outwait | Action::DelaySetupReply(_) => {}
             Action::WorkLong => {
                 self.slots[actor].works_until = Some(now + self.case.profile.work_time(timeout));
             }

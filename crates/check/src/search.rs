@@ -17,7 +17,7 @@ use crate::{
     scheduler::frontier::Frontier,
     search_results::SearchResults,
     trial::{Measured, Trial},
-    trial_run::Context,
+    trial_run::{Case, Context},
 };
 
 /// How many of a trial's findings are replayed, shortest first, before giving up.
@@ -62,7 +62,7 @@ impl<'a> Search<'a> {
             self.results.findings.keys().any(|trial| trial.is_prerequisite())
                 || self.context.profile.keys.is_empty();
         if !self.results.is_cut_short {
-            self.add(deviations::further_starts());
+            self.add(deviations::further_starts(self.context.profile.setup_commands));
             self.explore(RANK_NEW_PATH).await;
             idle.notify_one();
             while !self.patient.is_empty() {
@@ -180,9 +180,12 @@ impl<'a> Search<'a> {
         let held =
             self.results.findings.get_mut(&Trial::Held).and_then(|run| run.violation.as_mut());
         let Some(violation) = held.filter(|it| it.suggests_semaphore) else { return };
-        violation.fix = match schedule_run::count_permits(self.context, HOLDERS_MAX + 1).await {
+        let counted =
+            async { Case::start(self.context, true).await?.count_permits(HOLDERS_MAX + 1).await };
+        violation.fix = match counted.await {
             Ok(Some(permits)) if permits > self.context.args.holders => format!(
-                "It admits {permits} holders and refuses the next, like a semaphore. If that is intended, check it with --holders {permits}."
+                "It admits {permits} holders and refuses the next, like a semaphore. If that is \
+                 intended, check it with --holders {permits}."
             ),
             _ => format!(
                 "If this is a semaphore, pass its number of permits with --holders. Otherwise: {}",

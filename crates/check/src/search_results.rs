@@ -32,7 +32,8 @@ pub(crate) struct SearchResults {
     pub findings: BTreeMap<Trial, Run>,
     /// The trials whose violations did not happen again.
     pub unreplayed: Vec<Trial>,
-    /// The trials of the schedules beyond the budget, and whether each would have covered a new step.
+    /// The trials of the schedules beyond the budget, and whether each would have covered a new
+    /// step.
     pub left_out: Vec<(Trial, bool)>,
     /// Whether a prerequisite failed, so that nothing else was searched.
     pub is_cut_short: bool,
@@ -42,7 +43,7 @@ pub(crate) struct SearchResults {
     pub reversed_tokens: Option<Run>,
     has_renewal: bool,
     /// The longest that a crash blocks others.
-    pub blocks_for: Duration,
+    blocks_for: Duration,
 }
 
 impl SearchResults {
@@ -100,7 +101,8 @@ impl SearchResults {
         let coverage = self.coverage.get(&trial).unwrap_or(&nothing);
         if self.unreplayed.contains(&trial) || self.suspects.contains_key(&trial) {
             return Verdict::NotMeasured.because(
-                "one schedule showed a mistake, but its replays did not. The worker may depend on timing or on chance",
+                "one schedule showed a mistake, but its replays did not. The worker may depend on \
+                 timing or on chance",
             );
         }
         if let Some(reason) =
@@ -116,17 +118,19 @@ impl SearchResults {
         if let Some(reason) = self.inapplicable(trial, args, profile) {
             return Verdict::NotApplicable.because(reason);
         }
-        let needs_own_schedule = !matches!(trial, Trial::Race | Trial::EarlyRelease);
+        let needs_own_schedule = trial != Trial::EarlyRelease;
         if needs_own_schedule && !coverage.is_tested {
             return Verdict::NotMeasured.because(match trial {
                 _ if coverage.ran == 0 => "the search did not get that far",
                 Trial::Held => "no second worker tried the lock while the first held it",
-                _ => "no worker acquired the lock after its lease had expired. If the expiry is in the key's value, pass --ttl",
+                _ => {
+                    "no worker acquired the lock after its lease had expired. If the \
+                     expiry is in the key's value, pass --ttl"
+                }
             });
         }
         let schedules = counted(coverage.ran, "schedule", "schedules");
         let detail = match trial {
-            Trial::Race if coverage.ran == 0 => "the acquire takes one command".to_owned(),
             Trial::EarlyRelease if coverage.ran == 0 => {
                 "it sends no lock command between the read and the write".to_owned()
             }

@@ -31,7 +31,8 @@ pub(crate) fn find(text: &str) -> Vec<Timestamp> {
     numbers.filter_map(timestamp).collect()
 }
 
-/// Whether a value has a clock reading, or a form that could hide one: a time of day, or binary data.
+/// Whether a value has a clock reading, or a form that could hide one: a time of day, or binary
+/// data.
 pub(crate) fn may_contain(text: &str) -> bool {
     let is_time_of_day = |bytes: &[u8]| {
         let is_expected = |(index, byte): (usize, &u8)| {

@@ -88,7 +88,8 @@ impl Trial {
             }
             Self::Held => "Use one key for all workers, and enter only if the acquire succeeded.",
             Self::Race => {
-                "Acquire in one command, such as `SET key token NX PX ttl`, and enter only if that command succeeded."
+                "Acquire in one command, such as `SET key token NX PX ttl`, and enter only if \
+                 that command succeeded."
             }
             Self::Down => "Treat a Redis error as a failed acquire.",
             Self::Crash => {
@@ -104,7 +105,8 @@ impl Trial {
             }
             Self::LateRenewal => "Renew in one Lua script that first compares the token.",
             Self::EarlyRelease => {
-                "Release only after the write has completed: await the work, and commit inside the lock."
+                "Release only after the write has completed: await the work, and commit inside \
+                 the lock."
             }
             Self::LostReply => "After an acquire with an unknown result, release by token.",
             Self::Slow => "Renew the lease while working, or use fencing tokens.",

@@ -1,4 +1,5 @@
-//! One run of a schedule or a limit trial: a private Redis, and the workers that compete for the lock in it.
+//! One run of a schedule or a limit trial: a private Redis, and the workers that compete for the
+//! lock in it.
 
 use std::{cell::RefCell, rc::Rc, sync::Arc, thread};
 
@@ -224,6 +225,16 @@ impl<'a> Case<'a> {
             self.fillers.push(filler);
         }
         Ok(())
+    }
+
+    /// Starts workers until one is refused, and returns how many entered. `None` if `max` did.
+    pub(crate) async fn count_permits(&mut self, max: u8) -> Measured<Option<u8>> {
+        for holders in 0..max {
+            if !self.worker(Fault::None).await?.contends(self.profile).await? {
+                return Ok(Some(holders));
+            }
+        }
+        Ok(None)
     }
 
     /// Ends every lease, and waits for that if only the clock can.

@@ -50,6 +50,8 @@ pub(crate) enum Fault {
     DropReply(usize),
     /// Closes the connection instead of executing the first renewal. Once.
     DropRenewal,
+    /// Like [`Delivery::DelayReply`], for this setup command.
+    DelaySetupReply(usize),
     /// Closes all connections, and refuses new ones.
     Down,
     /// Answers every step with `-LOADING`.
@@ -66,6 +68,8 @@ pub(crate) enum Delivery {
     Drop,
     /// Executes it, and closes the connection instead of replying.
     LoseReply,
+    /// Executes it, and replies only when the worker has sent more, as it may after a timeout.
+    DelayReply,
     /// Replies with this error instead of executing it.
     Reject(&'static str),
 }
@@ -127,7 +131,9 @@ impl Step {
     pub(crate) fn reply_kind(&self) -> ReplyKind {
         match &self.reply {
             _ if self.lacked_script() => ReplyKind::NoScript,
-            _ if self.delivery == Some(Delivery::LoseReply) => ReplyKind::Missing,
+            _ if matches!(self.delivery, Some(Delivery::LoseReply | Delivery::DelayReply)) => {
+                ReplyKind::Missing
+            }
             None => ReplyKind::Missing,
             Some(reply) if !reply.is_real => ReplyKind::Injected,
             Some(_) if self.mutates() => ReplyKind::Effective,
@@ -204,6 +210,8 @@ pub(crate) struct History {
     /// When the fault took effect.
     pub injected: Option<Instant>,
     pub steps: Vec<Step>,
+    /// How many commands it has sent that set up a connection.
+    pub setup_commands: usize,
     /// What the case did to this worker: when, a letter for the timeline, and in words.
     pub notes: Vec<(Instant, char, &'static str)>,
     /// How many connections to Redis it has opened, and how many of them are still open.
@@ -248,6 +256,7 @@ impl History {
             named_keys,
             injected: None,
             steps: Vec::new(),
+            setup_commands: 0,
             notes: Vec::new(),
             connects: 0,
             open: 0,

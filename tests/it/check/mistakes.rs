@@ -40,6 +40,8 @@ planted! {
     no_key: "held", "only if the acquire succeeded";
     reads_before_acquire: "held", "before the read";
     loser_releases: "held", "only if you acquired it";
+    loser_overwrites: "held", "a failed attempt changes nothing";
+    ranks_by_own_clock: "race", "Acquire in one command";
     exists_then_set: "race", "Acquire in one command";
     fails_open: "down", "as a failed acquire";
     fails_open_on_error_reply: "down", "Treat an error reply";
@@ -71,6 +73,8 @@ planted_after_a_wait! {
     result_ignored_after_retries: "held", "When the wait times out";
     fails_open_when_refused: "down", "Treat a Redis error";
     fails_open_on_timeout: "down", "Treat a timeout";
+    keeps_connection_after_timeout: "down", "close the connection";
+    renews_in_seconds: "crash", "Use the same unit";
     renews_without_owner: "late-renewal", "first compares the token";
     renewal_steals: "late-renewal", "first compares the token";
     renewal_drops_ttl: "crash", "Keep the TTL when you renew";
