@@ -11,6 +11,8 @@ export PATH := $(PATH):$(CURDIR)/.venv/bin:/usr/sbin
 
 # Most tests wait for servers. Heavy ones share the budget in tests/it/support/cpu_budget.rs.
 TESTS_PER_CORE := 3
+# Slow tests wait more: for timeouts, and for their share.
+test-slow: TESTS_PER_CORE := 5
 export RUST_TEST_THREADS ?= $(shell expr $(TESTS_PER_CORE) '*' $$(getconf _NPROCESSORS_ONLN))
 
 # A failed test prints only its location. For a backtrace: make test RUST_BACKTRACE=1

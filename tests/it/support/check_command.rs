@@ -43,7 +43,7 @@ pub fn check(flags: &[&str], worker: &[String]) -> Command {
 
 /// Runs a check within the CPU budget.
 pub async fn run(flags: &[&str], worker: &[String]) -> Output {
-    let _cpu = reserve(Share::Core).await;
+    let _cpu = reserve(Share::HalfCore).await;
     binary::output(check(flags, worker)).await
 }
 

@@ -5,13 +5,15 @@ use std::{num::NonZero, sync::LazyLock, thread};
 
 use tokio::sync::{Semaphore, SemaphorePermit};
 
-/// One permit per core.
-static BUDGET: LazyLock<Semaphore> = LazyLock::new(|| Semaphore::new(cores() as usize));
+/// Two permits per core.
+static BUDGET: LazyLock<Semaphore> = LazyLock::new(|| Semaphore::new(2 * cores() as usize));
 
 /// The part of the budget that a test needs.
 #[derive(Clone, Copy)]
 pub enum Share {
-    /// For k6, a browser, `locklab check`, or a scenario with several processes.
+    /// For `locklab check`, which waits for its workers half of the time.
+    HalfCore,
+    /// For k6, a browser, or a scenario with several processes.
     Core,
     /// For a test that a real lease or a scrape interval limits in time. No other heavy test runs.
     All,
@@ -23,8 +25,9 @@ pub enum Share {
 /// second one would deadlock.
 pub async fn reserve(share: Share) -> SemaphorePermit<'static> {
     let permits = match share {
-        Share::Core => 1,
-        Share::All => cores(),
+        Share::HalfCore => 1,
+        Share::Core => 2,
+        Share::All => 2 * cores(),
     };
     BUDGET.acquire_many(permits).await.unwrap()
 }
