@@ -139,8 +139,8 @@ impl HttpLab {
     }
 }
 
-/// The handlers' shared state. `shutting_down` is cancelled on the shutdown signal, and `draining` when
-/// the server stops accepting purchases.
+/// The handlers' shared state. `shutting_down` is cancelled on the shutdown signal, and `draining`
+/// when the server stops accepting purchases.
 fn app(
     config: &Config,
     lab: &locklab_lab::Lab,

@@ -179,8 +179,8 @@ impl Connections {
         let close_idle = self.close_idle.clone();
         self.tasks.spawn(async move {
             let mut http = http1::Builder::new();
-            // hyper would set a timer for each request. `ConnectionPermit::wait_for_header_timeout` takes its
-            // place.
+            // hyper would set a timer for each request. `ConnectionPermit::wait_for_header_timeout`
+            // takes its place.
             http.header_read_timeout(None::<Duration>).max_buf_size(HEADER_MAX);
             let mut serving = pin!(http.serve_connection(stream, service));
             let result = async {
@@ -194,9 +194,9 @@ impl Connections {
                 serving.await
             };
             tokio::select! {
-                // This comes first. After `close_all`, purchases are abandoned, and their handlers would
-                // reply that the server stops. Without this order, some clients would get that
-                // reply and others none.
+                // This comes first. After `close_all`, purchases are abandoned, and their handlers
+                // would reply that the server stops. Without this order, some clients would get
+                // that reply and others none.
                 biased;
                 () = task_permit.connection.close_signal.cancelled() => {}
                 // Client disconnects are normal. The purchase continues in its own task.
@@ -208,8 +208,8 @@ impl Connections {
         });
     }
 
-    /// Admits a connection. At the limit, closes the longest-idle one through its `close_signal` token.
-    /// `None` if all are busy and the extra capacity is used up.
+    /// Admits a connection. At the limit, closes the longest-idle one through its `close_signal`
+    /// token. `None` if all are busy and the extra capacity is used up.
     fn try_admit(
         self: &Arc<Self>,
         address: IpAddr,

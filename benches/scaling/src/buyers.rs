@@ -82,8 +82,8 @@ impl ClientGroup {
         self.0.iter().flat_map(|buyer| buyer.latencies.iter().copied())
     }
 
-    /// Sends a burst from all clients every `interval`, until dropped. Records each latency in seconds;
-    /// an error counts as infinite.
+    /// Sends a burst from all clients every `interval`, until dropped. Records each latency in
+    /// seconds; an error counts as infinite.
     pub async fn run_paced(
         &mut self,
         first: Instant,

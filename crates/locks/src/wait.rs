@@ -295,8 +295,8 @@ mod tests {
         }
     }
 
-    /// Fails `busy_attempts` attempts, then succeeds. Returns the result, the retries and the elapsed
-    /// time.
+    /// Fails `busy_attempts` attempts, then succeeds. Returns the result, the retries and the
+    /// elapsed time.
     async fn run(
         retry_options: &RetryOptions,
         busy_attempts: u32,

@@ -147,9 +147,9 @@ pub struct RunContext {
 }
 
 impl RunContext {
-    /// Calls `run_strategy` for each of these strategies in turn, and puts the parts and runs that it
-    /// returns into one report. When the scenario is stopped, `run_strategy` returns what it has found. A
-    /// lab of its own keeps at least `records` records of each product.
+    /// Calls `run_strategy` for each of these strategies in turn, and puts the parts and runs that
+    /// it returns into one report. When the scenario is stopped, `run_strategy` returns what it has
+    /// found. A lab of its own keeps at least `records` records of each product.
     pub async fn run_per_strategy(
         &self,
         (scenario, records, seed): (&'static str, u32, Option<u64>),

@@ -98,7 +98,8 @@ pub fn product_from_query(uri: &Uri, known: Parameters) -> Result<(Product, Fiel
     Ok((product, fields))
 }
 
-/// Finds the store to read: that of `store_strategy`, or else the one that the product was sold from.
+/// Finds the store to read: that of `store_strategy`, or else the one that the product was sold
+/// from.
 ///
 /// # Errors
 /// The store is not configured or is down, or the choice is ambiguous.
@@ -122,8 +123,9 @@ pub fn require_store(app: &App, store_strategy: Option<StrategyId>) -> Result<()
     stock.map(|_| ()).map_err(|error| Problem::from(error).permanent())
 }
 
-/// Reads everything that a store keeps of a product, and passes it to `compute`. There may be 100,000
-/// records, so only [`READERS_MAX`] requests do this at once, and `compute` does not delay purchases.
+/// Reads everything that a store keeps of a product, and passes it to `compute`. There may be
+/// 100,000 records, so only [`READERS_MAX`] requests do this at once, and `compute` does not delay
+/// purchases.
 ///
 /// # Errors
 /// The product is not on sale there, the store is down or ambiguous, or too many requests wait to

@@ -107,7 +107,8 @@ impl RaceRequest {
 }
 
 /// The buyers and the stock, if the lesson has them. A race cannot oversell unless there are more
-/// buyers than units, so a default that would leave a unit for everyone gives way to [`DEFAULT_BUYERS_AND_STOCK`].
+/// buyers than units, so a default that would leave a unit for everyone gives way to
+/// [`DEFAULT_BUYERS_AND_STOCK`].
 fn buyers_and_stock(
     fields: &mut Fields,
     lesson: Lesson,

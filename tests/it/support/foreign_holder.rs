@@ -10,7 +10,8 @@ use tokio::{
 
 use crate::support::locklab_server::{Server, until};
 
-/// The listed locks, once the listing is complete. It omits a lock service that takes over a second.
+/// The listed locks, once the listing is complete. It omits a lock service that takes over a
+/// second.
 pub async fn list_locks(server: &Server, path: &str) -> Value {
     let mut listing = Value::Null;
     until("every lock service answers", async || {

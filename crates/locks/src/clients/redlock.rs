@@ -200,8 +200,8 @@ impl RedlockClient {
         Self::connect_through(&[], options, registry).await
     }
 
-    /// Does what [`Self::connect`] does. The connections to the first nodes come from `connectors`, such
-    /// as those of a test: of the URLs of these nodes, only the user and the database count.
+    /// Does what [`Self::connect`] does. The connections to the first nodes come from `connectors`,
+    /// such as those of a test: of the URLs of these nodes, only the user and the database count.
     ///
     /// # Errors
     /// Those of [`Self::connect`].

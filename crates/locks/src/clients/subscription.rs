@@ -80,8 +80,8 @@ pub(crate) struct Watch {
 }
 
 impl Watch {
-    /// Waits until the last poll is older than `max_interval`, or the lease that it saw has expired. The
-    /// caller then polls, and the others keep waiting.
+    /// Waits until the last poll is older than `max_interval`, or the lease that it saw has
+    /// expired. The caller then polls, and the others keep waiting.
     pub(crate) async fn wait_for_next_poll(&self, max_interval: Duration) {
         loop {
             let mut polled = pin!(self.polled.notified());

@@ -35,8 +35,8 @@ impl Claims {
         self.0.lock().live.iter().any(predicate)
     }
 
-    /// Whether `predicate` is true for a recently abandoned claim, which simulates a crash and is never
-    /// released.
+    /// Whether `predicate` is true for a recently abandoned claim, which simulates a crash and is
+    /// never released.
     pub fn any_abandoned(&self, predicate: impl Fn(&OwnerToken) -> bool) -> bool {
         self.0.lock().abandoned.iter().any(predicate)
     }

@@ -27,7 +27,8 @@ use crate::lock::{Claim, Lock, ReleaseOutcome};
 const CLAIMS_MAX: usize = 8_192;
 /// The limit of concurrent commands, which prevents a burst after an outage.
 const SENDING_MAX: usize = 64;
-/// How often the answer "you are not the holder" is checked again; see [`Orphan::may_be_in_flight`].
+/// How often the answer "you are not the holder" is checked again; see
+/// [`Orphan::may_be_in_flight`].
 const CHECKS_MAX: u32 = 6;
 /// The initial backoff. It doubles after each attempt, up to [`BACKOFF_MAX`].
 const BACKOFF_MIN: Duration = Duration::from_millis(50);

@@ -55,8 +55,8 @@ struct Waiter<K: Clone + Eq + Hash, W, T> {
 }
 
 impl<K: Clone + Eq + Hash, W, T> FifoQueues<K, W, T> {
-    /// Creates empty queues. `accepts` decides whether an item may go to a waiter. It is called under
-    /// a mutex, so it must not use these queues.
+    /// Creates empty queues. `accepts` decides whether an item may go to a waiter. It is called
+    /// under a mutex, so it must not use these queues.
     #[must_use]
     pub fn new(accepts: fn(&T, &W) -> bool) -> Self {
         let state = State { queues: HashMap::new(), next_ticket: 0 };

@@ -44,8 +44,8 @@ async fn serves_key(node: &Embedded, key: &str) -> bool {
     ask::<Option<String>>(node, &["GET", key]).await.is_ok()
 }
 
-/// Runs both buyers, with a failover in between. `is_replicated`: the lock is replicated first. `acked`:
-/// how many replicas must acknowledge the lock.
+/// Runs both buyers, with a failover in between. `is_replicated`: the lock is replicated first.
+/// `acked`: how many replicas must acknowledge the lock.
 async fn run_buyers(
     context: &Context<'_>,
     is_replicated: bool,

@@ -98,8 +98,8 @@ impl Election {
         self.candidates.send(index, &WorkerCommand::Start { at_ns: clock::now_ns() }).await
     }
 
-    /// Waits for a message that `predicate` accepts. It gets the candidate's number, the time and the
-    /// event, which is `None` for the ready message.
+    /// Waits for a message that `predicate` accepts. It gets the candidate's number, the time and
+    /// the event, which is `None` for the ready message.
     async fn until(
         &mut self,
         what: &str,

@@ -101,8 +101,8 @@ pub async fn majority(
     Ok(())
 }
 
-/// Sells a product until it is sold out, while `unavailable` nodes fail and recover. Adds the records to
-/// the part.
+/// Sells a product until it is sold out, while `unavailable` nodes fail and recover. Adds the
+/// records to the part.
 async fn run_outage(
     context: &Context<'_>,
     testbed: &mut Testbed,

@@ -116,7 +116,8 @@ impl Clients {
         found.ok_or_else(|| self.timeout_error(what))
     }
 
-    /// Waits for [`OBSERVED_ATTEMPTS`] completed purchases that began after `failed_at`, and returns them.
+    /// Waits for [`OBSERVED_ATTEMPTS`] completed purchases that began after `failed_at`, and
+    /// returns them.
     pub async fn attempts_since(
         &mut self,
         failed_at: Instant,

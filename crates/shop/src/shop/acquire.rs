@@ -229,8 +229,8 @@ impl LockedPurchase<'_> {
 
     /// Competes for the lock at the lock service. Returns the lease, and when it was requested.
     ///
-    /// `last_attempt` receives what the last attempt found, if the lock service can tell: the votes of its
-    /// nodes, and what kept it busy if that was not the lock itself.
+    /// `last_attempt` receives what the last attempt found, if the lock service can tell: the votes
+    /// of its nodes, and what kept it busy if that was not the lock itself.
     async fn acquire_with_retry(
         &self,
         item: usize,

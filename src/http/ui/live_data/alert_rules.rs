@@ -14,7 +14,8 @@ use locklab_shop::strategy::{Strategy, StrategyId};
 const LONG_WINDOW: Duration = Duration::from_secs(300);
 const SHORT_WINDOW: Duration = Duration::from_secs(60);
 
-/// Contention is high if more than this fraction of over `ATTEMPTS_MIN` attempts found the lock held.
+/// Contention is high if more than this fraction of over `ATTEMPTS_MIN` attempts found the lock
+/// held.
 const CONTENTION_THRESHOLD: f64 = 0.9;
 const ATTEMPTS_MIN: f64 = 60.0;
 /// The threshold for the p99 wait, in seconds.

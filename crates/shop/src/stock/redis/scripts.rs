@@ -305,12 +305,12 @@ pub static EXTEND_EXPIRY: LazyLock<Script> = LazyLock::new(|| {
 /// one product are rejected, those of the others are added.
 ///
 /// Drops the oldest records of a product. If there are too many histories, returns the least
-/// recently written, for [`EVICT_HISTORY`] to delete. While all histories are in use, another product gets
-/// none: otherwise products would keep deleting each other's history. After the clock was set back,
-/// histories seem to have been used later than now. They are noted as used now, or they would be in
-/// use until it has caught up. The second part of the answer has the generations of products
-/// without a place: for a while, only how many records they have needs to be sent. In a cluster,
-/// [`ADMIT`] has said so before. If both parts are empty, so is the answer.
+/// recently written, for [`EVICT_HISTORY`] to delete. While all histories are in use, another
+/// product gets none: otherwise products would keep deleting each other's history. After the clock
+/// was set back, histories seem to have been used later than now. They are noted as used now, or
+/// they would be in use until it has caught up. The second part of the answer has the generations
+/// of products without a place: for a while, only how many records they have needs to be sent. In a
+/// cluster, [`ADMIT`] has said so before. If both parts are empty, so is the answer.
 pub const RECORD_CODE: &str = r"
         local products = math.floor(#KEYS / 3)
         local histories, now = KEYS[3 * products + 1], tonumber(redis.call('TIME')[1])

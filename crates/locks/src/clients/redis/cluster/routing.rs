@@ -63,8 +63,8 @@ impl RedisClient {
         })
     }
 
-    /// Carries out a request at the nodes that have its keys. If it `is_dedicated`, the connection that
-    /// it had to itself is given as well.
+    /// Carries out a request at the nodes that have its keys. If it `is_dedicated`, the connection
+    /// that it had to itself is given as well.
     pub(in crate::clients::redis) fn route<'a>(
         &'a self,
         cluster: &'a Cluster,
