@@ -49,7 +49,7 @@ impl SentinelGroup {
 
     /// Changes a setting of the first Sentinel.
     async fn set(&self, setting: &str, value: &str) {
-        self.send(&self.sentinel, &["SENTINEL", "SET", "locklab", setting, value]).await;
+        let () = self.send(&self.sentinel, &["SENTINEL", "SET", "locklab", setting, value]).await;
     }
 
     fn of(server: &Server) -> Self {
