@@ -224,6 +224,15 @@ def takes_over_in_three_commands() -> None:
     release(value)
 
 
+def deletes_keys_without_ttl() -> None:
+    """PTTL is also negative if there is no key."""
+    if acquire():
+        work()
+        release()
+    elif int(redis("PTTL", "stock")) < 0:
+        redis("DEL", "stock")
+
+
 def loser_overwrites() -> None:
     if redis("SET", "stock", TOKEN, "GET", "PX", TTL_MS) is None:
         work()

@@ -37,10 +37,10 @@ async fn a_pass_names_its_schedules_and_what_the_lock_does_not_withstand() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_first_line_says_what_was_not_seen() {
-    let flags = ["--only", MISTAKES, "--budget=12", SHORT_PATIENCE];
+    let flags = ["--only", MISTAKES, "--budget=20", SHORT_PATIENCE];
     let (_, report) = report(&flags, &handwritten("waits_forever", LONG_TTL_MS)).await;
     let answer = report["answer"].as_str().unwrap();
-    assert_eq!(scope(&report)["schedules"], 12, "{report:#}");
+    assert_eq!(scope(&report)["schedules"], 20, "{report:#}");
     let left_out = &scope(&report)["schedules_left_out"];
     assert!(
         answer.contains(&format!("{left_out} more were left out (raise --budget)")),

@@ -109,7 +109,7 @@ pub struct CheckArgs {
     #[arg(value_parser = number::between::<u8>(1, 64))]
     pub(crate) jobs: u8,
 
-    #[arg(hide = true, value_parser = missing_separator)]
+    #[arg(hide = true, value_name = "COMMAND", value_parser = missing_separator)]
     _command_without_separator: Vec<String>,
 
     /// Your program and its arguments. If your program ignores REDIS_URL, it may connect to your

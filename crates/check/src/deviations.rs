@@ -118,6 +118,8 @@ pub(crate) enum Move {
     ExpireAndContend,
     /// Another worker runs to its end.
     Overtake,
+    /// The holder runs to its end, so that this step finds the lock free.
+    AwaitRelease,
     Inject(Action),
 }
 
@@ -281,6 +283,9 @@ impl Point<'_> {
             moves.push(Move::Contend);
             moves.extend(phase.filter(|_| !is_first).map(|_| Move::Overtake));
         }
+        if is_held && !is_first && phase == Some(Phase::Acquire) {
+            moves.push(Move::AwaitRelease);
+        }
         if phase.is_some() && self.progress.has_mutated && !is_held {
             moves.extend([Move::ExpireAndContend, Move::Inject(Action::Expire)]);
         }
@@ -362,6 +367,9 @@ impl Point<'_> {
             Move::Contend => vec![contend(contender)],
             Move::ExpireAndContend => vec![Change::Inject(Action::Expire), contend(contender)],
             Move::Overtake => vec![Change::Switch { to: contender, until: None }],
+            Move::AwaitRelease => {
+                vec![Change::Switch { to: self.facts.holder.unwrap_or(contender), until: None }]
+            }
             Move::Inject(action) => vec![Change::Inject(action)],
         };
         let schedule = self.plan.schedule.branch(self.trace, self.index, changes);

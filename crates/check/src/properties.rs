@@ -328,6 +328,7 @@ impl<'a> Record<'a> {
         match self.plan.trial {
             _ if self.plan.schedule.actions().any(|it| it.is_redis_fault()) => Trial::Down,
             Trial::Held if self.is_after_release() => Trial::Handover,
+            Trial::Race if has_waiter && self.is_after_release() => Trial::Handover,
             trial @ (Trial::Held | Trial::Race | Trial::Handover | Trial::EarlyRelease) => trial,
             _ if has_waiter || !self.expiries.is_empty() => Trial::Handover,
             _ => Trial::Race,

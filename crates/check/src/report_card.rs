@@ -77,7 +77,7 @@ impl ReportCard<'_> {
             0 if unknown.is_empty() => {
                 format!("No mistakes in {schedules}{}.{}", self.gaps(), self.weaknesses())
             }
-            0 => format!("Inconclusive after {schedules}."),
+            0 => format!("Inconclusive. No mistakes in {schedules}{}.", self.gaps()),
             n => format!(
                 "Found {}: {}. Searched {schedules}.",
                 counted(n, "mistake", "mistakes"),

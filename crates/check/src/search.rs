@@ -56,13 +56,13 @@ impl<'a> Search<'a> {
     /// Notifies `idle` once it mostly waits, unless a prerequisite has failed.
     pub(crate) async fn run(&mut self, idle: &Notify) {
         self.add(deviations::prerequisites());
+        self.add(deviations::further_starts(self.context.profile.setup_commands));
         self.explore(RANK_START).await;
         self.replay_findings().await;
         self.results.is_cut_short =
             self.results.findings.keys().any(|trial| trial.is_prerequisite())
                 || self.context.profile.keys.is_empty();
         if !self.results.is_cut_short {
-            self.add(deviations::further_starts(self.context.profile.setup_commands));
             self.explore(RANK_NEW_PATH).await;
             idle.notify_one();
             while !self.patient.is_empty() {

@@ -53,6 +53,7 @@ planted! {
     shared_owner: "late-release", "random token";
     waiter_never_locks: "handover", "After waiting, acquire";
     waiter_skips_nx: "handover", "After waiting, acquire";
+    deletes_keys_without_ttl: "handover", "only if you acquired it";
     releases_before_write: "early-release", "only after the write";
 }
 
