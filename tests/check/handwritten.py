@@ -401,6 +401,27 @@ def runs_once() -> None:
         work()
 
 
+def marks_as_done() -> None:
+    if acquire():
+        work()
+        redis("SET", "stock", "done", "EX", 86_400)
+
+
+def pings_while_subscribed() -> None:
+    if not acquire():
+        subscriber, password = connect(), os.environ["REDIS_PASSWORD"]
+        subscriber.sendall(f"AUTH {password}\r\nSUBSCRIBE c\r\n".encode())
+        while b"subscribe" not in subscriber.recv(4096):
+            pass
+        while not acquire():
+            while not select.select([subscriber], [], [], 0.5)[0]:
+                redis("PING")
+            subscriber.recv(4096)
+    work()
+    release()
+    redis("PUBLISH", "c", "released")
+
+
 def semaphore(permits: str) -> None:
     take = """local time = redis.call('TIME')
         local now = time[1] * 1000 + math.floor(time[2] / 1000)

@@ -23,7 +23,7 @@ fn on_one_line(bytes: &[u8]) -> String {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_pass_names_its_schedules_and_what_the_lock_does_not_withstand() {
-    let flags = ["--only=race,failover", SHORT_PATIENCE];
+    let flags = ["--only=race,failover"];
     let output = run(&flags, &handwritten("correct", LONG_TTL_MS)).await;
     let card = on_one_line(&output.stdout);
     assert_eq!(output.status.code(), Some(0), "{card}");
@@ -47,6 +47,15 @@ async fn the_first_line_says_what_was_not_seen() {
         "{answer}"
     );
     assert!(answer.contains("a waiter was still waiting after 2 s"), "{answer}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_mistake_outside_the_selected_trials_is_named() {
+    let flags = ["--only=down", SHORT_PATIENCE];
+    let (code, report) = report(&flags, &handwritten("setnx_then_expire", LONG_TTL_MS)).await;
+    let answer = report["answer"].as_str().unwrap();
+    assert!(code == 0 && answer.contains("Outside --only, it has a mistake: `crash`"), "{answer}");
 }
 
 #[tokio::test]

@@ -126,6 +126,11 @@ impl CheckArgs {
         example.map(|(_, source)| source)
     }
 
+    /// How long a worker has for anything that it must do.
+    pub(crate) fn timeout(&self) -> Duration {
+        self.patience.max(Duration::from_secs(15))
+    }
+
     /// The worker's command line, for display.
     pub(crate) fn command_line(&self) -> String {
         let quoted = |word: &OsString| {

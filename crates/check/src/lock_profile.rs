@@ -39,6 +39,8 @@ pub(crate) struct Profile {
     pub is_coarse: bool,
     /// Whether only real time ends a lease, and not the deletion of the keys that have a TTL.
     pub ends_by_clock: bool,
+    /// Whether the TTL of `keys` is the lease, and not a longer time for cleaning up.
+    pub is_ttl_the_lease: bool,
     /// Whether the worker passes a fencing token.
     pub has_token: bool,
     /// What is suspicious, but no provable mistake.
@@ -89,6 +91,15 @@ impl Profile {
         !is_blocked && steps.iter().filter(is_counted).all(&mut is_expected)
     }
 
+    /// The step by which a worker created the lock's key, if it exited without entering or cleaning
+    /// up.
+    pub(crate) fn abandoned_grant<'a>(&self, worker: &'a History) -> Option<&'a Step> {
+        let last_change = worker.steps.iter().rfind(|step| step.effect(&self.keys).is_some())?;
+        let has_given_up = worker.entered.is_none() && worker.exited.is_some();
+        (has_given_up && last_change.effect(&self.keys) == Some(Effect::Created))
+            .then_some(last_change)
+    }
+
     /// Whether a step in the critical section kept the lock, and changed it.
     pub(crate) fn is_renewal(&self, step: &Step) -> bool {
         step.effect(&self.keys).is_some_and(|effect| effect != Effect::Deleted)
@@ -99,7 +110,7 @@ impl Profile {
         let kind =
             self.keys.iter().position(|it| it == key).and_then(|index| self.kinds.get(index));
         let is_queue = kind.is_none_or(|kind| ["list", "stream", "zset"].contains(&kind.as_str()));
-        !is_queue && !self.ends_by_clock
+        !is_queue && self.is_ttl_the_lease
     }
 
     /// Whether the lock is one string, so that any change of it concerns its holder.

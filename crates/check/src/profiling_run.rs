@@ -175,6 +175,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
         has_timestamps: !times.is_empty(),
         ends_by_clock: needs_clock && ttl.is_some_and(|ttl| ttl <= TTL_MAX),
         setup_commands: history.setup_commands,
+        is_ttl_the_lease: key_ttl == ttl,
         has_token: history.token.is_some(),
         acquire,
         release,

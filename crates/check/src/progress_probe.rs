@@ -59,11 +59,16 @@ pub(crate) async fn after_release(
             "a worker ran for longer than its TTL, which may be why it did not release the lock",
         );
     }
+    if waiters.iter().any(|it| it.process.is_stopped() || it.get(History::phase) == Phase::Work) {
+        return inconclusive("a waiter stalled, and may have been first in line");
+    }
     let name = refused.name();
     let is_contended = case.histories().iter().any(|it| {
         it.name != name && !case.profile.is_winning(&it.steps) && it.steps.iter().any(Step::mutates)
     });
     let has_released = holders.iter().any(|it| it.steps_in(Phase::Release).next().is_some());
+    let mut release_steps = holders.iter().flat_map(|it| it.steps_in(Phase::Release));
+    let marks_as_done = release_steps.any(|step| step.stores(&case.profile.keys));
     let (trial, cause, fix) = match (is_contended, has_released) {
         (true, true) => (
             Trial::Handover,
@@ -71,10 +76,10 @@ pub(crate) async fn after_release(
             "Undo a failed or abandoned attempt, or make the attempt one atomic command that \
              changes nothing if it fails.",
         ),
-        (false, true) => {
+        (false, true) if !marks_as_done => {
             (Trial::Release, "its release did not free the lock", Trial::Release.fix())
         }
-        (_, false) => (Trial::Release, "it left its key", RUN_ONCE_HINT),
+        _ => (Trial::Release, "it left its key", RUN_ONCE_HINT),
     };
     let detail = format!("the holder finished, but {cause}, so {name} could not acquire the lock");
     Ok(Progress::Blocked(Violation::new(trial, detail, fix, Instant::now())))
@@ -186,6 +191,11 @@ async fn probe(
                 it.entered.is_some() || it.has_ended() || it.steps.iter().any(has_repaired)
             };
             contender.within(case.args.patience, is_done).await?;
+        }
+        if contender.get(|it| case.profile.abandoned_grant(it).is_some()) {
+            return inconclusive(
+                "a worker acquired the lock, but did not enter its critical section",
+            );
         }
         if contender.get(|it| it.entered.is_none()) {
             for worker in entered.iter().chain([&contender]) {

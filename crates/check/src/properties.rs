@@ -174,6 +174,10 @@ impl<'a> Record<'a> {
                 steps.filter(|step| step.finished() > holder.granted()).all(Step::is_blind)
             };
             let taker = self.foreign_changes(holder, last.granted()).next();
+            let has_own_entry = last.grant.is_some_and(|step| step.stores(&self.profile.keys));
+            if taker.is_none() && !has_own_entry && !self.uses_clock() {
+                return false;
+            }
             if self.holders_max == 1
                 && holder.grant.is_some()
                 && taker.is_some_and(|(worker, _)| is_blind(worker))

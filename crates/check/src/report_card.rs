@@ -84,6 +84,10 @@ impl ReportCard<'_> {
                 list(&mistakes)
             ),
         };
+        let found = self.search.findings.keys().filter(|trial| !self.outcomes.contains_key(trial));
+        if let unselected @ [_, ..] = &found.copied().collect::<Vec<_>>()[..] {
+            answer += &format!(" Outside --only, it has a mistake: {}.", list(unselected));
+        }
         if self.search.is_cut_short {
             answer += " The other trials were skipped, because they depend on this.";
         }
@@ -114,10 +118,21 @@ impl ReportCard<'_> {
                 seconds(self.args.patience)
             ));
         }
+        let work_time = self.profile.work_time(self.args.patience);
+        let is_work_short = self.profile.ttl.is_some_and(|ttl| work_time < ttl);
+        if is_work_short
+            && !self.search.has_renewal
+            && self.search.schedules_of(Trial::LateRenewal) > 0
+        {
+            gaps.push(format!(
+                "a renewal after more than {} would not be seen (lower the TTL)",
+                seconds(work_time)
+            ));
+        }
         if gaps.is_empty() { String::new() } else { format!(", but {}", gaps.join(", and ")) }
     }
 
-    /// A sentence on the faults under which the lock lets too many workers write.
+    /// The faults under which the lock lets too many workers write, and those without a result.
     fn weaknesses(&self) -> String {
         let fails = |trials: &[Trial]| {
             let verdicts = trials.iter().filter_map(|trial| self.outcomes.get(trial));
@@ -144,6 +159,13 @@ impl ReportCard<'_> {
                 format!(" It does not withstand {} or {last}.", others.join(", "))
             }
         };
+        if self.search.undecided.iter().any(|action| action.is_redis_fault()) {
+            let patience = seconds(self.args.patience);
+            text += &format!(
+                " Its client waits for Redis longer than {patience}, so its timeout was not \
+                 tested (--patience)."
+            );
+        }
         if !unknown.is_empty() {
             text += &format!(
                 " {} not measured.",
@@ -301,11 +323,6 @@ impl ReportCard<'_> {
         let ttl = ttl.map_or("none".to_owned(), seconds);
         let skipped = Trial::value_variants().iter().filter(|it| !self.outcomes.contains_key(it));
         let skipped: String = skipped.map(|trial| format!("`{trial}`, ")).collect();
-        let mut unseen = String::new();
-        if self.search.undecided.iter().any(|action| action.is_redis_fault()) {
-            unseen =
-                format!("an outage of more than {} (--patience), ", seconds(self.args.patience));
-        }
         let rows = [
             ("Command", self.args.command_line()),
             ("Key", keys.collect::<Vec<_>>().join(", ")),
@@ -313,7 +330,7 @@ impl ReportCard<'_> {
             ("Acquire", acquire),
             ("Release", release),
             ("Schedules", self.coverage()),
-            ("Not checked", skipped + &unseen + NOT_CHECKED),
+            ("Not checked", skipped + NOT_CHECKED),
         ];
         let rows = rows.map(|(name, value)| vec![name.to_owned(), value]).to_vec();
         let mut part = Part::new("Scope");

@@ -1,17 +1,21 @@
 //! Runs one schedule on a private Redis, and judges it.
 
-use tokio::time::Duration;
+use tokio::time::{self, Duration};
 
 use crate::{
     deviations::{self, Action, Candidate, Plan},
+    lock_profile::{TTL_MAX, TTL_MIN},
     progress_probe::{self, FreeStates, Progress},
     properties::{Record, Violation},
     scheduled_workers::ScheduledWorkers,
     scheduler,
-    trial::{Measured, Trial, inconclusive},
+    trial::{Measured, Trial, inconclusive, seconds},
     trial_run::{Case, Context},
     worker_history::{History, Phase},
 };
+
+/// How many of the longest waits a run may take.
+const WAITS_MAX: u32 = 6;
 
 /// What one run of a schedule showed.
 #[derive(Default)]
@@ -39,7 +43,11 @@ pub(crate) struct Run {
 pub(crate) async fn run(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
     let mut case = Case::start(context, true).await?;
     case.keeps_cpu = true;
-    let run = run_in(&mut case, plan, free).await?;
+    // Each wait has a deadline, but a worker that keeps sending can chain any number of them.
+    let limit = (context.args.timeout() + TTL_MAX) * WAITS_MAX;
+    let run = time::timeout(limit, run_in(&mut case, plan, free)).await;
+    let run = run
+        .or_else(|_| inconclusive(format!("a schedule did not end within {}", seconds(limit))))??;
     case.recycle().await;
     Ok(run)
 }
@@ -71,6 +79,12 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
         Action::Expire | Action::Crash => case.profile.ends_by_clock,
         _ => action.needs_patience() || *action == Action::WorkLong,
     });
+    // A client with a timer gives up on a command that was held, although Redis then executes it.
+    let has_timed_out = |it: &History| {
+        let step = case.profile.abandoned_grant(it);
+        step.is_some_and(|step| step.finished() - step.arrived >= TTL_MIN)
+    };
+    let is_clean = is_clean && !workers.iter().any(has_timed_out);
     let has_renewal =
         |it: &History| it.steps_in(Phase::Work).any(|step| case.profile.is_renewal(step));
     let mut run = Run {
@@ -117,7 +131,8 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
     if run.violation.is_some() || run.reversed_tokens.is_some() {
         run.workers = case.histories();
     }
-    if run.violation.is_none() {
+    // After a wait without a result, the run shows only what quicker runs show too.
+    if run.violation.is_none() && run.undecided.is_empty() {
         run.branches = deviations::branches(plan, &trace, &facts, case.args.once);
     }
     Ok(run)

@@ -67,6 +67,8 @@ pub(crate) struct ScheduledWorkers<'a, 'c> {
     slots: Vec<Slot>,
     /// The last event after which a waiter may get another reply.
     changed_at: Instant,
+    /// When the last step was taken. A waiter that only sends pings must not prolong the run.
+    stepped_at: Instant,
     /// Whether there has been no fault, crash or expiry.
     pub is_clean: bool,
     /// One per step of the trace.
@@ -94,6 +96,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
             case,
             slots,
             changed_at,
+            stepped_at: changed_at,
             is_clean: true,
             facts: Vec::new(),
             undecided: Vec::new(),
@@ -389,6 +392,7 @@ impl System for ScheduledWorkers<'_, '_> {
             }
         }
         self.facts.push(facts);
+        self.stepped_at = Instant::now();
         Ok(())
     }
 
@@ -448,7 +452,7 @@ impl System for ScheduledWorkers<'_, '_> {
         } else {
             self.case.profile.work_time(timeout).mul_f64(1.25)
         };
-        let deadline = Instant::now() + limit;
+        let deadline = self.stepped_at.max(self.changed_at) + OTHER_SLEEP + limit;
         while Instant::now() < deadline {
             let mut sleepers = Vec::new();
             for &actor in actors {

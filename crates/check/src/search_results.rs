@@ -41,7 +41,7 @@ pub(crate) struct SearchResults {
     pub has_stuck_waiter: bool,
     /// A run in which a stale holder got the higher fencing token.
     pub reversed_tokens: Option<Run>,
-    has_renewal: bool,
+    pub has_renewal: bool,
     /// The longest that a crash blocks others.
     blocks_for: Duration,
 }

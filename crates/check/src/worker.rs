@@ -23,8 +23,6 @@ use crate::{
 use locklab_embedded::redis::RedisSpec;
 use locklab_locks::token::OwnerToken;
 
-/// How long a worker has for anything that it must do, unless `--patience` is longer.
-const TIMEOUT: Duration = Duration::from_secs(15);
 /// How often a refused worker must repeat a command to show that it is retrying.
 const REPEATS: usize = 2;
 /// How often the state of a silent worker's process is sampled.
@@ -77,7 +75,7 @@ impl Worker {
             let program = args.command.first().cloned().unwrap_or_default();
             Inconclusive(format!("cannot start {program:?}: {error}"))
         })?;
-        Ok(Self { history, process, timeout: args.patience.max(TIMEOUT), servers: servers.into() })
+        Ok(Self { history, process, timeout: args.timeout(), servers: servers.into() })
     }
 
     pub(crate) fn name(&self) -> char {
@@ -230,8 +228,7 @@ fn attempt(history: &History, profile: &Profile, is_asleep: bool) -> Option<Atte
     }
     let steps = profile.executed(history.steps_in(Phase::Acquire));
     if history.has_ended() {
-        let last_effect = steps.iter().rev().find_map(|step| step.effect(&profile.keys));
-        let is_abandoned = last_effect == Some(Effect::Created);
+        let is_abandoned = profile.abandoned_grant(history).is_some();
         let attempt = if is_abandoned { Attempt::Abandoned } else { Attempt::Excluded };
         return history.steps.iter().any(Step::was_executed).then_some(attempt);
     }

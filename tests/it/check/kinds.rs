@@ -37,9 +37,11 @@ async fn a_semaphore_passes_only_with_its_number_of_holders() {
 async fn a_run_once_guard_passes_only_with_its_flag() {
     let (code, _, report) = search("runs_once", &["--once"]).await;
     assert_eq!(code, 0, "{report}");
-    let (_, failed, report) = search("runs_once", &[]).await;
-    assert_eq!(failed, ["release"], "{report}");
-    assert!(report.contains("check it with --once"), "{report}");
+    for guard in ["runs_once", "marks_as_done"] {
+        let (_, failed, report) = search(guard, &[]).await;
+        assert_eq!(failed, ["release"], "{report}");
+        assert!(report.contains("check it with --once"), "{report}");
+    }
 }
 
 #[tokio::test]

@@ -51,7 +51,7 @@ async fn checking_the_lease_does_not_stop_a_late_write() {
 #[ignore = "slow"]
 async fn a_pause_reaches_a_renewing_worker_behind_wrappers() {
     let wrapper = ["sh", "-c", "timeout 100 \"$@\"; exit", "sh"].map(str::to_owned);
-    let worker = [wrapper.to_vec(), handwritten("renews", 2_000)].concat();
+    let worker = [wrapper.to_vec(), handwritten("renews", 5_000)].concat();
     assert_verdicts(&worker, &[("slow", "holds"), ("pause", "lost_update")]).await;
 }
 

@@ -109,6 +109,7 @@ correct! {
     renewing_by_token_passes: "renews",
     reconnecting_forever_passes: "reconnects_forever",
     exhaustive_waiting_for_a_resp2_message_passes: "waits_for_message 2",
+    exhaustive_pinging_while_waiting_passes: "pings_while_subscribed",
     exhaustive_polling_passes: "waits_forever",
     exhaustive_spinning_passes: "spins",
     exhaustive_a_transactional_release_passes: "watch_multi",
