@@ -25,6 +25,8 @@ const REFUSED_SLEEP: Duration = Duration::from_millis(200);
 const OTHER_SLEEP: Duration = Duration::from_millis(1_500);
 /// A worker whose step is held for this long is stopped, so that its client does not time out.
 const FREEZE_AFTER: Duration = Duration::from_millis(100);
+/// The most time that stalls add to a wait. A worker that spins looks stalled too.
+const STALLS_MAX: Duration = Duration::from_secs(12);
 /// How many further tries a waiter gets when no other worker can run.
 const EXTRA_TRIES: usize = 3;
 /// A command that arrives this long after an HTTP call was sent because of that call's timeout.
@@ -60,6 +62,18 @@ struct Slot {
     /// How long its process has slept since it last sent something.
     asleep: Duration,
     last_sent: Option<Instant>,
+    /// For how long it was stopped or waited for a core, up to [`STALLS_MAX`].
+    stalled: Duration,
+}
+
+impl Slot {
+    /// Gives a stalled worker more time, so that a slow machine sees as much as a fast one.
+    fn make_up_for(&mut self, stall: Duration) {
+        let stall = stall.min(STALLS_MAX - self.stalled);
+        self.stalled += stall;
+        self.patience = self.patience.map(|(action, until)| (action, until + stall));
+        self.works_until = self.works_until.map(|until| until + stall);
+    }
 }
 
 pub(crate) struct ScheduledWorkers<'a, 'c> {
@@ -233,6 +247,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
             (it.last_sent, it.steps.len(), it.called_read, it.called_write, it.exited, it.open)
         };
         let before = worker.get(events);
+        let sampled_at = Instant::now();
         let has_acted = worker.within(SAMPLE_INTERVAL, |it| events(it) != before).await?;
         let slot = &mut self.slots[actor];
         if has_acted || slot.last_sent != Some(before.0) {
@@ -240,6 +255,8 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
             slot.asleep = Duration::ZERO;
         } else if worker.process.is_asleep() {
             slot.asleep += SAMPLE_INTERVAL;
+        } else {
+            slot.make_up_for(sampled_at.elapsed());
         }
         if slot.asleep >= 2 * SAMPLE_INTERVAL || slot.patience.is_some() && before.1 > 1 {
             self.case.yield_cpu();
