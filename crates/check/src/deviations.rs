@@ -108,6 +108,8 @@ pub(crate) struct StepFacts {
     pub reply: Option<ReplyKind>,
     pub mutates: bool,
     pub is_lock_command: bool,
+    /// Whether a timer sent it while the worker was kept waiting. Another run may not have it.
+    pub is_incidental: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -233,6 +235,9 @@ pub(crate) fn branches(
         }
         let progress = &mut workers[step.actor];
         let point = Point { plan, trace, index, label: &step.label, facts, progress, is_run_once };
+        if facts.is_incidental {
+            continue;
+        }
         if step.occurrence < OCCURRENCES_MAX {
             candidates.extend(point.moves().into_iter().flat_map(|it| point.candidates(it)));
             candidates.extend(point.probe());
