@@ -105,9 +105,11 @@ impl SearchResults {
                  timing or on chance",
             );
         }
-        if let Some(reason) =
-            coverage.missed.first().filter(|_| coverage.missed.len() as u64 * 4 > coverage.ran)
-        {
+        // A step that depended on timing may not come again. The first line counts such schedules.
+        let needs_own_schedule = trial != Trial::EarlyRelease;
+        let is_unmeasured =
+            needs_own_schedule && !coverage.is_tested || self.missed() > self.schedules();
+        if let Some(reason) = coverage.missed.first().filter(|_| is_unmeasured) {
             return Verdict::NotMeasured.because(reason);
         }
         let left_out =
@@ -118,7 +120,6 @@ impl SearchResults {
         if let Some(reason) = self.inapplicable(trial, args, profile) {
             return Verdict::NotApplicable.because(reason);
         }
-        let needs_own_schedule = trial != Trial::EarlyRelease;
         if needs_own_schedule && !coverage.is_tested {
             return Verdict::NotMeasured.because(match trial {
                 _ if coverage.ran == 0 => "the search did not get that far",
