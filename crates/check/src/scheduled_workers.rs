@@ -16,7 +16,7 @@ use crate::{
     trial::{Inconclusive, Measured, inconclusive},
     trial_run::Case,
     worker::{SAMPLE_INTERVAL, Worker},
-    worker_history::{Delivery, Fault, History, Phase, Step},
+    worker_history::{Delivery, Fault, History, Phase, ReplyKind, Step},
 };
 
 /// A refused worker that sleeps for this long is waiting for the lock.
@@ -181,7 +181,8 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         if last.name.starts_with("WAIT") && !last.is_settled {
             return None;
         }
-        if history.phase() != Phase::Acquire || !(last.was_executed() || last.is_blocking) {
+        let is_answered = last.was_executed() && last.reply_kind() != ReplyKind::Missing;
+        if history.phase() != Phase::Acquire || !(is_answered || last.is_blocking) {
             return (!self.is_clean).then_some(OTHER_SLEEP);
         }
         (!self.case.profile.is_winning(&history.steps)).then_some(REFUSED_SLEEP)
