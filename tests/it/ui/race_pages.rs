@@ -79,6 +79,8 @@ async fn race_page_shows_an_oversell() {
     assert_eq!([&frame[0], &frame[2]], ["Pause", "Play"], "{frame}");
     assert!(frame[1].as_str().unwrap().contains("s: "), "{frame}");
     let slider = page.find(By::Css(".player input")).await.unwrap();
+    // One frame may leave the slider at 0, where Home would change nothing.
+    slider.send_keys(Key::End).await.unwrap();
     slider.send_keys(Key::Home).await.unwrap();
     assert!(caption().await.starts_with("0 ms: "), "{}", caption().await);
     let hidden = "return [...document.querySelectorAll('.large g[data-after-ns]')]\
