@@ -40,6 +40,7 @@ use tokio_util::sync::CancellationToken;
 use crate::support::{
     backends::Backends,
     etcd_server::Etcd,
+    locklab_server::until,
     redis_server::{Redis, voters},
     sql_servers::{MySql, Postgres},
     timeouts::BACKEND_TIMEOUT,
@@ -245,8 +246,15 @@ impl LockHarness {
     /// How many of the products are locked after that.
     pub async fn count_leaked(&mut self, products: Vec<Product>) -> usize {
         self.flush().await;
+        // A database frees the locks of a closed session a moment later. They never expire.
+        let is_session_lock =
+            matches!(self.strategy.row().backend, Backend::Postgres | Backend::MySql);
         let mut locked = 0;
         for product in products {
+            if is_session_lock {
+                let is_free = async || !self.backends.is_locked(product.as_str()).await;
+                until("the closed session's lock is free", is_free).await;
+            }
             match self.acquire(&product).await {
                 Some(lease) => assert_eq!(lease.release().await, ReleaseOutcome::Released),
                 None => locked += 1,
