@@ -105,7 +105,9 @@ async fn exhaustive_libraries_with_unusual_protocols_can_be_checked() {
     ] {
         let worker =
             [PYTHON, &format!("{ROOT}/tests/check/libraries.py"), library].map(str::to_owned);
-        let results = results("race,crash,late-release", &["--budget=30"], &worker).await;
+        // Without a TTL, no release can be late.
+        let trials = if library == "huey" { "race,crash" } else { "race,crash,late-release" };
+        let results = results(trials, &["--budget=30"], &worker).await;
         assert_eq!(with_verdicts(&results, &["fail"]), mistakes, "{library}: {results:#?}");
     }
 }
