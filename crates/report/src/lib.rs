@@ -3,6 +3,8 @@
 mod export;
 mod headline;
 pub mod html;
+mod ids;
+mod json;
 pub mod picture;
 mod plural;
 pub mod provenance;
@@ -21,8 +23,6 @@ mod word_wrap;
 
 use std::collections::BTreeMap;
 
-use serde::Serialize;
-
 use self::subject::Subject;
 pub use self::{
     headline::{Headline, called},
@@ -40,7 +40,7 @@ pub use self::{
 use locklab_shop::{backends::version::ServerVersion, measure::revision};
 
 /// The results of a scenario.
-#[derive(Debug, Serialize)]
+#[derive(Debug)]
 pub struct Report {
     /// The name of the scenario.
     pub scenario: &'static str,
@@ -58,10 +58,8 @@ pub struct Report {
     pub servers: Vec<ServerVersion>,
     /// The answer to the user's question, in a sentence. `None` if the lock outcomes are the
     /// answer.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub answer: Option<String>,
     /// Every purchase, in scenarios that race buyers.
-    #[serde(flatten)]
     pub runs: Runs,
     /// The parts of the scenario, in the order in which they ran.
     pub parts: Vec<Part>,

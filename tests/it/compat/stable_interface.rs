@@ -1,12 +1,15 @@
 //! The stable interface, recorded in `tests/promises.txt`: flags with their variables and defaults,
-//! parameters, response members, metrics and make targets. None of it may be removed.
+//! parameters, response members, report ids, metrics and make targets. None of it may be removed.
 
 use std::{collections::BTreeSet, fs};
 
 use locklab::{http, program};
 use serde_json::Value;
 
-use crate::support::repository;
+use crate::support::{
+    report_ids::{self, Declaration},
+    repository,
+};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises.txt");
 
@@ -49,6 +52,35 @@ fn interface() -> Vec<String> {
     entries
 }
 
+/// The ids in reports, with the names of figures and columns. Titles and claims may be reworded.
+fn reports() -> impl Iterator<Item = String> {
+    report_ids::declarations().into_iter().map(|Declaration { command, kind, id, pattern }| {
+        let name = if matches!(&*kind, "figure" | "column" | "value") { &*pattern } else { "" };
+        format!("report {command} {kind} {id} {name}")
+    })
+}
+
+/// `assert_ids` sees only the reports that tests produce. This also covers rare checks.
+#[test]
+fn every_report_id_matches_a_text_in_the_code() {
+    let mut code = String::new();
+    for (path, text) in repository::files("crates", "rs") {
+        if !path.ends_with("tests.rs") {
+            let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
+            // Joins the lines of string literals.
+            code.extend(text.split("\\\n").map(str::trim_start));
+        }
+    }
+    let mut stale = report_ids::declarations();
+    stale.retain(|it| {
+        let literals = it.pattern.split(['{', '}']).step_by(2);
+        !literals.map(|it| it.trim_matches([' ', ',', ':'])).all(|it| code.contains(it))
+    });
+    let stale: Vec<String> =
+        stale.iter().map(|it| format!("{} {} = {}", it.kind, it.id, it.pattern)).collect();
+    assert!(stale.is_empty(), "update these patterns in {}: {stale:#?}", report_ids::PATH);
+}
+
 #[test]
 fn public_interface_stays_backward_compatible() {
     let metrics = repository::read("docs/metrics.md");
@@ -61,7 +93,7 @@ fn public_interface_stays_backward_compatible() {
     let targets = make.lines().filter_map(|line| line.split_once(':'));
     let is_target = |name: &&str| name.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
     let targets = targets.map(|(name, _)| name).filter(is_target).map(|it| format!("make {it}"));
-    let now = flags().chain(interface()).chain(metrics).chain(targets);
+    let now = flags().chain(interface()).chain(reports()).chain(metrics).chain(targets);
     let now: BTreeSet<String> = now.map(|line| line.trim_end().to_owned()).collect();
     let file = fs::read_to_string(PATH).unwrap_or_default();
     let promised: BTreeSet<String> = file.lines().map(str::to_owned).collect();

@@ -15,7 +15,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::task;
 
-use crate::support::timeouts::timeout_variables;
+use crate::support::{report_ids::assert_ids, timeouts::timeout_variables};
 
 /// The log of all retries, which CI prints at its end.
 const RETRY_LOG: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/retries.txt");
@@ -143,10 +143,11 @@ pub fn usage_error(arguments: &[&str]) -> String {
     stderr
 }
 
-/// The exit code and the report.
+/// The exit code and the report, which must have all its ids.
 pub fn read(output: &Output) -> (i32, Value) {
     let report = serde_json::from_slice(&output.stdout);
     let report = report.unwrap_or_else(|_| panic!("{}", text(&output.stderr)));
+    assert_ids(&report);
     (output.status.code().unwrap(), report)
 }
 

@@ -35,6 +35,7 @@ pub mod redis_cluster;
 pub mod redis_monitor;
 pub mod redis_server;
 pub mod redlock_nodes;
+pub mod report_ids;
 pub mod repository;
 pub mod sample_report;
 pub mod server_pool;
