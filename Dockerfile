@@ -24,7 +24,7 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/target,sharing=locked \
     set -eu; \
     out="/target/$(uname -m)"; \
-    touch src/*.rs crates/*/src/lib.rs; \
+    find . -type f -exec touch {} +; \
     cargo build --profile dist --locked --bin locklab --target-dir "$out"; \
     install -D "$out/dist/locklab" /out/locklab
 

@@ -2,6 +2,7 @@
 
 mod benches;
 mod compose;
+mod dockerfile;
 mod docs;
 mod documented_redis_commands;
 mod metrics_document;
