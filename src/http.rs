@@ -22,7 +22,7 @@ use axum::{
     Router,
     extract::{Request, State},
     http::{HeaderValue, Method, StatusCode, header},
-    response::{IntoResponse, Response},
+    response::{IntoResponse, Redirect, Response},
 };
 use futures_util::FutureExt;
 use hyper::service::Service as _;
@@ -279,9 +279,15 @@ fn handle(app: &Arc<App>, routes: &Routes, request: Request) -> impl Future<Outp
     routes.call(request).map(IntoResponse::into_response).right_future()
 }
 
-async fn not_found(request: Request) -> Problem {
-    let path = request::params::shorten(request.uri().path());
-    Problem::no_route(&path, closest_route(&path).as_deref(), &ROUTES)
+async fn not_found(request: Request) -> Response {
+    let uri = request.uri();
+    if uri.path() == "/docs" {
+        let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
+        // Relative, because a proxy may serve Locklab below a path.
+        return Redirect::permanent(&format!("docs/{query}")).into_response();
+    }
+    let path = request::params::shorten(uri.path());
+    Problem::no_route(&path, closest_route(&path).as_deref(), &ROUTES).into_response()
 }
 
 /// The path that a client most likely meant. Corrects the first segment that resembles a route, and

@@ -21,6 +21,9 @@ use crate::http::{
     ui::{Page, assets},
 };
 
+/// The longest search query, in characters. A search runs on the thread that serves purchases.
+const QUERY_MAX: usize = 200;
+
 /// A page of the manual.
 struct ManualPage {
     name: &'static str,
@@ -128,11 +131,18 @@ const REDIRECTS: &[(&str, &str)] = &[
 pub async fn contents(RawQuery(query): RawQuery) -> Page {
     let given = pairs(query.unwrap_or_default().as_bytes());
     let query = given.iter().find(|(name, _)| name == "q").map_or("", |(_, words)| words.trim());
+    let cut = query.char_indices().nth(QUERY_MAX).map(|(index, _)| index);
+    let query = &query[..cut.unwrap_or(query.len())];
     if query.is_empty() {
         return layout("Documentation", None, query, &index());
     }
     let results = search::results(query, pages().map(|page| (page.name, page.document())));
-    layout("Search", None, query, &html! { h1 { "Search results" } (results) })
+    let article = html! {
+        h1 { "Search results" }
+        @if cut.is_some() { p.seen { "The query was cut to " (QUERY_MAX) " characters." } }
+        (results)
+    };
+    layout("Search", None, query, &article)
 }
 
 /// Returns a page of the documentation.
@@ -204,7 +214,7 @@ fn layout(title: &str, current: Option<&ManualPage>, query: &str, article: &Mark
                 form.search role="search" action="/docs/" {
                     input type="search" name="q" value=(query) placeholder="Search the docs"
                         aria-label="Search the docs" aria-keyshortcuts="/ Control+K"
-                        autocomplete="off";
+                        autocomplete="off" maxlength=(QUERY_MAX);
                     kbd aria-hidden="true" { "/" }
                     div.popup {}
                 }

@@ -101,6 +101,26 @@ async fn search_works_without_javascript() {
 }
 
 #[tokio::test]
+async fn a_long_query_is_cut() {
+    let server = Server::start(&[]);
+    for (length, is_cut) in [(200, false), (201, true), (5_000, true)] {
+        let page = html(&server, &format!("/docs/?q={}", "é".repeat(length))).await;
+        assert!(page.contains(&format!("value=\"{}\"", "é".repeat(200))), "{length}");
+        assert_eq!(page.contains("was cut to 200 characters"), is_cut, "{length}");
+    }
+}
+
+#[tokio::test]
+async fn the_index_is_found_without_its_slash() {
+    let server = Server::start(&[]);
+    for (path, location) in [("/docs", "docs/"), ("/docs?q=a+b", "docs/?q=a+b")] {
+        let reply = server.request(Method::GET, path).send().await.unwrap();
+        assert_eq!(reply.status(), 308, "{path}");
+        assert_eq!(reply.headers()["location"], location);
+    }
+}
+
+#[tokio::test]
 #[ignore = "slow"]
 async fn search_and_copy_work_by_keyboard() {
     let browser = Browser::start().await;
