@@ -24,7 +24,7 @@ pub enum ServerError {
         source: io::Error,
     },
     /// The lab could not be opened.
-    #[error(transparent)]
+    #[error("{0}{alternative}", alternative = alternative(.0))]
     Lab(#[from] LabError),
     /// Several servers should share the port, which works on Linux only.
     #[error(
@@ -51,6 +51,14 @@ pub enum ServerError {
     /// Another system call failed.
     #[error("{0}. Check the current user's permissions (`id`) and resource limits (`ulimit -a`)")]
     System(#[from] io::Error),
+}
+
+/// Of the embedded servers, only the Redis of the stock keeps a lab from opening.
+fn alternative(error: &LabError) -> &'static str {
+    match error {
+        LabError::Embedded(_) => ". To use a running server instead, set --redis-url (REDIS_URL)",
+        _ => "",
+    }
 }
 
 impl ServerError {

@@ -162,6 +162,10 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_EMBED", value_delimiter = ',')]
     embed: Vec<Embed>,
 
+    /// Whether a scenario has replaced the user's servers with its own.
+    #[arg(skip)]
+    has_scenario_servers: bool,
+
     /// Connection and response timeout for Redis (default unit: ms)
     #[arg(long, env = "LOCKLAB_COMMAND_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
@@ -269,6 +273,13 @@ impl Config {
         self.embed.contains(&Embed::All) || self.embed.contains(&embed)
     }
 
+    /// Whether flags such as `--redis-url` have an effect, so that a message may advise them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn uses_url_flags(&self) -> bool {
+        !self.has_scenario_servers
+    }
+
     /// Whether this backend is embedded while Redis is not. Its fencing tokens then restart with
     /// each start, while Redis remembers the highest one.
     #[must_use]
@@ -341,6 +352,7 @@ impl Config {
             urls.iter().flat_map(|urls| urls.0.split(',')).map(|url| Secret(url.into())).collect()
         };
         Self {
+            has_scenario_servers: true,
             redis_url: named(Backend::Redis),
             redlock_urls: each(Backend::Redlock),
             etcd_endpoints: each(Backend::Etcd),

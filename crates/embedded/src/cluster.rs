@@ -22,8 +22,7 @@ const SLOTS: usize = 16_384;
 /// failover would lose its last writes.
 const NODE_TIMEOUT_MS: &str = "5000";
 
-const TOO_OLD: &str = "an embedded Redis Cluster needs Redis 7.0 or later. Upgrade Redis, or set \
-    --redis-url (REDIS_URL) to an existing cluster";
+const TOO_OLD: &str = "an embedded Redis Cluster needs Redis 7.0 or later. Upgrade Redis";
 
 /// Starts the nodes on free loopback ports, and makes them a cluster. Returns the primaries first.
 ///

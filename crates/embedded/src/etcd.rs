@@ -15,8 +15,8 @@ const PROGRAM: &str = "etcd";
 /// The name of the user of an embedded cluster, and of the role with its rights.
 const USER: &str = "locklab";
 
-const MISSING: &str = "etcd is not installed. Set --etcd-endpoints (ETCD_ENDPOINTS), or install it \
-    (Debian, Ubuntu: apt-get install etcd-server; macOS: brew install etcd)";
+const MISSING: &str = "etcd is not installed. Install it (Debian, Ubuntu: apt-get install \
+    etcd-server; macOS: brew install etcd)";
 
 /// Starts a cluster of `members` members on free loopback ports, in temporary folders, and waits
 /// until every member answers.

@@ -54,7 +54,8 @@ const ERROR_KEYWORDS: [&str; 2] = ["error", "exception"];
 /// How many output lines are reported: of errors, and from the tail.
 const LOG_LINES: usize = 5;
 
-/// Why an embedded server could not be started.
+/// Why an embedded server could not be started. No message names a flag: only the caller knows
+/// whether an external server can take its place.
 #[derive(Debug, thiserror::Error)]
 pub enum EmbeddedError {
     /// No program for this kind of server is installed. Explains how to install one.
@@ -63,7 +64,7 @@ pub enum EmbeddedError {
     /// The operating system refused to start the program.
     #[error(
         "could not start {program}: {source}. Check that you can run that program yourself, and \
-         that the temporary directory has free space. Alternatively, connect to a running server"
+         that the temporary directory has free space"
     )]
     Start {
         /// The program that was to be started.
@@ -73,7 +74,7 @@ pub enum EmbeddedError {
     },
     /// The program ended, or did not answer in time.
     #[error(
-        "{program} {} on port {port}, and logged {}. Fix the cause, or connect to a running server",
+        "{program} {} on port {port}, and logged {}. Fix the cause, and try again",
         describe_failure(*has_ended),
         log_or_nothing(log)
     )]

@@ -29,12 +29,11 @@ const MARIADB_HELPER: &str = "my_print_defaults";
 /// MariaDB and MySQL run as root only if configured to. Their packages create this user.
 const SYSTEM_USER: &str = "mysql";
 
-const MISSING: &str = "MySQL or MariaDB is not installed. Set --mysql-url (MYSQL_URL), or install \
-    one (Debian, Ubuntu: apt-get install mariadb-server-core mariadb-client-core; macOS: brew \
-    install mariadb)";
-const NO_HELPER: &str = "MariaDB is installed without my_print_defaults, which mariadb-install-db \
-    needs. Set --mysql-url (MYSQL_URL), or install my_print_defaults (Debian, Ubuntu: apt-get \
+const MISSING: &str = "MySQL or MariaDB is not installed. Install one (Debian, Ubuntu: apt-get \
     install mariadb-server-core mariadb-client-core; macOS: brew install mariadb)";
+const NO_HELPER: &str = "MariaDB is installed without my_print_defaults, which mariadb-install-db \
+    needs. Install my_print_defaults (Debian, Ubuntu: apt-get install mariadb-server-core \
+    mariadb-client-core; macOS: brew install mariadb)";
 
 /// `$0` is the data folder, `$1` the command that fills it, and the rest is the server's command.
 ///

@@ -43,10 +43,10 @@ const VERSIONS: [(&str, &str); 4] = [
 /// PostgreSQL refuses to run as root. Its package creates this user.
 const SYSTEM_USER: &str = "postgres";
 
-const MISSING: &str = "PostgreSQL is not installed. Set --postgres-url (POSTGRES_URL), or install \
-    it (Debian, Ubuntu: apt-get install postgresql; macOS: brew install postgresql)";
+const MISSING: &str = "PostgreSQL is not installed. Install it (Debian, Ubuntu: apt-get install \
+    postgresql; macOS: brew install postgresql)";
 const NO_USER: &str = "PostgreSQL cannot run as root, and there is no postgres user to run it. Run \
-    locklab as another user, or set --postgres-url (POSTGRES_URL)";
+    locklab as another user";
 
 /// `$0` is the data folder, `$1` the program that creates it, and the rest the server's command.
 ///

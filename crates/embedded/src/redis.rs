@@ -29,8 +29,8 @@ const CONFIG: &str = "redis.conf";
 /// The name of the Unix socket.
 const SOCKET: &str = "redis.sock";
 
-const MISSING: &str = "Redis is not installed. Set --redis-url (REDIS_URL), or install it (Debian, \
-    Ubuntu: apt-get install redis-server; macOS: brew install redis)";
+const MISSING: &str = "Redis is not installed. Install it (Debian, Ubuntu: apt-get install \
+    redis-server; macOS: brew install redis)";
 
 /// The address and the password of an embedded Redis, and how it is started.
 #[derive(Clone)]

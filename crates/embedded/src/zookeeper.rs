@@ -27,8 +27,8 @@ const CLASS: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 /// ZooKeeper's unit of time, in ms. A session lasts for 2 to 20 of them.
 const TICK_TIME: u32 = 500;
 
-const MISSING: &str = "ZooKeeper is not installed. Set --zookeeper-hosts (ZOOKEEPER_HOSTS), or \
-    install it (Debian, Ubuntu: apt-get install zookeeper default-jre-headless)";
+const MISSING: &str = "ZooKeeper is not installed. Install it (Debian, Ubuntu: apt-get install \
+    zookeeper default-jre-headless)";
 
 /// Starts an ensemble of `servers` servers on free loopback ports, in temporary folders, and waits
 /// until every one serves. A single server starts faster, because it has no leader to elect.

@@ -81,10 +81,18 @@ impl Endpoint {
     }
 }
 
-/// The address of embedded servers, or why they did not start, which is logged.
-fn started(started: Result<Endpoint, EmbeddedError>) -> Result<Endpoint, String> {
+/// The address of embedded servers, or why they did not start, which is logged. `flag` selects
+/// external servers instead.
+fn started(
+    config: &Config,
+    flag: &str,
+    started: Result<Endpoint, EmbeddedError>,
+) -> Result<Endpoint, String> {
     started.map_err(|error| {
-        let reason = error.to_string();
+        let reason = match config.uses_url_flags() {
+            true => format!("{error}. To use a running server instead, set {flag}"),
+            false => error.to_string(),
+        };
         tracing::warn!(reason, "could not start an embedded server");
         reason
     })
@@ -188,7 +196,8 @@ async fn redlock(
         Some(endpoint) => Ok(endpoint),
         None if config.embeds(Embed::Redlock) => {
             let nodes = (0..REDLOCK_NODES).map(|_| locklab_embedded::redis::start());
-            started(try_join_all(nodes).await.map(Endpoint::of_redis))
+            let nodes = try_join_all(nodes).await.map(Endpoint::of_redis);
+            started(config, "--redlock-urls (REDLOCK_URLS)", nodes)
         }
         None => Err("Redlock is not configured. Restart with --embed redlock, or set \
             --redlock-urls (REDLOCK_URLS)"
@@ -231,7 +240,7 @@ async fn etcd(config: &Config, exporter: &Exporter) -> Result<Connected<EtcdClie
                 let login = locklab_embedded::etcd::close(&members).await?;
                 Ok(Endpoint::of(members, |member| format!("http://{login}@{}", member.address())))
             };
-            started(start.await)
+            started(config, "--etcd-endpoints (ETCD_ENDPOINTS)", start.await)
         }
         None => Err("etcd is not configured. Restart with --embed etcd, or set --etcd-endpoints \
             (ETCD_ENDPOINTS)"
@@ -296,7 +305,7 @@ async fn zookeeper(
                 let url = format!("{login}@{}", endpoint.url);
                 Ok(Endpoint { display_url: url.clone(), url, ..endpoint })
             };
-            started(start.await)
+            started(config, "--zookeeper-hosts (ZOOKEEPER_HOSTS)", start.await)
         }
         None => Err("ZooKeeper is not configured. Restart with --embed zookeeper, or set \
             --zookeeper-hosts (ZOOKEEPER_HOSTS)"
@@ -348,6 +357,7 @@ async fn database(
             ("MySQL", &args.mysql_url, args.mysql_pool_size, Embed::Mysql, "mysql-locks")
         }
     };
+    let flag = format!("--{name}-url ({}_URL)", name.to_uppercase());
     let endpoint = match Endpoint::named(url.as_slice()) {
         Some(endpoint) => Ok(endpoint),
         None if config.embeds(embed) => {
@@ -355,13 +365,11 @@ async fn database(
                 Dialect::Postgres => locklab_embedded::postgres::start().await,
                 Dialect::MySql => locklab_embedded::mysql::start().await,
             };
-            started(server.map(|server| Endpoint::of(vec![server], Embedded::url)))
+            started(config, &flag, server.map(|server| Endpoint::of(vec![server], Embedded::url)))
         }
-        None => Err(format!(
-            "{product} is not configured. Restart with --embed {name}, or set --{name}-url \
-             ({}_URL)",
-            name.to_uppercase()
-        )),
+        None => {
+            Err(format!("{product} is not configured. Restart with --embed {name}, or set {flag}"))
+        }
     };
     let endpoint = match endpoint {
         Ok(endpoint) => endpoint,

@@ -68,7 +68,10 @@ async fn race(stop: &CancellationToken) -> Result<Report, String> {
     let flags = about.usual.iter().map(|(name, value)| format!("--{}={value}", lesson.flag(name)));
     command.extend(flags);
 
-    let lab = Arc::new(Lab::open(&config).await.map_err(|error| error.to_string())?);
+    let lab = Lab::open(&config).await.map_err(|error| {
+        format!("It needs a temporary Redis of its own. {error}. Then restart Locklab.")
+    })?;
+    let lab = Arc::new(lab);
     let report = carry_out(&lab, &config, &command, &ProgressHandle::default(), stop).await;
     if let Some(lab) = Arc::into_inner(lab) {
         lab.close().await;

@@ -7,6 +7,7 @@ mod embedded_cleanup;
 mod embedded_programs;
 mod environment;
 mod lab;
+mod missing_servers;
 mod multi_process;
 mod shutdown;
 mod signals;

@@ -5,5 +5,6 @@ mod compose;
 mod dockerfile;
 mod docs;
 mod documented_redis_commands;
+mod messages;
 mod metrics_document;
 mod tidy;
