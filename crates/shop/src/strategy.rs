@@ -61,6 +61,18 @@ impl Strategy {
         }
     }
 
+    /// The shortest usable TTL, and why a shorter one cannot work. `None`: every TTL is usable.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ttl_min(&self) -> Option<(Duration, &'static str)> {
+        if self.backend == Backend::Redlock {
+            return Some((Duration::from_millis(3), "subtracts a margin for clock drift"));
+        }
+        // Timers have a resolution of 1 ms, so a lease of 1 ms expires before its first renewal.
+        let reason = "must renew its lease before it expires";
+        self.renews_leases.then_some((Duration::from_millis(2), reason))
+    }
+
     /// Whether it promises to sell exactly from several servers, at least while leases last.
     #[must_use]
     pub fn is_safe_on_many(&self) -> bool {

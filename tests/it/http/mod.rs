@@ -7,4 +7,5 @@ mod lock_holders;
 mod openapi;
 mod overload;
 mod security;
+mod short_ttls;
 mod suggestions;

@@ -321,7 +321,7 @@ async fn failed_acquire_does_not_affect_the_holder() {
     for (lock, _) in redis_locks() {
         server.reset(lock, 1).await;
         let key = format!("lock:{lock}");
-        for (ttl, pttl_range) in [("1ms", 300_000..=600_000), ("600s", 1..=60_000)] {
+        for (ttl, pttl_range) in [("2ms", 300_000..=600_000), ("600s", 1..=60_000)] {
             let () =
                 redis.send(&["SET", &key, "a stranger", "PX", &pttl_range.end().to_string()]).await;
             let path = format!("/purchase?product={lock}&lock={lock}&ttl={ttl}");

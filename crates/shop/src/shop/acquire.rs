@@ -267,6 +267,14 @@ impl LockedPurchase<'_> {
                     *last_attempt.lock() = (Some(node_votes), None);
                     Ok(None)
                 }
+                // Not for a cart, where a failure would rule out the retry of all its locks.
+                Ok(Acquired::Late) if order.items.len() == 1 => {
+                    let backend = order.strategy.row().backend.into();
+                    let cause = "the lease expired before it was granted. Send a longer ttl".into();
+                    let error = BackendError::Contended { backend, cause };
+                    *last_attempt.lock() = (None, Some(failed_at(Step::Acquire)(error)));
+                    Ok(None)
+                }
                 Ok(Acquired::Busy | Acquired::Late) => {
                     *last_attempt.lock() = (None, None);
                     Ok(None)

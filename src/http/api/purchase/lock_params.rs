@@ -11,35 +11,31 @@ use crate::http::{
     response::problem::Problem,
     state::App,
 };
-use locklab_locks::{lock::redlock::validity, wait::RetryOptions};
-use locklab_shop::strategy::{StrategyId, server::Backend};
+use locklab_locks::wait::RetryOptions;
+use locklab_shop::strategy::StrategyId;
 
-/// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy's backend.
+/// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy.
 pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Duration, Problem> {
     let ttl = fields.take(&TTL)?.map_or(Duration::from_secs(5), |ttl| ttl.0);
-    let is_redlock = strategy.row().backend == Backend::Redlock;
-    match app.backends.ttl_max(strategy.row()) {
-        Some(max) if ttl > max => {
-            let max = max.as_millis();
-            let name = strategy.row().name;
-            let valid = format!("at most {max} ms with lock={name}");
-            let detail = format!(
-                "with lock={name}, the ttl cannot exceed the server's --redlock-restart-delay. \
-                 Send a ttl of at most {max} ms"
-            );
-            Err(Problem::invalid(TTL.name, detail, valid))
-        }
-        _ if is_redlock && validity(ttl).is_zero() => {
-            let name = strategy.row().name;
-            let valid = format!("at least 3 ms with lock={name}");
-            let detail = format!(
-                "the ttl is too short for lock={name}, which subtracts a margin for clock drift. \
-                 Send a ttl of at least 3 ms"
-            );
-            Err(Problem::invalid(TTL.name, detail, valid))
-        }
-        _ => Ok(ttl),
+    let name = strategy.row().name;
+    if let Some(max) = app.backends.ttl_max(strategy.row()).filter(|max| ttl > *max) {
+        let max = max.as_millis();
+        let detail = format!(
+            "with lock={name}, the ttl cannot exceed the server's --redlock-restart-delay. Send a \
+             ttl of at most {max} ms"
+        );
+        let valid = format!("at most {max} ms with lock={name}");
+        return Err(Problem::invalid(TTL.name, detail, valid));
     }
+    if let Some((min, reason)) = strategy.row().ttl_min().filter(|(min, _)| ttl < *min) {
+        let min = min.as_millis();
+        let detail = format!(
+            "the ttl is too short for lock={name}, which {reason}. Send a ttl of at least {min} ms"
+        );
+        let valid = format!("at least {min} ms with lock={name}");
+        return Err(Problem::invalid(TTL.name, detail, valid));
+    }
+    Ok(ttl)
 }
 
 /// How often leases may be extended. Rejects extensions if the strategy cannot extend leases.
