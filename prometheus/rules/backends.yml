@@ -53,7 +53,7 @@ groups:
       - alert: RedlockNoMajority
         expr: |
           locklab_redlock_voters
-            <= on (job, instance) count without (backend) (locklab_backend_up{backend=~"redlock-.+"}) / 2
+            <= count without (backend) (locklab_backend_up{backend=~"redlock-.+"}) / 2
         for: 10s
         labels:
           severity: critical
@@ -189,7 +189,7 @@ groups:
       - alert: ReplicasDoNotConfirm
         expr: |
           rate(locklab_redis_ack_shortfalls_total[15s])
-            / on (job, instance) sum without (backend, op, outcome) (
+            / sum without (backend, op, outcome) (
               rate(locklab_backend_request_duration_seconds_count{op="replicate"}[15s])
             )
             > 0.05

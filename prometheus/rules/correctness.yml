@@ -147,7 +147,7 @@ groups:
             instance_lock:locklab_lock_ttl_violations:increase5m >= 10
               unless on (job, instance, lock) instance_lock:locklab_strategy_info:may_oversell
           )
-            / on (job, instance, lock) (
+            / (
               locklab_lock_hold_seconds_count > increase(locklab_lock_hold_seconds_count[5m])
                 and on (job, instance) time() - process_start_time_seconds < 300
               or

@@ -424,3 +424,22 @@ tests:
         exp_samples:
           - {labels: '{alertname="BackendEvictions", instance="a:8080"}', value: 1}
           - {labels: '{alertname="RedisFailedOver", instance="a:8080"}', value: 1}
+
+  - name: a target label changes, so that old and new series overlap
+    interval: 1s
+    input_series:
+      - {series: 'locklab_redlock_voters{job="locklab", instance="a:8080", zone="old"}', values: '0x5'}
+      - {series: 'locklab_redlock_voters{job="locklab", instance="a:8080", zone="new"}', values: '_x5 0x45'}
+      - {series: 'locklab_backend_up{job="locklab", instance="a:8080", zone="old", backend="redlock-1"}', values: '1x5'}
+      - {series: 'locklab_backend_up{job="locklab", instance="a:8080", zone="new", backend="redlock-1"}', values: '_x5 1x45'}
+      - {series: 'locklab_redis_ack_shortfalls_total{job="locklab", instance="a:8080", zone="old"}', values: '0+1x5'}
+      - {series: 'locklab_redis_ack_shortfalls_total{job="locklab", instance="a:8080", zone="new"}', values: '_x5 5+1x45'}
+      - {series: 'locklab_backend_request_duration_seconds_count{job="locklab", instance="a:8080", zone="old", backend="redis", op="replicate", outcome="ok"}', values: '0+2x5'}
+      - {series: 'locklab_backend_request_duration_seconds_count{job="locklab", instance="a:8080", zone="new", backend="redis", op="replicate", outcome="ok"}', values: '_x5 10+2x45'}
+    alert_rule_test: []
+    promql_expr_test:
+      - eval_time: 45s
+        expr: 'count by (alertname) (ALERTS{alertstate="firing", zone="new"})'
+        exp_samples:
+          - {labels: '{alertname="RedlockNoMajority"}', value: 1}
+          - {labels: '{alertname="ReplicasDoNotConfirm"}', value: 1}

@@ -752,3 +752,17 @@ tests:
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - {eval_time: 320s, alertname: FencingRejections}
+
+  - name: a target label changes, so that old and new series overlap
+    interval: 1s
+    input_series:
+      - {series: 'locklab_lock_ttl_violations_total{job="locklab", instance="a:8080", zone="old", lock="safe", stage="write"}', values: '0x5'}
+      - {series: 'locklab_lock_ttl_violations_total{job="locklab", instance="a:8080", zone="new", lock="safe", stage="write"}', values: '_x5 0+5x10'}
+      - {series: 'locklab_lock_hold_seconds_count{job="locklab", instance="a:8080", zone="old", lock="safe"}', values: '0+10x5'}
+      - {series: 'locklab_lock_hold_seconds_count{job="locklab", instance="a:8080", zone="new", lock="safe"}', values: '_x5 50+10x10'}
+    alert_rule_test: []
+    promql_expr_test:
+      - eval_time: 15s
+        expr: 'count by (alertname, zone) (ALERTS{alertstate="firing", severity="critical"})'
+        exp_samples:
+          - {labels: '{alertname="TtlViolations", zone="new"}', value: 1}
