@@ -94,6 +94,9 @@ impl HttpLab {
     pub async fn serve(&self, listener: TcpListener) -> Instant {
         let live_updates =
             AbortOnDropHandle::new(tokio::spawn(http::ui::events::run(Arc::clone(&self.app))));
+        let shop = Arc::clone(&self.app.shop);
+        let _stuck_lock_detector =
+            AbortOnDropHandle::new(tokio::spawn(async move { shop.detect_stuck_locks().await }));
         let stop = self.app.draining.clone();
         let finished = http::serve(listener, self.service(), &stop, self.drain_timeout);
         let (requests_done, deadline) = finished.await;

@@ -82,10 +82,26 @@ groups:
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
+      # Instances count the same locks, so their counts are not added.
+      - alert: LockStuck
+        expr: max without (instance) (locklab_locks_stuck) > 0
+        for: 10s
+        labels:
+          severity: critical
+        annotations:
+          summary: 'A stuck lock blocks {{ $labels.lock }}'
+          description: >-
+            Purchases with lock={{ $labels.lock }} fail because a lock is not released (blocked products:
+            {{ $value }}, cause: {{ $labels.cause }}). /locks shows the holders.
+          runbook_url: http://127.0.0.1:8080/docs/alerts.md#lockstuck
+          dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
+
+      # A stuck lock looks like contention until it has left the one-minute range, but needs another fix.
       - alert: HighContention
         expr: |
           job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m > 0.9
             and on (job, lock) job_lock:locklab_lock_attempts:rate1m > 1
+            unless on (job, lock) max_over_time(locklab_locks_stuck[1m]) > 0
         for: 15s
         keep_firing_for: 1m
         labels:

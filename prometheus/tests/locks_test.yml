@@ -159,6 +159,33 @@ tests:
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 130s, alertname: HighContention}
 
+  - name: a stuck lock fires LockStuck and not HighContention, and a brief one fires nothing
+    interval: 1s
+    input_series:
+      - {series: 'locklab_locks_stuck{job="locklab", instance="a:8080", lock="safe", cause="no_ttl"}', values: '0x4 1x34 0x60'}
+      - {series: 'locklab_locks_stuck{job="locklab", instance="b:8080", lock="safe", cause="no_ttl"}', values: '0x4 1x34 0x60'}
+      - {series: 'locklab_locks_stuck{job="locklab", instance="a:8080", lock="etcd", cause="long_hold"}', values: '0x4 1x7 0x90'}
+      - {series: 'locklab_locks_stuck{job="locklab", instance="a:8080", lock="fenced", cause="no_ttl"}', values: '0x100'}
+      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="contended"}', values: '0+50x39 1950x60'}
+      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="fenced", outcome="contended"}', values: '0+50x39 1950x60'}
+    alert_rule_test:
+      - {eval_time: 10s, alertname: LockStuck}
+      - eval_time: 15s
+        alertname: LockStuck
+        exp_alerts:
+          - exp_labels: {severity: critical, job: locklab, lock: safe, cause: no_ttl}
+            exp_annotations:
+              summary: 'A stuck lock blocks safe'
+              description: 'Purchases with lock=safe fail because a lock is not released (blocked products: 1, cause: no_ttl). /locks shows the holders.'
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockstuck'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
+      - {eval_time: 40s, alertname: LockStuck}
+    promql_expr_test:
+      - eval_time: 100s
+        expr: 'count by (lock) (max_over_time(ALERTS{alertname="HighContention", alertstate="firing"}[100s]))'
+        exp_samples:
+          - {labels: '{lock="fenced"}', value: 1}
+
   - name: 88 % do, too few try, or only one of two servers sees it
     interval: 1s
     input_series:

@@ -18,6 +18,7 @@ pub mod recent_products;
 pub mod reset;
 mod revoke;
 mod stock_access;
+mod stuck_locks;
 
 use std::sync::Arc;
 
@@ -28,7 +29,9 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use self::{fifo::LockQueues, locked_purchase::LockedPurchase, reset::Resets};
+use self::{
+    fifo::LockQueues, locked_purchase::LockedPurchase, reset::Resets, stuck_locks::StuckLocks,
+};
 use crate::{
     history::{EventKind, recorder::Recorder},
     lock_free::{Dependencies, oversell_attribution::Oversells},
@@ -79,6 +82,7 @@ pub struct Shop {
     resets: Resets,
     latest: RecentProducts,
     last_snapshot: SnapshotCache,
+    stuck_locks: StuckLocks,
     claims: Claims,
     /// How long a store keeps an idle product.
     keep: Duration,
@@ -104,6 +108,7 @@ impl Shop {
             resets: Resets::default(),
             latest: RecentProducts::default(),
             last_snapshot: SnapshotCache::default(),
+            stuck_locks: StuckLocks::new(dependencies),
             claims: dependencies.releases.claims().clone(),
             keep: dependencies.keep,
             default_missing: Notify::new(),
@@ -233,6 +238,7 @@ impl Shop {
             return;
         }
         metrics.purchases[receipt.outcome].increment(1);
+        self.stuck_locks.note(order, receipt);
         if receipt.outcome == Outcome::Fenced {
             metrics.lock.fencing_rejections.increment(1);
         }

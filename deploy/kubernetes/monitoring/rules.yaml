@@ -60,7 +60,7 @@ spec:
         - alert: RedlockNoMajority
           expr: |
             locklab_redlock_voters
-              <= on (job, instance) count without (backend) (locklab_backend_up{backend=~"redlock-.+"}) / 2
+              <= count without (backend) (locklab_backend_up{backend=~"redlock-.+"}) / 2
           for: 10s
           labels:
             severity: critical
@@ -196,7 +196,7 @@ spec:
         - alert: ReplicasDoNotConfirm
           expr: |
             rate(locklab_redis_ack_shortfalls_total[15s])
-              / on (job, instance) sum without (backend, op, outcome) (
+              / sum without (backend, op, outcome) (
                 rate(locklab_backend_request_duration_seconds_count{op="replicate"}[15s])
               )
               > 0.05
@@ -380,7 +380,7 @@ spec:
               instance_lock:locklab_lock_ttl_violations:increase5m >= 10
                 unless on (job, instance, lock) instance_lock:locklab_strategy_info:may_oversell
             )
-              / on (job, instance, lock) (
+              / (
                 locklab_lock_hold_seconds_count > increase(locklab_lock_hold_seconds_count[5m])
                   and on (job, instance) time() - process_start_time_seconds < 300
                 or
@@ -503,10 +503,26 @@ spec:
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#holdtimesunusual
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
+        # Instances count the same locks, so their counts are not added.
+        - alert: LockStuck
+          expr: max without (instance) (locklab_locks_stuck) > 0
+          for: 10s
+          labels:
+            severity: critical
+          annotations:
+            summary: 'A stuck lock blocks {{ $labels.lock }}'
+            description: >-
+              Purchases with lock={{ $labels.lock }} fail because a lock is not released (blocked products:
+              {{ $value }}, cause: {{ $labels.cause }}). /locks shows the holders.
+            runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#lockstuck
+            dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
+
+        # A stuck lock looks like contention until it has left the one-minute range, but needs another fix.
         - alert: HighContention
           expr: |
             job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m > 0.9
               and on (job, lock) job_lock:locklab_lock_attempts:rate1m > 1
+              unless on (job, lock) max_over_time(locklab_locks_stuck[1m]) > 0
           for: 15s
           keep_firing_for: 1m
           labels:

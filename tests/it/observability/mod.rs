@@ -7,4 +7,5 @@ mod dashboards_show_data;
 mod experiment_commands;
 mod logs;
 mod metrics;
+mod stuck_locks;
 mod traces;

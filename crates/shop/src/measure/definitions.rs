@@ -67,6 +67,9 @@ definitions! {
         "Measures the number of retries per lock request, by retry policy.";
     LOCK_WAITERS: "locklab_lock_waiters", Kind::Gauge,
         "Shows how many requests are waiting for a lock.";
+    LOCKS_STUCK: "locklab_locks_stuck", Kind::Gauge,
+        "Shows how many products are blocked by a stuck lock. The lock has no TTL (`no_ttl`), or \
+         one holder has kept it for over a minute (`long_hold`).";
     LOCK_WAIT: "locklab_lock_wait_seconds", LOCK_SECONDS,
         "Measures how long a request waited before it acquired the lock or gave up.";
     RETRY_POLICY_WAIT: "locklab_retry_policy_wait_seconds", LOCK_SECONDS,

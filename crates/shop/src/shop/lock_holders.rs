@@ -135,6 +135,20 @@ impl Shop {
         })
     }
 
+    /// Returns the holders of one strategy's locks, and the lookups that failed. No other lock
+    /// service is asked.
+    pub(super) async fn locks_under(
+        &self,
+        strategy: StrategyId,
+        products: &[Product],
+    ) -> (Vec<HeldLock>, Vec<Unseen>) {
+        let _guard = self.last_snapshot.lock().await;
+        match self.groups().into_iter().find(|group| group.strategies.contains(&strategy)) {
+            Some(group) => group.snapshot(self, products).await,
+            None => Default::default(),
+        }
+    }
+
     /// Asks every lock service who holds the locks of these products, at most [`NAMES_MAX`] of
     /// them.
     async fn snapshot(&self, mut products: Vec<Product>) -> LockSnapshot {

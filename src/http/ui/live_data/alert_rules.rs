@@ -38,7 +38,7 @@ pub struct Alert {
 /// The most serious comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// A strategy violated its guarantee, or is unavailable.
+    /// A strategy violated its guarantee, or cannot sell.
     Critical,
     /// Something is slow, or may fail soon.
     Warning,
@@ -50,7 +50,16 @@ pub enum Severity {
 pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let traffic = |window| series_store.totals_if(window, |is_race| !is_race).into_iter();
     let long = traffic(LONG_WINDOW).flat_map(|(id, counts)| safety_alerts(id.row(), &counts));
-    let short = traffic(SHORT_WINDOW).flat_map(|(id, counts)| latency_alerts(id, &counts));
+    let stuck = series_store.stuck();
+    // A stuck lock looks like contention, but needs another fix.
+    let short = traffic(SHORT_WINDOW).filter(|(id, _)| !stuck.contains(id.row().name));
+    let short = short.flat_map(|(id, counts)| latency_alerts(id, &counts));
+    let stuck_alerts = stuck.iter().map(|name| Alert {
+        alert: "LockStuck",
+        what: format!("A stuck lock blocks purchases with `lock={name}`"),
+        fix: "Find the lock on the Locks page. Stop its holder, and delete the lock.",
+        severity: Severity::Critical,
+    });
     let races = series_store.totals_if(LONG_WINDOW, |is_race| is_race).into_iter();
     let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alert {
         alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
@@ -58,7 +67,7 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
         fix: "Demo races fail on purpose, so this oversell is not a problem.",
         severity: Severity::Expected,
     });
-    long.chain(short).chain(races).collect()
+    long.chain(stuck_alerts).chain(short).chain(races).collect()
 }
 
 fn units(counts: &Counts) -> String {
@@ -139,6 +148,7 @@ mod tests {
             ("UnsafeStrategyOversold", "locklab_units_oversold:increase5m > 0".to_owned()),
             ("LostUpdates", "locklab_lost_updates:increase5m > 0".to_owned()),
             ("TtlViolations", "locklab_lock_ttl_violations:increase5m > 0".to_owned()),
+            ("LockStuck", "(locklab_locks_stuck) > 0".to_owned()),
             ("HighContention", format!("ratio_rate1m > {CONTENTION_THRESHOLD}")),
             (
                 "HighContention",

@@ -1,7 +1,7 @@
 //! Parses the Prometheus text of `/metrics`. The pages thus show the same data as the dashboards,
 //! and need no counters of their own.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use enum_map::EnumMap;
 use strum::VariantArray;
@@ -15,6 +15,9 @@ type Read<T> = fn(&mut T, &Labels<'_>, f64);
 const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&def::RESETS, |it, _, value| it.resets = value),
     (&def::LEASES_ENDED_BY_FORCE, |it, _, value| it.ended_by_force = value),
+    (&def::LOCKS_STUCK, |it, labels, _| {
+        it.stuck.insert(labels.get("lock").to_owned());
+    }),
     (&fault::FAULTS_INJECTED, |it, labels, value| {
         it.faults.insert(labels.get("fault").to_owned(), value);
     }),
@@ -178,6 +181,8 @@ pub struct Scrape {
     /// Whether each server answered when it was last asked.
     pub up: BTreeMap<String, bool>,
     pub circuits: BTreeMap<String, String>,
+    /// The strategies with a stuck lock.
+    pub stuck: BTreeSet<String>,
 }
 
 impl Scrape {

@@ -1,7 +1,7 @@
 //! An in-memory time series of the last five minutes, at about one sample per second. On a
 //! supervisor, it covers all server processes.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use tokio::time::{Duration, Instant};
 
@@ -109,6 +109,12 @@ impl TimeSeriesStore {
             }
         }
         totals.into_iter().filter_map(|(id, counts)| Some((id, counts?))).collect()
+    }
+
+    /// The strategies with a stuck lock, in the latest reading of any process.
+    pub fn stuck(&self) -> BTreeSet<&str> {
+        let readings = self.last.iter().map(|(_, reading)| reading).chain(self.others.values());
+        readings.flat_map(|reading| &reading.stuck).map(String::as_str).collect()
     }
 
     /// The counts of a server, of all strategies together.
