@@ -81,7 +81,7 @@ install-test: install-backends install-browser
 	@scripts/pypi kazoo kazoo==2.11.0
 	@scripts/pypi schemathesis schemathesis==4.32.5
 
-# The lock libraries that the slow tests of `locklab check` run.
+# The lock libraries and database clients that the slow tests of `locklab check` and `check-app` run.
 install-check:
 	@scripts/need php php-cli
 	@php -m | grep -qx redis || scripts/need - php-redis
@@ -91,9 +91,15 @@ install-check:
 	@scripts/need /usr/share/php/Symfony/Component/Lock php-symfony-lock
 	@scripts/pypi redis redis==8.1.0
 	@scripts/pypi redis_lock python-redis-lock==4.0.1
+	@scripts/need curl curl
+	@scripts/need psql postgresql-client
+	@scripts/need mariadb mariadb-client-core
+	@scripts/pypi django Django==5.2.20
+	@scripts/pypi psycopg 'psycopg[binary]==3.3.11'
+	@scripts/pypi pymysql 'PyMySQL[rsa]==1.2.4'
 	@scripts/npm
 
-# The languages of the example workers that only the daily tests run.
+# The languages, libraries and applications that only the daily tests run.
 install-examples:
 	@scripts/need ruby ruby
 	@ruby -e 'require "redis"' 2>/dev/null || scripts/need - ruby-redis
@@ -104,6 +110,13 @@ install-examples:
 	@scripts/pypi dramatiq dramatiq==2.2.1
 	@scripts/pypi huey huey==3.5.5
 	@scripts/pypi tooz tooz==9.2.0
+	@ruby -e 'gem "activerecord"' 2>/dev/null || scripts/need - ruby-activerecord
+	@ruby -e 'gem "pg"' 2>/dev/null || scripts/need - ruby-pg
+	@ruby -e 'gem "mysql2"' 2>/dev/null || scripts/need - ruby-mysql2
+	@scripts/need php php-cli
+	@scripts/need /usr/share/php/Illuminate/Database php-illuminate-database
+	@php -m | grep -qx pdo_pgsql || scripts/need - php-pgsql
+	@php -m | grep -qx pdo_mysql || scripts/need - php-mysql
 
 install-test-all: install-test install-kubernetes install-check
 	@scripts/k6
