@@ -20,8 +20,9 @@ static SNAPSHOT: LazyLock<Script> = LazyLock::new(|| Script::new(include_str!("k
 const TIMEOUT: Option<Duration> = Some(Duration::from_secs(10));
 /// Expiry times that differ by less are the same, in ms: before Redis 7.0, they are estimates.
 const JITTER: i64 = 20;
-/// A command that takes this long to execute and observe may outlast the lease that it creates.
-const STALL: Duration = Duration::from_millis(450);
+/// A command that takes this share of a TTL to execute and observe may outlast the lease that it
+/// creates.
+const STALL: f64 = 0.9;
 /// The range of TTLs that are pinned, as in `keyspace.lua`.
 pub(crate) const PINNED: Range<Duration> = Duration::from_millis(100)..Duration::from_secs(1_800);
 
@@ -81,11 +82,17 @@ pub(crate) struct Keyspace {
     /// When the first lease that is not pinned now expires.
     unpinned_until: Option<Instant>,
     is_pinned: bool,
+    /// The TTL of the lock.
+    lease: Duration,
     connection: MultiplexedConnection,
 }
 
 impl Keyspace {
-    pub(crate) async fn connect(server: &Embedded, is_pinned: bool) -> Measured<Self> {
+    pub(crate) async fn connect(
+        server: &Embedded,
+        lease: Duration,
+        is_pinned: bool,
+    ) -> Measured<Self> {
         let config = AsyncConnectionConfig::new()
             .set_connection_timeout(TIMEOUT)
             .set_response_timeout(TIMEOUT);
@@ -100,6 +107,7 @@ impl Keyspace {
             has_stalled: false,
             unpinned_until: None,
             is_pinned,
+            lease,
             connection,
         })
     }
@@ -134,7 +142,7 @@ impl Keyspace {
     pub(crate) async fn observe(&mut self, sent: Instant) -> Measured<Vec<(KeyId, Effect)>> {
         let effects = self.snapshot(if self.is_pinned { "pin" } else { "look" }, sent).await;
         self.has_stalled |= self.unpinned_until.take().is_some_and(|until| until <= Instant::now())
-            || self.is_pinned && sent.elapsed() >= STALL;
+            || self.is_pinned && sent.elapsed() >= self.lease.mul_f64(STALL);
         effects
     }
 

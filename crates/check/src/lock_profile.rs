@@ -14,6 +14,8 @@ pub(crate) const TTL_MIN: Duration = Duration::from_millis(500);
 pub(crate) const TTL_MAX: Duration = Duration::from_secs(60);
 /// A longer TTL is probably a number of milliseconds that was passed as seconds.
 pub(crate) const TTL_PLAUSIBLE: Duration = Duration::from_secs(999);
+/// The share of a lease after which a client may renew it. Most do at a third or a half.
+const RENEWAL_MIN: f64 = 0.2;
 
 #[derive(Debug, Default)]
 pub(crate) struct Profile {
@@ -105,6 +107,21 @@ impl Profile {
         step.effect(&self.keys).is_some_and(|effect| effect != Effect::Deleted)
     }
 
+    /// Whether a timer probably sent the step at `index`. A renewal timer can also fire after the
+    /// work, if the worker has been kept waiting for a good part of its lease.
+    pub(crate) fn is_sent_by_timer(&self, worker: &History, index: usize) -> bool {
+        let step = &worker.steps[index];
+        let granted = worker.steps[..index].iter().rfind(|it| it.effect(&self.keys).is_some());
+        let is_due = granted.zip(self.ttl).is_some_and(|(granted, ttl)| {
+            step.arrived.saturating_duration_since(granted.prepared) >= ttl.mul_f64(RENEWAL_MIN)
+        });
+        match step.phase {
+            Phase::Acquire => false,
+            Phase::Work => is_due || !worker.is_work_done,
+            Phase::Release => is_due && self.release.iter().all(|it| it.label != step.label),
+        }
+    }
+
     /// Whether the TTL of this key is the lease. That of a queue is only for cleaning up.
     pub(crate) fn is_lease_key(&self, key: &KeyId) -> bool {
         let kind =
@@ -120,7 +137,12 @@ impl Profile {
 
     /// How long a worker must work to renew its lease, if it ever does.
     pub(crate) fn work_time(&self, timeout: Duration) -> Duration {
-        self.ttl.unwrap_or(TTL_MIN).min(timeout)
+        self.shortest_lease().min(timeout)
+    }
+
+    /// The lease duration or, while that is unknown, the least that is supported.
+    pub(crate) fn shortest_lease(&self) -> Duration {
+        self.ttl.unwrap_or(TTL_MIN)
     }
 
     /// The error of the lock's clock readings.
@@ -147,7 +169,7 @@ impl Profile {
     /// Whether a lease is certainly still valid at this age. The margin is for clock drift
     /// allowances, which clients subtract.
     pub(crate) fn is_valid_at(&self, age: Duration) -> bool {
-        age + self.clock_error() < self.ttl.unwrap_or(TTL_MIN).mul_f64(0.9)
+        age + self.clock_error() < self.shortest_lease().mul_f64(0.9)
     }
 
     /// Whether a worker exited before its own clock could tell it that its lease was over. If not,

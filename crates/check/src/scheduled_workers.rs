@@ -314,8 +314,8 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
     /// Delivers a command, and adds its result to `facts`.
     async fn deliver(&mut self, actor: Actor, index: usize, facts: &mut StepFacts) -> Measured<()> {
         let worker = self.worker(actor)?;
-        let is_working = worker.get(|it| it.steps[index].phase == Phase::Work && !it.is_work_done);
-        facts.is_incidental = is_working && self.slots[actor].works_until.is_none();
+        facts.is_incidental = self.slots[actor].works_until.is_none()
+            && worker.get(|it| self.case.profile.is_sent_by_timer(it, index));
         let delivery = self.slots[actor].delivery.take().unwrap_or(Delivery::Execute);
         worker.history.send_modify(|it| it.steps[index].delivery = Some(delivery));
         let (is_blocking, fault) = worker.get(|it| (it.steps[index].is_blocking, it.fault));

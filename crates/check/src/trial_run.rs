@@ -151,11 +151,13 @@ impl<'a> Case<'a> {
                 (place, redis)
             }
         };
+        let lease = context.profile.shortest_lease();
+        let keyspace = Keyspace::connect(&redis.primary, lease, is_pinned).await?;
         Ok(Self {
             args: context.args,
             profile: context.profile,
             workers: Vec::new(),
-            keyspace: Arc::new(Mutex::new(Keyspace::connect(&redis.primary, is_pinned).await?)),
+            keyspace: Arc::new(Mutex::new(keyspace)),
             redis,
             expiries: Vec::new(),
             blocks_for: None,
@@ -304,7 +306,8 @@ impl<'a> Case<'a> {
 
     /// Kills Redis, and routes new connections to `standby`.
     pub(crate) async fn switch_to(&mut self, standby: Deployment) -> Measured<()> {
-        let keyspace = Keyspace::connect(&standby.primary, false).await?;
+        let keyspace =
+            Keyspace::connect(&standby.primary, self.profile.shortest_lease(), false).await?;
         *self.keyspace.lock().await = keyspace;
         self.redis = standby;
         self.lock_keys().await.map(drop)
