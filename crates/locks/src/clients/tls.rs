@@ -78,6 +78,10 @@ impl TlsFiles {
         skip_verify: bool,
     ) -> Result<Arc<ClientConfig>, InvalidFiles> {
         // Another library in this program may have chosen another provider for itself.
+        // rustls deprecates ring only for its lack of post-quantum key exchange. The alternative,
+        // aws-lc-rs, has 257 C files to compile in the first build, and ring 17. Switch together
+        // with the features of sqlx, etcd-client and rcgen, once rustls removes ring.
+        #[allow(deprecated, reason = "not `expect`: rustls before 0.23.48 does not warn")]
         let provider = ring::default_provider();
         let algorithms = provider.signature_verification_algorithms;
         let unusable =
