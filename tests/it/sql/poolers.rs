@@ -2,7 +2,11 @@
 
 use std::{io, sync::Arc};
 
-use locklab_embedded::pgbouncer::{self, PoolMode};
+use futures_util::future::join_all;
+use locklab_embedded::{
+    Embedded,
+    pgbouncer::{self, PoolMode},
+};
 use locklab_locks::{
     clients::{
         metrics::{BackendKind, BackendMetrics, Op},
@@ -11,6 +15,11 @@ use locklab_locks::{
     error::BackendError,
 };
 use locklab_shop::{measure::exporter::Exporter, stock::sql::tables};
+use nix::{
+    sys::signal::{self, Signal},
+    unistd::Pid,
+};
+use sqlx::{AssertSqlSafe, Executor, PgConnection};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
@@ -18,8 +27,8 @@ use tokio::{
 };
 
 use crate::support::{
-    locklab_server::Server,
-    proxy::{PROXY_RUNTIME, listen},
+    locklab_server::{Server, until},
+    proxy::{PROXY_RUNTIME, Proxy, listen},
     redis_server::Redis,
     sql_database::{Database, assert_exact, expect_unavailable, locklab},
     sql_servers::{Postgres, client},
@@ -31,7 +40,7 @@ async fn server_behind_pooler(
     database: &Database,
     sessions: u32,
     pool_mode: PoolMode,
-) -> (Server, locklab_embedded::Embedded) {
+) -> (Server, Embedded) {
     let Database::Postgres(postgres) = database else { unreachable!() };
     let pooler = pgbouncer::start(postgres.embedded(), sessions, pool_mode).await;
     let pooler = pooler.expect("the tests need a real PgBouncer; `make test` installs it");
@@ -73,6 +82,116 @@ async fn transaction_pooling_disables_session_locks() {
             }
         }
     }
+}
+
+/// Changes a setting of a running PgBouncer.
+async fn configure(pooler: &Embedded, setting: &str) {
+    let mut console = pgbouncer::connect(pooler, "pgbouncer").await.unwrap();
+    console.execute(AssertSqlSafe(format!("SET {setting}"))).await.unwrap();
+}
+
+/// A session pooler that does not unlock a session would keep a crashed holder's lock forever.
+/// Prepared statements that it keeps disable nothing, even after a restart of Locklab.
+#[tokio::test]
+#[ignore = "slow"]
+async fn session_pooling_requires_a_reset_query_that_frees_locks() {
+    let (redis, postgres) = tokio::join!(Redis::start(), Postgres::start());
+    let database = Database::Postgres(postgres.clone());
+    for (reset_query, frees_locks) in
+        [("SELECT pg_advisory_unlock_all()", true), ("DEALLOCATE ALL", false), ("", false)]
+    {
+        let pooler = pgbouncer::start(postgres.embedded(), 50, PoolMode::Session).await.unwrap();
+        configure(&pooler, &format!("server_reset_query = '{reset_query}'")).await;
+        for is_restart in [false, true] {
+            let server = locklab(&redis, &database, &pooler.url());
+            assert_exact(&server, "postgres-row", "20ms").await;
+            if !frees_locks {
+                server
+                    .wait_for_reason("postgres-advisory", "server_reset_query = DISCARD ALL")
+                    .await;
+                expect_unavailable(&server, "postgres-advisory").await;
+                if !is_restart {
+                    continue;
+                }
+                configure(&pooler, "server_reset_query = 'DISCARD ALL'").await;
+            }
+            assert_exact(&server, "postgres-advisory", "20ms").await;
+        }
+    }
+}
+
+/// A client for session locks, after its first probe.
+async fn lock_client(url: &str) -> SqlClient {
+    let metrics = BackendMetrics::noop(BackendKind::SqlLocks, "postgres");
+    SqlClient::connect(Dialect::Postgres, &SqlOptions::new(url), metrics).await.unwrap()
+}
+
+fn reports_pooler(client: &SqlClient) -> bool {
+    client.health().status().reason().is_some_and(|reason| reason.contains("transaction pooler"))
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn slow_notification_is_not_reported_as_a_pooler() {
+    let postgres = Postgres::start().await;
+    let address = postgres.embedded().address().to_string();
+    let proxy = Proxy::start(&address).await;
+    let url = postgres.url.replace(&address, &proxy.address);
+    proxy.hold_at("NOTIFY");
+    let pause_listener = async {
+        proxy.held().await;
+        let listener = "SELECT pid FROM pg_stat_activity WHERE query LIKE 'LISTEN%'";
+        let listener = Pid::from_raw(postgres.fetch(listener).await);
+        signal::kill(listener, Signal::SIGSTOP).unwrap();
+        proxy.pass();
+        listener
+    };
+    let (client, listener) = tokio::join!(lock_client(&url), pause_listener);
+    let is_reported = reports_pooler(&client);
+    signal::kill(listener, Signal::SIGCONT).unwrap();
+    assert!(!is_reported, "{:?}", client.health());
+    until("the check is retried", async || client.health().is_up()).await;
+}
+
+/// Opens a transaction on each of a pooler's three sessions.
+async fn pin_sessions(pooler: &Embedded) -> Vec<PgConnection> {
+    join_all((0..3).map(async |_| {
+        let mut connection = pgbouncer::connect(pooler, "locklab").await.unwrap();
+        connection.execute("BEGIN").await.unwrap();
+        connection
+    }))
+    .await
+}
+
+/// How many of a pooler's three sessions listen on a channel.
+async fn listening_sessions(pooler: &Embedded) -> usize {
+    let mut listening = 0;
+    for mut session in pin_sessions(pooler).await {
+        let channels = session.fetch_all("SELECT pg_listening_channels(); COMMIT").await.unwrap();
+        listening += usize::from(!channels.is_empty());
+    }
+    listening
+}
+
+/// On a busy pooler, each connection may get the same session twice by chance. A function in place
+/// of `pg_backend_pid` simulates that, so only the notification reveals the pooler.
+#[tokio::test]
+#[ignore = "slow"]
+async fn pooler_check_leaves_no_listener_on_a_shared_session() {
+    let postgres = Postgres::start().await;
+    let pooler = pgbouncer::start(postgres.embedded(), 3, PoolMode::Transaction).await.unwrap();
+    configure(&pooler, "server_round_robin = 1").await;
+    let create = "CREATE SEQUENCE calls START 2; CREATE FUNCTION sticky_session() RETURNS int \
+                  LANGUAGE sql AS $$ SELECT CAST(nextval('calls') / 2 AS int) $$";
+    pgbouncer::connect(&pooler, "locklab").await.unwrap().execute(create).await.unwrap();
+    assert_eq!(listening_sessions(&pooler).await, 0);
+    let address = pooler.address().to_string();
+    let proxy = Proxy::start(&address).await;
+    proxy.replace("pg_backend_pid", "sticky_session");
+    let client = lock_client(&pooler.url().replace(&address, &proxy.address)).await;
+    until("the pooler is detected", async || reports_pooler(&client)).await;
+    drop(client);
+    until("no session listens", async || listening_sessions(&pooler).await == 0).await;
 }
 
 /// How many statements a session of this URL has prepared after it ran a frequent one.

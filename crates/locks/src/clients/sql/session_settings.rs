@@ -87,13 +87,14 @@ pub(super) async fn configure_mysql(
     connection.execute(AssertSqlSafe(format!("{MYSQL}; {statement}"))).await.map(|_| ())
 }
 
-/// Sets up a dedicated session of Postgres, which no pooler gives to others.
+/// Sets up a dedicated session of Postgres, which no pooler gives to others. A session pooler may
+/// have kept an earlier client's prepared statements, whose names would collide with ours.
 pub(super) async fn configure_postgres(
     connection: &mut PgConnection,
     timeout: Duration,
 ) -> Result<(), sqlx::Error> {
     let told = format!(
-        "SET lock_timeout = {}; SET statement_timeout = 0; \
+        "DEALLOCATE ALL; SET lock_timeout = {}; SET statement_timeout = 0; \
          SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE; {}",
         milliseconds(timeout),
         POSTGRES.replace("SET LOCAL", "SET")

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tokio::time::{self, Duration, Instant};
 
 use super::{
-    Dialect, Requirements,
+    Requirements,
     connection_url::Target,
     error::{Phase, login_failure, server_status},
     pool::Pool,
@@ -88,7 +88,7 @@ impl Supervisor {
                     single_writer::check(&mut connection, false).await?;
                     tables.check(&mut connection, &self.settings, self.timeout).await?;
                     let is_due = self.pooler_retry.is_some_and(|at| Instant::now() >= at);
-                    if (is_new || is_due) && connection.dialect() == Dialect::Postgres {
+                    if is_new || is_due {
                         self.detect_pooler(&mut connection).await;
                     }
                     Ok(())
@@ -109,11 +109,16 @@ impl Supervisor {
     /// Tells the pool whether a pooler shares its sessions. If the check itself fails, the pool
     /// assumes so until a retry succeeds, which is slower but safe.
     async fn detect_pooler(&mut self, connection: &mut Connection) {
-        // The check connects, queries, and then waits for a notification.
-        let check = pooler_check::check(connection, &self.target, self.timeout);
+        let (Connection::Postgres(connection), Target::Postgres(target)) =
+            (connection, &self.target)
+        else {
+            return;
+        };
+        // The check connects, waits for a notification, and then stops listening.
+        let check = pooler_check::shares_sessions(connection, target, self.timeout);
         let result = time::timeout(3 * self.timeout, check).await;
-        let is_dedicated = matches!(result, Ok(Ok(())));
-        let is_known = is_dedicated || matches!(result, Ok(Err(ServerStatus::Unfit(_))));
+        let is_dedicated = matches!(result, Ok(Ok(false)));
+        let is_known = matches!(result, Ok(Ok(_)));
         self.pooler_retry = (!is_known).then(|| Instant::now() + POOLER_RETRY);
         if self.pool.set_shares_sessions(!is_dedicated) {
             let mode = match (is_dedicated, is_known) {
