@@ -11,6 +11,8 @@ pub mod etcd;
 mod feature_disabled;
 #[cfg(any(feature = "etcd", feature = "redis", feature = "sql", feature = "zookeeper"))]
 pub mod health;
+#[cfg(any(feature = "redis", feature = "sql"))]
+mod idle_check;
 pub mod metrics;
 #[cfg(feature = "redis")]
 mod ordered_watch;

@@ -55,28 +55,6 @@ const PURCHASES_MAX: usize = 300;
 /// A purchase is over when nothing has been sent for this long: some requests follow the response.
 const QUIET: Duration = Duration::from_millis(15);
 
-/// A server without a history, which reaches every backend through one of these proxies.
-async fn server_behind_proxies(backends: &Backends) -> (Server, Vec<(Backend, Proxy)>) {
-    let mysql = format!("{}?ssl-mode=DISABLED", backends.mysql.url);
-    let mut arguments = vec!["--history=0".to_owned()];
-    let mut proxies = Vec::new();
-    for (backend, flag, url) in [
-        (Backend::Redis, "redis-url", backends.redis.url()),
-        (Backend::Redlock, "redlock-urls", backends.redlock_urls()),
-        (Backend::Etcd, "etcd-endpoints", backends.etcd.endpoints()),
-        (Backend::ZooKeeper, "zookeeper-hosts", backends.zookeeper.hosts.clone()),
-        (Backend::Postgres, "postgres-url", backends.postgres.url.clone()),
-        (Backend::MySql, "mysql-url", mysql),
-    ] {
-        let address = url.split(['@', '/', ',']).find(|part| part.contains("127.0.0.1:")).unwrap();
-        let proxy = Proxy::start(address).await;
-        arguments.push(format!("--{flag}={}", url.replacen(address, &proxy.address, 1)));
-        proxies.push((backend, proxy));
-    }
-    let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    (Server::start(&arguments), proxies)
-}
-
 /// Samples purchases until an expected number of requests is the most frequent one. Health probes
 /// and new connections add to some purchases, but by varying amounts.
 async fn assert_mode(
@@ -115,7 +93,7 @@ async fn assert_mode(
 #[ignore = "slow"]
 async fn every_strategy_takes_its_exact_number_of_round_trips() {
     let backends = Backends::start().await;
-    let (server, proxies) = server_behind_proxies(&backends).await;
+    let (server, proxies) = backends.server_behind_proxies(&["--history=0"]).await;
     for (row, (lock, expected)) in STRATEGIES.iter().zip(ROUND_TRIPS) {
         assert_eq!(row.name, lock);
         server.wait_until_available(lock).await;

@@ -1,10 +1,12 @@
 //! The backends of all strategies, as one fixture.
 
 use futures_util::future::{join, join_all, join3};
+use locklab_shop::strategy::server::Backend;
 
 use crate::support::{
     etcd_server::Etcd,
     locklab_server::Server,
+    proxy::Proxy,
     redis_server::{Redis, pooled_voters, voters},
     sql_servers::{MySql, Postgres},
     zookeeper_server::ZooKeeper,
@@ -98,6 +100,32 @@ impl Backends {
     /// A locklab that uses all of it.
     pub fn server(&self, arguments: &[&str]) -> Server {
         self.server_at(&self.redis.url(), arguments)
+    }
+
+    /// A Locklab that reaches every backend through a proxy; of Redlock, only the first node.
+    pub async fn server_behind_proxies(
+        &self,
+        arguments: &[&str],
+    ) -> (Server, Vec<(Backend, Proxy)>) {
+        let mysql = format!("{}?ssl-mode=DISABLED", self.mysql.url);
+        let mut urls = Vec::new();
+        let mut proxies = Vec::new();
+        for (backend, flag, url) in [
+            (Backend::Redis, "redis-url", self.redis.url()),
+            (Backend::Redlock, "redlock-urls", self.redlock_urls()),
+            (Backend::Etcd, "etcd-endpoints", self.etcd.endpoints()),
+            (Backend::ZooKeeper, "zookeeper-hosts", self.zookeeper.hosts.clone()),
+            (Backend::Postgres, "postgres-url", self.postgres.url.clone()),
+            (Backend::MySql, "mysql-url", mysql),
+        ] {
+            let address =
+                url.split(['@', '/', ',']).find(|part| part.contains("127.0.0.1:")).unwrap();
+            let proxy = Proxy::start(address).await;
+            urls.push(format!("--{flag}={}", url.replacen(address, &proxy.address, 1)));
+            proxies.push((backend, proxy));
+        }
+        let urls: Vec<&str> = urls.iter().map(String::as_str).collect();
+        (Server::start(&[&urls, arguments].concat()), proxies)
     }
 
     /// A Locklab that reaches its Redis through `redis_url`.

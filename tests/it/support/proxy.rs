@@ -2,11 +2,12 @@
 //! its commands from a chosen one on, to simulate a network delay or a crash between two commands.
 
 use std::sync::{
-    Arc, LazyLock,
-    atomic::{AtomicUsize, Ordering::Relaxed},
+    Arc, LazyLock, Weak,
+    atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed},
 };
 
 use futures_util::future::join;
+use parking_lot::Mutex;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::{
@@ -68,6 +69,14 @@ impl Rule {
     }
 }
 
+/// A connection, as a NAT gateway tracks it.
+#[derive(Default)]
+struct Flow {
+    /// Whether the client has sent nothing since [`Proxy::mark_idle`].
+    is_idle: AtomicBool,
+    is_dropped: AtomicBool,
+}
+
 /// A running proxy.
 pub struct Proxy {
     /// Where it listens.
@@ -82,6 +91,7 @@ pub struct Proxy {
     /// How many connections there were.
     clients: Arc<AtomicUsize>,
     requests: Arc<AtomicUsize>,
+    flows: Arc<Mutex<Vec<Weak<Flow>>>>,
 }
 
 impl Proxy {
@@ -100,9 +110,13 @@ impl Proxy {
         let disconnects = disconnect.clone();
         let requests = Arc::new(AtomicUsize::new(0));
         let total = Arc::clone(&requests);
+        let flows = Arc::<Mutex<Vec<Weak<Flow>>>>::default();
+        let tracked = Arc::clone(&flows);
         PROXY_RUNTIME.spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 accepted.fetch_add(1, Relaxed);
+                let flow = Arc::<Flow>::default();
+                tracked.lock().push(Arc::downgrade(&flow));
                 let rules = rules.clone();
                 let count = count.clone();
                 let counter = RequestCounter { total: Arc::clone(&total), http2: None };
@@ -122,7 +136,7 @@ impl Proxy {
                         count.clone(),
                         mute.clone(),
                     );
-                    let forth = forward(from_client, to_server, rules, count, mute, counter);
+                    let forth = forward(from_client, to_server, rules, count, mute, counter, &flow);
                     tokio::select! {
                         _ = join(forth, back) => {}
                         Ok(()) = disconnected.changed() => {}
@@ -130,7 +144,7 @@ impl Proxy {
                 });
             }
         });
-        Self { address, target, rule, held, disconnect, clients, requests }
+        Self { address, target, rule, held, disconnect, clients, requests, flows }
     }
 
     /// Where a client of Redis finds it.
@@ -146,6 +160,34 @@ impl Proxy {
     /// Closes all current connections. None of them may be held: [`Self::cut`] closes those.
     pub fn disconnect(&self) {
         self.disconnect.send_replace(());
+    }
+
+    /// Counts each current connection as idle until its client sends something.
+    pub fn mark_idle(&self) {
+        for flow in self.flows(false) {
+            flow.is_idle.store(true, Relaxed);
+        }
+    }
+
+    /// How many connections have been used since [`Self::mark_idle`].
+    pub fn active_connections(&self) -> usize {
+        self.flows(false).len()
+    }
+
+    /// Discards all further commands of the idle connections without closing them, as a NAT gateway
+    /// does after its idle timeout. Returns their count.
+    pub fn drop_idle(&self) -> usize {
+        let idle = self.flows(true);
+        for flow in &idle {
+            flow.is_dropped.store(true, Relaxed);
+        }
+        idle.len()
+    }
+
+    fn flows(&self, is_idle: bool) -> Vec<Arc<Flow>> {
+        let flows = self.flows.lock();
+        let open = flows.iter().filter_map(Weak::upgrade);
+        open.filter(|flow| flow.is_idle.load(Relaxed) == is_idle).collect()
     }
 
     /// How many connections there were.
@@ -263,11 +305,16 @@ async fn forward(
     held: watch::Sender<usize>,
     mute: watch::Sender<bool>,
     mut counter: RequestCounter,
+    flow: &Flow,
 ) {
     let mut chunk = vec![0; 64 * 1024];
     loop {
         // A client that closes while it is held has sent what it sent: that is still delivered.
         let Ok(mut length @ 1..) = from.read(&mut chunk).await else { return };
+        if flow.is_dropped.load(Relaxed) {
+            continue;
+        }
+        flow.is_idle.store(false, Relaxed);
         counter.count(&chunk[..length]);
         let text = String::from_utf8_lossy(&chunk[..length]).into_owned();
         let is_held = match &*rules.borrow() {

@@ -110,8 +110,7 @@ impl Tcp {
         let socket = SockRef::from(&stream);
         #[cfg(target_os = "linux")]
         socket.set_tcp_user_timeout(Some(TCP_USER_TIMEOUT))?;
-        // Firewalls and load balancers silently drop idle connections, and the next user of a
-        // pooled one would time out.
+        // Keeps firewalls and NAT gateways from dropping an idle connection.
         socket.set_tcp_keepalive(&TcpKeepalive::new().with_time(TCP_KEEPALIVE))?;
         Ok(stream)
     }
@@ -201,6 +200,7 @@ pub(super) struct Connector {
 
 impl Connector {
     pub(super) async fn link(&self) -> Result<RedisConnection, ConnectError> {
+        let started = Instant::now();
         let known = self.known();
         let connecting = async {
             let (stream, server) = self.open().await?;
@@ -217,7 +217,9 @@ impl Connector {
         let connecting = connecting.map_err(|reason| reason.at(self.connect.named()));
         let ((connection, driver), server) = connecting?;
         let task = AbortOnDropHandle::new(tokio::spawn(driver));
-        Ok(RedisConnection { connection, in_doubt: false, end: Arc::new(Driver { server, task }) })
+        let handshake = started.elapsed();
+        let end = Arc::new(Driver { server, task, handshake, validated: Instant::now().into() });
+        Ok(RedisConnection { connection, in_doubt: false, end })
     }
 
     pub(super) async fn pubsub(&self) -> Result<(PubSub, ServerId), ConnectError> {
@@ -275,11 +277,27 @@ struct Driver {
     server: ServerId,
     /// The task that writes commands and reads replies.
     task: AbortOnDropHandle<()>,
+    handshake: Duration,
+    validated: parking_lot::Mutex<Instant>,
 }
 
 impl RedisConnection {
     pub(super) fn server(&self) -> &ServerId {
         &self.end.server
+    }
+
+    /// How long it took to open the connection.
+    pub(super) fn handshake(&self) -> Duration {
+        self.end.handshake
+    }
+
+    /// When the connection was opened, or last passed its pool's validation.
+    pub(super) fn validated(&self) -> Instant {
+        *self.end.validated.lock()
+    }
+
+    pub(super) fn mark_validated(&self) {
+        *self.end.validated.lock() = Instant::now();
     }
 
     /// Closes the connection for all clones, and discards undelivered data.

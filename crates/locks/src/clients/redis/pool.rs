@@ -21,6 +21,7 @@ use super::{
 };
 use crate::clients::{
     client_state::{ClientState, denied_backoff},
+    idle_check::{IDLE_AFTER, IdleCheck},
     ordered_watch::OrderedWatch,
 };
 
@@ -48,6 +49,7 @@ pub(super) struct ConnectionManager {
     /// Signals to the supervisor that the address now reaches a different server.
     pub(super) has_moved: Arc<AtomicBool>,
     refusal: Arc<Mutex<Option<Refusal>>>,
+    idle_check: Arc<IdleCheck>,
     /// The commands that only some callers send, and that this user may not send.
     pub(super) denied: Arc<Mutex<Vec<Denied>>>,
 }
@@ -64,7 +66,8 @@ struct Refusal {
 impl ConnectionManager {
     pub(super) fn new(connector: Connector, client_state: Arc<ClientState>) -> Self {
         let (shared, has_moved, refusal, denied) = Default::default();
-        Self { connector, shared, client_state, has_moved, refusal, denied }
+        let idle_check = Arc::new(IdleCheck::new(connector.timeout));
+        Self { connector, shared, client_state, has_moved, refusal, idle_check, denied }
     }
 
     /// A pool of such connections, which are made when they are first needed.
@@ -165,16 +168,31 @@ impl ManageConnection for ConnectionManager {
 
     async fn is_valid(&self, link: &mut RedisConnection) -> Result<(), ConnectError> {
         self.admit(link.server())?;
-        match redis::cmd("PING").query_async::<Value>(&mut link.connection).await {
-            Err(error) if !errors::is_server_reply(&error) => Err(error.into()),
-            // Any reply shows that the server is alive.
-            _ => Ok(()),
+        let validated = link.validated();
+        let is_alive = if validated.elapsed() <= IDLE_AFTER {
+            ping(link).await
+        } else {
+            // bb8 takes the connection back if the caller gives up during the ping.
+            link.in_doubt = true;
+            self.idle_check.passes(validated, link.handshake(), ping(link)).await
+        };
+        if !is_alive {
+            return Err(ConnectError::Away("no reply to PING".into()));
         }
+        link.in_doubt = false;
+        link.mark_validated();
+        Ok(())
     }
 
     fn has_broken(&self, link: &mut RedisConnection) -> bool {
         link.in_doubt || is_other_server(&self.shared.read(), link.server())
     }
+}
+
+/// Whether the server replies. An error reply also shows that the connection is alive.
+async fn ping(link: &mut RedisConnection) -> bool {
+    let reply = redis::cmd("PING").query_async::<Value>(&mut link.connection).await;
+    reply.err().is_none_or(|error| errors::is_server_reply(&error))
 }
 
 fn is_other_server(shared: &Option<RedisConnection>, server: &ServerId) -> bool {

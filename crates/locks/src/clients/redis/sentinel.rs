@@ -14,8 +14,8 @@ use futures_util::{
 };
 use parking_lot::Mutex;
 use redis::{
-    AsyncConnectionConfig, RedisConnectionInfo, RedisResult,
-    aio::{MultiplexedConnection, PubSub},
+    AsyncConnectionConfig, RedisConnectionInfo, RedisError, RedisResult, Value,
+    aio::{MultiplexedConnection, PubSub, PubSubSink, PubSubStream},
 };
 use tokio::time::{self, Duration};
 use tokio_util::task::AbortOnDropHandle;
@@ -25,7 +25,7 @@ use super::{
     errors,
     handshake::{ConnectError, TLS_REQUIRED},
 };
-use crate::clients::tls;
+use crate::clients::{idle_check::IDLE_AFTER, tls};
 
 /// How long a Sentinel may take to answer, unless commands may take long. One that does not answer
 /// must not keep us from the primary that the others name.
@@ -141,13 +141,34 @@ impl Sentinels {
     /// Waits until this Sentinel announces a new primary.
     async fn wait_for_failover(&self, host: &Host) -> RedisResult<()> {
         // Many Sentinels have no password, and reject any.
-        let mut messages = match self.subscribe(host, &RedisConnectionInfo::default()).await {
+        let subscription = match self.subscribe(host, &RedisConnectionInfo::default()).await {
             Err(error) if error.code() == Some("NOAUTH") => {
                 self.subscribe(host, &self.connection_info).await
             }
-            messages => messages,
+            subscription => subscription,
         }?;
-        let mut messages = messages.on_message();
+        let (sink, messages) = subscription.split();
+        tokio::select! {
+            biased;
+            result = self.next_failover(messages) => result,
+            error = self.heartbeat(sink) => Err(error),
+        }
+    }
+
+    /// Pings until the connection fails. One that was silently dropped would never report that.
+    async fn heartbeat(&self, mut sink: PubSubSink) -> RedisError {
+        loop {
+            time::sleep(IDLE_AFTER).await;
+            match time::timeout(self.query_timeout(), sink.ping::<Value>()).await {
+                Err(elapsed) => return io::Error::from(elapsed).into(),
+                Ok(Err(error)) if !errors::is_server_reply(&error) => return error,
+                // The user may lack the permission to ping.
+                Ok(_) => {}
+            }
+        }
+    }
+
+    async fn next_failover(&self, mut messages: PubSubStream) -> RedisResult<()> {
         while let Some(message) = messages.next().await {
             let text: String = message.get_payload()?;
             if text.split(' ').next() == Some(&self.service) {

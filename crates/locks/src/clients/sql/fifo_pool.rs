@@ -29,9 +29,8 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use super::error::{FULL, has_code};
+use crate::clients::idle_check::{IDLE_AFTER, IdleCheck};
 
-/// A connection whose last reply is older than this is pinged before use.
-const PING_AFTER: Duration = Duration::from_secs(1);
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 const LIFETIME: Duration = Duration::from_secs(30 * 60);
 /// How long an urgent checkout waits for the pool before it opens an extra connection.
@@ -76,6 +75,7 @@ struct Shared<C: Connector> {
     /// If false, each connection is closed after its first use.
     reuses: bool,
     timeout: Duration,
+    idle_check: IdleCheck,
     runtime: Handle,
     /// Dropping a [`Pooled`] locks this, so none may be dropped while it is locked.
     state: Mutex<State<C>>,
@@ -90,7 +90,7 @@ struct State<C: Connector> {
     slots: usize,
     /// Connect tasks that are not overdue, including those that are backing off.
     connecting: usize,
-    /// Consecutive failed handshakes.
+    /// Consecutive failed or overdue handshakes.
     failures: u32,
     /// Cancelled and replaced to discard all current connections and handshakes.
     epoch: CancellationToken,
@@ -118,6 +118,8 @@ pub(super) struct Pooled<C: Connector> {
     /// Whether another connection has failed since then.
     is_suspect: bool,
     opened: Instant,
+    /// How long it took to open.
+    handshake: Duration,
     epoch: CancellationToken,
     slot: Slot<C>,
 }
@@ -153,15 +155,13 @@ impl<C: Connector> Pooled<C> {
             || self.replied.elapsed() > IDLE_TIMEOUT
     }
 
-    /// Whether the server still replies. A recent reply is proof enough.
-    async fn is_alive(&mut self) -> bool {
-        if !self.is_suspect && self.replied.elapsed() <= PING_AFTER {
-            return true;
-        }
-        let is_alive = C::ping(&mut self.inner).await;
-        self.replied = Instant::now();
-        self.is_suspect = false;
-        is_alive
+    /// Whether the connection passes the pool's [`IdleCheck`], with this request as the ping.
+    pub(super) async fn passes_idle_check<'a, F: Future<Output = bool>>(
+        &'a mut self,
+        ping: impl FnOnce(&'a mut C::Connection) -> F,
+    ) -> bool {
+        let Some(pool) = self.slot.0.upgrade() else { return false };
+        pool.idle_check.passes(self.replied, self.handshake, ping(&mut self.inner)).await
     }
 
     /// Returns the connection to its pool, without a round trip.
@@ -174,7 +174,7 @@ impl<C: Connector> Pooled<C> {
 impl<C: Connector> Shared<C> {
     async fn check_out(self: &Arc<Self>) -> Result<Pooled<C>, sqlx::Error> {
         loop {
-            let mut connection = match self.pop_or_enqueue() {
+            let connection = match self.pop_or_enqueue() {
                 Ok(connection) => connection,
                 Err(mut waiter) => {
                     self.grow();
@@ -183,10 +183,31 @@ impl<C: Connector> Shared<C> {
             };
             if connection.is_expired() {
                 self.close(connection);
-            } else if connection.is_alive().await {
+            } else if !connection.is_suspect && connection.replied.elapsed() <= IDLE_AFTER {
+                return Ok(connection);
+            } else if let Some(connection) = self.validate(connection).await {
                 return Ok(connection);
             }
         }
+    }
+
+    /// Pings a connection, and returns it if it is alive. The ping runs in a task of its own, so
+    /// that dropped connections are detected even if every caller gives up sooner.
+    async fn validate(&self, mut connection: Pooled<C>) -> Option<Pooled<C>> {
+        let (sender, receiver) = oneshot::channel();
+        let mut waiter = Waiter(receiver);
+        self.runtime.spawn(async move {
+            if !connection.passes_idle_check(C::ping).await {
+                // Before the caller wakes, so that the slot is free for a replacement.
+                return drop(connection);
+            }
+            connection.replied = Instant::now();
+            connection.is_suspect = false;
+            if let Err(Ok(declined)) = sender.send(Ok(connection)) {
+                declined.release();
+            }
+        });
+        (&mut waiter.0).await.ok()?.ok()
     }
 
     fn pop_or_enqueue(&self) -> Result<Pooled<C>, Waiter<C>> {
@@ -265,6 +286,7 @@ impl<C: Connector> Shared<C> {
 
     /// Opens a connection for the pool, even if the caller that needed it gives up meanwhile.
     async fn connect(self: Arc<Self>, slot: Slot<C>, epoch: CancellationToken) {
+        let started = Instant::now();
         let handshake = self.connector.connect();
         let handshake = time::timeout(self.timeout.max(HANDSHAKE_TIMEOUT), handshake);
         let mut handshake = pin!(epoch.run_until_cancelled(handshake));
@@ -273,7 +295,9 @@ impl<C: Connector> Shared<C> {
         let connected = match in_time {
             Ok(connected) => connected,
             // It may hang at one bad backend of a load balancer, so it must not block others.
+            // They start one per timeout, which is the backoff, until one succeeds.
             Err(_) => {
+                self.record_failure();
                 self.end_connecting();
                 handshake.await
             }
@@ -288,6 +312,7 @@ impl<C: Connector> Shared<C> {
                     replied: now,
                     is_suspect: false,
                     opened: now,
+                    handshake: now - started,
                     epoch,
                     slot,
                 });
@@ -302,11 +327,16 @@ impl<C: Connector> Shared<C> {
                 }
             }
             // Waiters have deadlines of their own.
-            Some(Err(_)) | None => drop(slot),
+            Some(Err(_)) => {
+                if !is_overdue {
+                    self.record_failure();
+                }
+                drop(slot);
+            }
+            None => drop(slot),
         }
-        if !is_overdue {
-            self.end_connecting();
-        }
+        // A late success lifts the limit of one handshake at a time.
+        if is_overdue { self.grow() } else { self.end_connecting() }
     }
 
     fn end_connecting(self: &Arc<Self>) {
@@ -347,7 +377,9 @@ impl<C: Connector> FifoPool<C> {
         let shared = |size, reuses| {
             let connector = Arc::clone(&connector);
             let runtime = Handle::current();
-            Arc::new(Shared { connector, size, reuses, timeout, runtime, state: Mutex::default() })
+            let idle_check = IdleCheck::new(timeout);
+            let state = Mutex::default();
+            Arc::new(Shared { connector, size, reuses, timeout, idle_check, runtime, state })
         };
         Self { main: shared(size, true), extra: shared(1, false) }
     }

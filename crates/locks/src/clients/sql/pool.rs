@@ -2,8 +2,8 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use sqlx::{AssertSqlSafe, Connection as _, Executor};
-use tokio::time::{self, Duration};
+use sqlx::{Connection as _, Executor};
+use tokio::time::Duration;
 
 use super::{
     Requirements,
@@ -89,10 +89,9 @@ impl Pool {
 
     /// Keeps MySQL from closing the idle connections that still have a holder's short timeout.
     pub(super) fn restore_timeouts(&self) {
-        let timeout = self.connector().timeout;
         self.maintain_idle(
             |pooled| pooled.inner.timeouts.may_expire() && pooled.replied.elapsed() > RESTORE_AFTER,
-            |pooled| restore_wait_timeout(pooled, timeout),
+            restore_wait_timeout,
         );
     }
 
@@ -105,10 +104,11 @@ impl Pool {
 
 /// Restores MySQL's long `wait_timeout`, and returns the connection to the pool. A failure closes
 /// it.
-async fn restore_wait_timeout(mut pooled: PooledConnection, timeout: Duration) {
-    let Connection::MySql(connection) = &mut pooled.inner.connection else { return };
-    let restored = connection.execute(AssertSqlSafe(pooled.inner.timeouts.restore()));
-    if matches!(time::timeout(timeout, restored).await, Ok(Ok(_))) {
+async fn restore_wait_timeout(mut pooled: PooledConnection) {
+    let statement = pooled.inner.timeouts.restore();
+    let restored =
+        pooled.passes_idle_check(|sql| async move { sql.connection.run(&statement).await.is_ok() });
+    if restored.await {
         pooled.release();
     }
 }

@@ -28,6 +28,8 @@ struct FakeServer {
     closed: Vec<usize>,
     /// The connections that fail their ping.
     broken: Vec<usize>,
+    /// The connections that never get a reply.
+    dropped: Vec<usize>,
 }
 
 struct FakeConnector(Arc<Mutex<FakeServer>>);
@@ -55,6 +57,9 @@ impl Connector for FakeConnector {
     }
 
     async fn ping(connection: &mut FakeConnection) -> bool {
+        if connection.server.lock().dropped.contains(&connection.id) {
+            return future::pending().await;
+        }
         time::sleep(LATENCY).await;
         let mut server = connection.server.lock();
         server.pinged.push(connection.id);
@@ -91,6 +96,15 @@ impl Fixture {
         let checkout = tokio::spawn(async move { pool.check_out(false).await });
         tokio::task::yield_now().await;
         checkout
+    }
+
+    /// Fills the pool with idle connections, which the network then silently drops.
+    async fn drop_idle(&self, count: usize) {
+        for connection in future::join_all((0..count).map(|_| self.check_out())).await {
+            connection.release();
+        }
+        time::sleep(IDLE_TIMEOUT / 2).await;
+        self.server.lock().dropped.extend(0..count);
     }
 
     fn handshakes(&self) -> usize {
@@ -178,13 +192,14 @@ async fn handshake_outlives_a_cancelled_caller() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn cancellation_during_a_ping_frees_the_slot() {
+async fn ping_outlives_a_cancelled_caller() {
     let fixture = Fixture::new(1, []);
     fixture.check_out().await.release();
     fixture.pool.suspect_idle();
     assert!(time::timeout(LATENCY / 2, fixture.pool.check_out(false)).await.is_err());
-    assert_eq!(fixture.pool.usage(), (0, 0));
-    assert_eq!(fixture.check_out().await.inner.id, 1);
+    settle().await;
+    assert_eq!(fixture.pool.usage(), (0, 1));
+    assert_eq!(fixture.check_out().await.inner.id, 0);
 }
 
 #[tokio::test(start_paused = true)]
@@ -292,9 +307,42 @@ async fn only_a_stale_connection_is_pinged_and_a_broken_one_is_replaced() {
     fixture.check_out().await.release();
     assert!(fixture.server.lock().pinged.is_empty());
     fixture.server.lock().broken.push(0);
-    time::sleep(PING_AFTER * 2).await;
+    time::sleep(IDLE_AFTER * 2).await;
     assert_eq!(fixture.check_out().await.inner.id, 1);
     assert_eq!(fixture.server.lock().pinged, [0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn dropped_idle_connections_cost_one_ping_timeout() {
+    let fixture = Fixture::new(8, []);
+    fixture.drop_idle(8).await;
+    let started_at = Instant::now();
+    let connection = fixture.check_out().await;
+    assert_eq!(connection.inner.id, 8);
+    assert_eq!(started_at.elapsed(), TIMEOUT / 4 + LATENCY);
+    assert_eq!(fixture.pool.usage(), (1, 0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn dropped_idle_connections_are_detected_after_the_caller_gave_up() {
+    let fixture = Fixture::new(8, []);
+    fixture.drop_idle(8).await;
+    assert!(time::timeout(LATENCY, fixture.pool.check_out(false)).await.is_err());
+    time::sleep(TIMEOUT).await;
+    assert!(time::timeout(LATENCY * 2, fixture.pool.check_out(false)).await.is_ok());
+}
+
+#[tokio::test(start_paused = true)]
+async fn handshakes_are_serialized_after_a_timeout() {
+    // With the longer timeout, a handshake ends as soon as it is overdue.
+    for timeout in [TIMEOUT, HANDSHAKE_TIMEOUT] {
+        let Fixture { server, .. } = Fixture::new(0, (0..100).map(|_| Handshake::Hangs));
+        let pool = Arc::new(FifoPool::new(FakeConnector(Arc::clone(&server)), 20, timeout));
+        let fixture = Fixture { pool, server };
+        let _waiters = future::join_all((0..20).map(|_| fixture.enqueue())).await;
+        time::sleep(timeout * 2 + timeout / 2).await;
+        assert_eq!(fixture.handshakes(), HANDSHAKES_MAX + 2, "{timeout:?}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
