@@ -1,7 +1,5 @@
 //! Summary statistics and number formatting.
 
-use locklab_shop::measure::sample;
-
 /// The minimum, median and maximum of some samples.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Summary {
@@ -19,10 +17,18 @@ impl Summary {
     /// Summarizes the finite samples. `None` if there are none.
     #[must_use]
     pub fn of(samples: &[f64]) -> Option<Self> {
-        let sorted = sorted(samples);
-        let &min = sorted.first()?;
-        let &max = sorted.last()?;
-        Some(Self { least: min, median: sample::median(&sorted), most: max, count: sorted.len() })
+        let mut finite = samples.to_vec();
+        finite.retain(|it| it.is_finite());
+        let count = finite.len();
+        let middle = count.checked_sub(1)? / 2;
+        // Selection takes linear time, which matters for a million imported samples.
+        let (below, &mut low, above) = finite.select_nth_unstable_by(middle, f64::total_cmp);
+        let least = below.iter().copied().fold(low, f64::min);
+        let most = above.iter().copied().fold(low, f64::max);
+        let is_even = count.is_multiple_of(2);
+        let high = if is_even { above.iter().copied().fold(most, f64::min) } else { low };
+        // Each is halved first, because their sum could overflow.
+        Some(Self { least, median: low / 2.0 + high / 2.0, most, count })
     }
 
     /// The median with this unit, and the range if there are several samples.
