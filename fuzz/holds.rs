@@ -3,8 +3,10 @@
 
 use libfuzzer_sys::fuzz_target;
 
-fuzz_target!(|text: &str| {
-    if let Ok(holds) = locklab::scenario::read_holds(text) {
-        assert!(!holds.is_empty() && holds.iter().all(|hold| *hold > 0.0 && hold.is_finite()));
+fuzz_target!(|file: &[u8]| {
+    for decimal_mark in [None, Some('.'), Some(',')] {
+        if let Ok(holds) = locklab::scenario::read_holds(file, decimal_mark) {
+            assert!(!holds.is_empty() && holds.iter().all(|ms| *ms > 0.0 && *ms <= 86_400_000.0));
+        }
     }
 });

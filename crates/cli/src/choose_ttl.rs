@@ -79,8 +79,8 @@ pub struct ChooseTtlArgs {
     pub report: OutputArgs,
 }
 
-/// `--column` and `--unit`. They are not fields of [`ChooseTtlArgs`], because programs may build
-/// that with a literal.
+/// `--column`, `--unit` and `--decimal-mark`. They are not fields of [`ChooseTtlArgs`], because
+/// programs may build that with a literal.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct HoldsFormat {
@@ -88,6 +88,8 @@ pub struct HoldsFormat {
     pub column: Option<String>,
     /// The unit of bare numbers.
     pub unit: Option<String>,
+    /// The decimal mark of numbers such as `1,234`: a point or a comma.
+    pub decimal_mark: Option<char>,
 }
 
 impl HoldsFormat {
@@ -103,8 +105,8 @@ impl HoldsFormat {
         };
         let column = flag("column").value_name("NAME").help(
             "The column, JSON field or k6 metric that contains your lock hold times. Give a \
-             column name, or a column number starting at 1. By default, Locklab picks a column \
-             by its heading",
+             column name, or a column number starting at 1. By default, Locklab picks the column \
+             whose heading names a duration, or else the only numeric column",
         );
         let units = ["ns", "us", "ms", "s", "min"].map(|unit| match unit {
             "us" => PossibleValue::new(unit).aliases(["µs", "μs"]),
@@ -114,14 +116,20 @@ impl HoldsFormat {
             flag("unit").value_name("UNIT").value_parser(PossibleValuesParser::new(units)).help(
                 "Time unit of the plain numbers in the --holds file. By default, Locklab uses \
                  the unit in the column heading. If the heading has no unit, Locklab assumes \
-                 milliseconds",
+                 milliseconds, unless the median would be below 1 ms or above an hour",
             );
-        subcommand.args([column, unit])
+        let mark = flag("decimal-mark").value_name("MARK").value_parser(["point", "comma"]).help(
+            "Decimal mark of the numbers in the --holds file. It settles whether 1,234 or 1.234 \
+             is a decimal or has a thousands separator. By default, Locklab uses the decimal mark \
+             of the other numbers",
+        );
+        subcommand.args([column, unit, mark])
     }
 
     pub(super) fn from_matches(matches: &ArgMatches) -> Self {
         let value = |flag| matches.subcommand_matches(NAME)?.get_one::<String>(flag).cloned();
-        Self { column: value("column"), unit: value("unit") }
+        let decimal_mark = value("decimal-mark").map(|it| if it == "comma" { ',' } else { '.' });
+        Self { column: value("column"), unit: value("unit"), decimal_mark }
     }
 }
 

@@ -5,6 +5,7 @@ mod checks;
 mod confidence_intervals;
 mod hold_times;
 pub(super) mod input;
+mod radix_sort;
 mod workloads;
 
 use std::io;
@@ -20,7 +21,7 @@ use self::{
 };
 use crate::{Harness, Progress, ScenarioError};
 use locklab_cli::{ChooseTtlArgs, Config};
-use locklab_report::{Part, Report, counted};
+use locklab_report::{Part, Report, counted, summary::short};
 use locklab_shop::measure::sample;
 
 /// The number of purchases that measure the overhead, and of clients that make them.
@@ -51,7 +52,7 @@ pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, Scenar
             let read = task::spawn_blocking(move || {
                 let column = format.column.as_deref();
                 let unit = format.unit.as_deref();
-                hold_times::read(&path, Options { column, unit })
+                hold_times::read(&path, Options { column, unit, decimal_mark: format.decimal_mark })
             });
             let read = config.stop.run_until_cancelled(read).await;
             let read = read.ok_or_else(|| ScenarioError::NotMeasured(STOPPED.to_owned()))?;
@@ -84,14 +85,17 @@ async fn choose(
             let works = work.draw(args.samples as usize, &mut rng);
             measured(harness, args, works).await?
         }
-        Source::Given(holds) => given(harness, args, holds.millis.clone()).await?,
+        Source::Given(holds) => given(harness, args, holds).await?,
     };
     checks::quantiles(&samples, &mut part);
-    if let Source::Given(HoldTimes { millis, column, unit, skipped }) = source {
+    if let Source::Given(HoldTimes { millis, column, unit, skipped, .. }) = source {
         let row = vec![column.clone(), unit.clone(), millis.len().to_string(), skipped.describe()];
         part.table("Input", &["column", "unit", "rows read", "rows skipped"], vec![row]);
     }
     let (risks, mut answer, chosen) = checks::risks(&samples);
+    if let Source::Given(holds) = source {
+        answer += &describe_input(holds);
+    }
     let mut parts = vec![part, risks];
     let mut trials = Vec::new();
     let candidates = candidates(&samples, chosen);
@@ -125,22 +129,32 @@ async fn choose(
     Ok((answer, parts))
 }
 
+/// How the file was read. This is part of the verdict, because a wrong column or unit gives a
+/// plausible TTL.
+fn describe_input(holds: &HoldTimes) -> String {
+    let HoldTimes { column, unit, median, warnings, .. } = holds;
+    let median = if *median < 1e3 { short(*median) + " ms" } else { short(median / 1e3) + " s" };
+    let warnings = warnings.iter().map(|warning| format!(" Warning: {warning}."));
+    format!(" Column: {column}. Unit: {unit}. Median: {median}.") + &warnings.collect::<String>()
+}
+
 /// Builds the samples from imported hold times.
 async fn given(
     harness: &Harness,
     args: &ChooseTtlArgs,
-    holds: Vec<f64>,
+    holds: &HoldTimes,
 ) -> Result<(Samples, Part), ScenarioError> {
-    let mut part = Part::new(format!("Lock hold time (samples: {})", holds.len()));
-    part.measure("hold time", "ms", holds.clone());
+    let mut part = Part::new(format!("Lock hold time (samples: {})", holds.millis.len()));
+    part.measure("hold time", "ms", holds.millis.clone());
     // Measure the overhead. Imported hold times already include it, so it must not be added again.
     let works = [Duration::from_millis(1); ADDED_SAMPLES];
     let purchases = workloads::measure(harness, args.lock, &works, ADDED_BUYERS).await?;
     let added: Vec<f64> = purchases.iter().map(|it| it.held_ms - it.work_ms).collect();
     let median = sample::median(&added);
     part.measure("purchase overhead on this machine", "ms", added);
-    let works = holds.iter().map(|hold| (hold - median).clamp(0.0, millis(WORK_CAP))).collect();
-    Ok((Samples::new(args, holds, works), part))
+    let cap = millis(WORK_CAP);
+    let works = holds.sorted.iter().map(|hold| (hold - median).clamp(0.0, cap)).collect();
+    Ok((Samples::new(args, holds.sorted.clone(), works), part))
 }
 
 /// Builds the samples by measuring purchases with this work.

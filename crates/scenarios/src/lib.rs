@@ -20,14 +20,14 @@ mod pause;
 mod retry_comparison;
 mod run_all;
 
-/// Reads hold times from a text, as `choose-ttl --holds` does from a file.
+/// Reads hold times from the contents of a file, as `choose-ttl --holds` does.
 ///
 /// # Errors
-/// The text is invalid or ambiguous.
+/// The file is invalid or ambiguous.
 #[cfg(fuzzing)]
-pub fn read_holds(text: &str) -> Result<Vec<f64>, String> {
-    let options = choose_ttl::input::Options::default();
-    choose_ttl::input::parse(text.as_bytes(), options).map(|holds| holds.millis)
+pub fn read_holds(file: &[u8], decimal_mark: Option<char>) -> Result<Vec<f64>, String> {
+    let options = choose_ttl::input::Options { decimal_mark, ..Default::default() };
+    choose_ttl::input::parse(file, options).map(|holds| holds.millis)
 }
 
 pub use self::{

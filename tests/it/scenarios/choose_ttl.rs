@@ -217,6 +217,34 @@ fn the_report_states_column_unit_and_row_counts() {
     }
 }
 
+/// The holds are too long to be tried out, which keeps this quick.
+#[test]
+fn the_verdict_states_column_unit_and_median() {
+    for (flags, input, stated) in [
+        (
+            &[][..],
+            "job,records,Run time\na,1200,0:14:46\n",
+            "Column: \"Run time\". Unit: given in each cell. Median: 886 s.",
+        ),
+        (
+            &["--decimal-mark", "point"],
+            "took\n2,500\n",
+            "Column: \"took\". Unit: ms (assumed; --unit overrides it). Median: 2.5 s.",
+        ),
+        (
+            &["--decimal-mark", "comma", "--unit", "s"],
+            "took\n2,500\n",
+            "Unit: s (from --unit). Median: 2.5 s.",
+        ),
+        (&[], "10s\n20s\n30s\n60s\n", "Median: 25 s. Warning: the last value is the sum"),
+    ] {
+        let output = run(&[&["--holds", "-", "--quiet"], flags].concat(), input);
+        let stdout = text(&output.stdout);
+        let first_lines = stdout.lines().take(3).collect::<Vec<_>>().join(" ");
+        assert!(first_lines.contains(stated), "{stdout}{}", text(&output.stderr));
+    }
+}
+
 /// The history of a real server gives the hold time that the purchase reported.
 #[tokio::test]
 #[ignore = "slow"]
@@ -241,6 +269,8 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--holds", "-"], "a,b\n1,2\n", "1 \"a\", 2 \"b\". Select a column with --column"),
         (&["--holds", "-", "--column", "c"], "a,b\n1,2\n", "has no column \"c\""),
         (&["--holds", "-", "--unit", "days"], "1\n", "[possible values: ns, us, ms, s, min]"),
+        (&["--holds", "-"], "duration\n0.024\n0.018\n", "below 1 ms. Set --unit"),
+        (&["--holds", "-", "--decimal-mark", "dot"], "1\n", "[possible values: point, comma]"),
         (&["--column", "a"], "", "--holds <FILE>"),
         (&["--unit", "s", "--samples", "500"], "", "cannot be used with"),
         (&["--holds", "/nowhere/holds"], "", "/nowhere/holds"),

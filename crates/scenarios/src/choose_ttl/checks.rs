@@ -13,7 +13,7 @@ use locklab_report::{
     Part, Picture,
     picture::{Curve, Curves, Group},
 };
-use locklab_shop::{measure::sample, outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// The TTLs that are listed, as multiples of the 99th percentile of hold times.
 const MULTIPLES: [f64; 8] = [0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 5.0, 10.0];
@@ -54,7 +54,9 @@ impl Samples {
 
     /// A quantile of the hold times, in ms.
     pub fn quantile(&self, q: f64) -> f64 {
-        sample::quantile(&self.holds, q)
+        // The nearest rank, without sorting the samples again.
+        let rank = (q * self.holds.len() as f64).ceil() as usize;
+        self.holds.get(rank.saturating_sub(1)).copied().unwrap_or(f64::NAN)
     }
 
     /// The longest hold time that does not exceed a TTL, in ms.

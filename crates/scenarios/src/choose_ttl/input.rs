@@ -15,17 +15,22 @@ mod unit;
 use std::collections::BTreeMap;
 
 pub const BYTES_MAX: usize = 32 << 20;
-const LINES_MAX: usize = 1_000_000;
+const LINES_MAX: usize = 2_000_000;
+const SHRINK: &str = "Keep only the heading and a random sample of the rows. To shrink k6 output, \
+                      filter it with `grep -E 'metric_name|http_req_duration'`";
+/// The longest hold time: a day.
+const MILLIS_MAX: f64 = 86_400_000.0;
 /// Bounds the memory that the cells of one row take.
 const LINE_BYTES_MAX: usize = 1 << 20;
 /// How many rows are examined to find the delimiter, the heading and the column.
 const SAMPLE_ROWS: usize = 200;
 
-/// The values of `--column` and `--unit`.
+/// The values of `--column`, `--unit` and `--decimal-mark`.
 #[derive(Debug, Default, Clone, Copy)]
 pub struct Options<'a> {
     pub column: Option<&'a str>,
     pub unit: Option<&'a str>,
+    pub decimal_mark: Option<char>,
 }
 
 /// Hold times, and how they were read.
@@ -33,10 +38,14 @@ pub struct Options<'a> {
 pub struct HoldTimes {
     /// At least one, each above 0 and at most a day.
     pub millis: Vec<f64>,
+    pub sorted: Vec<f64>,
+    pub median: f64,
     pub column: String,
     /// The unit, and where it came from.
     pub unit: String,
     pub skipped: Skipped,
+    /// What may have been misread, and how to correct it.
+    pub warnings: Vec<String>,
 }
 
 /// The number of skipped rows, by reason.
@@ -44,8 +53,10 @@ pub struct HoldTimes {
 pub struct Skipped(BTreeMap<&'static str, usize>);
 
 impl Skipped {
-    fn add(&mut self, reason: &'static str) {
-        *self.0.entry(reason).or_default() += 1;
+    fn add(&mut self, reason: &'static str, rows: usize) {
+        if rows > 0 {
+            *self.0.entry(reason).or_default() += rows;
+        }
     }
 
     /// For example, `3 (no value: 2, summary: 1)`.
@@ -64,37 +75,21 @@ impl Skipped {
 /// # Errors
 /// The file is too large, invalid or ambiguous.
 pub fn parse(bytes: &[u8], options: Options<'_>) -> Result<HoldTimes, String> {
-    let too_large = || {
-        format!(
-            "the file is too large. Locklab reads at most {LINES_MAX} lines and {} MiB. Keep \
-             only the heading and a random sample of the rows. To shrink k6 output, filter it \
-             with `grep -E 'metric_name|http_req_duration'`",
-            BYTES_MAX >> 20
-        )
-    };
     if bytes.len() > BYTES_MAX {
-        return Err(too_large());
+        return Err(format!("the file is larger than {} MiB. {SHRINK}", BYTES_MAX >> 20));
     }
     let text = encoding::decode(bytes)?;
-    if text.lines().nth(LINES_MAX).is_some() {
-        return Err(too_large());
-    }
-    if let Some(index) = text.lines().position(|line| line.len() > LINE_BYTES_MAX) {
-        return Err(format!(
-            "line {} is longer than 1 MiB. Put each row on its own line",
-            index + 1
-        ));
+    if text.as_bytes().chunks_exact(LINE_BYTES_MAX).any(|chunk| !chunk.contains(&b'\n')) {
+        return Err("a line is longer than 1 MiB. Put each row on its own line".to_owned());
     }
     let read = if json::is_json(&text) { json::read } else { table::read };
-    read(&text, options.column)?.into_hold_times(options.unit)
+    read(&text, options)?.into_hold_times(options)
 }
 
 /// Quotes text from the file for a message, escaped and cut to length.
 fn quote(text: &str) -> String {
-    match text.char_indices().nth(40) {
-        Some((end, _)) => format!("{:?}", format!("{}…", &text[..end])),
-        None => format!("{text:?}"),
-    }
+    let start: String = text.chars().take(40).collect();
+    format!("{:?}", if start == text { start } else { start + "…" })
 }
 
 fn cell_error(line: usize, cell: &str, problem: &str) -> String {

@@ -4,32 +4,21 @@
 use std::collections::BTreeSet;
 
 use super::{
-    HoldTimes, Skipped, cell_error,
-    heading::{self, Candidate, Rank, UnitHint},
-    number::{MILLIS_MAX, Readings, Value, is_gap},
+    HoldTimes, MILLIS_MAX, Options, Skipped, cell_error,
+    heading::{self, Rank, UnitHint},
+    number::{self, Mark, Value, is_gap},
     quote,
-    unit::{MILLIS, Unit},
+    rows::NO_DELIMITER,
+    unit::Unit,
 };
+use crate::choose_ttl::radix_sort;
 
 /// The metric that k6 records for every request.
 const K6_DEFAULT: &str = "http_req_duration";
-const EXPECTED: &str = "expected a positive duration of at most a day, such as 250us, 12.5ms or 2s";
-
-pub(super) struct Cell {
-    pub line: usize,
-    pub text: String,
-}
-
-/// What the format of the file implies about the decimal mark.
-#[derive(Debug, Default, Clone, Copy, PartialEq)]
-pub(super) enum DecimalMark {
-    #[default]
-    Unknown,
-    /// JSON, and commas between columns.
-    Point,
-    /// Semicolons between columns.
-    Comma,
-}
+const ASSUMED: &str = "assumed; --unit overrides it";
+const EXPECTED: &str = "expected a positive duration of at most a day, such as 12.5ms, 2s, \
+                        0:01:05 (h:mm:ss) or PT1.5S";
+const SET_UNIT: &str = "Set --unit to ns, us, ms, s or min";
 
 #[derive(Default)]
 pub(super) struct Column {
@@ -38,15 +27,20 @@ pub(super) struct Column {
     /// The heading, and a row of units below it.
     pub heading: String,
     /// A title or comment that mentions a unit, which may or may not be that of the column.
-    pub unit_note: Option<Cell>,
-    /// The unit, if the format defines it.
-    pub fixed_unit: Option<Unit>,
-    pub decimal_mark: DecimalMark,
-    pub cells: Vec<Cell>,
+    pub unit_note: Option<String>,
+    /// The delimiter, which suggests the decimal mark. JSON has a comma.
+    pub delimiter: u8,
+    /// The line of each cell, and its value or else its text.
+    pub cells: Vec<(usize, Result<Value, String>)>,
     pub skipped: Skipped,
+    pub warnings: Vec<String>,
 }
 
 impl Column {
+    pub fn push(&mut self, line: usize, text: String) {
+        self.cells.push((line, number::parse(&text).ok_or(text)));
+    }
+
     /// Keeps the cells of one metric of a file that has a row per metric and time, as k6 writes
     /// it. `metrics` has the name of each cell's metric.
     pub fn keep_metric(
@@ -56,140 +50,135 @@ impl Column {
     ) -> Result<(), String> {
         let rank = |name: &str| match heading::rank(name) {
             _ if name == K6_DEFAULT => Rank::Duration,
-            Rank::Duration => Rank::Unknown,
-            rank => rank,
+            Rank::Hold => Rank::Hold,
+            _ => Rank::Numeric,
         };
         let names: BTreeSet<&str> = metrics.iter().map(String::as_str).collect();
-        if names.is_empty() {
+        let candidates: Vec<_> = names.into_iter().map(|name| (name, rank(name))).collect();
+        if candidates.is_empty() {
             return Ok(());
         }
-        if let Some((cell, _)) = self.cells.iter().zip(metrics).find(|(_, name)| name.is_empty()) {
-            let problem = "this value has no metric name. Add the metric name, or delete the line";
-            return Err(cell_error(cell.line, &cell.text, problem));
-        }
-        let candidates: Vec<_> =
-            names.into_iter().map(|name| Candidate { name, rank: rank(name) }).collect();
-        let name = candidates[heading::select(&candidates, requested, "metric")?].name;
-        let mut metrics = metrics.iter();
-        self.cells.retain(|_| {
-            let is_kept = metrics.next().is_some_and(|metric| metric == name);
-            if !is_kept {
-                self.skipped.add("other metric");
-            }
-            is_kept
-        });
+        let (name, _) = candidates[heading::select(&candidates, requested, "metric")?];
+        let mut is_kept = metrics.iter().map(|metric| metric == name);
+        self.cells.retain(|_| is_kept.next() == Some(true));
+        self.skipped.add("other metric", metrics.len() - self.cells.len());
         self.name = quote(name);
         self.heading = format!("{name} {}", self.heading).trim_end().to_owned();
         Ok(())
     }
 
-    pub fn into_hold_times(mut self, unit: Option<&str>) -> Result<HoldTimes, String> {
-        self.cells.retain(|cell| {
-            let is_gap = is_gap(&cell.text);
-            if is_gap {
-                self.skipped.add("no value");
-            }
-            !is_gap
-        });
-        let values = self.values()?;
-        let bare = values.iter().filter(|value| matches!(value, Value::Bare(_))).count();
-        let (unit, source) = if bare == 0 { (MILLIS, "") } else { self.unit(unit)? };
-        let mut millis = Vec::new();
-        for (cell, value) in self.cells.iter().zip(&values) {
-            let ms = match *value {
-                Value::Bare(number) => unit.to_millis(number),
-                Value::Millis(ms) => ms,
+    pub fn into_hold_times(mut self, options: Options<'_>) -> Result<HoldTimes, String> {
+        let decimal_mark = self.decimal_mark(options.decimal_mark)?;
+        let has_unit = |has: bool| {
+            self.cells.iter().any(|(_, cell)| matches!(cell, Ok(it) if it.unit.is_some() == has))
+        };
+        let (unit, source) =
+            if has_unit(false) { self.unit(options.unit)? } else { (Unit::Ms, "") };
+        let described = match source {
+            "" => "given in each cell".to_owned(),
+            _ if has_unit(true) => format!("given in the cell, otherwise {unit} ({source})"),
+            _ => format!("{unit} ({source})"),
+        };
+        let mut millis = Vec::with_capacity(self.cells.len());
+        for (line, cell) in &self.cells {
+            let value = match cell {
+                Ok(value) => value,
+                Err(text) if is_gap(text) => {
+                    self.skipped.add("no value", 1);
+                    continue;
+                }
+                Err(text) => return Err(cell_error(*line, text, EXPECTED)),
             };
-            if !(0.0..=MILLIS_MAX).contains(&ms) {
-                let problem = format!("{EXPECTED}. Check that --column and --unit match the file");
-                return Err(cell_error(cell.line, &cell.text, &problem));
-            } else if ms == 0.0 {
+            let is_thousands = matches!(value.mark, Mark::Ambiguous(mark) if mark != decimal_mark);
+            let number = if is_thousands { (value.number * 1e3).round() } else { value.number };
+            let ms = value.unit.unwrap_or(unit).to_millis(number);
+            if ms == 0.0 {
                 // k6 reports 0 for a failed connection, and Locklab for a lock that was not held.
-                self.skipped.add("zero");
-            } else {
+                self.skipped.add("zero", 1);
+            } else if ms > 0.0 && ms <= MILLIS_MAX {
                 millis.push(ms);
+            } else {
+                let text = format!("{number}{}", value.unit.unwrap_or(unit));
+                let problem = format!("{EXPECTED}. Check that --column and --unit match the file");
+                return Err(cell_error(*line, &text, &problem));
             }
         }
-        let (Some((last, others)), Some(cell)) = (millis.split_last(), self.cells.last()) else {
+        let [others @ .., last] = &millis[..] else {
             let skipped = self.skipped.describe();
             return Err(format!("the file contains no hold times. Rows skipped: {skipped}"));
         };
-        if others.len() >= 3 && (others.iter().sum::<f64>() - last).abs() <= last * 1e-6 {
-            let problem = "this value equals the sum of the rows above it. If the value is a \
-                           total, delete the line. If the value is a real hold time, move the \
-                           line higher up in the file";
-            return Err(cell_error(cell.line, &cell.text, problem));
+        let sorted = radix_sort::sorted(&millis);
+        let median = sorted[others.len() / 2].midpoint(sorted[sorted.len() / 2]);
+        if source == ASSUMED && !(1.0..=Unit::H.to_millis(1.0)).contains(&median) {
+            let size = if median < 1.0 { "below 1 ms" } else { "above an hour" };
+            return Err(format!(
+                "column {} has no unit. In milliseconds, its median of {median} would be {size}. \
+                 {SET_UNIT}",
+                self.name
+            ));
         }
-        let unit = match bare {
-            0 => "given in each cell".to_owned(),
-            _ if bare == values.len() => format!("{} ({source})", unit.symbol),
-            _ => format!("given in the cell, otherwise {} ({source})", unit.symbol),
-        };
-        Ok(HoldTimes { millis, column: self.name, unit, skipped: self.skipped })
+        if others.len() >= 3 && (others.iter().sum::<f64>() - last).abs() <= last * 1e-6 {
+            let warning = "the last value is the sum of all others. If it is a total, delete it";
+            self.warnings.push(warning.to_owned());
+        }
+        let Self { name: column, skipped, warnings, .. } = self;
+        Ok(HoldTimes { millis, sorted, median, column, unit: described, skipped, warnings })
     }
 
     /// The unit of bare numbers, and where it came from.
     fn unit(&self, flag: Option<&str>) -> Result<(Unit, &'static str), String> {
-        if let Some(unit) = self.fixed_unit {
-            return Ok((unit, "from the format"));
-        }
-        if let Some(flag) = flag {
-            let unit = Unit::parse(flag).ok_or_else(|| format!("unknown unit {}", quote(flag)))?;
-            return Ok((unit, "from --unit"));
-        }
-        let fix = "Set --unit to ns, us, ms, s or min";
-        match (heading::unit(&self.heading), &self.unit_note) {
-            (UnitHint::Clear(unit), _) => Ok((unit, "from the heading")),
-            (UnitHint::Unclear, _) => Err(format!(
-                "the time unit in the heading {} is unclear. {fix}",
-                quote(&self.heading)
-            )),
-            (UnitHint::Absent, Some(note)) => {
-                let problem = format!(
-                    "this line mentions a time unit that may not apply to the hold times. {fix}"
-                );
-                Err(cell_error(note.line, &note.text, &problem))
-            }
-            (UnitHint::Absent, None) => Ok((MILLIS, "default; --unit overrides it")),
-        }
+        let problem = match (flag.and_then(Unit::parse), heading::unit(&self.heading)) {
+            (Some(unit), _) => return Ok((unit, "from --unit")),
+            (_, UnitHint::Clear(unit)) => return Ok((unit, "from the heading")),
+            (_, UnitHint::Absent) => self.unit_note.clone(),
+            _ => Some(format!("the time unit in the heading {} is unclear", quote(&self.heading))),
+        };
+        problem.map_or(Ok((Unit::Ms, ASSUMED)), |problem| Err(format!("{problem}. {SET_UNIT}")))
     }
 
-    /// A cell such as `1,234` is read with the decimal mark that other cells have.
-    fn values(&self) -> Result<Vec<Value>, String> {
-        let readings: Vec<_> = self.cells.iter().map(|cell| Readings::of(&cell.text)).collect();
-        let cells = || self.cells.iter().zip(&readings);
-        let point = cells().find(|(_, it)| it.with_point.is_some() && it.with_comma.is_none());
-        let comma = cells().find(|(_, it)| it.with_comma.is_some() && it.with_point.is_none());
-        if let (Some((point, _)), Some((comma, _))) = (point, comma) {
-            let line = point.line;
-            let text = quote(&point.text);
-            let problem = format!(
-                "this number has a decimal comma, but {text} on line {line} has a decimal \
-                 point. Use the same decimal mark in all rows"
-            );
-            return Err(cell_error(comma.line, &comma.text, &problem));
-        }
-        // In a column of `850` and `1.234`, the point probably separates thousands.
-        let has_integers = self.cells.iter().any(|cell| !cell.text.contains(['.', ',']));
-        let value = |(cell, readings): (&Cell, &Readings)| {
-            let error = |problem| cell_error(cell.line, &cell.text, problem);
-            let (Some(with_point), Some(with_comma)) = (readings.with_point, readings.with_comma)
-            else {
-                return readings.any().ok_or_else(|| error(EXPECTED));
-            };
-            match (self.decimal_mark, cell.text.contains('.')) {
-                _ if with_point == with_comma || point.is_some() => Ok(with_point),
-                _ if comma.is_some() => Ok(with_comma),
-                (DecimalMark::Point, true) => Ok(with_point),
-                (DecimalMark::Unknown, true) if !has_integers => Ok(with_point),
-                (DecimalMark::Comma, false) if !has_integers => Ok(with_comma),
-                _ => Err(error(
-                    "the point or comma in this number could be a decimal mark or a thousands \
-                     separator. Remove all thousands separators from the file. If the number is \
-                     a decimal, write it with four decimal places",
-                )),
+    /// The decimal mark for cells such as `1,234`: that of the flag, that of the other cells, or
+    /// the usual one beside this delimiter.
+    fn decimal_mark(&mut self, flag: Option<char>) -> Result<char, String> {
+        let usual = if self.delimiter == b';' { ',' } else { '.' };
+        let mut point = None;
+        let mut comma = None;
+        let mut ambiguous = None;
+        let mut unusual = None;
+        let mut has_integers = false;
+        for (line, cell) in &self.cells {
+            let Ok(Value { number, mark, .. }) = cell else { continue };
+            match *mark {
+                Mark::Absent => has_integers = true,
+                Mark::Decimal('.') => point = Some(line),
+                Mark::Decimal(_) => comma = Some(line),
+                Mark::Ambiguous(mark) if mark == usual => ambiguous = Some((line, number, mark)),
+                Mark::Ambiguous(mark) => unusual = Some((line, number, mark)),
             }
+        }
+        let ambiguous = unusual.or(ambiguous);
+        // In a list, `2,5` among decimal points may be two columns.
+        let may_mix = ambiguous.is_none() && self.delimiter != NO_DELIMITER;
+        let (line, number, mark) = match (flag, point, comma, ambiguous) {
+            (Some(','), Some(line), None, _) | (Some('.'), None, Some(line), _) => {
+                return Err(format!("the number on line {line} contradicts --decimal-mark"));
+            }
+            (Some(mark), ..) => return Ok(mark),
+            (_, Some(point), Some(comma), _) if !may_mix => {
+                let problem = format!("line {comma} has a decimal comma, but line {point} a point");
+                return Err(format!("{problem}. Use the same decimal mark in all rows"));
+            }
+            (_, None, None, Some(ambiguous)) => ambiguous,
+            _ => return Ok(if comma.is_some() { ',' } else { '.' }),
         };
-        cells().map(value).collect()
+        let text = format!("{number:.3}").replace('.', &mark.to_string());
+        let [same, other] = if mark == '.' { ["point", "comma"] } else { ["comma", "point"] };
+        let fix = format!("If the {same} separates thousands, pass `--decimal-mark {other}`");
+        if mark != usual {
+            let problem = format!("{fix}. If this is a decimal, pass `--decimal-mark {same}`");
+            return Err(cell_error(*line, &text, &format!("this number is ambiguous. {problem}")));
+        } else if has_integers && self.delimiter != b',' {
+            self.warnings.push(format!("{text} on line {line} was read as a decimal. {fix}"));
+        }
+        Ok(usual)
     }
 }

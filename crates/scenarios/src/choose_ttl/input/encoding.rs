@@ -1,20 +1,14 @@
-//! Decodes a file to text with `\n` line endings.
+//! Decodes a file to text with `\n` line endings, and one at the end.
 
 /// Decodes UTF-8, UTF-16 with or without a byte order mark, and Latin-1, which agrees with
 /// Windows-1252 on every character that a duration can contain.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = match bytes {
         [b'P', b'K', 3, 4, ..] | [0xD0, 0xCF, 0x11, 0xE0, ..] => {
-            return Err(
-                "the file is a spreadsheet workbook or a ZIP archive. Save the sheet as CSV"
-                    .to_owned(),
-            );
+            Err("the file is a spreadsheet workbook or a ZIP archive. Save the sheet as CSV")?
         }
         [0x1F, 0x8B, ..] => {
-            return Err(
-                "the file is compressed with gzip. Run `zcat FILE | locklab choose-ttl --holds -`"
-                    .to_owned(),
-            );
+            Err("the file is compressed with gzip. Run `zcat FILE | locklab choose-ttl --holds -`")?
         }
         [0xFF, 0xFE, ..] | [1..=0xFF, 0, ..] => utf16(bytes, u16::from_le_bytes),
         [0xFE, 0xFF, ..] | [0, 1..=0xFF, ..] => utf16(bytes, u16::from_be_bytes),
@@ -27,16 +21,20 @@ pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = text.ok_or("the file is not UTF-8 or UTF-16 text. Save the file as UTF-8")?;
     // Concatenated files have a byte order mark each, and DOS tools append Ctrl-Z.
     let text = text.trim_end_matches('\x1a').replace('\u{feff}', "");
-    let text = text.replace("\r\r\n", "\n").replace("\r\n", "\n");
-    let mut normalized = String::with_capacity(text.len());
-    for line in text.split_terminator(['\n', '\r']) {
-        normalized.push_str(line.trim_end());
-        normalized.push('\n');
+    let has_line_feeds = text.contains('\n');
+    let mut pieces = text.split('\r');
+    let mut normalized = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        // CR LF and CR CR LF each end one line.
+        if !(has_line_feeds && matches!(piece.as_bytes(), [] | [b'\n', ..])) {
+            normalized.push('\n');
+        }
+        normalized.push_str(piece);
     }
-    Ok(normalized)
+    Ok(if normalized.ends_with('\n') { normalized } else { normalized + "\n" })
 }
 
 fn utf16(bytes: &[u8], code_unit: fn([u8; 2]) -> u16) -> Option<String> {
-    let (pairs, []) = bytes.as_chunks() else { return None };
+    let (pairs, [] | [b'\n']) = bytes.as_chunks() else { return None };
     char::decode_utf16(pairs.iter().copied().map(code_unit)).collect::<Result<_, _>>().ok()
 }

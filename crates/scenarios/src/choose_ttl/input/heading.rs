@@ -2,48 +2,29 @@
 
 use super::{quote, unit::Unit};
 
-const HOLD: [&str; 4] = ["hold", "holds", "held", "holding"];
-const DURATION: [&str; 7] =
-    ["duration", "durations", "elapsed", "latency", "took", "dur", "runtime"];
-/// Words for numbers that are not measured durations.
-const OTHER: [&str; 27] = [
-    "id",
-    "index",
-    "row",
-    "status",
-    "code",
-    "count",
-    "bytes",
-    "size",
-    "port",
-    "pid",
-    "thread",
-    "threads",
-    "timestamp",
-    "epoch",
-    "unix",
-    "date",
-    "year",
-    "start",
-    "end",
-    "at",
-    "since",
-    "until",
-    "threshold",
-    "ttl",
-    "limit",
-    "timeout",
-    "retries",
-];
+const DURATION: &str = "duration durations elapsed latency took dur runtime dauer laufzeit durée";
+/// Words that name a duration when `time` follows.
+const TIMED: &str = "run running response execution exec processing wall lock job task work";
+/// Words for numbers that are never durations.
+const LABELS: &str = "id index row status code bytes size port pid timestamp epoch unix date year";
+/// Words for numbers that are rarely measured durations.
+const OTHER: &str =
+    "count thread threads start end at since until threshold ttl limit timeout retries";
 /// Units that are not supported, and must not be taken for milliseconds.
-const UNSUPPORTED: [&str; 11] =
-    ["ps", "cs", "ds", "tick", "ticks", "cycles", "jiffies", "d", "day", "days", "weeks"];
+const UNSUPPORTED: &str = "ps cs ds tick ticks cycles jiffies d day days weeks";
+/// What follows `us` in the name of a cloud region.
+const REGIONS: &str = "east west central south north gov";
 
 /// How likely it is that a column has the hold times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
     Excluded,
-    Unknown,
+    /// An ID, a status or a row number.
+    Label,
+    /// The heading does not name a duration.
+    Numeric,
+    /// The heading has a unit of time.
+    Unit,
     Duration,
     Hold,
 }
@@ -57,71 +38,80 @@ pub(super) enum UnitHint {
     Unclear,
 }
 
+fn is_in(list: &str, word: &str) -> bool {
+    list.split(' ').any(|it| it == word)
+}
+
 /// The lowercase words of `hold_ms`, `Hold (ms)`, `holdMs` or `holdms`.
-pub(super) fn words(heading: &str) -> Vec<String> {
+fn words(heading: &str) -> Vec<String> {
     let mut spaced = String::new();
-    let mut previous = ' ';
     // The `s` of a possessive is not a unit.
     for c in heading.replace("'s", "").chars().take(200) {
-        if c.is_uppercase() && previous.is_lowercase() && !spaced.ends_with(" m") && previous != 'µ'
-        {
+        let is_symbol = spaced.ends_with(" m") || spaced.ends_with('µ');
+        if c.is_uppercase() && spaced.ends_with(char::is_lowercase) && !is_symbol {
             spaced.push(' ');
         }
         spaced.push(if c.is_alphanumeric() { c } else { ' ' });
-        previous = c;
     }
     let mut words = Vec::new();
     for word in spaced.to_lowercase().split_whitespace() {
-        let mut stems = ["holdtime", "hold", "duration", "elapsed", "latency", "time"].into_iter();
-        let split = stems.find_map(|stem| {
-            let rest = word.strip_prefix(stem)?;
-            let is_unit = rest != "s" && Unit::parse(rest).is_some();
-            let stem = if stem == "holdtime" { "hold" } else { stem };
-            (is_unit || rest.is_empty()).then_some([stem, rest])
-        });
-        let parts = split.unwrap_or([word, ""]).into_iter();
-        words.extend(parts.filter(|part| !part.is_empty()).map(str::to_owned));
+        let stems = ["holdtime", "hold", "duration", "elapsed", "latency", "time"].into_iter();
+        let mut suffixes = stems.filter_map(|stem| Some((stem, word.strip_prefix(stem)?)));
+        match suffixes.find(|(_, rest)| *rest != "s" && Unit::parse(rest).is_some()) {
+            Some((stem, unit)) => words.extend([stem.to_owned(), unit.to_owned()]),
+            None => words.push(word.to_owned()),
+        }
     }
     words
 }
 
 pub(super) fn rank(heading: &str) -> Rank {
     let words = words(heading);
-    let has = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
-    if has(&OTHER) {
-        Rank::Excluded
-    } else if has(&HOLD) {
+    let has = |list: &str| words.iter().any(|word| is_in(list, word));
+    let has_unit = matches!(unit(heading), UnitHint::Clear(_));
+    let is_hold = |word: &String| {
+        let is_holder = word.ends_with("holder") || word.ends_with("holders");
+        word.contains("hold") && (!is_holder || has_unit || has("time") || has(DURATION))
+    };
+    if words.last().is_some_and(|word| is_in(LABELS, word)) {
+        Rank::Label
+    } else if has(OTHER) || has("timestamp epoch unix") {
+        Rank::Numeric
+    } else if has("held haltezeit") || words.iter().any(is_hold) {
         Rank::Hold
-    } else if has(&DURATION) || (has(&["response", "execution"]) && has(&["time"])) {
+    } else if has(DURATION) || (has(TIMED) && has("time")) {
         Rank::Duration
+    } else if has_unit && !has("per") && !heading.contains('/') {
+        Rank::Unit
     } else {
-        Rank::Unknown
+        Rank::Numeric
     }
 }
 
 pub(super) fn unit(heading: &str) -> UnitHint {
     let words = words(heading);
+    let lowercase = heading.to_lowercase();
     let mut hint = UnitHint::Absent;
     for (index, word) in words.iter().enumerate() {
         let before = index.checked_sub(1).map_or("", |before| &words[before]);
+        let after = words.get(index + 1).map(|after| after.trim_end_matches(char::is_numeric));
         let Some(unit) = Unit::parse(word.trim_start_matches(char::is_numeric)) else {
-            let is_scaled = ["milli", "micro", "mikro", "nano"]
-                .iter()
-                .any(|prefix| word.starts_with(prefix) && word.contains("se"));
-            if UNSUPPORTED.contains(&word.as_str()) || (is_scaled && !word.contains("serv")) {
+            let is_scaled = ["millise", "microse", "mikrose", "nanose"].map(|it| word.contains(it));
+            if is_in(UNSUPPORTED, word) || (is_scaled.contains(&true) && !word.contains("serv")) {
                 return UnitHint::Unclear;
             }
             continue;
         };
-        let lowercase = heading.to_lowercase();
+        if word == "us" && after.is_some_and(|after| is_in(REGIONS, after)) {
+            continue;
+        }
         let is_marked = before == "in"
             || [format!("({word})"), format!("[{word}]")].iter().any(|it| lowercase.contains(it));
-        // `latency_us_east` and `second_hold` have no unit, but `hold_us_p99` has.
-        let is_a_word = matches!(word.as_str(), "s" | "m" | "h" | "us" | "second" | "hour");
+        // `second_hold` has no unit, but `hold_us_p99` has.
+        let is_a_word = is_in("s m h us second hour", word) && after.is_some();
         let is_multiple = word.starts_with(char::is_numeric) || before.parse::<u64>().is_ok();
-        let is_unclear = is_multiple || word == "min" || (is_a_word && index + 1 < words.len());
-        if (is_unclear && !is_marked) || ![UnitHint::Absent, UnitHint::Clear(unit)].contains(&hint)
-        {
+        let is_unclear = (is_multiple || is_a_word || word == "min") && !is_marked;
+        if is_unclear || ![UnitHint::Absent, UnitHint::Clear(unit)].contains(&hint) {
             return UnitHint::Unclear;
         }
         hint = UnitHint::Clear(unit);
@@ -129,54 +119,44 @@ pub(super) fn unit(heading: &str) -> UnitHint {
     hint
 }
 
-/// A column or a metric that may have the hold times.
-pub(super) struct Candidate<'a> {
-    pub name: &'a str,
-    pub rank: Rank,
-}
-
 /// Selects what `--column` names, or else the only candidate of the highest rank. `noun` is what
 /// messages call the candidates.
 pub(super) fn select(
-    candidates: &[Candidate<'_>],
+    candidates: &[(&str, Rank)],
     requested: Option<&str>,
     noun: &str,
 ) -> Result<usize, String> {
-    let filter = |keep: &dyn Fn(&Candidate<'_>) -> bool| -> Vec<usize> {
-        (0..candidates.len()).filter(|index| keep(&candidates[*index])).collect()
+    let filter = |keep: &dyn Fn(&str, Rank) -> bool| -> Vec<usize> {
+        (0..candidates.len()).filter(|it| keep(candidates[*it].0, candidates[*it].1)).collect()
     };
-    let list = |indexes: &[usize]| {
-        let name = |index: &usize| match candidates[*index].name {
-            "" => (index + 1).to_string(),
-            name => format!("{} {}", index + 1, quote(name)),
-        };
-        let names: Vec<String> = indexes.iter().take(20).map(name).collect();
-        names.join(", ") + if indexes.len() > 20 { ", …" } else { "" }
-    };
+    let best = candidates.iter().map(|(_, rank)| *rank).max();
     let found = match requested.map(str::trim) {
         Some(requested) => {
-            let numbered = requested.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+            let number = requested.parse().ok().filter(|it| (1..=candidates.len()).contains(it));
             let matches = [
-                filter(&|it| it.name == requested),
-                filter(&|it| it.name.to_lowercase() == requested.to_lowercase()),
-                numbered.into_iter().filter(|index| *index < candidates.len()).collect(),
+                filter(&|name, _| name == requested),
+                filter(&|name, _| name.to_lowercase() == requested.to_lowercase()),
+                number.into_iter().map(|number: usize| number - 1).collect(),
             ];
             matches.into_iter().find(|found| !found.is_empty()).unwrap_or_default()
         }
         None if candidates.len() == 1 => vec![0],
-        None => {
-            let best = candidates.iter().map(|it| it.rank).max();
-            filter(&|it| Some(it.rank) == best && it.rank != Rank::Excluded)
-        }
+        None if best <= Some(Rank::Label) => Vec::new(),
+        None if best == Some(Rank::Numeric) => filter(&|_, rank| rank >= Rank::Label),
+        None => filter(&|_, rank| Some(rank) == best),
     };
-    let all = || list(&filter(&|_| true));
     let problem = match (&found[..], requested) {
         ([index], _) => return Ok(*index),
-        ([], Some(requested)) => {
-            format!("the file has no {noun} {}. The {noun}s are: {}", quote(requested), all())
-        }
-        ([], None) => format!("no {noun} seems to contain hold times. The {noun}s are: {}", all()),
-        (several, _) => format!("several {noun}s could contain the hold times: {}", list(several)),
+        ([], Some(name)) => format!("the file has no {noun} {}. The {noun}s are", quote(name)),
+        ([], None) => format!("no {noun} seems to contain hold times. The {noun}s are"),
+        _ => format!("several {noun}s could contain the hold times"),
     };
-    Err(format!("{problem}. Select a {noun} with --column NAME or --column NUMBER"))
+    let listed = if found.is_empty() { (0..candidates.len()).collect() } else { found };
+    let name = |index: &usize| match candidates[*index].0 {
+        "" => (index + 1).to_string(),
+        name => format!("{} {}", index + 1, quote(name)),
+    };
+    let names = listed.iter().take(20).map(name).collect::<Vec<_>>().join(", ");
+    let more = if listed.len() > 20 { ", …" } else { "" };
+    Err(format!("{problem}: {names}{more}. Select a {noun} with --column NAME or --column NUMBER"))
 }

@@ -6,12 +6,11 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value};
 
 use super::{
-    SAMPLE_ROWS, cell_error,
-    column::{Cell, Column, DecimalMark},
-    heading::{self, Candidate, Rank},
+    Options, SAMPLE_ROWS, cell_error,
+    column::Column,
+    heading::{self, Rank},
     number::{is_number, trim},
     quote,
-    unit::Unit,
 };
 
 type Object = Map<String, Value>;
@@ -28,10 +27,10 @@ pub(super) fn is_json(text: &str) -> bool {
 }
 
 fn objects(text: &str) -> impl Iterator<Item = Result<(usize, Object), String>> {
-    let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.is_empty());
+    let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     lines.map(|(number, line)| {
         serde_json::from_str(line).map(|object| (number, object)).map_err(|_| {
-            let fix = match line.trim_start() {
+            let fix = match line.trim() {
                 line if line.starts_with("{:") => "Download /history again without format=edn",
                 line if line.starts_with('[') => "Convert the JSON array with `jq -c '.[]'`",
                 "{" => "Convert the file with `jq -c .`",
@@ -42,19 +41,18 @@ fn objects(text: &str) -> impl Iterator<Item = Result<(usize, Object), String>> 
     })
 }
 
-pub(super) fn read(text: &str, requested: Option<&str>) -> Result<Column, String> {
+pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let (_, first) = objects(text).next().transpose()?.unwrap_or_default();
     let has = |members: [&str; 3]| members.iter().all(|member| first.contains_key(*member));
-    let mut column = Column { decimal_mark: DecimalMark::Point, ..Column::default() };
+    let mut column = Column { delimiter: b',', ..Column::default() };
     if has(["metric", "type", "data"]) {
-        k6(text, requested, &mut column)?;
-    } else if has(["order_id", "type", "at_ns"]) {
-        if requested.is_some() {
-            return Err("--column does not apply to a file from /history. Omit --column".to_owned());
-        }
+        k6(text, options.column, &mut column)?;
+    } else if !has(["order_id", "type", "at_ns"]) {
+        members(text, options.column, &mut column)?;
+    } else if options.column.is_none() {
         history(text, &mut column)?;
     } else {
-        members(text, requested, &mut column)?;
+        return Err("--column does not apply to a file from /history. Omit --column".to_owned());
     }
     Ok(column)
 }
@@ -71,20 +69,12 @@ fn k6(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(), St
     let mut metrics = Vec::new();
     for object in objects(text) {
         let (line, object) = object?;
-        match text_of(object.get("type")).as_str() {
-            "Metric" => column.skipped.add("metric definition"),
-            "Point" => {
-                metrics.push(text_of(object.get("metric")));
-                let value = object.get("data").and_then(|data| data.get("value"));
-                column.cells.push(Cell { line, text: text_of(value) });
-            }
-            other => {
-                return Err(cell_error(
-                    line,
-                    other,
-                    "the `type` field of k6 output must be Point or Metric",
-                ));
-            }
+        if text_of(object.get("type")) == "Point" {
+            metrics.push(text_of(object.get("metric")));
+            let value = object.get("data").and_then(|data| data.get("value"));
+            column.push(line, text_of(value));
+        } else {
+            column.skipped.add("not a data point", 1);
         }
     }
     column.keep_metric(&metrics, requested)
@@ -102,7 +92,7 @@ fn history(text: &str, column: &mut Column) -> Result<(), String> {
             // The holder is not notified of a forced release, and keeps working.
             "released" if member("how") != "forced" => true,
             _ => {
-                column.skipped.add("other event");
+                column.skipped.add("other event", 1);
                 continue;
             }
         };
@@ -112,22 +102,18 @@ fn history(text: &str, column: &mut Column) -> Result<(), String> {
         let at_ns: u64 = at_ns.parse().map_err(invalid)?;
         let holder = ["order_id", "server", "clock"].map(member);
         if events.insert((holder, at_ns, is_release), line).is_some() {
-            column.skipped.add("duplicate event");
+            column.skipped.add("duplicate event", 1);
         }
     }
     let mut events = events.into_iter().peekable();
-    let mut holds = Vec::new();
     while let Some(((holder, granted_ns, is_release), _)) = events.next() {
         match events.next_if(|((next, _, ends), _)| !is_release && *ends && *next == holder) {
-            Some(((_, released_ns, _), line)) => holds.push((line, released_ns - granted_ns)),
-            None if is_release => column.skipped.add("release without grant"),
-            None => column.skipped.add("grant without release"),
+            Some(((_, end_ns, _), line)) => column.push(line, format!("{}ns", end_ns - granted_ns)),
+            None if is_release => column.skipped.add("release without grant", 1),
+            None => column.skipped.add("grant without release", 1),
         }
     }
-    holds.sort_unstable();
-    let cell = |(line, nanos): (usize, u64)| Cell { line, text: nanos.to_string() };
-    column.fixed_unit = Unit::parse("ns");
-    column.cells = holds.into_iter().map(cell).collect();
+    column.cells.sort_by_key(|(line, _)| *line);
     column.name = "at_ns, from granted to released".to_owned();
     Ok(())
 }
@@ -141,15 +127,14 @@ fn members(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(
     }
     // JSON has many unrelated numbers, so only a name selects a member.
     let rank = |name, is_numeric| match heading::rank(name) {
-        rank if rank > Rank::Unknown && is_numeric => rank,
+        rank if rank > Rank::Numeric && is_numeric => rank,
         _ => Rank::Excluded,
     };
-    let candidates = numeric.iter().map(|(name, it)| Candidate { name, rank: rank(name, *it) });
-    let candidates: Vec<_> = candidates.collect();
-    let name = candidates[heading::select(&candidates, requested, "JSON field")?].name;
+    let candidates: Vec<_> = numeric.iter().map(|(name, it)| (&**name, rank(name, *it))).collect();
+    let (name, _) = candidates[heading::select(&candidates, requested, "JSON field")?];
     for object in objects(text) {
         let (line, object) = object?;
-        column.cells.push(Cell { line, text: text_of(object.get(name)) });
+        column.push(line, text_of(object.get(name)));
     }
     (column.name, column.heading) = (quote(name), name.to_owned());
     Ok(())

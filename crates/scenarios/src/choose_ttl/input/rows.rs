@@ -1,11 +1,9 @@
 //! Splits delimited text into rows, and detects the delimiter.
 
-use csv::{ReaderBuilder, StringRecord};
-
 use super::{
-    SAMPLE_ROWS, cell_error,
+    Options, SAMPLE_ROWS, cell_error,
     heading::{self, Rank},
-    number::{is_gap, is_number, trim},
+    number::{self, is_gap, is_number, trim},
     unit::Unit,
 };
 
@@ -13,138 +11,145 @@ use super::{
 pub(super) const DELIMITERS: [u8; 4] = [b'\t', b';', b'|', b','];
 /// The delimiter of a list with one value per line. Decoded text never contains it.
 pub(super) const NO_DELIMITER: u8 = 0;
-/// The sample ends after this many cells, which bounds its memory.
+/// The sample ends after about this many cells, which bounds its memory.
 const SAMPLE_CELLS: usize = 100_000;
 
+#[derive(Clone)]
 pub(super) struct Row<'a> {
     pub line: usize,
-    /// The text of the row, for messages.
+    /// The text of the row, without its line ending.
     pub raw: &'a str,
-    record: StringRecord,
+    /// Without padding and outer quotes.
+    pub cells: Vec<&'a str>,
 }
 
-impl Row<'_> {
-    pub fn len(&self) -> usize {
-        self.record.len()
-    }
-
+impl<'a> Row<'a> {
     /// Missing cells are empty.
-    pub fn cell(&self, index: usize) -> &str {
-        self.record.get(index).map_or("", trim)
-    }
-
-    pub fn cells(&self) -> impl Iterator<Item = &str> {
-        self.record.iter().map(trim)
+    pub fn cell(&self, index: usize) -> &'a str {
+        if index < self.cells.len() { self.cells[index] } else { "" }
     }
 
     pub fn filled(&self) -> impl Iterator<Item = &str> {
-        self.cells().filter(|cell| !cell.is_empty())
+        self.cells.iter().copied().filter(|cell| !cell.is_empty())
     }
 
     /// `#N/A` and `#DIV/0!` are cells of a spreadsheet, and `#17` is an ID.
     pub fn is_comment(&self) -> bool {
         let first = self.cell(0);
-        let is_id = self.len() > 1 && first.strip_prefix('#').is_some_and(is_number);
+        let is_id = self.cells.len() > 1 && first.strip_prefix('#').is_some_and(is_number);
         let is_error = !first.contains(' ') && first.ends_with(['!', '?']);
         first.starts_with('#') && !is_gap(first) && !is_id && !is_error
     }
 
     pub fn is_data(&self) -> bool {
-        !self.is_comment() && self.cells().any(is_number)
+        !self.is_comment() && self.filled().any(is_number)
     }
 }
 
-/// The rows that are not blank.
-pub(super) fn rows(text: &str, delimiter: u8) -> impl Iterator<Item = Result<Row<'_>, String>> {
-    let mut builder = ReaderBuilder::new();
-    builder.has_headers(false).flexible(true).delimiter(delimiter);
-    let mut reader = builder.from_reader(text.as_bytes());
-    let mut end = 0;
-    let mut next_line = 1;
-    let next = move || {
-        let mut record = StringRecord::new();
-        match reader.read_record(&mut record) {
-            Ok(true) => {}
-            Ok(false) => return None,
-            Err(error) => return Some(Err(error.to_string())),
+/// Visits the rows of RFC 4180 text until `visit` returns false. This is a plain loop over bytes,
+/// because it must be fast in a build without optimization.
+pub(super) fn for_each<'a>(
+    text: &'a str,
+    delimiter: u8,
+    mut visit: impl FnMut(&Row<'a>) -> Result<bool, String>,
+) -> Result<(), String> {
+    let bytes = text.as_bytes();
+    let mut row = Row { line: 1, raw: "", cells: Vec::new() };
+    let mut line = 1;
+    let mut row_start = 0;
+    let mut cell_start = 0;
+    let mut is_quoted = false;
+    let mut rest = bytes;
+    while let [byte, tail @ ..] = rest {
+        rest = tail;
+        if *byte == b'"' && bytes[cell_start] == b'"' {
+            // A stray quote would join the following rows into one cell.
+            let is_end = matches!(tail, [b'"' | b'\n', ..]) || tail.first() == Some(&delimiter);
+            if is_quoted && line > row.line && !is_end {
+                break;
+            }
+            is_quoted = !is_quoted;
+        } else if *byte == b'\n' && is_quoted {
+            line += 1;
+        } else if (*byte == b'\n' || *byte == delimiter) && !is_quoted {
+            let end = bytes.len() - tail.len() - 1;
+            row.cells.push(trim(&text[cell_start..end]));
+            cell_start = end + 1;
+            if *byte == b'\n' {
+                row.raw = &text[row_start..end];
+                if !visit(&row)? {
+                    return Ok(());
+                }
+                line += 1;
+                row.line = line;
+                row.cells.clear();
+                row_start = cell_start;
+            }
         }
-        // The reader's own line numbers point at the blank lines before a record.
-        let start = std::mem::replace(&mut end, reader.position().byte() as usize);
-        let consumed = text.get(start..end).unwrap_or_default();
-        let raw = consumed.trim_start_matches('\n');
-        let line = next_line + consumed.len() - raw.len();
-        next_line = line + raw.matches('\n').count();
-        // The reader accepts a stray quote, and joins the rows that follow it into one cell.
-        let is_quoted = |cell: &str| raw.contains(&format!("\"{}\"", cell.replace('"', "\"\"")));
-        if record.iter().find(|cell| cell.contains('\n')).is_some_and(|cell| !is_quoted(cell)) {
-            return Some(Err(cell_error(
-                line,
-                raw,
-                "a quotation mark is not closed. Close or remove the quotation mark",
-            )));
-        }
-        Some(Ok(Row { line, raw: raw.trim_end(), record }))
-    };
-    std::iter::from_fn(next).filter(|row| !matches!(row, Ok(row) if row.filled().next().is_none()))
+    }
+    let Some(unclosed) = text[row_start..].lines().next() else { return Ok(()) };
+    let problem = "a quotation mark is not closed. Close or remove the quotation mark";
+    Err(cell_error(row.line, unclosed, problem))
 }
 
-/// The first rows. Errors are left to the pass over all rows.
+/// The first rows that are not blank. Errors are left to the pass over all rows.
 pub(super) fn sample(text: &str, delimiter: u8) -> Vec<Row<'_>> {
-    let mut cells = 0;
-    let has_room = |row: &Row<'_>| {
-        let has_room = cells < SAMPLE_CELLS;
-        cells += row.len();
-        has_room
-    };
-    rows(text, delimiter).flatten().take(SAMPLE_ROWS).take_while(has_room).collect()
+    let mut sample = Vec::new();
+    let _ = for_each(text, delimiter, |row| {
+        if row.filled().next().is_some() && !row.cell(0).starts_with("sep=") {
+            sample.push(row.clone());
+        }
+        Ok(sample.len() < SAMPLE_ROWS && sample.len() * row.cells.len() < SAMPLE_CELLS)
+    });
+    sample
 }
 
-/// The delimiter that Excel's first line `sep=;` declares.
-pub(super) fn declared_delimiter(text: &str) -> Option<u8> {
-    let first = trim(text.lines().next()?);
-    match first.strip_prefix("sep=")?.as_bytes() {
-        // Trailing whitespace has been trimmed.
-        [] => Some(b'\t'),
-        [delimiter, ..] => delimiter.is_ascii().then_some(*delimiter),
+/// The delimiter that Excel's first line `sep=;` declares, or else the one that splits the most
+/// rows into cells with a number among them.
+pub(super) fn delimiter(text: &str, options: Options<'_>) -> Result<u8, String> {
+    if let [b's', b'e', b'p', b'=', declared @ (b'\t' | b' '..=b'~'), ..] =
+        text.trim_start_matches('"').as_bytes()
+    {
+        return Ok(*declared);
     }
-}
-
-/// The delimiter that splits the most rows into cells with a number among them.
-pub(super) fn detect_delimiter(text: &str, has_column_flag: bool) -> Result<u8, String> {
     let score = |delimiter: &u8| {
-        let rows = sample(text, *delimiter);
-        let split = || rows.iter().filter(|row| row.len() > 1 && !row.is_comment());
-        (split().filter(|row| row.is_data()).count(), split().count().min(2))
+        let mut rows = sample(text, *delimiter);
+        // A tab at the end of a line is padding.
+        rows.retain(|row| row.cells.len() > 1 && row.raw.trim_end().as_bytes().contains(delimiter));
+        rows.retain(|row| !row.is_comment());
+        (rows.iter().filter(|row| row.is_data()).count(), rows.len().min(2))
     };
     let lines = sample(text, NO_DELIMITER);
     let lines: Vec<&Row<'_>> = lines.iter().filter(|row| !row.is_comment()).collect();
     let whole = lines.iter().filter(|row| row.is_data()).count();
     let best = DELIMITERS.into_iter().rev().map(|it| (score(&it), it)).max_by_key(|it| it.0);
     let delimiter = match best {
-        Some(((split, _), b',')) if whole > 0 && whole >= split => {
-            if is_list(&lines, has_column_flag)? { NO_DELIMITER } else { b',' }
+        Some(((split, _), b',')) if whole > 0 && whole >= split && is_list(&lines, options)? => {
+            NO_DELIMITER
         }
+        Some((_, b',')) if whole > 0 => b',',
         Some(((split, any), delimiter)) if split >= whole && any > 0 => delimiter,
         _ => NO_DELIMITER,
     };
     let mut data = lines.iter().filter(|row| row.is_data());
-    let is_spaced = |row: &&Row<'_>| row.raw.split(' ').filter(|it| is_number(it)).count() > 1;
-    match data.clone().next() {
-        Some(row) if delimiter == NO_DELIMITER && data.all(is_spaced) => Err(cell_error(
-            row.line,
-            row.raw,
-            "a space in this line could be a column separator or a thousands separator. Separate \
-             columns with commas, and remove spaces from numbers",
-        )),
-        _ => Ok(delimiter),
+    let is_bare = |text: &&str| number::parse(text).is_some_and(|value| value.unit.is_none());
+    let is_spaced = |row: &&Row<'_>| row.raw.split(' ').filter(is_bare).count() > 1;
+    if let Some(row) = data.clone().next().filter(|_| delimiter == NO_DELIMITER)
+        && data.all(is_spaced)
+    {
+        let problem = "a space in this line could be a column separator or a thousands separator. \
+                       Separate columns with commas, and remove spaces from numbers";
+        return Err(cell_error(row.line, row.raw, problem));
     }
+    Ok(delimiter)
 }
 
 /// Whether lines such as `12,5` are one number each, and not two columns.
-fn is_list(lines: &[&Row<'_>], has_column_flag: bool) -> Result<bool, String> {
+fn is_list(lines: &[&Row<'_>], options: Options<'_>) -> Result<bool, String> {
     let data: Vec<_> = lines.iter().filter(|row| row.is_data()).collect();
-    let pairs: Vec<_> = data.iter().filter_map(|row| row.raw.split_once(',')).collect();
-    if pairs.is_empty() || data.iter().any(|row| row.raw.starts_with('"')) {
+    let pairs: Vec<_> = data.iter().filter_map(|row| row.raw.trim().split_once(',')).collect();
+    let is_quoted = data.iter().any(|row| row.raw.starts_with('"'));
+    if pairs.is_empty() || is_quoted || options.decimal_mark == Some(',') {
         return Ok(true);
     }
     let above = lines.iter().take_while(|row| !row.is_data());
@@ -152,16 +157,16 @@ fn is_list(lines: &[&Row<'_>], has_column_flag: bool) -> Result<bool, String> {
     if let Some(heading) = above {
         // `hold time, ms` is one heading.
         let is_one = |(name, unit): (&str, &str)| {
-            heading::rank(name) > Rank::Unknown && Unit::parse(trim(unit)).is_some()
+            heading::rank(name) > Rank::Numeric && Unit::parse(trim(unit)).is_some()
         };
-        let is_quoted = matches!(heading.raw.split('"').collect::<Vec<_>>()[..], ["", _, ""]);
+        let is_quoted = heading.raw.starts_with('"') && !heading.cell(0).contains('"');
         match heading.raw.split_once(',') {
             Some(parts) if !is_one(parts) && !is_quoted => return Ok(false),
-            _ if heading::rank(heading.raw) > Rank::Unknown => return Ok(true),
+            _ if heading::rank(heading.raw) > Rank::Numeric => return Ok(true),
             _ => {}
         }
     }
-    if has_column_flag {
+    if options.column.is_some_and(|column| column.parse::<usize>().is_ok()) {
         return Ok(false);
     }
     // IDs and timestamps ascend, and a status column repeats.
@@ -176,8 +181,8 @@ fn is_list(lines: &[&Row<'_>], has_column_flag: bool) -> Result<bool, String> {
     let has_two_marks = |(_, rest): &(&str, &str)| rest.contains([',', '.']);
     let is_tabular = is_ascending || pairs.iter().all(is_status) || pairs.iter().all(has_two_marks);
     if pairs.len() == data.len() && is_tabular {
-        let problem = "this line could be one number or several columns. Add a heading such as \
-                       hold_ms, or select a column with --column NUMBER";
+        let problem = "this line could be one number or several columns. Pass `--decimal-mark \
+                       comma`, or select a column with --column NUMBER";
         return Err(cell_error(data[0].line, data[0].raw, problem));
     }
     Ok(true)

@@ -1,95 +1,99 @@
 //! Finds the heading and the hold time column of delimited text, and skips titles, comments and
 //! summary rows.
 
-use std::collections::BTreeMap;
-
 use super::{
-    cell_error,
-    column::{Cell, Column, DecimalMark},
-    heading::{self, Candidate, Rank, UnitHint},
-    number::{MILLIS_MAX, Readings, Value, is_gap, is_number},
+    LINES_MAX, MILLIS_MAX, Options, SHRINK, cell_error,
+    column::Column,
+    heading::{self, Rank, UnitHint},
+    number::{self, is_gap, is_number},
     quote,
     rows::{self, DELIMITERS, NO_DELIMITER, Row},
-    unit::{MILLIS, Unit},
+    unit::Unit,
 };
 
-/// Labels of summary rows, anywhere in the table.
-const TOTALS: [&str; 6] = ["total", "totals", "subtotal", "summe", "gesamt", "gesamtergebnis"];
-/// Labels of summary rows at the end of the table. Elsewhere, `max` or `count` may name a sample.
-const STATISTICS: [&str; 14] = [
-    "sum", "average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "count",
-    "stddev", "p90", "p95", "p99",
-];
+const FIX_WIDTH: &str = "Use the same delimiter between all columns. Put quotes around cells that \
+                         contain the delimiter, and not around whole rows";
 
-pub(super) fn read(text: &str, requested: Option<&str>) -> Result<Column, String> {
-    let declared = rows::declared_delimiter(text);
-    let by_number = requested.is_some_and(|requested| requested.parse::<usize>().is_ok());
-    let delimiter = declared.map_or_else(|| rows::detect_delimiter(text, by_number), Ok)?;
-    let mut sample = rows::sample(text, delimiter);
-    sample.retain(|row| declared.is_none() || row.line > 1);
+pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
+    let delimiter = rows::delimiter(text, options)?;
+    let sample = rows::sample(text, delimiter);
     let layout = Layout::detect(&sample, delimiter);
-    let metric = layout.position("metric_name").or_else(|| layout.position("metric"));
     let value = layout.position("metric_value").or_else(|| layout.position("value"));
-    let (metric, index) = match metric.zip(value) {
-        Some((metric, value)) => (Some(metric), value),
-        None if requested.is_none() && layout.position("metric_value").is_some() => {
-            return Err("the file has no metric_name column, so its metric_value column may mix \
-                        several metrics. Export the file again with the metric_name column. If \
-                        all values are hold times, pass `--column metric_value` instead"
-                .to_owned());
-        }
-        None => (None, layout.select(requested)?),
-    };
+    // `--column value` reads the rows of all metrics.
+    let metric = layout.position("metric_name").or_else(|| layout.position("metric"));
+    let metric = metric.filter(|_| value.is_some() && options.column != Some("value"));
+    let index = metric.and(value).map_or_else(|| layout.select(options), Ok)?;
     let mut column = layout.column(index)?;
     let units = layout.unit_column(index);
     let mut metrics = Vec::new();
     let mut statistics = 0;
-    for row in rows::rows(text, delimiter) {
-        let row = row?;
-        if layout.heading.is_some_and(|heading| heading.line == row.line) {
-            continue;
+    rows::for_each(text, delimiter, |row| {
+        if row.line > LINES_MAX {
+            return Err(format!("Locklab reads at most {LINES_MAX} lines. {SHRINK}"));
         }
-        if let Some(reason) = layout.skip_reason(&row, index, &mut column) {
-            column.skipped.add(reason);
-            continue;
-        }
-        layout.check_width(&row)?;
-        let is_statistic =
-            metric.is_none() && (has_label(&row, &STATISTICS) || has_label(&row, &TOTALS));
-        statistics = if is_statistic { statistics + 1 } else { 0 };
-        metrics.extend(metric.map(|metric| row.cell(metric).to_owned()));
-        let text = match (row.cell(index), units.map_or("", |units| row.cell(units))) {
-            (cell, unit) if unit.is_empty() || !is_number(cell) => cell.to_owned(),
-            (cell, unit) => format!("{cell} {unit}"),
+        let cell = match units {
+            Some(units) if row.cell(index).ends_with(char::is_numeric) => {
+                &[row.cell(index), row.cell(units)].concat()
+            }
+            _ => row.cell(index),
         };
-        column.cells.push(Cell { line: row.line, text });
-    }
-    for _ in 0..statistics {
-        column.cells.pop();
-        column.skipped.add("summary");
-    }
+        let value = number::parse(cell);
+        let is_unusual = value.is_none() || matches!(row.raw.as_bytes(), [b'#', ..]);
+        if (is_unusual || row.line < layout.first_data_line) && layout.skip(row, index, &mut column)
+        {
+            return Ok(true);
+        }
+        let label = layout.label(row);
+        if matches!(label, Label::Total) {
+            column.skipped.add("summary", 1);
+            return Ok(true);
+        }
+        layout.check_width(row)?;
+        match metric {
+            Some(metric) => metrics.push(row.cell(metric).to_owned()),
+            None if matches!(label, Label::Statistic) => statistics += 1,
+            None => statistics = 0,
+        }
+        column.cells.push((row.line, value.ok_or_else(|| cell.to_owned())));
+        Ok(true)
+    })?;
+    column.cells.truncate(column.cells.len() - statistics);
+    column.skipped.add("summary", statistics);
     if metric.is_some() {
-        column.keep_metric(
-            &metrics,
-            requested.filter(|requested| *requested != layout.name(index)),
-        )?;
+        column.keep_metric(&metrics, options.column.filter(|it| *it != layout.name(index)))?;
+    } else if layout.name(index) == "metric_value" && options.column.is_none() {
+        column.warnings.push("without a metric_name column, the rows may mix metrics".to_owned());
     }
     Ok(column)
 }
 
-/// Whether the first text of a row begins or ends with one of these words.
-fn has_label(row: &Row<'_>, labels: &[&str]) -> bool {
-    let label = row.filled().find(|cell| !is_number(cell)).unwrap_or_default();
-    let mut words = label.split([' ', ':']).filter(|word| !word.is_empty());
-    let ends = [words.next(), words.next_back()];
-    ends.into_iter().flatten().any(|word| labels.iter().any(|it| word.eq_ignore_ascii_case(it)))
+/// What the first text of a row says of it.
+enum Label {
+    Sample,
+    /// A summary row, anywhere in the table.
+    Total,
+    /// A summary row at the end of the table. Elsewhere, `max` or `count` may name a sample.
+    Statistic,
+}
+
+impl Label {
+    fn of(word: Option<&[u8]>) -> Self {
+        match word.unwrap_or_default() {
+            b"total" | b"totals" | b"subtotal" | b"summe" | b"gesamt" | b"gesamtergebnis" => {
+                Self::Total
+            }
+            b"sum" | b"average" | b"avg" | b"mean" | b"median" | b"min" | b"minimum" | b"max"
+            | b"maximum" | b"count" | b"stddev" | b"p90" | b"p95" | b"p99" => Self::Statistic,
+            _ => Self::Sample,
+        }
+    }
 }
 
 fn is_word(cell: &str) -> bool {
     let is_numeric = cell
-        .trim_start_matches(['-', '+', '.', '<', '>', '~', '$', '('])
+        .trim_start_matches(['-', '−', '+', '.', '<', '>', '~', '$', '('])
         .starts_with(char::is_numeric);
-    !is_numeric && !is_gap(cell)
+    !is_numeric && !is_gap(cell) && !is_number(cell)
 }
 
 fn is_unit(cell: &str) -> bool {
@@ -110,25 +114,26 @@ struct Layout<'a> {
 
 impl<'a> Layout<'a> {
     fn detect(sample: &'a [Row<'a>], delimiter: u8) -> Self {
-        let mut widths = BTreeMap::<usize, usize>::new();
-        for row in sample.iter().filter(|row| row.is_data()) {
-            *widths.entry(row.len()).or_default() += 1;
-        }
-        let width = widths.into_iter().max_by_key(|(_, count)| *count).map(|(width, _)| width);
-        let width = width.or_else(|| sample.first().map(Row::len)).unwrap_or(1);
-        let first_data = sample.iter().position(|row| row.is_data() && row.len() >= width);
+        let data = sample.iter().filter(|row| row.is_data());
+        let widths: Vec<_> = data.map(|row| row.cells.len()).collect();
+        let width = widths.iter().max_by_key(|it| (widths.iter().filter(|w| w == it).count(), *it));
+        let width = width.copied().or(sample.first().map(|row| row.cells.len())).unwrap_or(1);
+        let first_data = sample.iter().position(|row| row.is_data() && row.cells.len() >= width);
         let above = &sample[..first_data.unwrap_or(sample.len().min(1))];
         let is_heading = |row: &Row<'_>| {
-            let is_wide = row.len() > 1 || width == 1;
-            is_wide && !row.cells().any(is_number) && row.cells().any(is_word)
+            let is_wide = row.cells.len() > 1 || width == 1;
+            is_wide && !row.filled().any(is_number) && row.filled().any(is_word)
         };
         let likelihood = |row: &Row<'_>| {
             let is_named = |cell: &str| {
-                heading::rank(cell) > Rank::Unknown || cell.eq_ignore_ascii_case("value")
+                heading::rank(cell) > Rank::Numeric || cell.eq_ignore_ascii_case("value")
             };
             let words = row.filled().filter(|cell| is_word(cell) && !is_unit(cell)).count();
             let is_comment = row.is_comment() && row.cell(0) != "#";
-            (words.min(2).min(width), !is_comment, row.cells().any(is_named), words)
+            // A first row with `inf`, `about 12` or `#DIV/0!` must not replace the heading.
+            let last = row.raw.trim().rsplit([' ', delimiter as char]).next().unwrap_or_default();
+            let is_value = last.parse::<f64>().is_ok() || last.ends_with('!');
+            (words.min(2).min(width), !is_comment, row.filled().any(is_named), words, !is_value)
         };
         let headings = above.iter().enumerate().filter(|(_, row)| is_heading(row));
         let heading = headings.max_by_key(|(_, row)| likelihood(row));
@@ -147,7 +152,7 @@ impl<'a> Layout<'a> {
     }
 
     fn columns(&self) -> usize {
-        self.heading.map_or(0, Row::len).max(self.width)
+        self.heading.map_or(0, |row| row.cells.len()).max(self.width)
     }
 
     fn position(&self, name: &str) -> Option<usize> {
@@ -155,53 +160,70 @@ impl<'a> Layout<'a> {
             .find(|index| self.name(*index).replace([' ', '-'], "_").eq_ignore_ascii_case(name))
     }
 
-    fn select(&self, requested: Option<&str>) -> Result<usize, String> {
+    fn select(&self, options: Options<'_>) -> Result<usize, String> {
+        let names: Vec<_> =
+            (0..self.columns()).map(|it| self.name(it).replace("\"\"", "\"")).collect();
+        let candidate = |index: usize| (&*names[index], self.rank(index, options));
+        let mut candidates: Vec<_> = (0..self.columns()).map(candidate).collect();
         // JMeter's `Latency` is the time to the first byte.
         let jmeter = self.position("timeStamp").and(self.position("label"));
-        let jmeter = jmeter.and(self.position("elapsed"));
-        let candidate = |index| {
-            let rank = if jmeter == Some(index) { Rank::Hold } else { self.rank(index) };
-            Candidate { name: self.name(index), rank }
-        };
-        let mut candidates: Vec<_> = (0..self.columns()).map(candidate).collect();
-        while candidates.len() > 1
-            && self.name(candidates.len() - 1).is_empty()
-            && self.body.iter().all(|row| row.cell(candidates.len() - 1).is_empty())
-        {
-            candidates.pop();
+        if let Some(index) = jmeter.and(self.position("elapsed")) {
+            candidates[index].1 = Rank::Hold;
         }
-        let index = heading::select(&candidates, requested, "column");
-        let line = self.heading.map_or(self.first_data_line, |heading| heading.line);
-        let index = index.map_err(|problem| format!("line {}: {problem}", line.max(1)))?;
-        let numbers = self.body.iter().map(|row| row.cell(index).parse::<usize>().ok());
-        let counts_from = |first| numbers.clone().eq((first..).map(Some).take(self.body.len()));
-        let is_guess = requested.is_none() && candidates[index].rank == Rank::Unknown;
-        if is_guess && candidates.len() > 1 && self.body.len() > 1 && (0..2).any(counts_from) {
-            let problem = "the only numeric column seems to contain row numbers. Select the \
-                           column of hold times with --column";
-            return Err(cell_error(self.body[0].line, self.body[0].raw, problem));
-        }
-        Ok(index)
+        let line = self.heading.map_or(self.first_data_line, |heading| heading.line).max(1);
+        let index = heading::select(&candidates, options.column, "column");
+        index.map_err(|problem| format!("line {line}: {problem}"))
     }
 
     /// A column that is named like a duration stays a candidate when its cells are empty or
     /// invalid, so that no other column takes its place.
-    fn rank(&self, index: usize) -> Rank {
-        let rows = self.body.iter().filter(|row| !row.is_comment() && !has_label(row, &TOTALS));
-        let mut cells = rows.map(|row| row.cell(index)).filter(|cell| !is_gap(cell)).peekable();
-        let is_duration = |cell| match Readings::of(cell).any() {
-            // Larger numbers are timestamps, unless the heading has a unit.
-            Some(Value::Bare(number)) => {
-                number <= MILLIS_MAX || heading::unit(self.name(index)) != UnitHint::Absent
-            }
-            value => value.is_some(),
+    fn rank(&self, index: usize, options: Options<'_>) -> Rank {
+        let name = self.name(index);
+        let rows = self.body.iter().filter(|row| !row.is_comment());
+        let rows = rows.filter(|row| !matches!(self.label(row), Label::Total));
+        let cells: Vec<_> = rows.map(|row| row.cell(index)).filter(|it| !is_gap(it)).collect();
+        let is_clock = |cell: &&str| cell.contains(':') && cell.split(':').all(is_number);
+        // The times of day in a log ascend.
+        let is_time_of_day = ["", "time", "timestamp", "zeit"].contains(&&*name.to_lowercase())
+            && cells.iter().all(|it| is_clock(it) && it.find(':') == Some(2) && *it >= "01")
+            && cells.is_sorted();
+        let unit = options.unit.and_then(Unit::parse).unwrap_or(Unit::Ms);
+        let is_duration = |cell: &&&str| match number::parse(cell) {
+            // Larger numbers are timestamps.
+            Some(value) => value.number > 0.0 && unit.to_millis(value.number) <= MILLIS_MAX,
+            None => is_clock(cell),
         };
-        match heading::rank(self.name(index)) {
-            Rank::Unknown if !cells.any(is_duration) => Rank::Excluded,
-            Rank::Duration | Rank::Hold if cells.peek().is_some() && cells.all(is_word) => {
-                Rank::Excluded
-            }
+        let is_numeric = 2 * cells.iter().filter(is_duration).count() >= cells.len().max(1);
+        let counts_from = |first| cells.iter().zip(first..).all(|(it, n)| it.parse() == Ok(n));
+        match heading::rank(name) {
+            Rank::Label | Rank::Numeric if is_time_of_day || !is_numeric => Rank::Excluded,
+            // Beside a column of values, `time_s` may count the seconds of a test.
+            Rank::Numeric | Rank::Unit if cells.len() > 1 && (0..2).any(counts_from) => Rank::Label,
+            _ if !cells.is_empty() && cells.iter().all(|it| is_word(it)) => Rank::Excluded,
             rank => rank,
+        }
+    }
+
+    /// Classifies a row by the first and the last word of its first text.
+    fn label(&self, row: &Row<'_>) -> Label {
+        let mut cells = &row.cells[..];
+        while let [cell, rest @ ..] = cells
+            && !matches!(cell.as_bytes(), [b'A'..=b'Z' | b'a'..=b'z', ..])
+        {
+            cells = rest;
+        }
+        let [text, ..] = cells else { return Label::Sample };
+        let text = text.as_bytes().to_ascii_lowercase();
+        let ([text @ .., b':'] | text) = &text[..];
+        let mut words = text.split(|byte| matches!(byte, b' ' | b':'));
+        let first = Label::of(words.next());
+        let last = words.next_back();
+        match if let Label::Sample = first { Label::of(last) } else { first } {
+            // A complete row with a label such as `Get total` may be a sample.
+            Label::Total if last.is_some() && row.filled().count() >= self.width.max(3) => {
+                Label::Statistic
+            }
+            label => label,
         }
     }
 
@@ -223,80 +245,67 @@ impl<'a> Layout<'a> {
             && !name.rsplit(',').next().is_some_and(is_unit)
             && !name.contains('{')
         {
-            let problem = "several columns are in one cell. Save the file with the same \
-                           delimiter between all columns. Do not put quotes around whole rows";
-            return Err(cell_error(heading.line, heading.raw, problem));
+            let problem = format!("several columns are in one cell. {FIX_WIDTH}");
+            return Err(cell_error(heading.line, heading.raw, &problem));
         }
-        Ok(Column {
-            name: match name {
-                "" if self.delimiter == NO_DELIMITER => "the whole line".to_owned(),
-                "" => (index + 1).to_string(),
-                name => quote(name),
-            },
-            heading: name.to_owned(),
-            decimal_mark: match self.delimiter {
-                b',' => DecimalMark::Point,
-                b';' => DecimalMark::Comma,
-                _ => DecimalMark::Unknown,
-            },
-            ..Column::default()
-        })
+        let shown = match name {
+            "" if self.delimiter == NO_DELIMITER => "the whole line".to_owned(),
+            "" => (index + 1).to_string(),
+            name => quote(&name.replace("\"\"", "\"")),
+        };
+        let heading = name.to_owned();
+        Ok(Column { name: shown, heading, delimiter: self.delimiter, ..Column::default() })
     }
 
-    /// Why a row has no hold time. Records in `column` what the row says of the unit.
-    fn skip_reason(
-        &self,
-        row: &Row<'_>,
-        index: usize,
-        column: &mut Column,
-    ) -> Option<&'static str> {
+    /// Whether a row is not data. Records in `column` why, and what the row says of the unit.
+    fn skip(&self, row: &Row<'_>, index: usize, column: &mut Column) -> bool {
+        if row.filled().next().is_none() || self.heading.is_some_and(|it| it.line == row.line) {
+            return true;
+        }
         let is_above_data = row.line < self.first_data_line;
         let is_title = match self.heading {
             Some(heading) => row.line < heading.line,
-            None => is_above_data && row.len() < self.width && is_word(row.cell(0)),
+            None => is_above_data && row.cells.len() < self.width && is_word(row.cell(0)),
         };
-        if is_above_data && is_unit(row.cell(index)) {
-            column.heading = format!("{} ({})", column.heading, row.cell(index));
-            return Some("units");
-        }
-        if is_title || row.is_comment() || (row.line == 1 && row.cell(0).starts_with("sep=")) {
-            let is_other_unit = |it| matches!(it, UnitHint::Clear(unit) if unit != MILLIS);
-            if row.cells().map(heading::unit).any(is_other_unit) {
-                column.unit_note = Some(Cell { line: row.line, text: row.raw.to_owned() });
-            }
-            return Some("title or comment");
-        }
         let is_rule = |cell: &str| cell.len() > 1 && cell.chars().all(|c| "-=+:".contains(c));
+        let raw = row.raw.trim();
         // psql ends with `(3 rows)`.
-        let is_count = row.raw.starts_with('(') && row.raw.trim_end_matches("s)").ends_with("row");
-        let is_note = index > 0 && row.len() == 1 && is_word(row.raw) && row.raw.contains(' ');
-        // A complete row with a label such as `Get total`.
-        let is_sample = row.filled().count() >= self.width.max(3)
-            && row.filled().find(|cell| !is_number(cell)).is_some_and(|label| label.contains(' '));
-        if self.heading.is_some_and(|heading| heading.cells().eq(row.cells())) {
-            Some("repeated heading")
-        } else if has_label(row, &TOTALS) && !is_sample {
-            Some("summary")
+        let is_count = raw.starts_with('(') && raw.trim_end_matches("s)").ends_with("row");
+        let is_note = index > 0 && row.cells.len() == 1 && is_word(raw) && raw.contains(' ');
+        let reason = if is_above_data && is_unit(row.cell(index)) {
+            column.heading = format!("{} ({})", column.heading, row.cell(index));
+            "units"
+        } else if is_title || row.is_comment() || row.cell(0).starts_with("sep=") {
+            let is_other_unit = |it| matches!(it, UnitHint::Clear(unit) if unit != Unit::Ms);
+            if row.filled().map(heading::unit).any(is_other_unit) {
+                let problem = "this line mentions a time unit that may not apply to the hold times";
+                column.unit_note = Some(cell_error(row.line, raw, problem));
+            }
+            "title or comment"
+        } else if self.heading.is_some_and(|heading| heading.filled().eq(row.filled())) {
+            "repeated heading"
+        } else if is_count || is_note || row.filled().all(is_rule) {
+            "title or comment"
         } else {
-            (is_count || is_note || row.filled().all(is_rule)).then_some("title or comment")
-        }
+            return false;
+        };
+        column.skipped.add(reason, 1);
+        true
     }
 
     /// An extra or missing delimiter moves another cell into the column.
     fn check_width(&self, row: &Row<'_>) -> Result<(), String> {
-        let named = self.heading.map_or(self.width, Row::len);
-        let is_long = row.cells().skip(named).any(|cell| !cell.is_empty())
-            || (row.len() > self.columns() && row.cell(named - 1).parse::<u64>().is_ok());
-        let has_other_delimiter = self.delimiter != NO_DELIMITER
-            && self.width > 1
-            && row.len() == 1
-            && row.raw.bytes().any(|byte| DELIMITERS.contains(&byte));
+        let named = self.heading.map_or(self.width, |row| row.cells.len());
+        if row.cells.len() == named {
+            return Ok(());
+        }
+        let is_split = self.delimiter == b',' && row.cell(named - 1).parse::<u64>().is_ok();
+        let is_long = row.cells.iter().skip(named).any(|cell| !cell.is_empty())
+            || (row.cells.len() > self.columns() && is_split);
+        let is_unsplit = self.width > 1 && row.cells.len() == 1;
+        let has_other_delimiter = is_unsplit && row.raw.bytes().any(|it| DELIMITERS.contains(&it));
         if is_long || has_other_delimiter {
-            let problem = format!(
-                "expected {named} cells, found {}. Use the same delimiter in all rows. Put \
-                 quotes around any cell that contains the delimiter",
-                row.len()
-            );
+            let problem = format!("expected {named} cells, found {}. {FIX_WIDTH}", row.cells.len());
             return Err(cell_error(row.line, row.raw, &problem));
         }
         Ok(())

@@ -7,7 +7,7 @@ fn read(text: &str) -> Result<HoldTimes, String> {
 }
 
 fn read_with(text: &str, column: Option<&str>, unit: Option<&str>) -> Result<HoldTimes, String> {
-    parse(text.as_bytes(), Options { column, unit })
+    parse(text.as_bytes(), Options { column, unit, decimal_mark: None })
 }
 
 /// Each has the hold times 12.5 ms, 0.75 ms and 1,900 ms.
@@ -46,6 +46,7 @@ const EQUIVALENT: &[&str] = &[
     " id | hold\n----+-----\n  1 | 12.5\n  2 | 0.75\n  3 | 1900\n(3 rows)\n",
     "Hold times, March\n# exported 2026-03-31\n\nid,hold\n1,12.5\n# gap\n2,0.75\n3,1900\n",
     "Report,,\n,,\nid,hold,note\n1,12.5,\"a, b\"\n2,0.75,\"c\nd\"\n3,\"1,900\",\n",
+    "note,hold\n\"a \"\",\"\" b\",12.5\n5\" disk,0.75\n\"\",1900\n",
     "Hold times\nhold_ms\n12.5\n0.75\nhold_ms\n1900\nTotal: 1913.25\n",
     "name,hold\nMax,12.5\nSubtotal,12.5\nb,0.75\nc,1900\nGrand Total,1913.25\nAverage,637.75\n",
     "metric_name,timestamp,metric_value\nhold,1,12.5\nhold,2,0.75\nhold,3,1900\n",
@@ -57,8 +58,8 @@ const EQUIVALENT: &[&str] = &[
 #[test]
 fn equivalent_files_give_the_same_hold_times_in_every_encoding() {
     for text in EQUIVALENT {
-        for describe_outcome in ["\n", "\r\n", "\r"] {
-            let plain = text.replace('\n', describe_outcome);
+        for ending in ["\n", "\r\n", "\r"] {
+            let plain = text.replace('\n', ending);
             let mut files = Vec::new();
             for text in [format!("\u{feff}{plain}"), plain.clone()] {
                 files.push(text.encode_utf16().flat_map(u16::to_le_bytes).collect());
@@ -90,6 +91,99 @@ fn short_files_are_read() {
 }
 
 #[test]
+fn clock_and_iso_8601_durations_are_read() {
+    for (cell, millis) in [
+        ("0:14:46", 886_000.0),
+        ("00:14:46.250", 886_250.0),
+        ("0:00:01,125", 1_125.0),
+        ("14:46.5", 886_500.0),
+        ("0 days 00:00:02", 2_000.0),
+        ("1 day, 0:00:00", 86_400_000.0),
+        ("1h 2m 3s", 3_723_000.0),
+        ("PT1.5S", 1_500.0),
+        ("PT2H", 7_200_000.0),
+        ("P0DT0H14M46S", 886_000.0),
+    ] {
+        for text in [
+            format!("{cell}\n"),
+            format!("duration\n{cell}\n"),
+            format!("job;records;Run time\na;1200;{cell}\n"),
+            format!("{{\"records\":1200,\"duration\":\"{cell}\"}}\n"),
+        ] {
+            assert_eq!(read(&text).map(|read| read.millis), Ok(vec![millis]), "{text:?}");
+        }
+    }
+}
+
+#[test]
+fn files_that_earlier_versions_read_are_still_read() {
+    let mut files = [
+        "12.5\n6.741\n250\n",
+        "\"hold\"\r\n\"12.5 ms\"\r\n\"6.741 ms\"\r\n\"250 ms\"\r\n",
+        "Time,hold\n2026-12-22 05:00:00,12.5 ms\n2026-12-22 05:00:01,6.741 ms\n,250 ms\n",
+        "Zeit;Haltezeit\n05:00:00;12,5\n05:00:01;6,741\n05:00:02;250\n",
+        "Time,value\n05:00:00,12.5\n05:00:01,6.741\n05:00:02,250\n",
+        "timestamp,metric_value\n1797919550,12.5\n1797919551,6.741\n1797919552,250\n",
+        "work\thold\n1\t12,5\n2\t6,741\n3\t250\n",
+        "errors,x\n0,12.5\n0,6.741\n0,250\n",
+        "holder,holder_time\n7,12.5\n3,6.741\n5,250\n",
+        "wait,lockhold\n7,12.5\n3,6.741\n5,250\n",
+        "a,12.5\nb,6.741\nc,250\n",
+    ]
+    .map(String::from)
+    .to_vec();
+    for name in ["latency_us_east", "hold_start", "holder_time", "count", "timeout", "start_to_end"]
+    {
+        files.push(format!("{name}\n12.5\n6.741\n250\n"));
+        files.push(format!("name,{name}\na,12.5\nb,6.741\nc,250\n"));
+    }
+    for text in files {
+        let marked = format!("\u{feff}{text}");
+        let little: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let big: Vec<u8> = marked.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        for file in [text.as_bytes(), marked.as_bytes(), &little, &big] {
+            let millis = parse(file, Options::default()).map(|read| read.millis);
+            assert_eq!(millis, Ok(vec![12.5, 6.741, 250.0]), "{text:?}");
+        }
+    }
+    let mixed = read("12ms\n250us\n\n 2s \n7\n12.5\r\n1.5 ms\n").unwrap();
+    assert_eq!(mixed.millis, [12.0, 0.25, 2_000.0, 7.0, 12.5, 1.5]);
+    assert_eq!(read("a;1.5\nb;2,5\n").unwrap().millis, [1.5, 2.5]);
+}
+
+#[test]
+fn doubtful_files_are_read_with_a_warning() {
+    for (text, millis, warning) in [
+        ("12\n7.125\n9\n", &[12.0, 7.125, 9.0][..], "pass `--decimal-mark comma`"),
+        ("a;12\nb;7,125\n", &[12.0, 7.125], "pass `--decimal-mark point`"),
+        ("10\n20\n30\n60\n", &[10.0, 20.0, 30.0, 60.0], "the sum of all others"),
+        ("timestamp,metric_value\n1797919550,2\n", &[2.0], "may mix metrics"),
+    ] {
+        let read = read(text).unwrap();
+        assert_eq!(read.millis, millis);
+        assert!(matches!(&read.warnings[..], [it] if it.contains(warning)), "{read:?}");
+    }
+}
+
+#[test]
+fn a_flag_settles_the_decimal_mark() {
+    let read = |text: &str, mark| {
+        let options = Options { decimal_mark: Some(mark), ..Options::default() };
+        parse(text.as_bytes(), options).map(|read| (read.millis, read.warnings))
+    };
+    for (text, mark, millis) in [
+        ("850\n1,234\n", '.', [850.0, 1_234.0]),
+        ("850\n1,234\n", ',', [850.0, 1.234]),
+        ("a;850\nb;1.234 s\n", '.', [850.0, 1_234.0]),
+        ("850\n1.234\n", ',', [850.0, 1_234.0]),
+        ("1,12\n2,30\n", ',', [1.12, 2.3]),
+    ] {
+        assert_eq!(read(text, mark), Ok((millis.to_vec(), Vec::new())), "{text:?} with {mark}");
+    }
+    assert!(read("1.234\n12.5\n", ',').unwrap_err().contains("line 2 contradicts --decimal-mark"));
+}
+
+#[test]
 fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
     for (text, cause) in [
         ("12ms\n\nsoon\n", "line 3 (\"soon\"): expected a positive duration"),
@@ -101,8 +195,20 @@ fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
         ("1e999\n", "at most a day"),
         ("1\n#DIV/0!\n", "line 2"),
         ("id,hold\n1,12\n2,soon\n", "line 3 (\"soon\")"),
-        ("wait,hold\n7,00:00:01\n9,00:00:02\n", "line 2 (\"00:00:01\")"),
-        ("n,x\n1,00:00:01\n2,00:00:02\n", "row numbers"),
+        ("wait,hold\n7,01:05\n9,01:06\n", "line 2 (\"01:05\"): expected a positive duration"),
+        ("0:61:00\n", "h:mm:ss"),
+        ("2 days 00:00:02\n", "at most a day"),
+        ("hold\nPT1S2M\n", "line 2"),
+        ("hold\nP1M\n", "line 2"),
+        ("n,x\n1,soon\n2,late\n", "no column seems to contain hold times"),
+        ("job,records,x\na,1200,0:14:46\nb,900,0:15:00\n", "2 \"records\", 3 \"x\""),
+        ("job,records,Time\na,1200,00:14:46\nb,900,00:15:00\n", "several columns"),
+        ("job,records,x\na,1200,14:46\n", "several columns"),
+        ("id,records\n7,1200\n9,900\n", "several columns"),
+        ("time_s,value\n0,12\n1,9\n", "several columns"),
+        ("duration\n0.024\n0.018\n0.337\n", "median of 0.024 would be below 1 ms. Set --unit"),
+        ("{\"code\":200,\"latency\":40000000}\n", "above an hour. Set --unit"),
+        ("{\"code\":200,\"latency\":400000000}\n", "--unit"),
         ("wait,hold\n7,\n9,\n", "no hold times. Rows skipped: 2 (no value: 2)"),
         (
             "a,b\n1,2\n3,4\n",
@@ -118,21 +224,18 @@ fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
         ("12,200\n0,200\n", "one number or several columns"),
         ("12,200,512\n9,200,512\n", "one number or several columns"),
         ("id hold\n1 120\n2 130\n", "line 2 (\"1 120\"): a space in this line could be"),
-        ("850\n1,234\n", "line 2 (\"1,234\"): the point or comma in this number could be"),
-        ("850\n1.234\n", "line 2 (\"1.234\"): the point or comma in this number"),
-        ("id;hold\n1;1.234\n", "line 2 (\"1.234\"): the point or comma in this number"),
-        (
-            "hold\n1.5\n2,5\n",
-            "line 3 (\"2,5\"): this number has a decimal comma, but \"1.5\" on line 2",
-        ),
+        ("850\n1,234\n", "line 2 (\"1,234\"): this number is ambiguous. If the comma"),
+        ("1.234\n2,345\n3.456\n", "line 2 (\"2,345\"): this number is ambiguous"),
+        ("id;hold\n1;1.234\n", "If this is a decimal, pass `--decimal-mark point`"),
+        ("hold\n1.5\n2,5\n", "line 3 has a decimal comma, but line 2 a point"),
         ("id,hold\n1,12\n2,1,234\n3,9\n", "line 3 (\"2,1,234\"): expected 2 cells, found 3"),
         ("id,hold\n1,12\n2;13\n3,9\n", "line 3 (\"2;13\"): expected 2 cells, found 1"),
         ("id,hold;\n1,12;\n2,30;\n", "line 1 (\"id,hold;\"): several columns are in one cell"),
-        (
-            "hold,note\n1,\"a\n2,b\n3,\"c\n",
-            "line 2 (\"1,\\\"a\\n2,b\\n3,\\\"c\\n\"): a quotation mark",
-        ),
-        ("10\n25\n30\n65\n", "line 4 (\"65\"): this value equals the sum of the rows above"),
+        ("hold,note\n1,\"a\n2,b\n3,\"c\n", "line 2 (\"1,\\\"a\"): a quotation mark"),
+        ("hold,note\n1,\"a\nb\"\n2,\"c\n3,d\n", "line 4 (\"2,\\\"c\"): a quotation mark"),
+        ("name,x\na,inf\nb,35\n", "line 2 (\"inf\")"),
+        ("name,x\na,about 12\nb,35\n", "line 2"),
+        ("name,x\na,#DIV/0!\nb,35\n", "line 2"),
         ("hold_min\n1\n", "the time unit in the heading \"hold_min\" is unclear. Set --unit"),
         ("hold_ticks\n1\n", "is unclear"),
         ("hold (10 ms)\n1\n", "is unclear"),
@@ -142,8 +245,7 @@ fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
         ),
         ("{\"hold\":1}\n{\"hold\":", "line 2 (\"{\\\"hold\\\":\"): expected one JSON object"),
         ("# log\n{\"hold\":1}\n", "line 1 (\"# log\"): expected one JSON object"),
-        ("timestamp,metric_value\n1,2\n", "may mix several metrics"),
-        ("metric_name,metric_value\n,2\n", "line 2 (\"2\"): this value has no metric name"),
+        ("metric_name,metric_value\n,2\na,3\n", "several metrics"),
         ("[{\"hold\":1}]", "jq -c '.[]'"),
         ("{:type :invoke}", "without format=edn"),
         ("PK\x03\x04", "Save the sheet as CSV"),
@@ -165,7 +267,7 @@ fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
 fn flags_select_the_column_and_the_unit() {
     let text = "a,B,hold_min\n1,2,3\n4,5 ms,6\n";
     for (column, unit, millis, described) in [
-        ("a", None, [1.0, 4.0], "ms (default; --unit overrides it)"),
+        ("a", None, [1.0, 4.0], "ms (assumed; --unit overrides it)"),
         ("b", Some("s"), [2_000.0, 5.0], "given in the cell, otherwise s (from --unit)"),
         ("3", Some("us"), [0.003, 0.006], "us (from --unit)"),
     ] {
@@ -173,6 +275,11 @@ fn flags_select_the_column_and_the_unit() {
         assert_eq!((&read.millis[..], &*read.unit), (&millis[..], described));
     }
     assert_eq!(read_with("1,12\n2,30\n", Some("2"), None).unwrap().millis, [12.0, 30.0]);
+    assert_eq!(read_with("0.024\n", None, Some("ms")).unwrap().millis, [0.024]);
+    let series = "a,\"{job=\"\"x\"\"}\"\n1,2\n";
+    assert_eq!(read_with(series, Some("{job=\"x\"}"), None).unwrap().millis, [2.0]);
+    let metrics = "metric,value\na,12\nb,30\n";
+    assert_eq!(read_with(metrics, Some("value"), None).unwrap().millis, [12.0, 30.0]);
     for column in ["c", "0", "4"] {
         let error = read_with(text, Some(column), None).unwrap_err();
         assert!(error.contains("The columns are: 1 \"a\", 2 \"B\", 3 \"hold_min\""), "{error}");
@@ -229,7 +336,8 @@ fn size_is_bounded() {
     // Half as long once decoded: the limit must apply before, or a truncated file would be read.
     let utf16 = b"1\0".repeat(BYTES_MAX / 2 + 1);
     assert!(parse(&utf16, Options::default()).unwrap_err().contains("32 MiB"));
-    assert!(read(&"1\n".repeat(LINES_MAX + 1)).unwrap_err().contains("at most 1000000 lines"));
+    assert!(read(&("\n".repeat(LINES_MAX) + "1")).unwrap_err().contains("at most 2000000 lines"));
     assert!(read(&",".repeat(LINE_BYTES_MAX + 1)).unwrap_err().contains("longer than 1 MiB"));
-    assert_eq!(read(&format!("{}7\n", "\n".repeat(LINES_MAX - 1))).unwrap().millis, [7.0]);
+    // A million rows fit below a heading.
+    assert_eq!(read(&format!("{}7\n", "\n".repeat(1_000_000))).unwrap().millis, [7.0]);
 }

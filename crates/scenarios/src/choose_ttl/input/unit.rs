@@ -1,42 +1,41 @@
 //! Units of time, as cells and headings spell them.
 
-/// A unit of time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Unit {
-    pub symbol: &'static str,
-    nanos: u64,
+/// A unit of time. The discriminant is its length in nanoseconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
+#[strum(serialize_all = "lowercase")]
+#[repr(u64)]
+pub(super) enum Unit {
+    Ns = 1,
+    Us = 1_000,
+    Ms = 1_000_000,
+    S = 1_000_000_000,
+    Min = 60_000_000_000,
+    H = 3_600_000_000_000,
 }
-
-pub(super) const MILLIS: Unit = Unit { symbol: "ms", nanos: 1_000_000 };
 
 impl Unit {
     pub fn parse(text: &str) -> Option<Self> {
-        // Dashboards abbreviate a million as `M`.
-        let word = if text == "M" { return None } else { text.to_lowercase() };
-        let (symbol, nanos) = match word.trim_end_matches('.') {
-            "ns" | "nsec" | "nsecs" | "nanos" | "nanosecond" | "nanoseconds" => ("ns", 1),
-            "us" | "µs" | "μs" | "usec" | "usecs" | "µsec" | "micros" | "microsecond"
-            | "microseconds" => ("us", 1_000),
-            "ms" | "msec" | "msecs" | "millis" | "millisecond" | "milliseconds" => {
-                return Some(MILLIS);
-            }
+        Some(match text {
+            "ms" | "msec" | "msecs" | "millis" | "millisecond" | "milliseconds" => Self::Ms,
             "s" | "sec" | "secs" | "second" | "seconds" | "sek" | "sekunden" | "secondes"
-            | "segundos" => ("s", 1_000_000_000),
-            "m" | "min" | "mins" | "minute" | "minutes" | "minuten" => ("min", 60_000_000_000),
-            "h" | "hr" | "hrs" | "hour" | "hours" => ("h", 3_600_000_000_000),
-            _ => return None,
-        };
-        Some(Self { symbol, nanos })
+            | "segundos" => Self::S,
+            "us" | "µs" | "μs" | "usec" | "usecs" | "µsec" | "micros" | "microsecond"
+            | "microseconds" => Self::Us,
+            "ns" | "nsec" | "nsecs" | "nanos" | "nanosecond" | "nanoseconds" => Self::Ns,
+            "m" | "min" | "mins" | "minute" | "minutes" | "minuten" => Self::Min,
+            "h" | "hr" | "hrs" | "hour" | "hours" => Self::H,
+            // Dashboards abbreviate a million as `M`.
+            "M" => return None,
+            _ => {
+                let word = text.trim_end_matches('.').to_lowercase();
+                return if word == text { None } else { Self::parse(&word) };
+            }
+        })
     }
 
+    /// Rounds to nanoseconds: 2.007 s must not be 2007.0000000000002 ms, which would count as
+    /// longer than a TTL of 2007 ms.
     pub fn to_millis(self, value: f64) -> f64 {
-        if self.nanos < MILLIS.nanos {
-            value / (MILLIS.nanos / self.nanos) as f64
-        } else {
-            // Rounds to nanoseconds: 2.007 s must not be 2007.0000000000002 ms, which would count
-            // as longer than a TTL of 2007 ms.
-            let millis = value * (self.nanos / MILLIS.nanos) as f64;
-            if self == MILLIS { millis } else { (millis * 1e6).round() / 1e6 }
-        }
+        (value * self as u64 as f64).round() / 1e6
     }
 }
