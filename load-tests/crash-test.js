@@ -10,7 +10,7 @@ import {
 } from './lib/client.js';
 import { milliseconds, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
-import { statistic } from './lib/facts.js';
+import { factsOf, statistic } from './lib/facts.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
@@ -104,13 +104,14 @@ export function teardown(products) {
 export function handleSummary(data) {
   const recovered = statistic(data.metrics, 'recoveries', {}, 'count');
   const slowest = recovered > 0 ? statistic(data.metrics, 'recovery_time', {}, 'max') : null;
+  const unblocked = factsOf(data.metrics).outcomes.busy > 0 ? '' : '; no purchase was blocked by a crash';
   return summaryOfOne(data, {
     experiment: `crash-test: ${counted(CRASHES, 'crash', 'crashes')} at ${STEP}, TTL ${TTL_MS} ms, ` +
       `${RATE} purchases/s of background load`,
     lock: LOCK,
     facts: { step: STEP, crashes: CRASHES, recoveries: recovered, recovery_ms_max: slowest },
     passed: () => `recovered from ${counted(CRASHES, 'crash', 'crashes')}, the slowest in ` +
-      `${ms(slowest, ' ms') ?? 'n/a'}; ${salesOf(data.metrics)}`,
+      `${ms(slowest, ' ms') ?? 'n/a'}; ${salesOf(data.metrics)}${unblocked}`,
     more: [
       [],
       ['recoveries', recovered, `of ${counted(CRASHES, 'crash', 'crashes')}`],

@@ -30,16 +30,22 @@ configMapGenerator:
       - lib/client.js
       - lib/columns.js
       - lib/config.js
+      - lib/endpoint-verdict.js
       - lib/endpoint.js
       - lib/errors.js
+      - lib/exchange.js
       - lib/facts.js
       - lib/herd.js
       - lib/html.js
       - lib/junit.js
       - lib/metrics.js
+      - lib/paths.js
+      - lib/placeholders.js
       - lib/policies.js
       - lib/products.js
       - lib/run.js
+      - lib/sale-rule.js
+      - lib/sales-count.js
       - lib/start.js
       - lib/strategies.js
       - lib/summary.js

@@ -103,6 +103,7 @@ export function handleSummary(data) {
     experiment: `retry-comparison-test: ${RATE} purchases/s in bursts of ${HERD} for ` +
       `${DURATION_S} s each, lock=${LOCK}, work ${DELAY_MS} ms`,
     tag: 'retry',
+    lock: LOCK,
     values: POLICIES,
     row: (facts, retry) => ({
       success_ratio: facts.purchases > 0 ? facts.outcomes.sold / facts.purchases : null,

@@ -88,6 +88,8 @@ export function handleSummary(data) {
       column.other, ...column.latencies,
     ],
     notes: SHOP.notes,
-    passed: () => `p95 was under ${P95_MS} ms before and after the spike; ${salesOf(data.metrics)}`,
+    lock: LOCK,
+    passed: () => `p95 was under ${P95_MS} ms before and after the spike; ${salesOf(data.metrics)}` +
+      `${SPIKE_RATE > RATE ? '' : '; there was no spike, because SPIKE_RATE is not above RATE'}`,
   });
 }

@@ -18,6 +18,7 @@ import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { chosenLocks, promisesExact, requireStrategies, skippedOf } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
+import { NO_OVERLAP } from './lib/verdicts.js';
 import { winnerOf } from './lib/winner.js';
 
 const LOCKS = chosenLocks();
@@ -98,7 +99,9 @@ function passed(rows) {
   const expected = rows.filter(({ ledger }) => ledger && ledger.audits_ok === 0).map(({ lock, ledger }) => (
     `; \`${lock}\` ${ledger.oversold > 0 ? `oversold ${ledger.oversold}` : 'failed its audit'}, as expected`
   ));
-  return `every strategy met its guarantee${expected.join('')}${skippedOf(rows)}`;
+  const control = rows.find(({ lock, ledger }) => lock === 'none' && ledger?.audits_ok > 0);
+  const untested = control ? `; ${NO_OVERLAP}, and this load may test no lock` : '';
+  return `every strategy met its guarantee${expected.join('')}${untested}${skippedOf(rows)}`;
 }
 
 /** A strategy that was correct only by luck cannot win. `sold_out` is a successful response. */

@@ -18,7 +18,7 @@ import { summaryOfMany } from './lib/summary.js';
 import { counted } from './lib/text.js';
 
 const LOCKS = chosenLocks(['fenced', 'watchdog']);
-const EXTENSIONS = wholeNumber('EXTENSIONS', 0, 0, 10);
+const EXTENSIONS = LOCKS.includes('redlock') ? wholeNumber('EXTENSIONS', 0, 0, 10) : 0;
 /** Their leases do not end while the holder lives, or works. */
 const RENEWED = [
   'mutex', 'watchdog', 'etcd', 'zookeeper', 'postgres-advisory', 'mysql-lock',

@@ -1,5 +1,6 @@
 // Races your own HTTP endpoint: all VUs connect, then each sends one purchase at the same instant.
-// The run fails if more responses confirm a sale than there were units in stock.
+// The run fails on a confirmed oversell. It passes if exactly the stock was sold, and more requests
+// than that competed for it. Anything else is inconclusive.
 
 import { sleep } from 'k6';
 import exec from 'k6/execution';
@@ -7,116 +8,191 @@ import { Counter, Gauge } from 'k6/metrics';
 
 import { text, wholeNumber } from './lib/config.js';
 import {
-  HAS_BODY_RULE, REQUEST_METHOD, SHOWN_ENDPOINT, outcomeOf, prepare, warmUp,
+  answerRows, doubtOf, failureOf, notesOf, oversoldOf, passOf, soldOf,
+} from './lib/endpoint-verdict.js';
+import {
+  IS_RESENDABLE, REQUEST_METHOD, SHOWN_ENDPOINT, prepare, sharingOf, warmUp,
 } from './lib/endpoint.js';
 import { abort, guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
 import { allOf, countVu, everyVu, series } from './lib/metrics.js';
+import { USERS } from './lib/placeholders.js';
 import { TREND_STATS, requireOwnOptions } from './lib/run.js';
+import { ANSWERS, COMPETING, OUTCOMES, answerOf, outcomeOf } from './lib/sale-rule.js';
+import { HAS_COUNT, awaitSales, longestWaitMs, readCount } from './lib/sales-count.js';
 import { summary } from './lib/summary.js';
 import { counted, ms } from './lib/text.js';
 
 // No default: a wrong guess would report an oversell that did not happen.
 text('STOCK', '', /./, 'the number of units in stock');
 const STOCK = wholeNumber('STOCK', undefined, 1, 5000);
-const VUS = wholeNumber('VUS', Math.max(50, 2 * STOCK), STOCK + 1, 10000);
+const USERS_MAX = USERS ? USERS.length : Infinity;
+const VUS = wholeNumber('VUS', Math.max(STOCK + 1, Math.min(Math.max(50, 2 * STOCK), USERS_MAX)), STOCK + 1, 10000);
+if (VUS > USERS_MAX) {
+  throw new Error(`USERS_FILE has ${counted(USERS_MAX, 'user')}, but the race needs ${VUS}: one per VU, and more than STOCK`);
+}
 /** Time for all VUs to connect. */
 const LEAD_MS = 1000 + 5 * VUS;
 
 const purchases = new Counter('purchases');
+const responses = new Counter('responses');
+const competed = new Counter('competed');
 const startDelay = new Gauge('start_delay', true);
 const reconnects = new Counter('reconnects');
+const countedSales = new Gauge('counted_sales');
+const countStatus = new Gauge('count_status');
+const countReads = new Counter('count_reads');
 
 const withOutcome = (outcome) => series('purchases', { outcome });
+const withAnswer = (answer) => series('responses', { answer });
+const withState = (state) => series('count_reads', { state });
+/** k6 reports a series only if a threshold names it. */
+const reported = (names) => Object.fromEntries(names.map((name) => [name, ['count>=0']]));
 
 export const options = {
   summaryTrendStats: TREND_STATS,
   scenarios: { race: { executor: 'per-vu-iterations', vus: VUS, iterations: 1 } },
-  thresholds: allOf(everyVu(VUS), {
-    purchases: ['count>=0'],
-    [withOutcome('sold')]: [`count<=${STOCK}`, 'count>0'],
-    [withOutcome('rejected')]: ['count>=0'],
-    [withOutcome('error')]: ['count==0'],
-  }),
+  noConnectionReuse: IS_RESENDABLE,
+  setupTimeout: '2m',
+  teardownTimeout: `${longestWaitMs(VUS)}ms`,
+  thresholds: allOf(
+    everyVu(VUS),
+    reported(['purchases', ...OUTCOMES.map(withOutcome), ...ANSWERS.map(withAnswer)]),
+    { [withOutcome('sold')]: [`count<=${STOCK}`], competed: [`count>${STOCK}`] },
+    HAS_COUNT ? {
+      ...reported([withState('unread')]),
+      [withState('settled')]: ['count==1'],
+      counted_sales: [`value==${STOCK}`],
+    } : {
+      [withOutcome('sold')]: [`count>=${STOCK}`],
+      [withOutcome('accepted')]: ['count==0'],
+      [withOutcome('error')]: ['count==0'],
+    },
+  ),
 };
 
-export function setup() {
-  requireOwnOptions();
-  const { executionSegment: segment } = exec.test.options;
-  if (segment && segment !== '0:1') abort('this script runs on one machine: omit --execution-segment');
-  const { status, error } = warmUp();
-  if (status === 0) abort(`no response from ${SHOWN_ENDPOINT} (${error}): check URL`);
-  return { startAt: Date.now() + LEAD_MS };
+/** Why the race must not start, if its options or its requests would make the verdict wrong. */
+function optionProblem(sharing) {
+  const { executionSegment: segment, noConnectionReuse } = exec.test.options;
+  if (segment && segment !== '0:1') return 'this script runs on one machine: omit --execution-segment';
+  if (IS_RESENDABLE && !noConnectionReuse) {
+    return 'k6 may silently resend this request on a reused connection: unset K6_NO_CONNECTION_REUSE';
+  }
+  return sharing.key && !HAS_COUNT &&
+    'requests share an Idempotency-Key, so one sale would be confirmed many times: use {uuid} as the key, or set COUNT_URL';
 }
 
-export default guarded(({ startAt }) => {
+// A problem is returned, not thrown: the summary sees only the data of a setup that completed.
+export function setup() {
+  requireOwnOptions();
+  const sharing = sharingOf(VUS);
+  const unsuitable = optionProblem(sharing);
+  if (unsuitable) return { problem: unsuitable };
+  const { status, error } = warmUp();
+  if (status === 0) return { problem: `no response from ${SHOWN_ENDPOINT} (${error}): check URL` };
+  const { count: before, problem } = HAS_COUNT ? readCount() : {};
+  // Not RUN_ID, which a user may repeat.
+  const run = crypto.randomUUID().slice(-12);
+  return { problem, sharing, before, run, startAt: Date.now() + LEAD_MS };
+}
+
+export default guarded(({ problem, run, startAt }) => {
+  if (problem) abort(problem);
   const vu = exec.vu.idInTest;
-  const send = prepare(vu);
+  const send = prepare(vu, run);
   warmUp();
   sleep(Math.max(0, startAt - Date.now()) / 1000);
   const delayMs = Date.now() - startAt;
   const response = send();
-  const outcome = outcomeOf(response);
+  const answer = answerOf(response);
+  const outcome = outcomeOf(answer, response);
   purchases.add(1, { outcome });
-  startDelay.add(delayMs + response.timings.blocked);
-  reconnects.add(response.timings.connecting > 0 ? 1 : 0);
+  responses.add(1, { answer });
+  competed.add(COMPETING.includes(outcome) ? 1 : 0);
+  if (response.timings) {
+    startDelay.add(delayMs + response.timings.blocked);
+    reconnects.add(response.timings.connecting > 0 ? 1 : 0);
+  }
   if (vu === 1) {
-    const excerpt = (response.body || response.error).slice(0, 200);
+    const location = response.headers?.Location ? `Location: ${response.headers.Location} ` : '';
+    const excerpt = (location + (response.body || response.error)).slice(0, 200);
     console.info(`sample response, counted as ${outcome}: ${response.status} ${excerpt}`);
   }
   countVu();
 });
 
-function failureOf({ sold, error }, reasons) {
-  if (sold > STOCK) return `${sold - STOCK} oversold (${sold} sold, stock ${STOCK})`;
-  if (error > 0) return `${sold} of ${STOCK} sold, but ${counted(error, 'failed request')} may have sold more`;
-  return sold === 0 ? `0 of ${STOCK} sold, so nothing was tested` : reasons;
+export function teardown({ problem, before }) {
+  if (problem || !HAS_COUNT) return;
+  const { sales, status, isSettled } = awaitSales(before, VUS);
+  countStatus.add(status);
+  if (sales === null) {
+    countReads.add(1, { state: 'unread' });
+    return;
+  }
+  countedSales.add(sales);
+  countReads.add(1, { state: isSettled ? 'settled' : 'unsettled' });
 }
 
-function notesOf({ sold, error }, reconnected) {
-  const notes = [
-    [sold === VUS && !HAS_BODY_RULE,
-      'Every response counted as a sale. If "sold out" has the same status, set SOLD_BODY.'],
-    [sold === 0,
-      'Restock, and compare the sample response in k6\'s log with SOLD_STATUS and SOLD_BODY.',
-      'If every path of your service sells, the warm-up took the stock: set WARMUP_PATH.'],
-    [error > 0, 'If a 5xx status means "not sold" in your service, add it to REJECTED_STATUS.'],
-    [reconnected > 0,
-      `${counted(reconnected, 'VU')} had to reconnect, which spreads the start. Enable keep-alive,`,
-      'or set WARMUP_PATH to a path that keeps the connection open.'],
-    [sold > 0 && sold <= STOCK,
-      'A pass proves little if your service runs as one process, which may serialize the requests.',
-      'Run several processes, as in production. To widen the race window, add 20 ms of latency',
-      'before your database or Redis, or sleep between reading and writing the stock.'],
-  ];
-  return notes.filter(([applies]) => applies).flatMap(([, ...lines]) => lines);
+/** The result of `awaitSales`, from the metrics of the teardown. */
+function countOf(metrics) {
+  const reads = (tags) => statistic(metrics, 'count_reads', tags, 'count');
+  const value = (name) => statistic(metrics, name, {}, 'value');
+  return {
+    sales: reads({}) > reads({ state: 'unread' }) ? value('counted_sales') : null,
+    status: reads({}) > 0 ? value('count_status') : null,
+    isSettled: reads({ state: 'settled' }) > 0,
+  };
 }
 
 export function handleSummary(data) {
   const count = (name, tags = {}) => statistic(data.metrics, name, tags, 'count');
-  const [sold, rejected, error] = ['sold', 'rejected', 'error'].map((outcome) => (
-    count('purchases', { outcome })
-  ));
-  const outcomes = { sold, rejected, error };
+  const { problem, sharing = {} } = data.setup_data ?? {};
+  const outcomes = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, count('purchases', { outcome })]));
+  const answers = ANSWERS.map((answer) => [answer, count('responses', { answer })]);
+  answers.filter(([, n]) => n === 0).forEach(([answer]) => delete data.metrics[withAnswer(answer)]);
+  const race = {
+    stock: STOCK,
+    vus: VUS,
+    outcomes,
+    answers: answers.filter(([, n]) => n > 0),
+    sharing,
+    reconnects: count('reconnects'),
+    count: HAS_COUNT ? countOf(data.metrics) : null,
+  };
   const starts = data.metrics.start_delay?.values;
   const spread = starts ? starts.max - starts.min : null;
-  const oversold = Math.max(0, sold - STOCK);
+  const oversold = oversoldOf(race);
   return summary(data, {
     experiment: `your-endpoint-test: ${counted(VUS, `concurrent ${REQUEST_METHOD} request`)}`,
     endpoint: SHOWN_ENDPOINT,
-    facts: { purchases: count('purchases'), stock: STOCK, outcomes, oversold, start_spread_ms: spread },
+    facts: {
+      purchases: count('purchases'),
+      stock: STOCK,
+      outcomes,
+      responses: Object.fromEntries(race.answers),
+      counted_sales: race.count && race.count.sales,
+      oversold,
+      start_spread_ms: spread,
+    },
     table: {
       rows: [
         ['stock', STOCK],
-        ['sold', sold],
-        ['oversold', oversold],
-        ['rejected', rejected],
-        ['failed', error, 'no response, or an unexpected status'],
+        ['sold', soldOf(race), `according to ${HAS_COUNT ? 'COUNT_URL' : 'the responses'}`],
+        ['oversold', oversold, 'confirmed'],
+        ['rejected', outcomes.rejected],
+        ['accepted', outcomes.accepted, 'the response does not say whether it sold'],
+        ['excluded', outcomes.excluded, 'never competed for the stock'],
+        ['failed', outcomes.error, 'no response, or an unexpected status'],
+        [],
+        ...answerRows(race),
+        [],
         ['start spread', ms(spread, ' ms'), 'from the first request to the last'],
       ],
     },
-    notes: notesOf(outcomes, count('reconnects')),
-    passed: () => `${sold} of ${STOCK} sold, none oversold`,
-    failed: (reasons) => failureOf(outcomes, reasons),
+    notes: notesOf(race),
+    abortCause: problem,
+    passed: () => passOf(race),
+    inconclusive: (reasons) => doubtOf(race, reasons),
+    failed: () => failureOf(race),
   });
 }

@@ -8,14 +8,14 @@ import { PRODUCT, oneOf, serverDuration, text, wholeNumber } from './config.js';
 import { factsOf } from './facts.js';
 import { countPurchase } from './metrics.js';
 import { POLICIES } from './policies.js';
-import { closeProducts, openProducts, productNotes, productThresholds } from './products.js';
+import { closeProducts, openProducts, ownStock, productNotes, productThresholds } from './products.js';
 import { startIn } from './start.js';
 import { requireStrategy } from './strategies.js';
 import { counted } from './text.js';
 
 export const LOCK = text('LOCK', 'safe');
 
-const STOCK = wholeNumber('STOCK', 1e6, 1, 1e9);
+const STOCK = ownStock(1e6);
 const MEMBERS = {
   lock_strategy: LOCK,
   delay: serverDuration('DELAY'),

@@ -7,13 +7,45 @@ export function withoutPassword(url) {
   return url.replace(/[^/]*@/, '');
 }
 
+/** A URL without its credentials and query, which may hold secrets. */
+export function withoutSecrets(url) {
+  return withoutPassword(url.replace(/[?#][^]*/, ''));
+}
+
+/** The variables that only some scripts use. The environment has others, which are not meant for k6. */
+const VARIABLES = [
+  'BASE', 'BODY', 'CAP', 'COUNT_FIELD', 'COUNT_HEADERS', 'COUNT_URL', 'CRASHES', 'DELAY', 'DURATION',
+  'EXTENSIONS', 'GROWTH_FDS', 'GROWTH_MB', 'HEADERS', 'LOCK', 'LOCKS', 'MAX_RATE', 'METHOD', 'ORDER',
+  'P95_MS', 'P99_MS', 'PAIRS', 'POLICIES', 'PRODUCT', 'PRODUCTS', 'RATE', 'REJECTED_STATUS', 'RETRY',
+  'SETTLE', 'SLACK', 'SLOW_MAX', 'SLOW_MS', 'SOLD_BODY', 'SOLD_LOCATION', 'SOLD_STATUS', 'SPIKE_RATE',
+  'START_AT', 'STEP', 'STOCK', 'TTL', 'URL', 'USERS_FILE', 'VUS', 'WAIT', 'WARMUP_PATH',
+];
+const used = new Set();
+
+function read(name) {
+  used.add(name);
+  return __ENV[name];
+}
+
+/** For PRODUCT and START_AT, which this file parses for every script: the module that acts on one says so. */
+export function markUsed(name) {
+  used.add(name);
+}
+
+/** A line about the variables that are set but have no effect, if any. Not an error: shells share them. */
+export function ignoredNotes() {
+  const ignored = VARIABLES.filter((name) => __ENV[name] && !used.has(name));
+  return ignored.length > 0 ? [`Ignored, because this run does not use them: ${ignored.join(', ')}.`] : [];
+}
+
 function refuse(name, valid) {
-  throw new Error(`${name} must be ${valid}, not "${withoutPassword(__ENV[name] || '')}"`);
+  const value = __ENV[name] || '';
+  throw new Error(`${name} must be ${valid}, not "${withoutSecrets(value)}${/[?#]/.exec(value)?.[0].concat('…') ?? ''}"`);
 }
 
 /** The value as text; an empty variable counts as not given. */
 function setting(name, fallback, pattern, valid) {
-  const value = __ENV[name] || fallback;
+  const value = read(name) || fallback;
   if (value !== undefined && !pattern.test(value)) refuse(name, valid);
   return value;
 }
@@ -46,14 +78,14 @@ export function milliseconds(name, fallback) {
 
 /** One of a few words. */
 export function oneOf(name, words, fallback) {
-  const value = __ENV[name] || fallback;
+  const value = read(name) || fallback;
   if (!words.includes(value)) refuse(name, `one of: ${words.join(' ')}`);
   return value;
 }
 
 /** Parses every list variable as the server does: split at commas, trim, drop empty items. */
 export function list(name) {
-  const items = (__ENV[name] || '').split(',').map((it) => it.trim()).filter(Boolean);
+  const items = (read(name) || '').split(',').map((it) => it.trim()).filter(Boolean);
   return items.length > 0 ? items : undefined;
 }
 
@@ -102,3 +134,4 @@ const startAt = setting(
 );
 /** When all machines begin, in milliseconds since 1970; undefined for as soon as possible. */
 export const START_AT = startAt && startAt * 1000;
+used.clear();

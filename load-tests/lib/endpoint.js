@@ -1,86 +1,69 @@
-// The request that your-endpoint-test.js sends, and the rule that classifies its response.
+// The request that your-endpoint-test.js sends.
 
 import http from 'k6/http';
 
-import { list, oneOf, text, withoutPassword } from './config.js';
+import { oneOf, text, withoutSecrets } from './config.js';
+import { exchange, parseHeaders, parseJson, parseUrl } from './exchange.js';
+import { checkPlaceholders, fill, placeholdersIn, valuesFor } from './placeholders.js';
 
-const URL = text('URL', '', /^https?:\/\/[^/?#\s]+\S*$/, 'the http(s) URL that buys one unit');
+const URL = parseUrl('URL', '', 'buys one unit');
 const METHOD = oneOf('METHOD', ['POST', 'PUT', 'PATCH', 'DELETE', 'GET'], 'POST');
-const BODY = text('BODY');
+const BODY = text('BODY') ?? '';
 const WARMUP_PATH = text('WARMUP_PATH', '/favicon.ico', /^\/\S*$/, 'a path, such as /health');
-const HEADERS = parseHeaders();
-const SOLD_STATUS = parseStatuses('SOLD_STATUS', ['2xx']);
-const REJECTED_STATUS = parseStatuses('REJECTED_STATUS', ['2xx', '3xx', '4xx']);
-const SOLD_BODY = parsePattern('SOLD_BODY');
+const HEADERS = parseHeaders('HEADERS');
 
 if (BODY && METHOD === 'GET') throw new Error('BODY needs a METHOD other than GET');
+checkPlaceholders([URL, ...Object.values(HEADERS)], BODY);
 
-/** The URL without credentials and query, which may hold secrets. */
-export const SHOWN_ENDPOINT = withoutPassword(URL.replace(/[?#].*/, ''));
+const header = (pattern) => Object.entries(HEADERS).find(([name]) => pattern.test(name))?.[1];
+const COOKIE = header(/^cookie$/i);
+const IDEMPOTENCY_KEY = header(/^(x-)?idempotency-key$/i);
+if (BODY && header(/^content-type$/i) === undefined) {
+  const isJson = parseJson(fill(BODY, {}, () => '1')) !== undefined;
+  HEADERS['Content-Type'] = `application/${isJson ? 'json' : 'x-www-form-urlencoded'}`;
+}
+
+export const SHOWN_ENDPOINT = withoutSecrets(URL);
 export const REQUEST_METHOD = METHOD;
-export const HAS_BODY_RULE = SOLD_BODY !== null;
 
-// Redirects are not followed: the 200 of a login page is not a sale.
-const PARAMS = { redirects: 0, responseType: 'text', throw: false };
+/**
+ * Go's HTTP transport silently resends such a request if a reused connection closes before the
+ * response, which hides a sale. It never resends on a new connection.
+ */
+export const IS_RESENDABLE = METHOD === 'GET' || IDEMPOTENCY_KEY !== undefined;
 
-function parseJson(source) {
-  try {
-    return JSON.parse(source);
-  } catch {
-    return undefined;
-  }
+function escapeInBody(value) {
+  const type = header(/^content-type$/i);
+  if (/json/i.test(type)) return JSON.stringify(value).slice(1, -1);
+  return /urlencoded/i.test(type) ? encodeURIComponent(value) : value;
 }
 
-function parseHeaders() {
-  const headers = parseJson(text('HEADERS', '{}'));
-  const isObject = headers !== null && typeof headers === 'object' && !Array.isArray(headers);
-  if (!isObject || Object.values(headers).some((value) => typeof value !== 'string')) {
-    // The value is not echoed, because it usually holds a token.
-    throw new Error('HEADERS must be a JSON object of strings, such as {"Cookie":"session=1"}');
-  }
-  if (!BODY || Object.keys(headers).some((name) => /^content-type$/i.test(name))) return headers;
-  const isJson = parseJson(forVu(BODY, 1)) !== undefined;
-  return { ...headers, 'Content-Type': `application/${isJson ? 'json' : 'x-www-form-urlencoded'}` };
-}
-
-function parseStatuses(name, fallback) {
-  const statuses = list(name) ?? fallback;
-  const invalid = statuses.find((status) => !/^[2-5](\d\d|xx)$/.test(status));
-  if (invalid) throw new Error(`${name} must be HTTP statuses such as 201 or 2xx, not "${invalid}"`);
-  return new RegExp(`^(${statuses.join('|').replace(/x/g, '.')})$`);
-}
-
-function parsePattern(name) {
-  const source = text(name);
-  try {
-    return source ? new RegExp(source) : null;
-  } catch (error) {
-    throw new Error(`${name} must be a regular expression: ${error.message}`, { cause: error });
-  }
-}
-
-function forVu(template, vu) {
-  return template.replace(/\{vu\}/g, vu);
+/** What these VUs have in common that would keep their requests from being independent purchases. */
+export function sharingOf(vus) {
+  const isShared = (template) => template !== undefined &&
+    new Set(Array.from({ length: vus }, (_, i) => fill(template, valuesFor(i + 1, '')))).size < vus;
+  const isNewPerRun = (template) => placeholdersIn(template).some((name) => name === 'run' || name === 'uuid');
+  return {
+    session: isShared(COOKIE),
+    key: isShared(IDEMPOTENCY_KEY),
+    keyAcrossRuns: IDEMPOTENCY_KEY !== undefined && !isNewPerRun(IDEMPOTENCY_KEY),
+  };
 }
 
 /** Opens this VU's connection. Any status will do. */
 export function warmUp() {
   const [origin] = URL.match(/^https?:\/\/[^/?#]+/);
-  return http.get(origin + WARMUP_PATH, { ...PARAMS, responseCallback: null, tags: { name: 'warmup' } });
+  return exchange('GET', origin + WARMUP_PATH, null, { responseCallback: null, tags: { name: 'warmup' } });
 }
 
 /** Builds the request ahead of the start, and returns the function that sends it. */
-export function prepare(vu) {
-  const entries = Object.entries(HEADERS).map(([name, value]) => [name, forVu(value, vu)]);
-  const params = { ...PARAMS, headers: Object.fromEntries(entries), tags: { name: 'purchase' } };
-  const [url, body] = [forVu(URL, vu), BODY ? forVu(BODY, vu) : null];
-  return () => http.request(METHOD, url, body, params);
-}
-
-/** `sold`, `rejected`, or `error` if the request may or may not have sold a unit. */
-export function outcomeOf({ status, body, error_code: code }) {
-  // k6 reports an error status as 1400 to 1599. Any other code means an incomplete response.
-  if (code !== 0 && code !== 1000 + status) return 'error';
-  if (SOLD_STATUS.test(status) && (!SOLD_BODY || SOLD_BODY.test(body ?? ''))) return 'sold';
-  return REJECTED_STATUS.test(status) ? 'rejected' : 'error';
+export function prepare(vu, run) {
+  const values = valuesFor(vu, run);
+  const entries = Object.entries(HEADERS).map(([name, value]) => [name, fill(value, values)]);
+  const params = { headers: Object.fromEntries(entries), tags: { name: 'purchase' } };
+  // k6 would append the warm-up's cookies to the user's.
+  if (COOKIE !== undefined) params.jar = new http.CookieJar();
+  const url = fill(URL, values, encodeURIComponent);
+  const body = BODY ? fill(BODY, values, escapeInBody) : null;
+  return () => exchange(METHOD, url, body, params);
 }

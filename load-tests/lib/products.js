@@ -4,8 +4,10 @@
 import exec from 'k6/execution';
 
 import { readLedgers, readStocks, reset } from './client.js';
-import { PRODUCT, START_AT, wholeNumber } from './config.js';
+import { PRODUCT, START_AT, markUsed, wholeNumber } from './config.js';
 import { countLedger, ledgerThresholds } from './metrics.js';
+
+markUsed('PRODUCT');
 
 function madeUp() {
   return `k6-${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`;
@@ -40,6 +42,11 @@ export function namesOf(product, count) {
 export function commonNames() {
   if (!PRODUCT) throw new Error('PRODUCT is required: the product that all machines buy, such as sale-1');
   return namesOf(PRODUCT, wholeNumber('PRODUCTS', 1, 1, 1000));
+}
+
+/** The units of each product; undefined with PRODUCT, which setup.js has stocked. */
+export function ownStock(fallback) {
+  return PRODUCT ? undefined : wholeNumber('STOCK', fallback, 1, 1e9);
 }
 
 /** Puts so many products on sale, or sees to it that those of PRODUCT are. */

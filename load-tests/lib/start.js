@@ -5,8 +5,10 @@ import { sleep } from 'k6';
 import exec from 'k6/execution';
 
 import { connect } from './client.js';
-import { START_AT } from './config.js';
+import { START_AT, markUsed } from './config.js';
 import { countStart } from './metrics.js';
+
+markUsed('START_AT');
 
 /** Waits until so long before START_AT, if it is given. Says when the start is. */
 export function startIn(leadMs) {

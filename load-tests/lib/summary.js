@@ -1,10 +1,11 @@
 // The end of a run: one report, shown as a table for people, and on request as files: SUMMARY_JSON
 // and SUMMARY_JUNIT for programs, SUMMARY_HTML for people who were not there.
 
-import { LINK_URL, SHOWN_URL, text } from './config.js';
+import { LINK_URL, SHOWN_URL, ignoredNotes, text } from './config.js';
 import { ENOUGH, factsOf, lockWaitShare, statistic, thresholdsOf } from './facts.js';
 import { htmlOf } from './html.js';
 import { junitOf } from './junit.js';
+import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
 import { counted, ms, textOf } from './text.js';
 import { verdictOf } from './verdicts.js';
@@ -16,19 +17,20 @@ const SUMMARY_JUNIT = text('SUMMARY_JUNIT');
 /**
  * What `handleSummary` returns. A script gives its `experiment` in words, `facts` for programs, and
  * for people a `table` ({ header, rows }) and `notes`. Thresholds are null if k6 was told not to judge.
- * Optional: `passed` and `failed` for `verdictOf`; `winner()`, for a comparison that passed; `product`,
- * if the run has only one; `endpoint`, if the server is not Locklab and so has no pages to link to.
+ * Optional: `passed`, `failed`, `inconclusive` and `abortCause` for `verdictOf`; `winner()`, for a
+ * comparison that passed; `product`, if the run has only one; `endpoint`, if the server is not Locklab
+ * and so has no pages to link to.
  */
 export function summary(data, {
   experiment, facts, table: whole, notes = [], measured = facts.purchases > 0,
-  passed, failed, winner, product, endpoint,
+  passed, failed, inconclusive, abortCause, winner, product, endpoint, lock = facts.lock,
 }) {
   const id = runId();
   const judged = thresholdsOf(data.metrics);
   const thresholds = judged.length > 0 ? judged : null;
   const crossed = thresholds && thresholds.filter(({ ok }) => !ok)
     .map(({ metric, threshold, value }) => ({ metric, threshold, value }));
-  const verdict = verdictOf(data, { crossed, measured, passed, failed });
+  const verdict = verdictOf(data, { crossed, measured, lock, abortCause, passed, failed, inconclusive });
   const best = winner && verdict.startsWith('PASS') ? winner() : null;
   const report = {
     verdict,
@@ -48,7 +50,7 @@ export function summary(data, {
     report,
     headlines: [verdict, ...(best ? [best.text] : [])],
     table: measured ? whole : null,
-    notes: [...notes, ...droppedNotes(data.metrics), ...missingStats(data.options)],
+    notes: [...notes, ...droppedNotes(data.metrics), ...missingStats(data.options), ...ignoredNotes()],
   };
   const outputs = { stdout: `\n${textOf(shown)}` };
   if (SUMMARY_JSON) outputs[SUMMARY_JSON] = `${JSON.stringify(report, null, 2)}\n`;
@@ -60,7 +62,7 @@ export function summary(data, {
 /** The page of the one product, in the store of its strategy, or the list of recent products. */
 function productsLink(product, lock) {
   if (!product) return `${LINK_URL}/products`;
-  return `${LINK_URL}/products?product=${encodeURIComponent(product)}&lock=${encodeURIComponent(lock)}`;
+  return `${LINK_URL}/products${productPath(product, lock)}`;
 }
 
 /** Whether purchases spent most of their time waiting for the lock. */
@@ -154,7 +156,7 @@ function lines({ purchases, outcomes, ledger, latency_ms: latency, ...facts }, d
  * `row(facts, value)` may add facts of the script's own. `passed` and `winner` get the rows.
  */
 export function summaryOfMany(data, {
-  experiment, tag, values, row = () => ({}), columns, notes, passed, winner,
+  experiment, tag, values, row = () => ({}), columns, notes, passed, winner, lock,
 }) {
   const rows = values.map((value) => {
     const facts = factsOf(data.metrics, { [tag]: value });
@@ -168,6 +170,7 @@ export function summaryOfMany(data, {
       rows: rows.map((it) => [it[tag], ...columns.map(([, cell]) => cell(it))]),
     },
     notes,
+    lock,
     passed: passed && (() => passed(rows)),
     winner: winner && (() => winner(rows)),
   });

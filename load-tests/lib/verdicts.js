@@ -40,7 +40,8 @@ const REASONS = {
 export function reasonsOf(crossed, metrics) {
   const { ledger } = factsOf(metrics);
   const order = Object.keys(REASONS);
-  const all = crossed.map(({ metric, threshold, value }) => {
+  // Too few lost updates are a script's reason for INCONCLUSIVE, and never one for FAIL.
+  const all = crossed.filter(({ metric, value }) => metric !== 'lost_updates' || value).map(({ metric, threshold, value }) => {
     const [, name, tags] = metric.match(/^(\w+)(?:\{(.*)\})?$/);
     if (!REASONS[name]) {
       return { name, rank: order.length, text: `${metric} is ${cellOf(value)}, expected ${threshold}` };
@@ -61,10 +62,26 @@ export function reasonsOf(crossed, metrics) {
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
 }
 
+/** The buyers who got nothing although units were left. */
+export function turnedAway({ ledger, purchases, outcomes }) {
+  // Of several products, some may be sold out.
+  const hasStockLeft = ledger && ledger.sold < ledger.initial && (ledger.audits_read === 1 || outcomes.sold_out === 0);
+  return hasStockLeft ? purchases - outcomes.sold - outcomes.unavailable - outcomes.error : 0;
+}
+
+function turnedAwayOf(facts) {
+  const buyers = turnedAway(facts);
+  return buyers > 0 ? `; ${buyers} of ${counted(facts.purchases, 'buyer')} turned away with stock left` : '';
+}
+
+/** Without a lock, any two purchases of a product that overlap lose an update. */
+export const NO_OVERLAP = '`none` lost no update, so its purchases never overlapped';
+
 /** What a passing run sold, according to the ledgers. */
 export function salesOf(metrics) {
-  const { ledger, decided } = factsOf(metrics);
-  if (ledger) return `${ledger.sold} of ${ledger.initial} sold, none oversold`;
+  const facts = factsOf(metrics);
+  const { ledger, decided } = facts;
+  if (ledger) return `${ledger.sold} of ${ledger.initial} sold, none oversold${turnedAwayOf(facts)}`;
   return `${counted(decided, 'purchase')} on this machine; verdict.js checks for overselling`;
 }
 
@@ -86,11 +103,13 @@ function plannedSeconds() {
 
 /**
  * `crossed` is null if thresholds are disabled. A script may supply the text after PASS and FAIL:
- * `passed()` and `failed(reasons)`.
+ * `passed()` and `failed(reasons)`. If `inconclusive(reasons)` returns a text, the run is not a failure.
  */
-export function verdictOf({ metrics, state }, { crossed, measured, passed, failed }) {
+export function verdictOf({ metrics, state }, { crossed, measured, lock, abortCause, passed, failed, inconclusive }) {
   const count = (name) => statistic(metrics, name, {}, 'count');
-  if (count('aborts') > 0) return 'ABORTED: see k6\'s log for the cause';
+  if (abortCause || count('aborts') > 0) return `ABORTED: ${abortCause || 'see k6\'s log for the cause'}`;
+  const doubt = crossed?.length > 0 && inconclusive?.(reasonsOf(crossed, metrics));
+  if (doubt) return `INCONCLUSIVE: ${doubt}`;
   if (!measured && count('exceptions') === 0) return `FAIL: ${NOTHING_MEASURED}`;
   if (!crossed) return NOTHING_JUDGED;
   if (crossed.length > 0) {
@@ -101,5 +120,6 @@ export function verdictOf({ metrics, state }, { crossed, measured, passed, faile
   if (ranS < plannedS - EARLY_END_S) {
     return `INCOMPLETE: stopped after ${ranS.toFixed(1)} s of ${plannedS} s, with no threshold crossed`;
   }
-  return `PASS: ${passed ? passed() : salesOf(metrics)}`;
+  const untested = lock === 'none' && count('audits_read') > 0 ? `; ${NO_OVERLAP}` : '';
+  return `PASS: ${passed ? passed() : salesOf(metrics)}${untested}`;
 }

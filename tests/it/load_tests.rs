@@ -10,6 +10,7 @@ mod failover;
 mod k6_invocation;
 mod negative_controls;
 mod purchase_gate;
+mod small_shop;
 mod stub_servers;
 mod variables_and_summaries;
 mod verdicts;
@@ -54,7 +55,7 @@ async fn oversell_passes_with_a_lock() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let run = k6(&server.url, "oversell-test.js", &["STOCK=5", "DELAY=5ms", "TTL=60s"]).await;
-    let verdict = format!("PASS: {} of 5 sold, none oversold\n", run.report["ledger"]["sold"]);
+    let verdict = format!("PASS: {} of 5 sold, none oversold", run.report["ledger"]["sold"]);
     let run = run.assert_exit_code(0).assert_verdict(&verdict);
     // Fifty samples are too few for p99, which k6 would interpolate.
     let latency = &run.report["latency_ms"];
@@ -63,6 +64,21 @@ async fn oversell_passes_with_a_lock() {
     let page = server.get(link.strip_prefix(&server.url).unwrap()).await;
     assert!(page.text.contains("no oversell"), "{}", page.text);
     run.assert_output(&link);
+}
+
+/// The first buyer holds the lock until the others have been turned away.
+#[tokio::test]
+#[ignore = "slow"]
+async fn oversell_reports_buyers_turned_away_unless_they_retry() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let race = ["STOCK=500", "VUS=6", "TTL=60s"];
+    let verdict = "PASS: 1 of 500 sold, none oversold; 5 of 6 buyers turned away with stock left\n";
+    let run = overlapping(&server, 6, "oversell-test.js", &race).await;
+    run.assert_exit_code(0).assert_verdict(verdict).assert_output("RETRY=jitter");
+    let retrying = [&race[..], &["RETRY=jitter", "DELAY=100ms"]].concat();
+    let run = k6(&server.url, "oversell-test.js", &retrying).await;
+    run.assert_exit_code(0).assert_verdict("PASS: 6 of 500 sold, none oversold\n");
 }
 
 #[tokio::test]

@@ -185,6 +185,24 @@ async fn missing_or_wrong_admin_token_is_reported() {
     }
 }
 
+/// Earlier servers take the product only in the path, and before-and-after runs need them.
+#[tokio::test]
+async fn works_with_a_server_that_takes_the_product_in_the_path() {
+    let _cpu = reserve(Share::Core).await;
+    let earlier = Behaviour { missing: &["/stock", "/audit"], ..Behaviour::default() };
+    let stub = Stub::with(&answer(), earlier).await;
+    k6(&stub.url, "smoke-test.js", &["LOCKS=safe"]).await.assert_exit_code(0);
+    let run = k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.assert_exit_code(0);
+    run.assert_output("/products/sale?lock=safe");
+    let paths: Vec<String> = stub.requests().into_iter().map(|it| it.path).collect();
+    assert_eq!(paths[paths.len() - 2..], ["/stock/sale", "/audit/sale"]);
+    // Clients remove this name from a path.
+    let server = Server::start(&[]);
+    k6(&server.url, "setup.js", &["PRODUCT=.."]).await.assert_exit_code(0);
+    let run = k6(&server.url, "verdict.js", &["PRODUCT=.."]).await;
+    run.assert_crossed_only(&["units_sold"]).assert_output("/products?product=..&lock=safe");
+}
+
 /// A proxy may add a path and basic authentication. The password is never printed.
 #[tokio::test]
 async fn works_behind_a_proxy() {

@@ -38,11 +38,18 @@ pub struct Behaviour {
     pub latency: Duration,
     /// The `Keep-Alive` header.
     pub keep_alive: &'static str,
+    /// Paths that return 404.
+    pub missing: &'static [&'static str],
 }
 
 impl Default for Behaviour {
     fn default() -> Self {
-        Self { purchase: |_| Purchase::Normal, latency: Duration::ZERO, keep_alive: "timeout=60" }
+        Self {
+            purchase: |_| Purchase::Normal,
+            latency: Duration::ZERO,
+            keep_alive: "timeout=60",
+            missing: &[],
+        }
     }
 }
 
@@ -83,13 +90,16 @@ impl Stub {
         let state = Arc::clone(&stub.state);
         let metrics = answer["metrics"].as_str().unwrap_or_default().to_owned();
         let template = answer.to_string();
-        let Behaviour { purchase, latency, keep_alive } = behaviour;
+        let Behaviour { purchase, latency, keep_alive, missing } = behaviour;
         let respond = move |uri: Uri, headers: HeaderMap, body: String| async move {
+            let is_crash = body.contains("crash@");
             let request = Request { path: uri.path().to_owned(), headers, body };
             let (number, response) = state.lock().receive(request, purchase);
             let usual = if uri.path() == "/metrics" { &*metrics } else { &*template };
             time::sleep(latency).await;
             let (status, body) = match response {
+                _ if missing.contains(&uri.path()) => (StatusCode::NOT_FOUND, "{}"),
+                Purchase::Normal if is_crash => (StatusCode::INTERNAL_SERVER_ERROR, usual),
                 Purchase::Normal => (StatusCode::OK, usual),
                 Purchase::Slow(ms) => {
                     time::sleep(Duration::from_millis(ms)).await;

@@ -1,6 +1,6 @@
 //! Inputs and outputs of the k6 scripts: variables, unsuitable servers, run ids and summary files.
 
-use std::fs;
+use std::{collections::BTreeSet, fs};
 
 use locklab_shop::strategy::table::STRATEGIES;
 use roxmltree::{Document, ParsingOptions};
@@ -12,6 +12,7 @@ use crate::{
         cpu_budget::{Share, reserve},
         k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, k6, oversold, stub_response},
         locklab_server::Server,
+        repository::{files, read},
     },
 };
 
@@ -46,6 +47,48 @@ async fn bad_variables_are_rejected() {
     ] {
         let run = k6("http://127.0.0.1:1", script, &[variable]).await;
         run.assert_exit_code(SCRIPT_EXCEPTION).assert_output(valid);
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn ignored_variables_are_reported() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    for (script, variables, ignored) in [
+        ("oversell-test.js", &["VUS=2", "RATE=5", "WAIT=1s"][..], "RATE, WAIT"),
+        ("oversell-test.js", &["VUS=2", "PRODUCT=sale", "STOCK=5", "RETRY=fixed"], "STOCK"),
+        ("smoke-test.js", &["LOCKS=safe", "LOCK=none", "START_AT=1000000000"], "LOCK, START_AT"),
+        ("ttl-violation-test.js", &["LOCKS=safe", "EXTENSIONS=1", "STOCK=5"], "EXTENSIONS, STOCK"),
+        ("setup.js", &["PRODUCT=sale", "TTL=1s"], "TTL"),
+    ] {
+        let run = k6(&stub.url, script, variables).await;
+        run.assert_output(&format!("Ignored, because this run does not use them: {ignored}."));
+    }
+}
+
+/// A variable that is missing from the list would be ignored silently by the other scripts.
+#[test]
+fn every_variable_of_a_script_is_listed() {
+    let names = |text: &str, before: &str| -> BTreeSet<String> {
+        let is_name = |word: &&str| {
+            word.len() > 2 && word.chars().all(|it| matches!(it, 'A'..='Z' | '0'..='9' | '_'))
+        };
+        let quoted = text.split(before).skip(1).filter_map(|rest| rest.split('\'').next());
+        quoted.filter(is_name).map(str::to_owned).collect()
+    };
+    let config = read("load-tests/lib/config.js");
+    let (_, rest) = config.split_once("const VARIABLES = [").unwrap();
+    let listed = names(rest.split_once(']').unwrap().0, "'");
+    // These two files read the variables that all scripts share.
+    let is_shared = |path: &str| path.ends_with("/config.js") || path.ends_with("/summary.js");
+    let scripts = files("load-tests", "js").into_iter().filter(|(path, _)| !is_shared(path));
+    let mut parsed: BTreeSet<String> = scripts.flat_map(|(_, text)| names(&text, "('")).collect();
+    parsed.retain(|name| name != "GET" && name != "PASS");
+    assert_eq!(parsed, listed);
+    let readme = read("load-tests/README.md");
+    for name in listed {
+        assert!(readme.contains(&format!("`{name}`")), "the README lacks {name}");
     }
 }
 

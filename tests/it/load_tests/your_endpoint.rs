@@ -1,139 +1,292 @@
-//! `your-endpoint-test.js` against a small shop that has none of Locklab's routes.
+//! `your-endpoint-test.js` against small shops, each with and without a race.
 
-use std::{collections::HashSet, net::SocketAddr, sync::Arc};
+use std::{collections::BTreeSet, fs};
 
-use axum::{
-    Router,
-    extract::{ConnectInfo, Path, State},
-    http::{HeaderMap, StatusCode},
-    routing::{get, put},
-};
-use parking_lot::Mutex;
-use tokio::{net::TcpListener, sync::Barrier, time::timeout};
+use serde_json::json;
 
-use crate::support::{
-    cpu_budget::{Share, reserve},
-    k6::{ABORTED, Run, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, k6},
-    timeouts::DEADLINE,
+use crate::{
+    load_tests::small_shop::{CLIENTS, CORRECT, Design, Purchase, Shop},
+    support::{
+        cpu_budget::{Share, reserve},
+        k6::{ABORTED, Run, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, k6},
+    },
 };
 
-const CLIENTS: usize = 5;
 /// The script must not use `BASE_URL`.
 const CLOSED: &str = "http://127.0.0.1:1";
+const SCRIPT: &str = "your-endpoint-test.js";
+const PASS: &str = "PASS: 2 of 2 sold, none oversold\n";
+const FAIL: &str = "FAIL: 3 oversold (5 sold, stock 2)\n";
+const COUNTED_PASS: &str = "PASS: 2 of 2 sold, none oversold, according to COUNT_URL\n";
+const COUNTED_FAIL: &str = "FAIL: 3 oversold (5 sold, stock 2), according to COUNT_URL\n";
+const COUNT: &[&str] =
+    &["COUNT_URL={shop}/sales?key=secret", "COUNT_FIELD=orders.total", "SETTLE=1ms"];
+const RACY: Design = Design { is_racy: true, ..CORRECT };
 
-struct Shop {
-    stock: Mutex<i64>,
-    /// Makes every request read the stock before any writes it.
-    all_have_read: Barrier,
-    /// The cookie, content type and body of each request.
-    requests: Mutex<HashSet<String>>,
-    /// The connections that were opened before the race, and have not bought yet.
-    connected: Mutex<HashSet<SocketAddr>>,
-}
-
-async fn favicon(
-    State(shop): State<Arc<Shop>>,
-    ConnectInfo(peer): ConnectInfo<SocketAddr>,
-) -> StatusCode {
-    shop.connected.lock().insert(peer);
-    StatusCode::NOT_FOUND
-}
-
-async fn buy(
-    State(shop): State<Arc<Shop>>,
-    ConnectInfo(peer): ConnectInfo<SocketAddr>,
-    Path(kind): Path<String>,
-    headers: HeaderMap,
-    body: String,
-) -> (StatusCode, &'static str) {
-    let header = |name: &str| headers.get(name).map_or("", |value| value.to_str().unwrap());
-    shop.requests.lock().insert(format!("{} {} {body}", header("cookie"), header("content-type")));
-    assert!(shop.connected.lock().remove(&peer), "each client connects before the race");
-    let read = *shop.stock.lock();
-    timeout(DEADLINE, shop.all_have_read.wait()).await.unwrap();
-    let mut stock = shop.stock.lock();
-    let observed = if kind == "racy" { read } else { *stock };
-    if observed > 0 {
-        *stock = observed - 1;
-        return (StatusCode::CREATED, "ordered");
-    }
-    match kind.as_str() {
-        "always-2xx" => (StatusCode::OK, "sold out"),
-        "503" => (StatusCode::SERVICE_UNAVAILABLE, "sold out"),
-        _ => (StatusCode::CONFLICT, "sold out"),
-    }
-}
-
-/// Races a new shop with two units, and checks the requests that it received.
-async fn race(kind: &str, variables: &[&str]) -> Run {
-    let shop = Arc::new(Shop {
-        stock: Mutex::new(2),
-        all_have_read: Barrier::new(CLIENTS),
-        requests: Mutex::default(),
-        connected: Mutex::default(),
-    });
-    let listener = TcpListener::bind(SocketAddr::from(([127, 0, 0, 1], 0))).await.unwrap();
-    let address = format!("http://{}", listener.local_addr().unwrap());
-    let router = Router::new().route("/buy/{kind}", put(buy)).route("/favicon.ico", get(favicon));
-    let service =
-        router.with_state(Arc::clone(&shop)).into_make_service_with_connect_info::<SocketAddr>();
-    tokio::spawn(async move { axum::serve(listener, service).await });
-    let url = format!("URL={address}/buy/{kind}?key=secret");
-    let request = ["METHOD=PUT", r#"BODY={"user":{vu}}"#, r#"HEADERS={"Cookie":"id={vu}"}"#];
+async fn run(shop: &Shop, variables: &[&str]) -> Run {
     let vus = format!("VUS={CLIENTS}");
-    let all = [&[url.as_str(), vus.as_str(), "STOCK=2"][..], &request, variables].concat();
-    let run = k6(CLOSED, "your-endpoint-test.js", &all).await;
-
-    let expected = (1..=CLIENTS).map(|vu| format!(r#"id={vu} application/json {{"user":{vu}}}"#));
-    assert_eq!(*shop.requests.lock(), expected.collect::<HashSet<_>>(), "{}", run.text);
-    assert!(!run.text.contains("secret") && !run.text.contains("/products"), "{}", run.text);
+    let all = [&["URL={shop}/buy?key=secret", &vus, "STOCK=2"], variables].concat();
+    let all: Vec<String> = all.iter().map(|it| it.replace("{shop}", &shop.url)).collect();
+    let run = k6(CLOSED, SCRIPT, &all.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    let printed = format!("{}{}", run.text, run.report);
+    assert!(!printed.contains("secret") && !printed.contains("/products"), "{}", run.text);
     run
+}
+
+/// Checks the verdict and its exit code, and that each client sent exactly one purchase.
+async fn race(shop: &Shop, variables: &[&str], verdict: &str) -> Run {
+    let code = if verdict.starts_with("PASS") { 0 } else { THRESHOLD_CROSSED };
+    let run = run(shop, variables).await.assert_verdict(verdict).assert_exit_code(code);
+    assert_eq!(shop.purchases().len(), CLIENTS, "{}", run.text);
+    assert_eq!(run.text.contains("`locklab check-app`"), !verdict.starts_with("FAIL"));
+    run
+}
+
+/// Races a correct shop and a racy one, which mostly wait for the start, side by side.
+async fn race_both(design: Design, variables: &[&str], verdicts: [&str; 2]) -> [Run; 2] {
+    let correct = Shop::start(design).await;
+    let racy = Shop::start(Design { is_racy: true, ..design }).await;
+    tokio::join!(race(&correct, variables, verdicts[0]), race(&racy, variables, verdicts[1])).into()
+}
+
+fn each(shop: &Shop, describe: impl Fn(&Purchase) -> String) -> BTreeSet<String> {
+    shop.purchases().iter().map(describe).collect()
 }
 
 #[tokio::test]
 async fn a_race_is_caught_and_a_correct_shop_passes() {
     let _cpu = reserve(Share::Core).await;
-    let racy = race("racy", &[]).await;
-    racy.assert_exit_code(THRESHOLD_CROSSED).assert_verdict("FAIL: 3 oversold (5 sold, stock 2)\n");
-    let correct = race("correct", &[]).await;
-    let correct = correct.assert_exit_code(0).assert_verdict("PASS: 2 of 2 sold, none oversold\n");
-    correct
-        .assert_output("proves little if your service runs as one process")
-        .assert_output("widen the race window");
+    let request = ["METHOD=PUT", r#"BODY={"user":{vu}}"#, r#"HEADERS={"Cookie":"id={vu}"}"#];
+    let racy = Shop::start(RACY).await;
+    let correct = Shop::start(CORRECT).await;
+    let (_, run) = tokio::join!(race(&racy, &request, FAIL), race(&correct, &request, PASS));
+    let run = run.assert_output("proves little if your service runs as one process");
+    assert_eq!(run.report["responses"], json!({"201": 2, "409": 3}));
+    // The guest's cookie from the warm-up is not among them.
+    let expected = (1..=CLIENTS).map(|vu| format!(r#"id={vu} application/json {{"user":{vu}}}"#));
+    let expected: BTreeSet<String> = expected.collect();
+    for shop in [racy, correct] {
+        let sent = each(&shop, |it| {
+            let headers = ["cookie", "content-type"].map(|name| it.header(name).unwrap());
+            format!("{} {}", headers.join(" "), it.body)
+        });
+        assert_eq!(sent, expected);
+        assert!(shop.purchases().iter().all(|it| it.reused_connection));
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_pass_needs_more_competing_requests_than_units() {
+    let _cpu = reserve(Share::Core).await;
+    for (admitted, status) in [(1, 429), (2, 401), (2, 403)] {
+        let excluded = CLIENTS - admitted;
+        let verdict = format!("INCONCLUSIVE: {excluded} requests got {status}, and never competed");
+        let design = Design { admits: (admitted, status), ..CORRECT };
+        for run in race_both(design, &[], [&verdict; 2]).await {
+            assert_eq!(run.report["responses"][status.to_string()], excluded);
+            run.assert_output(&format!("status {status} "));
+        }
+    }
+    let pass = "PASS: 2 of 2 sold, none oversold; 2 requests got 429, and never competed\n";
+    race_both(Design { admits: (3, 429), ..CORRECT }, &[], [pass, "FAIL: 1 oversold"]).await;
+    let rejects_with_429 = Design { statuses: [201, 429], ..CORRECT };
+    race_both(rejects_with_429, &["REJECTED_STATUS=429"], [PASS, FAIL]).await;
+}
+
+#[tokio::test]
+async fn a_pass_needs_the_stock_to_run_out() {
+    let _cpu = reserve(Share::Core).await;
+    // The racy shop sells its one unit three times, which a stock of four would allow.
+    let design = Design { stock: 1, admits: (3, 409), ..CORRECT };
+    let verdicts = [1, 3].map(|sold| format!("INCONCLUSIVE: only {sold} of 4 sold, so the stock"));
+    race_both(design, &["STOCK=4"], [&verdicts[0], &verdicts[1]]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_status_that_every_request_gets_confirms_no_sale() {
+    let _cpu = reserve(Share::Core).await;
+    for (status, without_rule, rule, verdicts) in [
+        (202, "SOLD_STATUS=", COUNT, [COUNTED_PASS, COUNTED_FAIL]),
+        (302, "SOLD_STATUS=302", &["SOLD_LOCATION=^/thanks"], [PASS, FAIL]),
+        (200, "SOLD_STATUS=", &["SOLD_BODY=^order"], [PASS, FAIL]),
+    ] {
+        let design = Design { statuses: [status; 2], decides_later: true, ..CORRECT };
+        let doubt = format!("INCONCLUSIVE: 5 requests got {status}, which does not confirm a sale");
+        for run in race_both(design, &[without_rule], [&doubt; 2]).await {
+            assert_eq!(run.report["oversold"], 0);
+            run.assert_output(rule[0].split('=').next().unwrap());
+        }
+        race_both(design, rule, verdicts).await;
+    }
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_rule_decides_what_is_a_sale() {
     let _cpu = reserve(Share::Core).await;
-    let pass = "PASS: 2 of 2 sold";
-    let cases = [
-        ("always-2xx", "SOLD_BODY=^order", 0, pass),
-        ("always-2xx", "SOLD_STATUS=202, 201,", 0, pass),
-        ("503", "REJECTED_STATUS=4xx, 503", 0, pass),
-        ("503", "SOLD_BODY=", THRESHOLD_CROSSED, "FAIL: 2 of 2 sold, but 3 failed requests"),
-        ("correct", "SOLD_BODY=typo", THRESHOLD_CROSSED, "FAIL: 0 of 2 sold"),
+    let failed = "INCONCLUSIVE: 2 of 2 sold, but 3 requests got 503, and may have sold more";
+    for (statuses, rule, verdict) in [
+        ([201, 200], "SOLD_STATUS=202, 201,", PASS),
+        ([201, 503], "REJECTED_STATUS=4xx, 503", PASS),
+        ([201, 503], "SOLD_BODY=", failed),
+        ([201, 409], "SOLD_BODY=typo", "INCONCLUSIVE: 0 of 2 sold"),
+    ] {
+        race(&*Shop::start(Design { statuses, ..CORRECT }).await, &[rule], verdict).await;
+    }
+    // A 200 is a sale if the user says so, or if the shop rejects with another status.
+    let plain = Design { statuses: [200, 409], ..RACY };
+    race(&*Shop::start(plain).await, &["SOLD_STATUS=200"], FAIL).await;
+    race(&*Shop::start(Design { admits: (3, 409), ..plain }).await, &[], "FAIL: 1 oversold").await;
+}
+
+/// On a reused connection, Go's transport would resend these, and the shop would reject them.
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_dropped_request_is_not_resent() {
+    let _cpu = reserve(Share::Core).await;
+    let design = Design { responds_to: 2, ..CORRECT };
+    let doubt = "INCONCLUSIVE: 2 of 2 sold, but 3 requests got no complete response";
+    for request in ["METHOD=GET", r#"HEADERS={"idempotency-key":"{uuid}"}"#] {
+        race_both(design, &[request], [doubt; 2]).await;
+    }
+    // A plain POST is never resent, and the count decides what the responses leave open.
+    race_both(design, COUNT, ["INCONCLUSIVE: no request was rejected", COUNTED_FAIL]).await;
+    race_both(Design { responds_to: 3, ..CORRECT }, COUNT, [COUNTED_PASS, COUNTED_FAIL]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn idempotency_keys_are_new_in_each_run() {
+    let _cpu = reserve(Share::Core).await;
+    let twice = async |design, key: &str, first: &str, second: &str| {
+        let shop = Shop::start(design).await;
+        let headers = format!(r#"HEADERS={{"Idempotency-Key":"{key}"}}"#);
+        race(&shop, &[&headers, "RUN_ID=same"], first).await;
+        shop.restock();
+        race(&shop, &[&headers, "RUN_ID=same"], second).await;
+        shop.sales()
+    };
+    let sales = tokio::join!(
+        twice(CORRECT, "k-{run}-{vu}", PASS, PASS),
+        twice(RACY, "k-{run}-{vu}", FAIL, FAIL)
+    );
+    assert_eq!(sales, (2, 5));
+    let warned = "PASS: 2 of 2 sold, none oversold; warning: these may be stored responses";
+    let replayed = "INCONCLUSIVE: 5 requests got a replayed response, and never competed";
+    let sales = tokio::join!(
+        twice(CORRECT, "k-{vu}", warned, warned),
+        twice(Design { marks_replays: true, ..RACY }, "k-{vu}", "FAIL: 3 oversold", replayed)
+    );
+    assert_eq!(sales, (0, 0));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn each_user_gets_a_row_of_the_file() {
+    let _cpu = reserve(Share::Core).await;
+    let warned = "PASS: 2 of 2 sold, none oversold; warning: requests shared a session";
+    race_both(CORRECT, &[r#"HEADERS={"Cookie":"session=alice"}"#], [warned; 2]).await;
+
+    let folder = tempfile::tempdir().unwrap();
+    let rows: Vec<String> = (1..=CLIENTS).map(|i| format!(r#"u{i},"a+b,""{{vu}}""""#)).collect();
+    let csv = format!("\u{feff}session, csrf\r\n{}\r\n\r\n", rows.join("\r\n"));
+    fs::write(folder.path().join("users.csv"), csv).unwrap();
+    let directory = format!("PWD={}", folder.path().display());
+    let users = [
+        &*directory,
+        "USERS_FILE=users.csv",
+        "VUS=",
+        "URL={shop}/buy?t={csrf}",
+        r#"HEADERS={"Cookie":"session={session}"}"#,
     ];
-    for (kind, rule, code, verdict) in cases {
-        race(kind, &[rule]).await.assert_exit_code(code).assert_verdict(verdict);
+    let encoded = "a%2Bb%2C%22%7Bvu%7D%22";
+    for (design, verdict, body, sent) in [
+        (CORRECT, PASS, "BODY=t={csrf}", format!("t={encoded}")),
+        (RACY, FAIL, r#"BODY={"t":"{csrf}"}"#, json!({"t": "a+b,\"{vu}\""}).to_string()),
+    ] {
+        let shop = Shop::start(design).await;
+        race(&shop, &[&users[..], &[body]].concat(), verdict).await;
+        let expected = (1..=CLIENTS).map(|i| format!("session=u{i} /buy?t={encoded} {sent}"));
+        let describe =
+            |it: &Purchase| format!("{} {} {}", it.header("cookie").unwrap(), it.target, it.body);
+        assert_eq!(each(&shop, describe), expected.collect::<BTreeSet<_>>());
     }
 }
 
 #[tokio::test]
+#[ignore = "slow"]
+async fn only_a_count_of_sales_is_evidence() {
+    let _cpu = reserve(Share::Core).await;
+    let admin = r#"COUNT_HEADERS={"X-Admin":"secret"}"#;
+    for (design, path, verdict) in [
+        (Design { statuses: [200; 2], ..CORRECT }, "orders", COUNTED_PASS),
+        (RACY, "stock", "INCONCLUSIVE: COUNT_URL fell by 1. It must count sales"),
+        (RACY, "stock-taken", "INCONCLUSIVE: 5 responses confirm a sale with a stock of 2, but"),
+        (CORRECT, "all-products", "INCONCLUSIVE: COUNT_URL rose by 20 after only 5 requests"),
+        (CORRECT, "fragile", "INCONCLUSIVE: COUNT_URL gave no stable count after the race (status"),
+    ] {
+        let url = format!("COUNT_URL={{shop}}/{path}");
+        race(&*Shop::start(design).await, &[&url, admin, "SETTLE=1ms"], verdict).await;
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_aborted_run_names_the_cause_and_buys_nothing() {
+    let _cpu = reserve(Share::Core).await;
+    let shop = Shop::start(CORRECT).await;
+    for (variables, cause) in [
+        (&["URL=http://joe:secret@127.0.0.1:1/buy?key=secret"][..], "connection refused"),
+        (&["COUNT_URL=http://127.0.0.1:1/sales?key=secret"], "/sales did not respond (dial"),
+        (&["COUNT_URL={shop}/orders"], "returned 401: check the URL and COUNT_HEADERS"),
+        (&["COUNT_URL={shop}/sales"], "set COUNT_FIELD"),
+        (&["COUNT_URL={shop}/sales", "COUNT_FIELD=orders"], "no whole number or array at"),
+        (&[r#"HEADERS={"Idempotency-Key":"{run}"}"#], "requests share an Idempotency-Key"),
+        (&["METHOD=GET", "K6_NO_CONNECTION_REUSE=false"], "may silently resend"),
+    ] {
+        let run = run(&shop, variables).await.assert_exit_code(ABORTED).assert_verdict("ABORTED: ");
+        assert!(run.report["verdict"].as_str().unwrap().contains(cause), "{}", run.text);
+    }
+    assert!(shop.purchases().is_empty());
+}
+
+#[tokio::test]
+#[ignore = "slow"]
 async fn bad_input_is_rejected() {
     let _cpu = reserve(Share::Core).await;
-    let valid = ["URL=http://127.0.0.1:1/buy", "STOCK=2"];
-    for (variable, code, message) in [
-        ("URL=", SCRIPT_EXCEPTION, "URL must be the http(s) URL"),
-        ("STOCK=", SCRIPT_EXCEPTION, "STOCK must be the number of units"),
-        ("VUS=2", SCRIPT_EXCEPTION, "VUS must be a whole number from 3"),
-        ("HEADERS=Cookie: secret", SCRIPT_EXCEPTION, "HEADERS must be a JSON object"),
-        ("SOLD_STATUS=ok", SCRIPT_EXCEPTION, "SOLD_STATUS must be HTTP statuses"),
-        ("SOLD_BODY=(", SCRIPT_EXCEPTION, "SOLD_BODY must be a regular expression"),
-        ("VUS=3", ABORTED, "no response from http://127.0.0.1:1/buy"),
+    let shop = Shop::start(CORRECT).await;
+    let rejects = async |variables: &[&str], message: &str| {
+        run(&shop, variables).await.assert_exit_code(SCRIPT_EXCEPTION).assert_output(message);
+    };
+    for (variable, message) in [
+        ("URL=", "URL must be the http(s) URL"),
+        ("URL=127.0.0.1/buy?mail=a@b&key=secret", "127.0.0.1/buy?…"),
+        ("COUNT_URL=127.0.0.1/sales?key=secret", "COUNT_URL must be the http(s) URL"),
+        ("STOCK=", "STOCK must be the number of units"),
+        ("VUS=2", "VUS must be a whole number from 3"),
+        ("HEADERS=Cookie: secret", "HEADERS must be a JSON object"),
+        (r#"HEADERS={"a secret":"x"}"#, "the name of header 1 is invalid"),
+        (r#"HEADERS={"a":"secret\n"}"#, "the value of a contains a line break"),
+        ("BODY=user={uv}", "unknown placeholder {uv}"),
+        ("SOLD_STATUS=ok", "SOLD_STATUS must be HTTP statuses"),
+        ("SOLD_BODY=(", "SOLD_BODY must be a regular expression"),
+        ("USERS_FILE={folder}/missing.csv", "USERS_FILE must be a readable CSV file"),
     ] {
-        let run = k6(CLOSED, "your-endpoint-test.js", &[&valid[..], &[variable]].concat()).await;
-        let run = run.assert_exit_code(code).assert_output(message);
-        assert!(!run.text.contains("secret"), "{}", run.text);
+        rejects(&[variable], message).await;
     }
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let users = format!("USERS_FILE={}", file.path().display());
+    for (csv, body, message) in [
+        ("id=secret\nid=b\n", "BODY={id}", "must have a header"),
+        ("id\n\nsecret,b\n", "BODY={id}", "line 3: expected 1 cells, found 2"),
+        ("id\n\"secret\n", "BODY={id}", "line 2: a quoted cell is not closed"),
+        ("id\nsecret\nb\n", "BODY={id}", "has 2 users, but the race needs 5"),
+        ("id\nsecret\n", "BODY={vu}", "USERS_FILE is not used"),
+    ] {
+        fs::write(file.path(), csv).unwrap();
+        rejects(&[&users, body], message).await;
+    }
+    assert!(shop.purchases().is_empty());
 }
