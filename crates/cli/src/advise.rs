@@ -19,8 +19,8 @@ pub const WANTING_MAX: u32 = 1_000_000;
 #[derive(Debug, Clone, Args)]
 #[command(args = AdviseOptions::flags())]
 pub struct AdviseArgs {
-    /// Typical duration of your work, such as a payment or a job (default unit: ms) [default:
-    /// 300ms, or 5ms with --local-work]
+    /// Typical duration of your work, such as a payment or a job (default unit: ms). For a
+    /// payment, also pass `--work-when before-sale` [default: 300ms, or 5ms with --local-work]
     #[arg(long, value_parser = duration::parse_flag)]
     pub work: Option<Duration>,
 

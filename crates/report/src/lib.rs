@@ -103,6 +103,9 @@ impl Report {
     pub fn passed(&self) -> String {
         let count = |met| self.checks().filter(|check| check.met == met).count();
         let all = self.checks().count();
+        if all == 0 {
+            return "no checks were run".to_owned();
+        }
         let checks = if all == 1 { "check" } else { "checks" };
         let others = |met, what: &str| match count(met) {
             0 => String::new(),

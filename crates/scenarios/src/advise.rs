@@ -1,10 +1,12 @@
-//! `locklab advise`: walks the decision tree, prints the advice, and tests the recommended
-//! strategy. The detailed report also rules on all other strategies, and tests those that fit.
+//! `locklab advise`: walks the decision tree, prints the advice, and tests its code if a strategy
+//! runs the same. The detailed report also rules on all strategies, and tests those that fit.
 
 mod advice;
+mod assumptions;
 mod case;
 pub mod decision;
 mod measurements;
+mod menu;
 mod prompts;
 mod questions;
 mod rules;
@@ -66,12 +68,14 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
     let report = Box::pin(async {
         let decision = prompts::decide(args, options, &config.stop).await?;
         let (report, tested) = report(config, &decision, args.seed, is_detailed).await?;
+        let not_measured = || decision.advice.measured_as.map(|_| "Not measured.".to_owned());
+        let tested = tested.or_else(not_measured);
         decided.set((decision, tested)).ok();
         Ok::<_, ScenarioError>(report)
     });
     let render = |report: Report, width: usize| match decided.get() {
         Some((decision, tested)) if !output.quiet => {
-            let summary = summary::render(decision, tested, width);
+            let summary = summary::render(decision, Option::as_deref(tested), width);
             if options.details {
                 let details = text(&Report { answer: None, ..report }, false, width);
                 return format!("{summary}\n{details}");
@@ -81,7 +85,16 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
         }
         _ => text(&report, true, width),
     };
-    print_report_with(config, output, report, render).await
+    let met = |report: &Report| match decided.get() {
+        Some((decision, _)) if !runs_tests(decision, is_detailed) => CheckResult::Yes,
+        _ => report.met(),
+    };
+    print_report_with(config, output, report, render, met).await
+}
+
+/// Whether any strategy is tested. If none is, the advice alone is a success.
+fn runs_tests(decision: &Decision, is_detailed: bool) -> bool {
+    is_detailed || decision.advice.measured_as.is_some()
 }
 
 /// Says on standard error why checks failed or were not measured, which the summary omits.
@@ -93,25 +106,30 @@ fn explain_failures(report: &Report) {
     }
 }
 
-/// The report, and the result of its tests in one line.
+/// The report, and the test result of the recommended code, if it was measured.
 async fn report(
     config: &Config,
     decision: &Decision,
     seed: u64,
     is_detailed: bool,
-) -> Result<(Report, String), ScenarioError> {
+) -> Result<(Report, Option<String>), ScenarioError> {
     let case = &decision.case;
     let assessments = assessments(decision);
     let strategies = if is_detailed {
         to_measure(&assessments)
     } else {
-        Vec::from_iter(decision.advice.strategy)
+        Vec::from_iter(decision.advice.measured_as)
     };
     // If no strategy fits, the default lock is shown failing.
     let control = StrategyId::default();
     let needed = if strategies.is_empty() { &[control][..] } else { &strategies };
     let mut parts = vec![recommendation(decision), fitting(&assessments), ruled_out(&assessments)];
-    let answer = Some(format!("{} {}", decision.advice.sentence(), decision.advice.reason));
+    let assumed = decision.assumed().map(|it| format!(" Assumed: {it}")).unwrap_or_default();
+    let advice = &decision.advice;
+    let answer = Some(format!("{} {}{assumed}", advice.sentence(), advice.reason));
+    if !runs_tests(decision, is_detailed) {
+        return Ok((Report { answer, parts, ..Report::new("advise") }, None));
+    }
 
     let harness = match Harness::open(config, needed, compare::records(measurements::RACE)).await {
         Ok(harness) => harness,
@@ -122,16 +140,20 @@ async fn report(
             part.unknown("the backends start", error);
             parts.push(part);
             let report = Report { seed: Some(seed), answer, parts, ..Report::new("advise") };
-            return Ok((report, "Not measured.".to_owned()));
+            return Ok((report, None));
         }
     };
     let mut report = Report { answer, parts, ..harness.report("advise", Some(seed)).await };
     let progress = Progress::bar(needed.len() as u64, "Testing");
     let mut results = Vec::new();
+    let mut tested = None;
     for &lock in &strategies {
         progress.set_message(format!("Testing `{}`", lock.row().name));
         let measure = measurements::measure(&harness, case, lock, seed);
         let Some((part, measurement)) = harness.until_stopped(measure).await else { break };
+        if advice.measured_as == Some(lock) {
+            tested = test_result(lock, &part, &measurement);
+        }
         results.push((lock, measurement));
         report.parts.push(part);
         progress.tick();
@@ -141,29 +163,21 @@ async fn report(
         report.parts.extend(harness.until_stopped(measurements::control(&harness, control)).await);
     } else {
         let fits = assessments.iter().filter(|(_, assessment)| assessment.is_ok()).count();
-        report.parts.push(comparison(&results, fits));
+        report.parts.push(comparison(&results, fits, advice.measured_as.is_some()));
     }
     harness.close().await;
-    let tested = test_result(report.met(), results.first(), control);
     Ok((report, tested))
 }
 
-fn test_result(
-    met: CheckResult,
-    first: Option<&(StrategyId, Measurement)>,
-    control: StrategyId,
-) -> String {
-    match (met, first) {
-        (CheckResult::Yes, Some((lock, Measurement { race: Some(race), .. }))) => {
-            format!("No oversell in {} sales with `{}`.", race.sold, lock.row().name)
-        }
-        (CheckResult::Yes, None) => format!(
-            "As expected, the `{}` lock let a paused process make a duplicate write.",
-            control.row().name
-        ),
-        (CheckResult::No, _) => "FAIL: a strategy did not behave as expected.".to_owned(),
-        _ => "Not measured.".to_owned(),
+/// The tests of a strategy in one sentence. `None` if one of them could not be measured.
+fn test_result(lock: StrategyId, part: &Part, measurement: &Measurement) -> Option<String> {
+    let name = lock.row().name;
+    let has = |met| part.checks.iter().any(|check| check.met == met);
+    if has(CheckResult::No) {
+        return Some(format!("FAIL: `{name}` did not behave as expected."));
     }
+    let race = measurement.race.as_ref().filter(|_| !has(CheckResult::Unknown))?;
+    Some(format!("No oversell in {} sales with `{name}`.", race.sold))
 }
 
 /// The first strategies that fit, including [`LOCKS_MEASURED`] locks if so many fit.
@@ -181,6 +195,7 @@ fn recommendation(decision: &Decision) -> Part {
     let mut part = Part::new("Recommendation");
     part.evidence.extend(serde_json::to_value(case));
     part.evidence.extend(serde_json::to_value(advice));
+    part.evidence.push(serde_json::json!({ "assumptions": decision.assumptions }));
     let answers = steps.iter().map(|(question, answer)| [question.text, answer.label]);
     let answers = answers.map(|row| row.map(str::to_owned).to_vec()).collect();
     part.table(format!("Your case: {}", case.flags()), &["question", "answer"], answers);
@@ -190,6 +205,7 @@ fn recommendation(decision: &Decision) -> Part {
         ("Limit", advice.limit.clone()),
         ("Note", advice.note.map(str::to_owned)),
         ("Main risk", Some(format!("{} See docs/{}", advice.risk, advice.risk_page))),
+        ("Your app", advice.app_check.map(str::to_owned)),
         ("More", Some(format!("docs/{}", advice.guide_page))),
     ];
     let notes = notes.into_iter().filter_map(|(label, text)| Some(vec![label.to_owned(), text?]));
@@ -233,12 +249,18 @@ fn ruled_out(assessments: &[(StrategyId, Fit)]) -> Part {
     part
 }
 
-fn comparison(results: &[(StrategyId, Measurement)], fits: usize) -> Part {
+fn comparison(results: &[(StrategyId, Measurement)], fits: usize, has_code: bool) -> Part {
     let measured = results.iter().filter(|(_, it)| it.race.is_some()).count();
     let mut part = Part::new(format!("Comparison ({measured} measured, {fits} fit)"));
     let columns = ["strategy", "sold", "oversold", "sold/s", "p99 ms", "after a pause"];
-    let title = "Results of a race, and of pausing a lock holder past its TTL. With fewer than 100 \
-        sales, p99 is the maximum";
+    let scope = match has_code {
+        true => "",
+        false => ". The recommended code was not run: each strategy sold sample stock instead",
+    };
+    let title = format!(
+        "Results of a race, and of pausing a lock holder past its TTL. With fewer than 100 \
+         sales, p99 is the maximum{scope}"
+    );
     part.table(title, &columns, results.iter().map(|(lock, it)| row(*lock, it)).collect());
     part
 }

@@ -116,7 +116,7 @@ fn inputs(decision: &Decision) -> Markup {
 
 fn card(app: &App, decision: &Decision) -> Markup {
     let advice = &decision.advice;
-    let measured = advice.strategy.and_then(|id| docs::measured(id.row().name));
+    let measured = advice.measured_as.and_then(|id| docs::measured(id.row().name));
     html! {
         section.panel.answer-card aria-label="Recommendation" {
             p.kicker {
@@ -135,10 +135,11 @@ fn card(app: &App, decision: &Decision) -> Markup {
                     a href={ "/docs/" (advice.risk_page) } { "What helps" }
                 }
                 @if let Some(measured) = &measured { dt { "Cost" } dd { (cost(measured)) } }
+                @if let Some(check) = advice.app_check { dt { "Your app" } dd { (prose(check)) } }
             }
             div.next {
                 a.button.main href={ "/docs/" (advice.guide_page) } { "Read the guide" }
-                (race(app, advice.strategy))
+                (race(app, advice.measured_as))
             }
             details.others {
                 summary { "Get this advice on the command line" }
@@ -196,9 +197,8 @@ fn workers(advice: &Advice) -> Markup {
             h2 { (title) }
             p {
                 a href="/docs/check.md" { "Check your own lock" } " with " code { "locklab check" }
-                ", or copy one of the examples below. Each example is tested against six common \
-                 locking mistakes. The examples read and write the stock with two HTTP calls. \
-                 Replace those calls with your own work."
+                ", or copy one of the examples below. Each example passes that check. Replace \
+                 its two HTTP calls with your own work."
             }
             @for (language, source) in EXAMPLES {
                 details.others {

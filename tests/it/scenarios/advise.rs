@@ -1,7 +1,9 @@
 //! `locklab advise`: its recommendations, lock-free strategies first, and their measurements.
 
 mod agreement;
+mod assumptions;
 mod cases;
+mod claims;
 mod run_once;
 mod snippets;
 mod sql_script;
@@ -157,12 +159,20 @@ async fn missing_server_is_not_measured() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn summary_reports_the_test_of_its_advice() {
-    for (case, result) in [("counter", "Test: No oversell in "), ("outside", "Test: As expected")] {
-        let output = measured(advise_command(&["--change", case])).await;
-        let printed = text(&output.stdout);
-        assert!(output.status.success() && printed.contains(result), "{printed}");
-        assert!(printed.lines().count() <= 25, "{printed}");
-    }
+    let output = measured(advise_command(&["--change", "counter"])).await;
+    let printed = text(&output.stdout);
+    assert!(output.status.success() && printed.contains("Test: No oversell in "), "{printed}");
+    assert!(printed.lines().count() <= 25, "{printed}");
+}
+
+/// The advice is to move the stock to a database. The detailed report tests only Redis strategies.
+#[tokio::test]
+#[ignore = "slow"]
+async fn summary_omits_the_tests_of_other_strategies() {
+    let _cpu = reserve(Share::Core).await;
+    let case = ["--change=counter", "--have=redis", "--failover=yes", "--details"];
+    let printed = text(&measured(advise_command(&case)).await.stdout);
+    assert!(printed.contains("\nTest: Not measured.\n"), "{printed}");
 }
 
 /// Without a `PATH`, no backend starts, and the advice is printed at once.

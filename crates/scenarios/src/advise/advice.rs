@@ -19,6 +19,8 @@ pub const ONCE: &str = "No lock prevents a duplicate call, because a process can
     call and the sale. Save the pending call atomically with the sale. Make the call afterwards, \
     with an idempotency key.";
 
+const APP_CHECK: &str = "`locklab check-app` finds races in your own application code.";
+
 /// A queue for one product that takes longer than this to drain gets a warning.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
@@ -46,6 +48,11 @@ pub struct Advice {
     pub risk_page: &'static str,
     /// The page in `docs/` that explains the recommendation.
     pub guide_page: &'static str,
+    /// The strategy that sells as the code does. Only its test results and throughput describe the
+    /// code: a reservation, an outbox or a job does other work than any strategy.
+    pub measured_as: Option<StrategyId>,
+    /// How to test the user's own version of the code, if `locklab check-app` can.
+    pub app_check: Option<&'static str>,
 }
 
 /// A risk, and the page that treats it.
@@ -119,6 +126,21 @@ const SECOND_PROCESS: Risk = (
 
 impl Advice {
     pub(super) fn new(pattern: Pattern, case: &Case) -> Self {
+        let advice = Self::for_pattern(pattern, case);
+        let is_plain_sale = matches!(
+            pattern,
+            Pattern::AtomicUpdate | Pattern::ReadModifyWrite | Pattern::DurableStore
+        );
+        // `check-app` judges by the rows in a SQL database. An advisory lock writes none.
+        let writes_rows = advice.language == "sql" && pattern != Pattern::AdvisoryLock;
+        Self {
+            measured_as: advice.strategy.filter(|_| is_plain_sale),
+            app_check: writes_rows.then_some(APP_CHECK),
+            ..advice
+        }
+    }
+
+    fn for_pattern(pattern: Pattern, case: &Case) -> Self {
         match pattern {
             Pattern::AtomicUpdate => atomic_update(case),
             Pattern::ReadModifyWrite => read_modify_write(case),
@@ -177,10 +199,20 @@ fn advice(
     (risk, risk_page): Risk,
     guide_page: &'static str,
 ) -> Advice {
-    let code = code.to_owned();
-    let limit = None;
-    let note = None;
-    Advice { headline, reason, strategy, language, code, limit, note, risk, risk_page, guide_page }
+    Advice {
+        headline,
+        reason,
+        strategy,
+        language,
+        code: code.to_owned(),
+        limit: None,
+        note: None,
+        risk,
+        risk_page,
+        guide_page,
+        measured_as: None,
+        app_check: None,
+    }
 }
 
 /// The strategy that checks and updates this store in one step, and how it can lose a sale.

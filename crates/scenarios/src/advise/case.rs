@@ -72,7 +72,8 @@ impl Case {
         }
     }
 
-    fn lists(&self, backend: Backend) -> bool {
+    /// Whether `--have` is missing, or lists this backend.
+    pub fn lists(&self, backend: Backend) -> bool {
         self.servers.is_empty()
             || self.servers.contains(&backend)
             || backend == Backend::Redis && self.servers.contains(&Backend::Redlock)

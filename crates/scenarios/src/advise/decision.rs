@@ -23,6 +23,8 @@ pub struct Decision {
     /// The recommendation.
     pub advice: Advice,
     pub(super) case: Case,
+    /// The defaults that stand in for missing flags, as sentences.
+    pub(super) assumptions: Vec<String>,
 }
 
 /// A figure that the user can change, such as the duration of the work.
@@ -80,7 +82,13 @@ impl Decision {
             is_given: workload.has(figure),
             error: None,
         });
-        Self { steps, inputs: inputs.collect(), advice: Advice::new(pattern, &case), case }
+        let inputs = inputs.collect();
+        Self { steps, inputs, advice: Advice::new(pattern, &case), case, assumptions: Vec::new() }
+    }
+
+    /// The assumptions as one text, if there are any.
+    pub(super) fn assumed(&self) -> Option<String> {
+        (!self.assumptions.is_empty()).then(|| self.assumptions.join(" "))
     }
 
     /// The `locklab advise` command that gives these answers.

@@ -6,8 +6,8 @@ use std::{
 };
 
 use dialoguer::{
-    Input, Select,
-    console::{Term, style, truncate_str},
+    Input,
+    console::{Term, style},
 };
 use nix::sys::termios::{SetArg, Termios, tcgetattr, tcsetattr};
 use tokio::{
@@ -17,8 +17,10 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use super::{
+    assumptions::with_assumptions,
     case::{Case, Flag, given_flags},
     decision::Decision,
+    menu,
     questions::{Answer, Question, RESOURCE, walk},
     workload::{Figure, Workload},
 };
@@ -49,14 +51,16 @@ pub async fn decide(
     let workload = Workload { work: args.work, worst: args.worst, buyers: args.buyers };
     workload.validate().map_err(ScenarioError::Usage)?;
     let case = Case::from_flags(args, options);
+    let given: Vec<Flag> = given_flags(args, options).collect();
     if is_scripted(args) || !(io::stdin().is_terminal() && io::stderr().is_terminal()) {
         return match args.change {
-            Some(_) => Ok(Decision::from_case(case, &workload)),
+            Some(_) => {
+                Ok(with_assumptions(Decision::from_case(case, &workload), &given, &workload))
+            }
             None => Err(ScenarioError::Usage(no_terminal())),
         };
     }
     let _guard = TerminalGuard(tcgetattr(io::stdin()).map_err(io::Error::from)?);
-    let given: Vec<Flag> = given_flags(args, options).collect();
     let prompts = task::spawn_blocking(move || interview(case, workload, &given));
     let answers = stop.run_until_cancelled(prompts).await;
     let answers = answers.ok_or_else(|| io::Error::from(ErrorKind::Interrupted))?;
@@ -92,14 +96,16 @@ fn no_terminal() -> String {
 /// Asks the questions that no flag answers and, if there were any, the figures. Blocks.
 fn interview(mut case: Case, mut workload: Workload, given: &[Flag]) -> io::Result<Decision> {
     let is_given = |flag: &Flag| given.iter().any(|it| discriminant(it) == discriminant(flag));
-    let mut has_asked = false;
-    let (steps, pattern) = walk(&mut case, |question| {
+    let mut answered = given.to_vec();
+    let (steps, pattern) = walk::<io::Error>(&mut case, |question| {
         if question.answers.iter().filter_map(|answer| answer.flags.first()).any(is_given) {
             return Ok(None);
         }
-        has_asked = true;
-        select(question).map(Some)
+        let answer = select(question)?;
+        answered.extend(answer.flags);
+        Ok(Some(answer))
     })?;
+    let has_asked = answered.len() > given.len();
     for &figure in pattern.figures() {
         if has_asked && !workload.has(figure) {
             let mut defaults = case.clone();
@@ -107,7 +113,7 @@ fn interview(mut case: Case, mut workload: Workload, given: &[Flag]) -> io::Resu
             input(figure, &figure.value(&defaults), &mut workload)?;
         }
     }
-    Ok(Decision::new(case, steps, pattern, &workload))
+    Ok(with_assumptions(Decision::new(case, steps, pattern, &workload), &answered, &workload))
 }
 
 /// Prints a question as plain text. dialoguer redraws its own prompts, and leaves a copy of one
@@ -119,10 +125,8 @@ fn print_question(term: &Term, question: &str) -> io::Result<()> {
 fn select(question: &Question) -> io::Result<&'static Answer> {
     let term = Term::stderr();
     print_question(&term, question.text)?;
-    // Items are redrawn too, so each must fit one line after its marker.
-    let width = usize::from(term.size().1).saturating_sub(3).max(8);
-    let labels = question.answers.iter().map(|answer| truncate_str(answer.label, width, "..."));
-    let answer = &question.answers[Select::new().items(labels).default(0).interact()?];
+    let labels: Vec<&str> = question.answers.iter().map(|answer| answer.label).collect();
+    let answer = &question.answers[menu::select(&term, &labels)?];
     term.write_line(&format!("  {}\n", answer.label))?;
     Ok(answer)
 }

@@ -29,16 +29,18 @@ pub async fn print_report(
     output: &OutputArgs,
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
 ) -> Result<u8, ScenarioError> {
-    print_report_with(config, output, scenario, |report, width| text(&report, output.quiet, width))
-        .await
+    let render = |report: Report, width: usize| text(&report, output.quiet, width);
+    print_report_with(config, output, scenario, render, Report::met).await
 }
 
-/// Like [`print_report`], with the text that `render` returns for a terminal width.
+/// Like [`print_report`], with the text that `render` returns for a terminal width, and the exit
+/// code for the result that `met` returns.
 pub async fn print_report_with(
     config: &Config,
     output: &OutputArgs,
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
     render: impl FnOnce(Report, usize) -> String,
+    met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
     check(output)?;
     if output.quiet {
@@ -47,7 +49,7 @@ pub async fn print_report_with(
     let monitor = StallMonitor::start();
     let report = scenario.await;
     let is_unmeasured = match &report {
-        Ok(report) => report.met() == CheckResult::Unknown,
+        Ok(report) => met(report) == CheckResult::Unknown,
         Err(error) => error.exit() == EXIT_NOT_MEASURED,
     };
     // A stall can also end an experiment before its checks, with a timeout or an expired lease.
@@ -63,7 +65,7 @@ pub async fn print_report_with(
         let notice = format!("Stopped early, so the results are partial. {answer}");
         report.answer = Some(notice.trim_end().to_owned());
     }
-    Ok(emit(report, output, render))
+    Ok(emit(met(&report), report, output, render))
 }
 
 /// The standard text of a report.
@@ -92,11 +94,16 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 /// Prints a report, writes its page, and returns the exit code.
-fn emit(report: Report, output: &OutputArgs, render: impl FnOnce(Report, usize) -> String) -> u8 {
+fn emit(
+    met: CheckResult,
+    report: Report,
+    output: &OutputArgs,
+    render: impl FnOnce(Report, usize) -> String,
+) -> u8 {
     let html_result = output.html.as_ref().map_or(Ok(()), |path| {
         write_page(&report, path).map_err(|error| format!("--html {}: {error}", path.display()))
     });
-    let mut code = match report.met() {
+    let mut code = match met {
         CheckResult::Yes => 0,
         CheckResult::No => EXIT_NOT_AS_EXPECTED,
         CheckResult::Unknown => EXIT_NOT_MEASURED,

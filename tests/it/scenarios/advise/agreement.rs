@@ -2,11 +2,7 @@
 //! same advice for every case.
 
 use super::cases::{self, without_tags};
-use crate::support::{
-    binary::{command, output, text},
-    locklab_server::Server,
-    repository::read,
-};
+use crate::support::{binary::text, locklab_server::Server, repository::read};
 use locklab_scenarios::decision::Decision;
 
 /// A text without line breaks and Markdown, in lower case.
@@ -33,10 +29,7 @@ async fn page_and_command_agree_on_every_case() {
             "{path}: {page}"
         );
 
-        // Without a `PATH`, no backend starts, and the advice is printed at once.
-        let mut advise = command(&decision.command().split(' ').skip(1).collect::<Vec<_>>());
-        advise.env("PATH", "/nowhere");
-        let printed = text(&output(advise).await.stdout);
+        let printed = text(&cases::advise(&decision.command()).await.stdout);
         assert!(printed.lines().count() <= 25, "{path}: {printed}");
         assert!(printed.lines().all(|line| line.chars().count() <= 80), "{path}: {printed}");
         let code: String = advice.code.lines().map(|line| format!("  {line}\n")).collect();

@@ -1,5 +1,8 @@
 //! Every path through the decision tree, and helpers to read the page `/which`.
 
+use std::process::Output;
+
+use crate::support::binary::{command, output};
 use locklab_scenarios::decision::Decision;
 
 /// The decision at every leaf of the tree.
@@ -21,6 +24,14 @@ pub fn path(decision: &Decision) -> String {
     let pairs =
         decision.steps.iter().map(|(question, it)| format!("{}={}", question.name, it.value));
     format!("/which?{}", pairs.collect::<Vec<_>>().join("&"))
+}
+
+/// Runs a `locklab advise` command line. Without a `PATH`, no backend starts, and the advice is
+/// printed at once.
+pub async fn advise(line: &str) -> Output {
+    let mut advise = command(&line.split_whitespace().skip(1).collect::<Vec<_>>());
+    advise.env("PATH", "/nowhere");
+    output(advise).await
 }
 
 /// The text of an HTML page.

@@ -23,6 +23,7 @@ use tokio::{
     time::{Duration, timeout},
 };
 
+use super::cases;
 use crate::support::{
     binary::{command, text},
     locklab_server::until,
@@ -75,6 +76,10 @@ impl Terminal {
         until(prompt, async || text(&self.set_viewport.lock()).contains(prompt) && self.is_raw())
             .await;
         self.keyboard.write_all(keys.as_bytes()).unwrap();
+    }
+
+    async fn shows(&self, part: &str) {
+        until(part, async || text(&self.set_viewport.lock()).contains(part)).await;
     }
 
     /// The exit code, and everything that the program has written.
@@ -137,6 +142,36 @@ async fn dialogue_has_defaults_and_explains_invalid_answers() {
     assert!(!screen.contains("What happens") && !screen.contains("?:"), "{screen}");
     let screen = screen.replace("\r\n", " ");
     assert!(screen.contains("3.3 sales a second") && screen.contains("waits 60 s"), "{screen}");
+}
+
+#[tokio::test]
+async fn numbers_reach_every_leaf() {
+    for decision in cases::all() {
+        let figures = ["--work=5ms", "--worst=1s", "--buyers=2"];
+        let mut terminal = Terminal::run(200, &[&["advise"][..], &figures].concat());
+        for (question, answer) in &decision.steps {
+            let index = question.answers.iter().position(|it| it.value == answer.value).unwrap();
+            terminal.answer(question.text, &format!("{}\r", index + 1)).await;
+            terminal.shows(&format!("  {}\r\n\r\n", answer.label)).await;
+        }
+        let (_, screen) = terminal.finish().await;
+        assert!(screen.contains(decision.advice.headline), "{screen}");
+    }
+}
+
+#[tokio::test]
+async fn menu_rejects_other_text_and_accepts_arrow_keys() {
+    let mut terminal = Terminal::run(80, &["advise", "--change=row"]);
+    let mut prompt = "1. Nothing".to_owned();
+    for typed in ["0", "5", "12", "ok"] {
+        terminal.answer(&prompt, &format!("{typed}\r")).await;
+        prompt = format!("{typed:?} is invalid: type 1 to 4");
+    }
+    // Down from the last item is the first.
+    terminal.answer(&prompt, "4").await;
+    terminal.answer("> 4. ", "\x1b[B\r").await;
+    let (_, screen) = terminal.finish().await;
+    assert!(screen.contains("Your case: Stock in PostgreSQL > Nothing"), "{screen}");
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! The page `/which`: old links, the user's figures, costs and links to the manual.
+//! The page `/which`: old links, the user's figures, and links to the manual.
 
 use super::cases::{self, without_tags};
 use crate::support::{browser::Browser, locklab_server::Server};
@@ -52,14 +52,11 @@ async fn advice_uses_the_given_figures() {
 }
 
 #[tokio::test]
-async fn every_card_has_its_cost_and_working_links() {
+async fn every_card_has_working_links() {
     let server = Server::start(&[]);
     for decision in cases::all() {
         let advice = &decision.advice;
         let html = server.get(&cases::path(&decision)).await.text;
-        // The benchmarks have no row for a mutex.
-        let is_measured = advice.strategy.is_some_and(|id| id.row().name != "mutex");
-        assert!(html.contains("Throughput, hot key") || !is_measured, "{html}");
         assert!(html.contains(&format!("docs/{}\">What helps", advice.risk_page)), "{html}");
         let is_about_failover = advice.risk.contains("failover");
         assert_eq!(advice.risk_page.starts_with("failover.md"), is_about_failover, "{advice:?}");

@@ -92,7 +92,8 @@ fn rulings_agree_with_the_advice() {
 #[test]
 fn every_summary_fits_one_screen() {
     for case in all_cases() {
-        let text = summary::render(&decide(&case), "one line", 80);
+        let decision = decide(&case);
+        let text = summary::render(&decision, decision.advice.measured_as.map(|_| "a line"), 80);
         let text = dialoguer::console::strip_ansi_codes(&text);
         assert!(text.lines().count() <= 25, "{text}");
         assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
