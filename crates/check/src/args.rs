@@ -9,6 +9,7 @@ use clap::{
 use tokio::time::Duration;
 
 use crate::{
+    examples,
     lock_profile::{TTL_MAX, TTL_MIN},
     trial::{Trial, seconds},
 };
@@ -17,26 +18,6 @@ use locklab_shop::number;
 
 /// Each permit adds a worker to every schedule.
 pub(crate) const HOLDERS_MAX: u8 = 10;
-
-/// Correct workers: the name of each language, and the source code.
-pub const EXAMPLES: [(&str, &str); 4] = [
-    ("php", include_str!("../workers/worker.php")),
-    ("python", include_str!("../workers/worker.py")),
-    ("node", include_str!("../workers/worker.js")),
-    ("sh", include_str!("../workers/worker.sh")),
-];
-
-/// Further examples, which have no place in the public array.
-const MORE_EXAMPLES: [(&str, &str); 4] = [
-    ("laravel", include_str!("../workers/laravel.php")),
-    ("ruby", include_str!("../workers/worker.rb")),
-    ("go", include_str!("../workers/worker.go")),
-    ("java", include_str!("../workers/Worker.java")),
-];
-
-fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
-    EXAMPLES.into_iter().chain(MORE_EXAMPLES)
-}
 
 /// Test your own Redis lock, in any language, by fault injection
 ///
@@ -62,9 +43,10 @@ fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
 /// connection to your real Redis. It can only warn you after your program's first run.
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {
-    /// Print an example program that uses a Redis lock correctly
+    /// Print an example program that uses a Redis lock correctly. With --holders, print a semaphore
+    /// (php, python, node or sh)
     #[arg(long, value_name = "LANGUAGE", conflicts_with = "command")]
-    #[arg(value_parser = PossibleValuesParser::new(examples().map(|(name, _)| name)))]
+    #[arg(value_parser = PossibleValuesParser::new(examples::locks().map(|(name, _)| name)))]
     example: Option<String>,
 
     /// Run only these trials, separated by commas. The `release` and `held` trials always run,
@@ -119,11 +101,25 @@ pub struct CheckArgs {
 }
 
 impl CheckArgs {
-    /// The source code that `--example` asks for.
+    /// The lock in the language that `--example` asks for.
     #[must_use]
     pub fn example(&self) -> Option<&'static str> {
-        let example = examples().find(|(name, _)| Some(*name) == self.example.as_deref());
+        let example = examples::locks().find(|(name, _)| Some(*name) == self.example.as_deref());
         example.map(|(_, source)| source)
+    }
+
+    /// The source code that `--example` asks for, which passes a check with the same flags. The
+    /// error says that there is no such example.
+    #[must_use]
+    pub fn example_source(&self) -> Option<Result<String, String>> {
+        let language = self.example.as_deref()?;
+        Some(if self.once {
+            Err("there is no example for --once. Omit --once to print a lock".to_owned())
+        } else if self.holders > 1 {
+            examples::semaphore(language, self.holders)
+        } else {
+            Ok(self.example()?.to_owned())
+        })
     }
 
     /// How long a worker has for anything that it must do.

@@ -19,6 +19,7 @@
 mod args;
 mod deviations;
 mod evidence;
+mod examples;
 mod keyspace_observer;
 mod limit_trials;
 mod lock_profile;
@@ -44,7 +45,8 @@ mod worker_endpoint;
 mod worker_history;
 
 pub use self::{
-    args::{CheckArgs, EXAMPLES},
+    args::CheckArgs,
+    examples::{EXAMPLES, SEMAPHORE_EXAMPLES},
     report_card::unchecked_report,
     runner::run,
 };

@@ -9,7 +9,7 @@ use futures_util::future::LocalBoxFuture;
 
 use crate::{Progress, ScenarioError, print_report};
 use locklab_check::CheckArgs;
-pub use locklab_check::EXAMPLES;
+pub use locklab_check::{EXAMPLES, SEMAPHORE_EXAMPLES};
 use locklab_cli::{Config, OutputArgs};
 
 /// The name of the subcommand.
@@ -37,8 +37,8 @@ pub fn run<'a>(
         let usage = |error: clap::Error| ScenarioError::Usage(error.to_string());
         let args = CheckArgs::from_arg_matches(matches).map_err(usage)?;
         let output = OutputArgs::from_arg_matches(matches).map_err(usage)?;
-        if let Some(source) = args.example() {
-            io::stdout().write_all(source.as_bytes())?;
+        if let Some(source) = args.example_source() {
+            io::stdout().write_all(source.map_err(ScenarioError::Usage)?.as_bytes())?;
             return Ok(0);
         }
         let report = async {

@@ -4,7 +4,7 @@ use std::{fs, path::Path, process::Command};
 
 use crate::support::{
     binary::{self, text},
-    check_command::{ROOT, assert_no_mistakes, example},
+    check_command::{ROOT, assert_no_mistakes, assert_no_mistakes_with, example, example_with},
 };
 
 fn source(language: &str) -> String {
@@ -40,6 +40,48 @@ scripts! {
     the_php_example_passes: "php",
     the_python_example_passes: "python",
     exhaustive_the_node_example_passes: "node",
+}
+
+macro_rules! semaphores {
+    ($($test:ident: $language:literal $holders:literal,)*) => {$(
+        #[tokio::test]
+        #[ignore = "slow"]
+        async fn $test() {
+            let folder = tempfile::tempdir().unwrap();
+            let flags = ["--holders", $holders];
+            assert_no_mistakes_with(&flags, &example_with(&flags, $language, &folder)).await;
+        }
+    )*};
+}
+
+semaphores! {
+    the_shell_semaphore_passes: "sh" "3",
+    exhaustive_the_shell_semaphore_passes_with_two_permits: "sh" "2",
+    exhaustive_the_php_semaphore_passes: "php" "3",
+    exhaustive_the_python_semaphore_passes: "python" "3",
+    exhaustive_the_node_semaphore_passes: "node" "3",
+}
+
+#[test]
+fn semaphores_have_the_given_permits_and_the_same_script() {
+    let scripts = ["sh", "php", "python", "node"].map(|language| {
+        let source = text(&binary::run(&["check", "--example", language, "--holders=7"]).stdout);
+        assert!(source.replace(' ', "").contains("PERMITS=7"), "{source}");
+        assert!(source.contains("locklab check --holders 7 --"), "{source}");
+        let start = source.find("local key").unwrap();
+        source[start..source.find("\nreturn 1\n").unwrap()].to_owned()
+    });
+    assert!(scripts.iter().all(|script| *script == scripts[0]), "{scripts:#?}");
+}
+
+#[test]
+fn a_lock_is_not_printed_in_place_of_a_missing_example() {
+    for language in ["laravel", "ruby", "go", "java"] {
+        let error = binary::usage_error(&["check", "--example", language, "--holders=3"]);
+        assert!(error.contains("php, python, node, sh"), "{error}");
+    }
+    let error = binary::usage_error(&["check", "--example", "python", "--once"]);
+    assert!(error.contains("no example for --once"), "{error}");
 }
 
 /// The application's cached config names a closed port as its Redis.

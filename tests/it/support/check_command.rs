@@ -77,7 +77,11 @@ pub async fn results(trials: &str, flags: &[&str], worker: &[String]) -> BTreeMa
 }
 
 pub async fn assert_no_mistakes(worker: &[String]) {
-    let results = results(MISTAKES, &[SHORT_PATIENCE], worker).await;
+    assert_no_mistakes_with(&[], worker).await;
+}
+
+pub async fn assert_no_mistakes_with(flags: &[&str], worker: &[String]) {
+    let results = results(MISTAKES, &[&[SHORT_PATIENCE], flags].concat(), worker).await;
     let passed = with_verdicts(&results, &["pass", "not_applicable"]);
     assert_eq!(passed.len(), MISTAKES.split(',').count(), "{worker:?}: {results:#?}");
 }
@@ -90,7 +94,11 @@ pub fn with_verdicts(results: &BTreeMap<String, Value>, verdicts: &[&str]) -> Ve
 
 /// Writes an example to a file, as a user would, and returns the command line that runs it.
 pub fn example(language: &str, folder: &tempfile::TempDir) -> Vec<String> {
-    let source = binary::run(&["check", "--example", language]);
+    example_with(&[], language, folder)
+}
+
+pub fn example_with(flags: &[&str], language: &str, folder: &tempfile::TempDir) -> Vec<String> {
+    let source = binary::run(&[&["check", "--example", language], flags].concat());
     assert!(source.status.success(), "{}", text(&source.stderr));
     let (interpreter, file) = match language {
         "python" => (PYTHON, "worker.py"),
