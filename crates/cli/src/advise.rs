@@ -43,7 +43,7 @@ pub struct AdviseArgs {
 
     /// What you need to protect from concurrent changes. To protect stock, pass `--change counter`
     /// or `--change row`. To protect a job or an external API call, pass `--change outside`. This
-    /// flag is required if you run Locklab without a terminal, such as in a script
+    /// flag or --holders is required if you run Locklab without a terminal, such as in a script
     #[arg(long, value_enum, display_order = 0)]
     pub change: Option<Change>,
 
@@ -83,12 +83,14 @@ pub struct AdviseOptions {
     pub local_work: bool,
     /// What a job writes to.
     pub target: Option<Target>,
+    /// How many calls may run at once, if the case is a concurrency limit.
+    pub holders: Option<u32>,
     /// Whether to print the detailed report.
     pub details: bool,
 }
 
 impl AdviseOptions {
-    fn flags() -> [Arg; 3] {
+    fn flags() -> [Arg; 4] {
         let flag = |name: &'static str, help: &'static str| {
             Arg::new(name).long(name).help(help).help_heading(None::<&str>).display_order(1)
         };
@@ -108,6 +110,20 @@ impl AdviseOptions {
             .value_name("TARGET")
             .value_parser(value_parser!(Target)),
             flag(
+                "holders",
+                "Allow at most N calls or jobs at once, instead of protecting stock or a single \
+                 job. Locklab then recommends a semaphore",
+            )
+            .value_name("N")
+            .value_parser(number::between::<u32>(2, WANTING_MAX))
+            .conflicts_with_all([
+                "change",
+                "work_when",
+                "local-work",
+                "target",
+                "double_sale",
+            ]),
+            flag(
                 "details",
                 "Also explain how well each locking strategy fits your use case. With this flag, \
                  Locklab also tests each suitable strategy",
@@ -123,6 +139,7 @@ impl AdviseOptions {
         matches.subcommand_matches("advise").map_or_else(Self::default, |flags| Self {
             local_work: flags.get_flag("local-work"),
             target: flags.get_one("target").copied(),
+            holders: flags.get_one("holders").copied(),
             details: flags.get_flag("details"),
         })
     }

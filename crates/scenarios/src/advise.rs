@@ -94,7 +94,8 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
 
 /// Whether any strategy is tested. If none is, the advice alone is a success.
 fn runs_tests(decision: &Decision, is_detailed: bool) -> bool {
-    is_detailed || decision.advice.measured_as.is_some()
+    // No strategy is a semaphore.
+    is_detailed && decision.holders().is_none() || decision.advice.measured_as.is_some()
 }
 
 /// Says on standard error why checks failed or were not measured, which the summary omits.

@@ -67,6 +67,8 @@ topics! {
         "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
             fails.",
         "run-once.md": "Run a job once, with an outbox and an idempotency key.",
+        "concurrency-limits.md": "At most N at once: semaphores, read-write locks and re-entrant \
+            locks.",
         "benchmarks.md": "Throughput, latency and recovery time.",
     }
     "Understand failures" {

@@ -17,8 +17,8 @@ use crate::http::{
 };
 use locklab_report::html::prose;
 use locklab_scenarios::{
-    check::EXAMPLES,
-    decision::{Advice, Answer, Decision, Question},
+    check::{EXAMPLES, SEMAPHORE_EXAMPLES},
+    decision::{Answer, Decision, Question},
 };
 use locklab_shop::strategy::StrategyId;
 
@@ -48,7 +48,7 @@ pub async fn which(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Pa
             }
             div {
                 (card(&app, &decision))
-                (workers(&decision.advice))
+                (workers(&decision))
             }
         }
     };
@@ -187,11 +187,13 @@ fn race(app: &App, strategy: Option<StrategyId>) -> Markup {
     }
 }
 
-/// Tested Redis lock code, and how to test your own.
-fn workers(advice: &Advice) -> Markup {
-    let is_recommended = matches!(advice.strategy, Some(StrategyId::Safe | StrategyId::Watchdog));
-    let title =
-        if is_recommended { "Tested Redis lock code" } else { "Using a Redis lock anyway?" };
+/// Tested Redis lock or semaphore code, and how to test your own.
+fn workers(decision: &Decision) -> Markup {
+    let (title, examples) = match decision.advice.strategy {
+        _ if decision.holders().is_some() => ("Tested Redis semaphore code", SEMAPHORE_EXAMPLES),
+        Some(StrategyId::Safe | StrategyId::Watchdog) => ("Tested Redis lock code", &EXAMPLES[..]),
+        _ => ("Using a Redis lock anyway?", &EXAMPLES[..]),
+    };
     html! {
         section.workers {
             h2 { (title) }
@@ -200,7 +202,7 @@ fn workers(advice: &Advice) -> Markup {
                 ", or copy one of the examples below. Each example passes that check. Replace \
                  its two HTTP calls with your own work."
             }
-            @for (language, source) in EXAMPLES {
+            @for &(language, source) in examples {
                 details.others {
                     summary { (language) }
                     (code_block(if language == "node" { "js" } else { language }, source))

@@ -209,6 +209,18 @@ async fn payment_is_never_made_under_a_lock() {
     }
 }
 
+/// No strategy is a semaphore, so none is tested.
+#[tokio::test]
+async fn concurrency_limit_gets_a_semaphore() {
+    let (code, report) = read(&cases::advise("locklab advise --holders 5 --json").await);
+    assert!(code == 0 && answer(&report).starts_with("Use a semaphore"), "{report:#}");
+    assert_eq!(titles(&report)[1..], ["No strategy fits", "Strategies that do not fit"]);
+    let line = "locklab advise --holders 5 --have postgres --worst 1m";
+    let printed = text(&cases::advise(line).await.stdout);
+    assert!(printed.contains("ARGV[1], 5, 120000\n"), "{printed}");
+    assert!(printed.contains("This needs Redis") && printed.lines().count() <= 25, "{printed}");
+}
+
 #[test]
 fn invalid_flags_are_explained() {
     let error_of = |arguments: &[&str]| usage_error(&[&["advise"], arguments].concat());
@@ -219,6 +231,9 @@ fn invalid_flags_are_explained() {
     let less = error_of(&["--change", "row", "--work", "2s", "--worst", "1s"]);
     assert!(less.contains("--worst (1s) must be at least --work (2s)"), "{less}");
     assert!(error_of(&["--local-work", "--work-when", "once"]).contains("cannot be used with"));
+    assert!(none.contains("  --holders N "), "{none}");
+    assert!(error_of(&["--holders", "1"]).contains("a whole number from 2 to"));
+    assert!(error_of(&["--holders", "3", "--change", "row"]).contains("cannot be used with"));
     assert!(error_of(&["--change", "mail"]).contains("outside"));
     assert!(error_of(&["--have", "oracle"]).contains("zookeeper"));
 }

@@ -87,6 +87,7 @@ async fn search_works_without_javascript() {
     for (query, best) in [
         ("Fencing+Tokens", "fencing.md#fencing-tokens"),
         ("ttlviolations", "alerts.md#ttlviolations"),
+        ("semaphore", "concurrency-limits.md#semaphores-and-concurrency-limits"),
         ("load+test", "load-tests.md#load-tests"),
     ] {
         let page = search(query).await;

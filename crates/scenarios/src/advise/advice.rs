@@ -4,7 +4,7 @@ use serde::Serialize;
 use tokio::time::Duration;
 
 use super::{
-    case::Case,
+    case::{Case, flag_value},
     questions::Pattern,
     snippets::{self, Snippet},
     workload::{longest_wait, serial_limit},
@@ -123,6 +123,15 @@ const SECOND_PROCESS: Risk = (
      PHP-FPM, gunicorn workers or rolling deploys.",
     "choosing.md#alternatives-to-a-lock",
 );
+const EXPIRED_PERMIT: Risk = (
+    "If a permit expires mid-call, or Redis fails over, more than N calls run at once.",
+    "concurrency-limits.md#failure-modes",
+);
+const PERMITS_PER_PROCESS: Risk = (
+    "Each process gets its own N permits. Even one server runs several processes if it uses \
+     PHP-FPM, gunicorn workers or rolling deploys.",
+    "concurrency-limits.md#failure-modes",
+);
 
 impl Advice {
     pub(super) fn new(pattern: Pattern, case: &Case) -> Self {
@@ -179,6 +188,8 @@ impl Advice {
                 SECOND_PROCESS,
                 "choosing.md",
             ),
+            Pattern::RedisSemaphore => with_permits(redis_semaphore(case), case),
+            Pattern::LocalSemaphore => with_permits(local_semaphore(), case),
         }
     }
 
@@ -400,5 +411,48 @@ fn consensus_lock(case: &Case) -> Advice {
         code,
         PAUSE,
         "choosing.md#libraries",
+    )
+}
+
+fn with_permits(advice: Advice, case: &Case) -> Advice {
+    let code = advice.code.replace("{holders}", &case.holders.unwrap_or(1).to_string());
+    Advice { code, ..advice }
+}
+
+fn redis_semaphore(case: &Case) -> Advice {
+    let advice = advice(
+        "Use a semaphore whose permits expire",
+        "Each holder has its own deadline, so a crash cannot leak a permit. To limit calls per \
+         second, use a rate limiter instead.",
+        None,
+        snippets::REDIS_SEMAPHORE,
+        EXPIRED_PERMIT,
+        "concurrency-limits.md",
+    );
+    let ttl = if case.worst < case.ttl { case.ttl } else { case.worst.saturating_mul(2) };
+    let limit = (ttl != case.ttl).then(|| {
+        let [worst, ttl] = [case.worst, ttl].map(flag_value);
+        format!("A call can take {worst}, so the TTL in the code is raised to {ttl}.")
+    });
+    let note = if case.has(Backend::Redis) {
+        "`locklab check --example python --holders 3` prints a complete, tested semaphore. So do \
+         `php`, `node` and `sh`."
+    } else {
+        "This needs Redis, which `--have` does not list. In SQL, lock one of N rows with `SELECT … \
+         FOR UPDATE SKIP LOCKED`."
+    };
+    let code = advice.code.replace("{ttl}", &ttl.as_millis().to_string());
+    Advice { code, limit, note: Some(note), ..advice }
+}
+
+fn local_semaphore() -> Advice {
+    advice(
+        "An in-process semaphore is enough",
+        "With exactly one process, the permits need no server and no TTL. To limit calls per \
+         second, use a rate limiter instead.",
+        None,
+        snippets::LOCAL_SEMAPHORE,
+        PERMITS_PER_PROCESS,
+        "concurrency-limits.md",
     )
 }

@@ -41,7 +41,7 @@ pub fn with_assumptions(decision: Decision, given: &[Flag], workload: &Workload)
 /// What the default of a flag means. `None` for flags that have no default.
 fn sentence(flag: Flag, case: &Case) -> Option<String> {
     let text = match flag {
-        Flag::Change(_) | Flag::LocalWork => return None,
+        Flag::Change(_) | Flag::LocalWork | Flag::Holders => return None,
         Flag::Have(Backend::Postgres) => "You run PostgreSQL (`--have`).",
         Flag::Have(Backend::Redis) => "You run Redis (`--have`).",
         Flag::Have(_) => return None,

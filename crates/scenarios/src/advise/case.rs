@@ -10,6 +10,9 @@ use locklab_cli::{
 };
 use locklab_shop::strategy::server::{Backend, Store};
 
+/// The permits of a concurrency limit, until the user gives a number.
+const HOLDERS_DEFAULT: u32 = 3;
+
 #[derive(Debug, Clone, Serialize)]
 pub struct Case {
     pub work: Duration,
@@ -27,6 +30,8 @@ pub struct Case {
     pub failover: Failover,
     /// The backends that the user can use. Empty means any.
     pub servers: Vec<Backend>,
+    /// How many calls may run at once, if the case is a concurrency limit.
+    pub holders: Option<u32>,
 }
 
 /// An unanswered question gets the answer that assumes the least about the user's system.
@@ -45,6 +50,7 @@ impl Default for Case {
             target: Target::default(),
             failover: Failover::default(),
             servers: Vec::new(),
+            holders: None,
         }
     }
 }
@@ -112,12 +118,13 @@ impl Case {
             if self.is_job() { Flag::Target(self.target) } else { work },
             Flag::Failover(self.failover),
         ];
+        let flags = match self.holders {
+            Some(holders) => format!("--holders {holders} {}", Flag::Processes(self.processes)),
+            None => flags.map(|flag| flag.to_string()).join(" "),
+        };
         let [work, worst, ttl] = [self.work, self.worst, self.ttl].map(flag_value);
-        let mut flags = format!(
-            "{} --buyers {} --work {work} --worst {worst} --ttl {ttl}",
-            flags.map(|flag| flag.to_string()).join(" "),
-            self.buyers
-        );
+        let mut flags =
+            format!("{flags} --buyers {} --work {work} --worst {worst} --ttl {ttl}", self.buyers);
         if !self.servers.is_empty() {
             let servers: Vec<&str> = self.servers.iter().map(<&str>::from).collect();
             flags += &format!(" --have {}", servers.join(","));
@@ -137,6 +144,8 @@ pub enum Flag {
     Processes(Spread),
     Target(Target),
     Failover(Failover),
+    /// Its value is a [figure](super::workload::Figure).
+    Holders,
 }
 
 impl Flag {
@@ -154,6 +163,7 @@ impl Flag {
             Self::Processes(processes) => case.processes = processes,
             Self::Target(target) => case.target = target,
             Self::Failover(failover) => case.failover = failover,
+            Self::Holders => (case.change, case.holders) = (Change::Outside, Some(HOLDERS_DEFAULT)),
         }
     }
 }
@@ -169,6 +179,7 @@ impl Display for Flag {
             Self::Processes(processes) => write!(f, "--processes {}", name(processes)),
             Self::Target(target) => write!(f, "--target {}", name(target)),
             Self::Failover(failover) => write!(f, "--failover {}", name(failover)),
+            Self::Holders => f.write_str("--holders N"),
         }
     }
 }
@@ -184,6 +195,7 @@ pub fn given_flags(args: &AdviseArgs, options: &AdviseOptions) -> impl Iterator<
         args.processes.map(Flag::Processes),
         options.target.map(Flag::Target),
         args.failover.map(Flag::Failover),
+        options.holders.map(|_| Flag::Holders),
     ];
     flags.into_iter().flatten()
 }

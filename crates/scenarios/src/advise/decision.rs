@@ -7,9 +7,9 @@ pub use super::{
     questions::{Answer, Question},
 };
 use super::{
-    case::Case,
+    case::{Case, Flag},
     questions::{Pattern, Step, walk},
-    workload::Workload,
+    workload::{Figure, Workload},
 };
 
 /// The answers to the questions, and the advice that follows from them.
@@ -86,6 +86,12 @@ impl Decision {
         Self { steps, inputs, advice: Advice::new(pattern, &case), case, assumptions: Vec::new() }
     }
 
+    /// How many calls may run at once, if the case is a concurrency limit.
+    #[must_use]
+    pub fn holders(&self) -> Option<u32> {
+        self.case.holders
+    }
+
     /// The assumptions as one text, if there are any.
     pub(super) fn assumed(&self) -> Option<String> {
         (!self.assumptions.is_empty()).then(|| self.assumptions.join(" "))
@@ -95,9 +101,14 @@ impl Decision {
     #[must_use]
     pub fn command(&self) -> String {
         let answers = self.steps.iter().flat_map(|(_, answer)| answer.flags);
-        let inputs = self.inputs.iter().filter(|input| input.is_given);
+        let answers = answers.map(|flag| match (flag, self.holders()) {
+            (Flag::Holders, Some(holders)) => format!("--holders {holders}"),
+            _ => flag.to_string(),
+        });
+        let inputs = self.inputs.iter();
+        let inputs = inputs.filter(|input| input.is_given && input.name != Figure::Holders.name());
         let inputs = inputs.map(|input| format!("--{} {}", input.name, input.value));
-        let flags: Vec<String> = answers.map(ToString::to_string).chain(inputs).collect();
+        let flags: Vec<String> = answers.chain(inputs).collect();
         format!("locklab advise {}", flags.join(" "))
     }
 }

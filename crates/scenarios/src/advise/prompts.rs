@@ -48,17 +48,20 @@ pub async fn decide(
     options: &AdviseOptions,
     stop: &CancellationToken,
 ) -> Result<Decision, ScenarioError> {
-    let workload = Workload { work: args.work, worst: args.worst, buyers: args.buyers };
+    let workload = Workload {
+        work: args.work,
+        worst: args.worst,
+        buyers: args.buyers,
+        holders: options.holders,
+    };
     workload.validate().map_err(ScenarioError::Usage)?;
     let case = Case::from_flags(args, options);
     let given: Vec<Flag> = given_flags(args, options).collect();
     if is_scripted(args) || !(io::stdin().is_terminal() && io::stderr().is_terminal()) {
-        return match args.change {
-            Some(_) => {
-                Ok(with_assumptions(Decision::from_case(case, &workload), &given, &workload))
-            }
-            None => Err(ScenarioError::Usage(no_terminal())),
-        };
+        if args.change.is_none() && options.holders.is_none() {
+            return Err(ScenarioError::Usage(no_terminal()));
+        }
+        return Ok(with_assumptions(Decision::from_case(case, &workload), &given, &workload));
     }
     let _guard = TerminalGuard(tcgetattr(io::stdin()).map_err(io::Error::from)?);
     let prompts = task::spawn_blocking(move || interview(case, workload, &given));

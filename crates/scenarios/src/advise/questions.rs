@@ -59,6 +59,8 @@ pub enum Pattern {
     AdvisoryLock,
     ConsensusLock,
     Mutex,
+    RedisSemaphore,
+    LocalSemaphore,
 }
 
 impl Pattern {
@@ -69,6 +71,8 @@ impl Pattern {
                 &[Figure::Work, Figure::Buyers]
             }
             Self::RedisLock => &[Figure::Worst],
+            Self::RedisSemaphore => &[Figure::Holders, Figure::Worst],
+            Self::LocalSemaphore => &[Figure::Holders],
             _ => &[],
         }
     }
@@ -111,8 +115,10 @@ pub static RESOURCE: Question = Question {
             &[Flag::Change(Change::Outside)],
             Next::Ask(&DUPLICATE),
         ),
+        answer("limit", "At most N at once", &[Flag::Holders], Next::Ask(&CALLERS)),
     ],
     implied: |case| match case.store() {
+        _ if case.holders.is_some() => "limit",
         _ if case.is_job() => "job",
         Store::Postgres => "postgres",
         Store::MySql => "mysql",
@@ -262,6 +268,26 @@ static BACKEND: Question = Question {
         let preferred = [Backend::Redis, Backend::Postgres, Backend::MySql, Backend::Etcd];
         preferred.into_iter().find(|it| case.has(*it)).unwrap_or(Backend::ZooKeeper).into()
     },
+};
+
+static CALLERS: Question = Question {
+    name: "processes",
+    text: "Can more than one process make the calls?",
+    answers: &[
+        answer(
+            "many",
+            "Yes: workers, hosts or rolling deploys",
+            &[Flag::Processes(Spread::Many)],
+            Next::Use(Pattern::RedisSemaphore),
+        ),
+        answer(
+            "one",
+            "No, not even during a deploy",
+            &[Flag::Processes(Spread::One)],
+            Next::Use(Pattern::LocalSemaphore),
+        ),
+    ],
+    implied: |case| case.processes.into(),
 };
 
 impl Question {

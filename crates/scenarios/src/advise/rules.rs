@@ -46,6 +46,9 @@ fn assessment(case: &Case, row: &Strategy) -> Fit {
     if matches!(row.expected, Expected::Oversells | Expected::OversellsOrSticks) {
         return Err("It is unsafe, and can oversell.".to_owned());
     }
+    if let Some(holders) = case.holders {
+        return Err(format!("It is not a semaphore, so it cannot admit {holders} at once."));
+    }
     if case.calls_service() && !is_atomic(row) {
         return Err(
             "Requests would make the external call one at a time, or would repeat it.".to_owned()

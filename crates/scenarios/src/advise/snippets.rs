@@ -177,3 +177,28 @@ mutex = threading.Lock()  # create it once, at startup
 with mutex:
     work()",
 );
+
+/// `{holders}` stands for the number of permits, and `{ttl}` for the TTL in milliseconds.
+pub const REDIS_SEMAPHORE: Snippet = (
+    "lua",
+    "\
+-- Run with EVAL and a random token. Returns 0 if no permit is free.
+local key, token, permits, ttl_ms = KEYS[1], ARGV[1], {holders}, {ttl}
+local time = redis.call('TIME')
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+redis.call('ZREMRANGEBYSCORE', key, '-inf', now)
+if redis.call('ZSCORE', key, token) then return 1 end  -- a retry
+if redis.call('ZCARD', key) >= permits then return 0 end
+redis.call('ZADD', key, now + ttl_ms, token)
+redis.call('PEXPIRE', key, math.max(ttl_ms, redis.call('PTTL', key)))
+return 1  -- After the call, release the permit: ZREM key token",
+);
+
+/// `{holders}` stands for the number of permits.
+pub const LOCAL_SEMAPHORE: Snippet = (
+    "python",
+    "\
+permits = threading.BoundedSemaphore({holders})  # create it once, at startup
+with permits:
+    call()",
+);

@@ -12,6 +12,7 @@ pub enum Figure {
     Work,
     Worst,
     Buyers,
+    Holders,
 }
 
 impl Figure {
@@ -20,14 +21,16 @@ impl Figure {
             Self::Work => "work",
             Self::Worst => "worst",
             Self::Buyers => "buyers",
+            Self::Holders => "holders",
         }
     }
 
     pub fn question(self) -> &'static str {
         match self {
             Self::Work => "How long does that work take?",
-            Self::Worst => "How long does the slowest run of the job take?",
+            Self::Worst => "How long does the slowest run take?",
             Self::Buyers => "How many concurrent requests does one product get?",
+            Self::Holders => "How many may run at once?",
         }
     }
 
@@ -36,6 +39,7 @@ impl Figure {
             Self::Work => flag_value(case.work),
             Self::Worst => flag_value(case.worst),
             Self::Buyers => case.buyers.to_string(),
+            Self::Holders => case.holders.unwrap_or(1).to_string(),
         }
     }
 }
@@ -46,6 +50,7 @@ pub struct Workload {
     pub work: Option<Duration>,
     pub worst: Option<Duration>,
     pub buyers: Option<u32>,
+    pub holders: Option<u32>,
 }
 
 impl Workload {
@@ -54,6 +59,7 @@ impl Workload {
             Figure::Work => self.work.is_some(),
             Figure::Worst => self.worst.is_some(),
             Figure::Buyers => self.buyers.is_some(),
+            Figure::Holders => self.holders.is_some(),
         }
     }
 
@@ -64,11 +70,8 @@ impl Workload {
         match figure {
             Figure::Work => new.work = Some(parse_flag(text)?),
             Figure::Worst => new.worst = Some(parse_flag(text)?),
-            Figure::Buyers => {
-                let buyers = text.parse().ok().filter(|it| (1..=WANTING_MAX).contains(it));
-                let valid = || format!("expected a whole number from 1 to {WANTING_MAX}");
-                new.buyers = Some(buyers.ok_or_else(valid)?);
-            }
+            Figure::Buyers => new.buyers = Some(parse_count(text, 1)?),
+            Figure::Holders => new.holders = Some(parse_count(text, 2)?),
         }
         new.validate()?;
         *self = new;
@@ -96,7 +99,13 @@ impl Workload {
         case.work = self.work.unwrap_or(typical.min(self.worst.unwrap_or(typical)));
         case.worst = self.worst.unwrap_or(case.work * 10);
         case.buyers = self.buyers.unwrap_or(case.buyers);
+        case.holders = self.holders.or(case.holders);
     }
+}
+
+fn parse_count(text: &str, min: u32) -> Result<u32, String> {
+    let count = text.parse().ok().filter(|it| (min..=WANTING_MAX).contains(it));
+    count.ok_or_else(|| format!("expected a whole number from {min} to {WANTING_MAX}"))
 }
 
 /// How long the last request waits if all requests do their work one at a time.

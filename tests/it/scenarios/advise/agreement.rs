@@ -18,7 +18,7 @@ fn plain(text: &str) -> String {
 async fn page_and_command_agree_on_every_case() {
     let server = Server::start(&[]);
     let decisions = cases::all();
-    assert!(decisions.len() >= 22, "{} cases", decisions.len());
+    assert!(decisions.len() >= 24, "{} cases", decisions.len());
     for decision in decisions {
         let advice = &decision.advice;
         let path = cases::path(&decision);

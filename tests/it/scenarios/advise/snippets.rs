@@ -7,6 +7,7 @@ use super::{
     sql_script::{Database, section, statements},
 };
 use crate::support::redis_server::Redis;
+use locklab_scenarios::decision::Decision;
 
 const TABLES: &str = "CREATE TABLE item (id VARCHAR(9) PRIMARY KEY, stock INT, fence INT);\n\
                       INSERT INTO item VALUES ('i', 0, 0);\n\
@@ -57,7 +58,8 @@ async fn sql_admits_one_of_several_clients() {
 #[tokio::test]
 async fn redis_code_sells_one_unit() {
     let redis = Redis::start().await;
-    for advice in cases::all().into_iter().map(|decision| decision.advice) {
+    let decisions = cases::all().into_iter().filter(|decision| decision.holders().is_none());
+    for advice in decisions.map(|decision| decision.advice) {
         redis.send::<()>(&["DEL", "orders", "outbox"]).await;
         redis.send::<()>(&["SET", "stock:p", "1"]).await;
         match advice.language {
@@ -83,4 +85,25 @@ async fn redis_code_sells_one_unit() {
         }
         assert_eq!(redis.send::<i64>(&["GET", "stock:p"]).await, 0, "{}", advice.code);
     }
+}
+
+#[tokio::test]
+async fn semaphore_admits_its_number_of_holders() {
+    let redis = Redis::start().await;
+    let query = [("stock", "limit"), ("holders", "2"), ("worst", "10m")];
+    let query = query.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let code = Decision::from_query(&query).advice.code;
+    let acquire =
+        async |token: &str| redis.send::<i64>(&["EVAL", &code, "1", "holders", token]).await == 1;
+    assert!(acquire("a").await && acquire("b").await && !acquire("c").await);
+    assert!(acquire("b").await, "a retry keeps its permit");
+    assert!(redis.send::<i64>(&["PTTL", "holders"]).await > 600_000, "the TTL outlasts a call");
+
+    // The deadline of `a` passes, and its release comes late.
+    redis.send::<()>(&["ZADD", "holders", "1", "a"]).await;
+    assert!(acquire("c").await);
+    redis.send::<()>(&["ZREM", "holders", "a"]).await;
+    assert!(!acquire("d").await);
+    redis.send::<()>(&["ZREM", "holders", "b"]).await;
+    assert!(acquire("d").await);
 }

@@ -154,6 +154,9 @@ async fn numbers_reach_every_leaf() {
             terminal.answer(question.text, &format!("{}\r", index + 1)).await;
             terminal.shows(&format!("  {}\r\n\r\n", answer.label)).await;
         }
+        if decision.holders().is_some() {
+            terminal.answer("Answer [3]", "\r").await;
+        }
         let (_, screen) = terminal.finish().await;
         assert!(screen.contains(decision.advice.headline), "{screen}");
     }

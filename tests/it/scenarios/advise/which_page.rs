@@ -45,6 +45,11 @@ async fn advice_uses_the_given_figures() {
         ("between=payment", "Unknown answer between=payment. Using nothing."),
         ("between=undo&buyers=0", "Invalid value: expected a whole number from 1"),
         ("stock=job&duplicate=harmless&worst=10m", "Recommendation watchdog"),
+        ("stock=limit&holders=8", "locklab advise --holders 8 --processes many"),
+        ("stock=limit&holders=8&processes=one", "BoundedSemaphore(8)"),
+        ("stock=limit&holders=1", "Invalid value: expected a whole number from 2"),
+        ("stock=limit&worst=10s", "the TTL in the code is raised to 20s"),
+        ("stock=limit", "locklab check --holders 3 -- php worker.php"),
     ] {
         let page = page(&server, query).await;
         assert!(page.contains(expected), "{query}: {page}");

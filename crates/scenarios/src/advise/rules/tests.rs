@@ -14,8 +14,8 @@ fn case(change: Change, double_sale: DoubleSale) -> Case {
 }
 
 fn decide(case: &Case) -> Decision {
-    let Case { work, worst, buyers, .. } = *case;
-    let workload = Workload { work: Some(work), worst: Some(worst), buyers: Some(buyers) };
+    let Case { work, worst, buyers, holders, .. } = *case;
+    let workload = Workload { work: Some(work), worst: Some(worst), buyers: Some(buyers), holders };
     Decision::from_case(case.clone(), &workload)
 }
 
