@@ -3,7 +3,15 @@
 #[cfg(feature = "etcd")]
 mod etcd;
 #[cfg(feature = "redis")]
+mod holder_sets;
+#[cfg(feature = "redis")]
 mod redis;
+#[cfg(feature = "redis")]
+pub(crate) mod reentrant_lock;
+#[cfg(feature = "redis")]
+pub(crate) mod rw_lock;
+#[cfg(feature = "redis")]
+pub(crate) mod semaphore;
 #[cfg(any(feature = "mysql", feature = "postgres"))]
 mod sql;
 #[cfg(feature = "zookeeper")]
@@ -17,10 +25,10 @@ use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use crate::{
     error::BackendError,
     lease::{
-        Acquired, Lease,
+        Lease,
         manager::{LeaseOptions, LockManager},
         metrics::LeaseMetrics,
-        release,
+        release::{self, ReleaseQueue},
     },
     lock::Lock,
     name::{InvalidName, Name},
@@ -44,10 +52,32 @@ const DEFAULT_WAIT: Duration = Duration::from_secs(10);
 #[derive(Debug, Clone)]
 pub struct Locks {
     manager: LockManager,
+    releaser: Releaser,
+}
+
+/// The handle of a running release task.
+#[derive(Debug, Clone)]
+struct Releaser {
     /// Cancelled to shut down the release task.
     closing: CancellationToken,
     /// Tracks only the release task.
     releasing: TaskTracker,
+}
+
+impl Releaser {
+    fn spawn() -> (Self, ReleaseQueue) {
+        let (releases, task) = release::channel();
+        let closing = CancellationToken::new();
+        let releasing = TaskTracker::new();
+        releasing.spawn(task.run(closing.clone()));
+        (Self { closing, releasing }, releases)
+    }
+
+    async fn close(&self) {
+        self.closing.cancel();
+        self.releasing.close();
+        self.releasing.wait().await;
+    }
 }
 
 /// An error from acquiring a lock. A lock that is busy is not an error.
@@ -60,6 +90,20 @@ pub enum AcquireError {
     /// The backend failed. If it granted the lock anyway, the lock is released in the background.
     #[error(transparent)]
     Backend(#[from] BackendError),
+    /// A semaphore was given 0 permits. No request was sent.
+    #[error("a semaphore needs at least 1 permit")]
+    ZeroPermits,
+    /// The current holders of a semaphore use another number of permits. Nothing was acquired.
+    #[error(
+        "the semaphore is in use with a limit of {in_use}, not {requested}. Pass the same number \
+         of permits everywhere, or use another name"
+    )]
+    PermitsMismatch {
+        /// The number of permits that the caller passed.
+        requested: u32,
+        /// The number of permits that the holders passed.
+        in_use: u32,
+    },
 }
 
 impl Locks {
@@ -71,12 +115,9 @@ impl Locks {
     /// Outside of a tokio runtime, which runs the release task.
     #[must_use]
     pub fn new(lock: impl Lock + 'static, metrics: LeaseMetrics) -> Self {
-        let (releases, task) = release::channel();
-        let closing = CancellationToken::new();
-        let releasing = TaskTracker::new();
-        releasing.spawn(task.run(closing.clone()));
+        let (releaser, releases) = Releaser::spawn();
         let manager = LockManager::new(Arc::new(lock), releases, Arc::new(metrics));
-        Self { manager, closing, releasing }
+        Self { manager, releaser }
     }
 
     /// Acquires the named lock, waiting for up to 10 s. Returns `None` on timeout, usually because
@@ -111,10 +152,7 @@ impl Locks {
         ttl: Duration,
         wait: Duration,
     ) -> Result<Option<Lease>, AcquireError> {
-        let policy = RetryPolicy::Notify;
-        let retry_options =
-            RetryOptions { policy, wait, max_retries: u32::MAX, ..RetryOptions::default() };
-        self.acquire_with(name, ttl, &retry_options).await
+        acquire(&self.manager, name, ttl, &notified_within(wait)).await
     }
 
     /// Acquires the named lock if it is free. Returns `None` if it is held, or if another caller
@@ -130,23 +168,7 @@ impl Locks {
         name: &str,
         ttl: Duration,
     ) -> Result<Option<Lease>, AcquireError> {
-        let policy = RetryPolicy::None;
-        self.acquire_with(name, ttl, &RetryOptions { policy, ..RetryOptions::default() }).await
-    }
-
-    async fn acquire_with(
-        &self,
-        name: &str,
-        ttl: Duration,
-        retry_options: &RetryOptions,
-    ) -> Result<Option<Lease>, AcquireError> {
-        let name: Name = name.parse()?;
-        // Only Redlock limits renewals by `extensions`.
-        let options = LeaseOptions { extensions: u32::MAX, ..LeaseOptions::with_ttl(ttl) };
-        Ok(match self.manager.acquire(&name, &options, retry_options).await? {
-            Acquired::Lease(lease) => Some(*lease),
-            Acquired::Busy | Acquired::Late | Acquired::Outvoted { .. } => None,
-        })
+        acquire(&self.manager, name, ttl, &RetryOptions::default()).await
     }
 
     /// The underlying lock manager, for other retry policies, or to learn why an acquire failed.
@@ -164,10 +186,26 @@ impl Locks {
     /// # Cancellation
     /// Dropping the future only ends the wait.
     pub async fn close(&self) {
-        self.closing.cancel();
-        self.releasing.close();
-        self.releasing.wait().await;
+        self.releaser.close().await;
     }
+}
+
+/// Options that wait for release notifications, for up to `wait`.
+fn notified_within(wait: Duration) -> RetryOptions {
+    let policy = RetryPolicy::Notify;
+    RetryOptions { policy, wait, max_retries: u32::MAX, ..RetryOptions::default() }
+}
+
+async fn acquire(
+    manager: &LockManager,
+    name: &str,
+    ttl: Duration,
+    retry_options: &RetryOptions,
+) -> Result<Option<Lease>, AcquireError> {
+    let name: Name = name.parse()?;
+    // Only Redlock limits renewals by `extensions`.
+    let options = LeaseOptions { extensions: u32::MAX, ..LeaseOptions::with_ttl(ttl) };
+    Ok(manager.acquire(&name, &options, retry_options).await?.into_lease())
 }
 
 // Former names, kept for compatibility. Do not use them in new code.

@@ -379,6 +379,15 @@ pub enum Acquired {
     Late,
 }
 
+impl Acquired {
+    pub(crate) fn into_lease(self) -> Option<Lease> {
+        match self {
+            Self::Lease(lease) => Some(*lease),
+            Self::Busy | Self::Late | Self::Outvoted { .. } => None,
+        }
+    }
+}
+
 // Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
 pub use self::manager as keeper;

@@ -5,6 +5,7 @@
 //! ## API overview
 //!
 //! - [`Locks`] connects to a backend and acquires locks by name. Start here.
+//! - [`Semaphore`], [`RwLock`] and [`ReentrantLock`] allow several leases at once, on Redis.
 //! - [`Lease`] is a held lock. Releasing it returns a [`ReleaseOutcome`].
 //! - Connection options: [`RedisOptions`], [`RedlockOptions`], [`EtcdOptions`],
 //!   [`ZooKeeperOptions`] and [`SqlOptions`].
@@ -258,6 +259,9 @@ pub use self::clients::{
     redis::{InvalidUrl as InvalidRedisUrl, RedisOptions},
     redlock::{InvalidNodes, RedlockOptions},
 };
+#[cfg(feature = "redis")]
+#[doc(inline)]
+pub use self::facade::{reentrant_lock::ReentrantLock, rw_lock::RwLock, semaphore::Semaphore};
 #[doc(inline)]
 pub use self::{
     error::BackendError,
@@ -268,6 +272,7 @@ pub use self::{
     },
     lock::ReleaseOutcome,
     name::{InvalidName, Name},
+    token::OwnerToken,
     wait::{RetryOptions, RetryPolicy},
 };
 

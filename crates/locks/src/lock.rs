@@ -15,6 +15,8 @@ pub mod constructors;
 pub mod etcd;
 #[cfg(feature = "redis")]
 pub mod fenced;
+#[cfg(feature = "redis")]
+pub mod holder_set;
 pub mod holders;
 #[cfg(feature = "redis")]
 #[doc(hidden)]

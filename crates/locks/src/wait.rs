@@ -130,6 +130,11 @@ impl RetryOptions {
 /// Release notifications, which spare waiters from polling. By default, a lock has none.
 #[async_trait]
 pub trait Waitable: Send + Sync {
+    /// Whether the lock can have several holders. A waiter that acquires it then wakes the next.
+    fn is_shared(&self) -> bool {
+        false
+    }
+
     /// Subscribes to the releases of a lock. Every later release wakes a subscriber. `None`: the
     /// lock has no notifications, so the caller must poll.
     ///

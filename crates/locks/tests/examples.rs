@@ -1,4 +1,4 @@
-//! End-to-end tests of the examples, each as two processes on a dedicated Redis.
+//! End-to-end tests of the examples, each on a dedicated Redis.
 
 #![expect(clippy::expect_used, clippy::panic, clippy::unwrap_used, reason = "these are tests")]
 
@@ -172,4 +172,16 @@ async fn leader_changes_on_crash_lease_loss_or_resignation() {
     let writes: Vec<u64> = redis.send(&["LRANGE", "leader:acts", "0", "-1"]).await;
     assert!(writes.is_sorted(), "no stale leader wrote after a newer one: {writes:?}");
     assert_eq!((writes.first(), writes.contains(&next)), (Some(&token), true));
+}
+
+/// The API documentation includes these examples.
+#[tokio::test]
+async fn documentation_examples_run_to_completion() {
+    let redis = Redis::start().await;
+    for name in ["semaphore", "rw_lock", "reentrant_lock"] {
+        let mut example = Example::start(name, &[&redis.url]);
+        let status = time::timeout(TEST_TIMEOUT, example.process.wait()).await;
+        assert!(status.unwrap().unwrap().success(), "{name}");
+    }
+    assert_eq!(redis.send::<Vec<String>>(&["KEYS", "*"]).await, ["fence:catalog"]);
 }

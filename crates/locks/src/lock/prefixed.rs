@@ -118,6 +118,10 @@ impl Lock for Prefixed {
 
 #[async_trait]
 impl Waitable for Prefixed {
+    fn is_shared(&self) -> bool {
+        self.lock.is_shared()
+    }
+
     async fn subscribe(&self, name: &Name) -> Result<Option<Subscription>, BackendError> {
         self.lock.subscribe(&self.name(name)).await
     }

@@ -63,8 +63,13 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
         release.as_mut().enable();
         outcome = RetryOutcome { result: attempt().await, retries: outcome.retries + 1 };
         // Whether this attempt won or lost, the current holder's release wakes the next waiter.
-        // After an error, the lock may be free, so the wake-up is passed on.
-        let was_woken = mem::replace(&mut wakeup.is_unused, outcome.result.is_err());
+        // After an error, or a grant of a shared lock, there may be room for that waiter already,
+        // so the wake-up is passed on.
+        let may_have_room = match &outcome.result {
+            Ok(granted) => granted.is_some() && lock.is_shared(),
+            Err(_) => true,
+        };
+        let was_woken = mem::replace(&mut wakeup.is_unused, may_have_room);
         if was_seen_free && matches!(outcome.result, Ok(Some(_))) {
             // The previous lease ended without a notification, and this one may too.
             subscription.watch().note(Duration::ZERO);
