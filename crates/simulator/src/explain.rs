@@ -107,7 +107,7 @@ fn buyers(plan: &Plan, report: &Seen) -> impl Iterator<Item = (u64, String)> {
     })
 }
 
-fn describe(event: Event) -> String {
+pub(crate) fn describe(event: Event) -> String {
     match event {
         Event::Cut(process, server, length_ms) => {
             let process = process + 1;

@@ -11,6 +11,8 @@ use std::{
     mem,
 };
 
+use locklab_locks::random::RandomSource;
+
 use self::{
     data::Data,
     resp::{OK, Reply},
@@ -120,6 +122,12 @@ impl Server {
         let mut server = Self { ahead_ms, drift_per_mille, ..Self::default() };
         server.store.run_id = format!("{number:08x}{:032}", 0);
         server
+    }
+
+    /// A new server whose clock has a random offset, and drifts by up to 5 ms per second.
+    pub(crate) fn drifting(number: usize, source: &RandomSource) -> Self {
+        let draw = || i64::from(source.draw::<u16>());
+        Self::new(number, draw(), draw() % 11 - 5)
     }
 
     /// Advances the clock to this simulation time.

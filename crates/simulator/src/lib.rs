@@ -8,19 +8,20 @@ pub mod cases;
 pub mod explain;
 pub mod fake_redis;
 mod faulty_lock;
+pub mod holder_set;
 pub mod network;
 pub mod process;
 pub mod schedule;
 pub mod simulation;
 
-use std::{collections::BTreeSet, error::Error, thread};
+use std::{collections::BTreeSet, error::Error, fmt::Display, thread};
 
 use parking_lot::Mutex;
 
 pub use self::faulty_lock::LockBug;
 use self::{
     schedule::Case,
-    simulation::{Mistake, play},
+    simulation::{Mistake, Seen, play},
 };
 
 /// The result of a search over many seeds.
@@ -72,14 +73,21 @@ pub fn search(
     seeds: u64,
     mutation: Option<Mistake>,
 ) -> Result<Search, Box<dyn Error>> {
+    search_seeds(case, seeds, |seed| play(case, &case.plan(seed), seed, mutation, false))
+}
+
+fn search_seeds(
+    case: &(dyn Display + Sync),
+    seeds: u64,
+    play: impl Fn(u64) -> Result<Seen, Box<dyn Error>> + Sync,
+) -> Result<Search, Box<dyn Error>> {
     let seeds = Mutex::new(0..seeds);
     let search = Mutex::new(Search::default());
     // Every seed that is taken is run, so the first failure is the same on any number of threads.
     let next = || search.lock().found.is_none().then(|| seeds.lock().next()).flatten();
     let work = || {
         while let Some(seed) = next() {
-            let report = play(case, &case.plan(seed), seed, mutation, false);
-            let report = report.map_err(|error| format!("{case}, seed {seed}: {error}"))?;
+            let report = play(seed).map_err(|error| format!("{case}, seed {seed}: {error}"))?;
             let mut search = search.lock();
             search.met.add(report.met);
             if !report.findings.is_empty() {

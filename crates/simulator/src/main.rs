@@ -2,13 +2,19 @@
 
 use std::{borrow::Cow, collections::BTreeSet, error::Error, io::Write, process::ExitCode};
 
-use clap::{Parser, builder::PossibleValuesParser, builder::TypedValueParser};
+use clap::{
+    CommandFactory, Parser,
+    builder::{PossibleValuesParser, TypedValueParser},
+    error::ErrorKind,
+};
 use locklab_shop::{number, strategy::StrategyId};
 use locklab_simulator::{
     Met, cases, explain,
+    holder_set::{self, Primitive, PrimitiveCase},
     schedule::{Case, FaultKind},
     search,
 };
+use strum::VariantArray;
 
 /// Tests the locks in a simulated network, where a seed determines timing and faults.
 #[derive(Parser)]
@@ -16,10 +22,13 @@ struct Arguments {
     /// Locking strategy to test. By default, the simulator checks that every strategy tolerates the
     /// faults it is designed for. The default run also tests the faults that are known to break
     /// each strategy
-    #[arg(value_parser = simulated())]
+    #[arg(value_parser = simulated(), group = "subject")]
     strategy: Option<StrategyId>,
+    /// Test a primitive instead of a strategy. The default run includes all three
+    #[arg(long, group = "subject", conflicts_with_all = ["processes", "hasty", "without"])]
+    primitive: Option<Primitive>,
     /// Faults to inject
-    #[arg(long, value_delimiter = ',', requires = "strategy")]
+    #[arg(long, value_delimiter = ',', requires = "subject")]
     with: Vec<FaultKind>,
     /// Number of processes
     #[arg(long, default_value_t = 2, requires = "strategy",
@@ -29,7 +38,7 @@ struct Arguments {
     #[arg(long, requires = "strategy")]
     hasty: bool,
     /// Replay this seed and print its trace
-    #[arg(long, conflicts_with = "seeds", requires = "strategy",
+    #[arg(long, conflicts_with = "seeds", requires = "subject",
           value_parser = number::at_least::<u64>(0))]
     seed: Option<u64>,
     /// Steps to skip when replaying a seed. Copy the step numbers from the replay command in a
@@ -48,9 +57,33 @@ fn simulated() -> impl TypedValueParser<Value = StrategyId> {
     PossibleValuesParser::new(names.collect::<BTreeSet<_>>()).try_map(|name| name.parse())
 }
 
-fn main() -> Result<ExitCode, Box<dyn Error>> {
-    let Arguments { strategy, with, processes, hasty, seed, without, seeds } = Arguments::parse();
+/// Searches for a violation of a primitive, and prints the result.
+fn fails(case: &PrimitiveCase<'_>, seeds: u64) -> Result<bool, Box<dyn Error>> {
     let mut out = std::io::stdout();
+    let found = case.search(seeds)?.found;
+    match found {
+        Some(seed) => writeln!(out, "{}", case.explain(seed)?)?,
+        None => writeln!(out, "PASS: {case}, no violation in {seeds} seeds")?,
+    }
+    Ok(found.is_some())
+}
+
+fn main() -> Result<ExitCode, Box<dyn Error>> {
+    let Arguments { strategy, primitive, with, processes, hasty, seed, without, seeds } =
+        Arguments::parse();
+    let mut out = std::io::stdout();
+    if let Some(primitive) = primitive {
+        if with.contains(&FaultKind::Resets) {
+            let message = "only a strategy has a product to reset. Remove `resets` from --with";
+            Arguments::command().error(ErrorKind::ArgumentConflict, message).exit();
+        }
+        let case = PrimitiveCase::new(primitive, &with);
+        if let Some(seed) = seed {
+            write!(out, "{}", case.explain(seed)?)?;
+            return Ok(ExitCode::SUCCESS);
+        }
+        return Ok(ExitCode::from(u8::from(fails(&case, seeds)?)));
+    }
     let faults = Cow::Owned(with);
     let processes = processes.try_into()?;
     let selected =
@@ -86,6 +119,11 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
         match search.found {
             Some(seed) => writeln!(out, "{}", explain(case, seed, None)?)?,
             None => writeln!(out, "PASS: {case}, no violation in {seeds} seeds")?,
+        }
+    }
+    for &primitive in Primitive::VARIANTS.iter().filter(|_| selected.is_none()) {
+        for faults in [holder_set::TOLERATED, holder_set::HARMLESS] {
+            has_failed |= fails(&PrimitiveCase::new(primitive, faults), seeds)?;
         }
     }
     let Met { expired, lost, split } = coverage;

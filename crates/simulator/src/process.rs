@@ -131,13 +131,20 @@ impl Process {
     }
 }
 
-/// The clients of a process. Only the stock's client is simulated for every strategy.
-async fn clients(network: &Network, number: usize) -> Result<Backends, Box<dyn Error>> {
+/// A process's client of the first server.
+pub(crate) async fn redis_client(
+    network: &Network,
+    number: usize,
+) -> Result<RedisClient, Box<dyn Error>> {
     let options = RedisOptions { timeout: COMMAND_TIMEOUT, ..RedisOptions::new(URL) };
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
-    let redis = RedisClient::connect_through(network.way(number, 0), &options, metrics).await?;
+    Ok(RedisClient::connect_through(network.way(number, 0), &options, metrics).await?)
+}
+
+/// The clients of a process. Only the stock's client is simulated for every strategy.
+async fn clients(network: &Network, number: usize) -> Result<Backends, Box<dyn Error>> {
     Ok(Backends {
-        redis: Arc::new(redis),
+        redis: Arc::new(redis_client(network, number).await?),
         private: Vec::new(),
         redlock: Err(ABSENT.to_owned()),
         etcd: Err(ABSENT.to_owned()),

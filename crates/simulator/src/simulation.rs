@@ -120,9 +120,7 @@ impl<'a> Simulation<'a> {
             Some(Mistake::Treated(bug)) => (None, Some(bug)),
             None => (None, None),
         };
-        let draw = || i64::from(source.draw::<u16>());
-        // Server clocks drift by up to 5 ms per second.
-        let servers = (0..plan.servers).map(|number| Server::new(number, draw(), draw() % 11 - 5));
+        let servers = (0..plan.servers).map(|number| Server::drifting(number, &source));
         let mut servers: Vec<Server> = servers.collect();
         servers.iter_mut().for_each(|server| server.slip = slip);
         let network = Network::new(servers, source.draw());
@@ -153,7 +151,8 @@ impl<'a> Simulation<'a> {
     async fn play(self, records: bool) -> Result<Seen, Box<dyn Error>> {
         let began = Instant::now();
         let buyers = join_all(self.plan.buyers.iter().map(|buyer| self.buy(buyer)));
-        let (results, ()) = tokio::join!(buyers, self.run_events(began));
+        let events = run_events(&self.network, self.plan, began, async || self.reset().await);
+        let (results, ()) = tokio::join!(buyers, events);
         self.network.heal();
         // Let packets in flight arrive, and the last lease expire.
         time::sleep(TTL + SETTLE_TIME).await;
@@ -218,56 +217,18 @@ impl<'a> Simulation<'a> {
         (receipt, Instant::now())
     }
 
-    /// Applies the plan's events on schedule.
-    async fn run_events(&self, began: Instant) {
-        let run_event = |&(at_ms, event): &(u64, Event)| async move {
-            let until = |ms| time::sleep_until(began + Duration::from_millis(ms));
-            let mut persisted = Default::default();
-            if let Event::Forget(server, Some(ago_ms)) = event {
-                until(at_ms.saturating_sub(ago_ms)).await;
-                persisted = self.network.with(server, |it| it.data().clone()).unwrap_or_default();
+    async fn reset(&self) {
+        // A reset clears the ledger, so check the sales so far first.
+        let tally = self.tally();
+        let found = tally.map(|tally| audit::judge(&tally, &[], 0).evidence);
+        self.earlier_findings.lock().extend(found.into_iter().flatten());
+        let shop = &self.processes[0].shop;
+        let strategy = Some(self.case.strategy);
+        for _ in 0..RESETS_MAX {
+            if shop.reset(&self.product, self.plan.units, strategy).await.is_ok() {
+                break;
             }
-            until(at_ms).await;
-            self.inject(event, persisted).await;
-        };
-        join_all(self.plan.events.iter().map(run_event)).await;
-    }
-
-    /// Applies an event. `persisted` is the data that survives a data loss.
-    async fn inject(&self, event: Event, persisted: Data) {
-        let network = &self.network;
-        match event {
-            Event::Cut(host, server, length_ms) => {
-                let until_ms = network.now_ms() + length_ms;
-                network.cut(Cut { host, server, until_ms });
-            }
-            Event::Lose(host, server, is_done) => network.lose(Break { host, server, is_done }),
-            Event::Step(server, by_ms) => {
-                network.with(server, |server| server.step(by_ms));
-            }
-            Event::Deafen(server) => network.hang_up(server, false),
-            Event::Restart(server) | Event::Forget(server, _) => {
-                network.hang_up(server, true);
-                let has_keys = matches!(event, Event::Restart(_));
-                network.with(server, |server| {
-                    let persisted = if has_keys { server.data().clone() } else { persisted };
-                    server.restart(persisted);
-                });
-            }
-            Event::Reset => {
-                // A reset clears the ledger, so check the sales so far first.
-                let tally = self.tally();
-                let found = tally.map(|tally| audit::judge(&tally, &[], 0).evidence);
-                self.earlier_findings.lock().extend(found.into_iter().flatten());
-                let shop = &self.processes[0].shop;
-                let strategy = Some(self.case.strategy);
-                for _ in 0..RESETS_MAX {
-                    if shop.reset(&self.product, self.plan.units, strategy).await.is_ok() {
-                        break;
-                    }
-                    time::sleep(Duration::from_millis(100)).await;
-                }
-            }
+            time::sleep(Duration::from_millis(100)).await;
         }
     }
 
@@ -353,6 +314,51 @@ impl<'a> Simulation<'a> {
         let evidence = self.processes[0].shop.evidence(&self.product, Store::Redis).await?;
         let orders = self.plan.buyers.iter().map(|buyer| id(buyer).as_str().to_owned());
         Ok(evidence.map(|evidence| (evidence, orders.collect())))
+    }
+}
+
+/// Applies the plan's events on schedule.
+pub(crate) async fn run_events(
+    network: &Network,
+    plan: &Plan,
+    began: Instant,
+    reset: impl AsyncFn(),
+) {
+    let reset = &reset;
+    let run_event = |&(at_ms, event): &(u64, Event)| async move {
+        let until = |ms| time::sleep_until(began + Duration::from_millis(ms));
+        let mut persisted = Default::default();
+        if let Event::Forget(server, Some(ago_ms)) = event {
+            until(at_ms.saturating_sub(ago_ms)).await;
+            persisted = network.with(server, |it| it.data().clone()).unwrap_or_default();
+        }
+        until(at_ms).await;
+        inject(network, event, persisted, reset).await;
+    };
+    join_all(plan.events.iter().map(run_event)).await;
+}
+
+/// Applies an event. `persisted` is the data that survives a data loss.
+async fn inject(network: &Network, event: Event, persisted: Data, reset: &impl AsyncFn()) {
+    match event {
+        Event::Cut(host, server, length_ms) => {
+            let until_ms = network.now_ms() + length_ms;
+            network.cut(Cut { host, server, until_ms });
+        }
+        Event::Lose(host, server, is_done) => network.lose(Break { host, server, is_done }),
+        Event::Step(server, by_ms) => {
+            network.with(server, |server| server.step(by_ms));
+        }
+        Event::Deafen(server) => network.hang_up(server, false),
+        Event::Restart(server) | Event::Forget(server, _) => {
+            network.hang_up(server, true);
+            let has_keys = matches!(event, Event::Restart(_));
+            network.with(server, |server| {
+                let persisted = if has_keys { server.data().clone() } else { persisted };
+                server.restart(persisted);
+            });
+        }
+        Event::Reset => reset().await,
     }
 }
 
