@@ -1,11 +1,16 @@
 //! Semaphores, run-once guards, and locks that get a warning.
 
+use std::{env, time::Duration};
+
+use locklab_locks::{RedisOptions, Semaphore};
+
 use crate::support::{
     check_command::{
         LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, report,
         with_verdicts,
     },
     redis_server::Redis,
+    timeouts::BACKEND_TIMEOUT,
 };
 
 /// The exit code, the trials that failed, and the report as text.
@@ -30,6 +35,37 @@ async fn a_semaphore_passes_only_with_its_number_of_holders() {
     }
     let (code, _, report) = search("semaphore 3", &["--holders=4"]).await;
     assert!(code == 2 && report.contains("fewer than --holders"), "{report}");
+}
+
+/// Runs this test's own binary as the worker.
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_locklabs_own_semaphore() {
+    if env::var_os("IS_WORKER").is_some() {
+        return work_with_a_permit().await;
+    }
+    let (_, module) = module_path!().split_once("::").unwrap();
+    let binary = env::current_exe().unwrap().display().to_string();
+    let test = format!("{module}::exhaustive_locklabs_own_semaphore");
+    let worker = ["env", "IS_WORKER=1", &binary, "--ignored", "--exact", &test].map(str::to_owned);
+    let (code, result) =
+        report(&["--only", MISTAKES, SHORT_PATIENCE, "--holders=3"], &worker).await;
+    let passed = with_verdicts(&by_trial(&result), &["pass"]);
+    assert_eq!((code, passed.len()), (0, MISTAKES.split(',').count()), "{result:#}");
+    let (code, result) = report(&["--only=held", "--holders=2"], &worker).await;
+    assert_eq!(code, 1, "{result:#}");
+}
+
+async fn work_with_a_permit() {
+    let url = env::var("REDIS_URL").unwrap();
+    let options = RedisOptions { timeout: BACKEND_TIMEOUT, ..RedisOptions::new(url) };
+    let semaphore = Semaphore::connect(options).await.unwrap();
+    if let Ok(Some(permit)) = semaphore.try_acquire("stock", 3, Duration::from_secs(9)).await {
+        let locklab = env::var("LOCKLAB").unwrap();
+        reqwest::get(format!("{locklab}/read")).await.unwrap();
+        reqwest::get(format!("{locklab}/write")).await.unwrap();
+        let _ = permit.release().await;
+    }
 }
 
 #[tokio::test]

@@ -2,6 +2,7 @@
 
 mod cancellation;
 mod idle_connections;
+mod holder_set;
 mod injected_faults;
 mod interop;
 mod known_defects;

@@ -18,6 +18,7 @@ use crate::support::{
     backends::Backends,
     contract_checks,
     cpu_budget::{Share, reserve},
+    holder_set_contract::{Primitives, assert_blocks_and_wakes},
     locklab_server::{Reply, Server, until},
     redis_cluster::{EMBED, Nodes, correct_redis_strategies, lock, sold},
     timeouts::SHORT_REDIS_TIMEOUT,
@@ -245,4 +246,23 @@ async fn release_wakes_waiters_of_other_servers() {
         holder.resume().await.assert_outcome("sold");
         Reply::to(waiter).await.assert_outcome("sold");
     }
+}
+
+/// The keys of a name share a slot, and notifications cross nodes.
+#[tokio::test]
+#[ignore = "slow"]
+async fn semaphores_rw_locks_and_reentrant_locks_work_on_every_node() {
+    let server = Server::start(&EMBED);
+    let nodes = Nodes::without_failover(&server).await;
+    let ours = Primitives::connect(&server.redis).await;
+    let theirs = Primitives::connect(&server.redis).await;
+    let mut hosts = HashSet::new();
+    for name in ["a", "b", "c"] {
+        hosts.insert(nodes.locate(name).await.1);
+        let is_waiting = async |channel: &str| {
+            nodes.subscriber_count(&format!("{channel}:{{{name}}}")).await > 0
+        };
+        assert_blocks_and_wakes(&ours, &theirs, name, is_waiting).await;
+    }
+    assert_eq!(hosts.len(), nodes.primaries().await.len());
 }

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use locklab_locks::RetryPolicy;
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
@@ -12,6 +13,7 @@ use tempfile::TempDir;
 use crate::support::{
     binary::{command_with_wrapper, output, text},
     cpu_budget::{Share, reserve},
+    holder_set_contract::{LONG, Mode, Primitives, assert_blocks_and_wakes, release},
     locklab_server::{Server, until},
     proxy::Port,
     redis_cluster::single_node_cluster,
@@ -133,6 +135,51 @@ async fn new_primary_is_discovered() {
     until("the next primary sells", async || sells().await).await;
     // Locklab asks all Sentinels, and this one may know it later.
     until("it is another one", async || group.primary().await != second).await;
+}
+
+/// Replicated leases still block others on the new primary, and can be released there.
+#[tokio::test]
+#[ignore = "slow"]
+async fn semaphores_rw_locks_and_reentrant_locks_survive_a_failover() {
+    let (server, group, _folder) = SentinelGroup::start().await;
+    let ours = Primitives::connect(&server.redis).await;
+    let theirs = Primitives::connect(&server.redis).await;
+    let modes = [Mode::Permit, Mode::Read, Mode::Reentrant];
+    let mut leases = Vec::new();
+    for mode in modes {
+        leases.extend(ours.block(mode, "held").await);
+    }
+    let first = group.primary().await;
+    until("the replicas have the leases", async || {
+        let info: String = group.send(&first, &["INFO", "replication"]).await;
+        let written = info.lines().find_map(|it| it.strip_prefix("master_repl_offset:"));
+        info.matches(&format!("state=online,offset={},", written.unwrap())).count() == 2
+    })
+    .await;
+    until("a Sentinel replaces the primary", async || {
+        let fail_over = ["SENTINEL", "FAILOVER", "locklab"];
+        group.try_send::<()>(&group.sentinel, &fail_over).await.is_ok()
+    })
+    .await;
+    until("another server is the primary", async || group.primary().await != first).await;
+    let second = group.primary().await;
+    let (host, port) = second.split_once(':').unwrap();
+    group.send::<()>(&first, &["REPLICAOF", host, port]).await;
+    for mode in modes {
+        for client in [&ours, &theirs] {
+            let attempt = async || client.acquire(mode, "probe", LONG, RetryPolicy::None).await;
+            until("the client uses the new primary", async || attempt().await.is_ok()).await;
+        }
+        assert!(theirs.try_acquire(mode, "held").await.is_none(), "{mode:?}");
+    }
+    for lease in leases {
+        release(lease).await;
+    }
+    let is_waiting = async |channel: &str| {
+        let command = ["PUBSUB", "NUMSUB", &format!("{channel}:held")];
+        group.send::<(String, u64)>(&second, &command).await.1 > 0
+    };
+    assert_blocks_and_wakes(&ours, &theirs, "held", is_waiting).await;
 }
 
 /// While a replica does not follow the new primary, the Sentinel that leads the failover goes on

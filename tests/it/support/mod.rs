@@ -14,6 +14,7 @@ pub mod experiment_recipes;
 pub mod foreign_holder;
 pub mod frozen_clock;
 pub mod held_purchase;
+pub mod holder_set_contract;
 pub mod idempotent_purchase;
 pub mod in_process_lab;
 pub mod k6;
