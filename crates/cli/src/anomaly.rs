@@ -7,7 +7,7 @@ use super::output::OutputArgs;
 /// The anomalies to show, and the flags of the report.
 #[derive(Debug, Clone, Args)]
 pub struct AnomalyArgs {
-    /// Names of the SQL locking mistakes to demonstrate [default: all]
+    /// Names of the locking mistakes to demonstrate [default: all]
     #[arg(value_name = "NAME", value_enum, default_values_t = AnomalyName::value_variants(),
           hide_default_value = true)]
     pub names: Vec<AnomalyName>,
@@ -17,7 +17,7 @@ pub struct AnomalyArgs {
     pub report: OutputArgs,
 }
 
-/// A way in which locks of SQL databases fail.
+/// A known locking mistake.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum AnomalyName {
     /// A PostgreSQL client disconnects, but the connection pooler keeps its session open. The
@@ -35,4 +35,12 @@ pub enum AnomalyName {
     /// A PostgreSQL transaction takes its snapshot before it gets an advisory lock. The transaction
     /// therefore reads stale data while it holds the lock
     LateAdvisoryLock,
+    /// A semaphore on Redis is only a counter. A worker crashes, and its permit never returns
+    LeakedPermit,
+    /// A semaphore's permit expires during a slow call. The partner sees more calls than the limit
+    ExpiredPermit,
+    /// A read-write lock keeps admitting new readers, so a waiting writer never gets it
+    StarvedWriter,
+    /// Code that holds a lock acquires it again, and waits for itself
+    NestedAcquire,
 }

@@ -105,7 +105,7 @@ pub enum Scenario {
     Partition(PartitionArgs),
     /// Test leader election when leaders crash, pause or resign
     Leader(LeaderArgs),
-    /// Show PostgreSQL and MySQL locking mistakes, and their fixes
+    /// Show SQL and Redis locking mistakes, and their fixes
     Anomaly(AnomalyArgs),
     /// Run a chaos test that injects faults under load
     ///

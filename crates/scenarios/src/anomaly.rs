@@ -1,18 +1,23 @@
-//! `locklab anomaly`: reproduces known locking anomalies of SQL databases on a real server, each
+//! `locklab anomaly`: reproduces known locking anomalies on a real SQL database or Redis, each
 //! with a control that shows the correct usage.
 //!
-//! Each step waits until the database reports the expected lock wait, so runs are deterministic.
+//! Each step waits until the server reports the expected lock wait, so runs are deterministic.
 
 mod databases;
+mod expired_permit;
 mod late_advisory_lock;
+mod leaked_permit;
 mod lost_get_lock;
+mod nested_acquire;
+mod private_redis;
 mod purchase_checks;
 mod scratch_tables;
 mod skip_locked_miscount;
 mod stale_snapshot;
+mod starved_writer;
 mod stranded_advisory_lock;
 
-use self::{databases::Databases, scratch_tables::Ledger};
+use self::{databases::Databases, private_redis::PrivateRedis, scratch_tables::Ledger};
 use crate::{Progress, ScenarioError};
 use locklab_cli::{AnomalyArgs, AnomalyName, Config, EXIT_USAGE};
 use locklab_locks::clients::sql::Dialect;
@@ -46,26 +51,54 @@ async fn reproduce(
     databases: &Databases,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let dialect = match name {
+    match name {
         AnomalyName::StrandedAdvisoryLock => {
-            return stranded_advisory_lock::reproduce(databases, part).await;
+            stranded_advisory_lock::reproduce(databases, part).await
         }
-        AnomalyName::LostGetLock | AnomalyName::StaleSnapshot => Dialect::MySql,
-        AnomalyName::SkipLockedMiscount | AnomalyName::LateAdvisoryLock => Dialect::Postgres,
-    };
+        AnomalyName::LostGetLock => {
+            let run =
+                async |ledger: &Ledger| lost_get_lock::reproduce(databases, ledger, part).await;
+            with_ledger(databases, Dialect::MySql, run).await
+        }
+        AnomalyName::SkipLockedMiscount => {
+            let run = async |ledger: &Ledger| skip_locked_miscount::reproduce(ledger, part).await;
+            with_ledger(databases, Dialect::Postgres, run).await
+        }
+        AnomalyName::StaleSnapshot => {
+            let run = async |ledger: &Ledger| stale_snapshot::reproduce(ledger, part).await;
+            with_ledger(databases, Dialect::MySql, run).await
+        }
+        AnomalyName::LateAdvisoryLock => {
+            let run = async |ledger: &Ledger| late_advisory_lock::reproduce(ledger, part).await;
+            with_ledger(databases, Dialect::Postgres, run).await
+        }
+        AnomalyName::LeakedPermit => with_redis(databases, part, leaked_permit::reproduce).await,
+        AnomalyName::ExpiredPermit => with_redis(databases, part, expired_permit::reproduce).await,
+        AnomalyName::StarvedWriter => with_redis(databases, part, starved_writer::reproduce).await,
+        AnomalyName::NestedAcquire => with_redis(databases, part, nested_acquire::reproduce).await,
+    }
+}
+
+/// These anomalies leak permits on purpose, so they never use the configured Redis.
+async fn with_redis(
+    databases: &Databases,
+    part: &mut Part,
+    run: impl AsyncFnOnce(&PrivateRedis, &mut Part) -> Result<(), ScenarioError>,
+) -> Result<(), ScenarioError> {
+    let redis = PrivateRedis::start().await?;
+    let result = databases.config.stop.run_until_cancelled(Box::pin(run(&redis, part))).await;
+    databases.record(redis.stop().await);
+    result.unwrap_or(Ok(()))
+}
+
+async fn with_ledger(
+    databases: &Databases,
+    dialect: Dialect,
+    run: impl AsyncFnOnce(&Ledger) -> Result<(), ScenarioError>,
+) -> Result<(), ScenarioError> {
     let url = databases.url(dialect).await?;
     let ledger = Ledger::create(databases.connect(dialect, url).await?).await?;
-    let result = async {
-        match name {
-            AnomalyName::LostGetLock => lost_get_lock::reproduce(databases, &ledger, part).await,
-            AnomalyName::StaleSnapshot => stale_snapshot::reproduce(&ledger, part).await,
-            AnomalyName::SkipLockedMiscount => skip_locked_miscount::reproduce(&ledger, part).await,
-            AnomalyName::LateAdvisoryLock | AnomalyName::StrandedAdvisoryLock => {
-                late_advisory_lock::reproduce(&ledger, part).await
-            }
-        }
-    };
-    let result = databases.config.stop.run_until_cancelled(result).await;
+    let result = databases.config.stop.run_until_cancelled(Box::pin(run(&ledger))).await;
     // The tables are dropped even after an error or a signal, and the user is told if they are left
     // behind.
     let dropped = ledger.drop_tables().await;
@@ -89,5 +122,11 @@ fn title(name: AnomalyName) -> &'static str {
         AnomalyName::LateAdvisoryLock => {
             "late-advisory-lock: PostgreSQL takes the snapshot before it grants the lock"
         }
+        AnomalyName::LeakedPermit => {
+            "leaked-permit: a counter loses a permit when a worker crashes"
+        }
+        AnomalyName::ExpiredPermit => "expired-permit: a permit expires during a slow call",
+        AnomalyName::StarvedWriter => "starved-writer: overlapping readers keep a writer out",
+        AnomalyName::NestedAcquire => "nested-acquire: a lock holder waits for itself",
     }
 }

@@ -5,7 +5,7 @@ use std::io;
 use locklab_cli::EXIT_USAGE;
 use locklab_embedded::EmbeddedError;
 use locklab_lab::error::LabError;
-use locklab_locks::error::BackendError;
+use locklab_locks::{AcquireError, error::BackendError};
 use locklab_shop::shop::reset::ResetError;
 
 /// The exit code if a check has failed.
@@ -58,6 +58,15 @@ impl From<ResetError> for ScenarioError {
     fn from(error: ResetError) -> Self {
         let (ResetError::Store(error) | ResetError::Lock(error)) = error;
         Self::Backend(error)
+    }
+}
+
+impl From<AcquireError> for ScenarioError {
+    fn from(error: AcquireError) -> Self {
+        match error {
+            AcquireError::Backend(error) => Self::Backend(error),
+            error => Self::NotMeasured(error.to_string()),
+        }
     }
 }
 

@@ -1,5 +1,5 @@
-//! `locklab anomaly`: database locking anomalies reproduced on real servers, and their absence in
-//! Locklab's strategies.
+//! `locklab anomaly`: locking anomalies reproduced on real servers, and their absence in Locklab's
+//! strategies.
 
 use std::process::{Command, Stdio};
 
@@ -20,6 +20,8 @@ use crate::support::{
     proxy::Proxy,
     sql_servers::{MySql, Postgres},
 };
+
+const ON_REDIS: [&str; 4] = ["leaked-permit", "expired-permit", "starved-writer", "nested-acquire"];
 
 fn names() -> Vec<String> {
     let names = AnomalyName::value_variants().iter().filter_map(ValueEnum::to_possible_value);
@@ -42,7 +44,7 @@ fn answers<'a>(case: &'a Value, actor: &'a str, sql: &'a str) -> Vec<&'a Value> 
     sent.map(|step| &step["answer"]).collect()
 }
 
-/// Every anomaly oversells, by the ledger, or strands its lock; and none of its controls does.
+/// Every SQL anomaly oversells, by the ledger, or strands its lock; and none of its controls does.
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_anomaly_is_shown_beside_its_controls() {
@@ -56,7 +58,7 @@ async fn every_anomaly_is_shown_beside_its_controls() {
         assert!(controls >= 2, "{part:#}");
     }
     assert_eq!(parts.len(), names().len());
-    let (stranding, others) = parts.split_first().unwrap();
+    let (stranding, others) = parts[..parts.len() - ON_REDIS.len()].split_first().unwrap();
     let [stranded, directly, within] = list(stranding, "evidence") else { panic!("{stranding:#}") };
     assert_eq!(stranded["holders"][0][0], stranded["taken"]["session"]);
     assert_ne!(stranded["released"]["session"], stranded["taken"]["session"]);
@@ -73,6 +75,25 @@ async fn every_anomaly_is_shown_beside_its_controls() {
     let stale = &list(&others[2], "evidence")[0];
     assert_eq!(answers(stale, "second", "SELECT stock"), [1, 0, 1], "with FOR UPDATE in between");
     assert_eq!(answers(stale, "first", "INSERT"), answers(stale, "second", "INSERT"));
+}
+
+/// The first case of each is the mistake. They use an embedded Redis, even if another is specified.
+#[tokio::test]
+#[ignore = "slow"]
+async fn redis_anomalies_differ_from_their_controls() {
+    let closed_port = ["--redis-url", "redis://127.0.0.1:1"];
+    let (code, report) = anomaly(&[&ON_REDIS[..], &closed_port].concat()).await;
+    assert_eq!(code, 0, "{report:#}");
+    let values = |part: usize, field: &str| -> Vec<Value> {
+        list(&report["parts"][part], "evidence").iter().map(|case| case[field].clone()).collect()
+    };
+    assert_eq!(values(0, "usable"), [2, 3, 3]);
+    assert_eq!(values(1, "peak")[..2], [4, 3]);
+    assert!(values(1, "peak")[2].as_u64().unwrap() <= 3);
+    assert_eq!(values(2, "overtakers"), [100, 0, 0]);
+    assert_eq!(values(2, "wrote"), [false, true, true]);
+    assert_eq!(values(3, "nested"), [false, true]);
+    assert_eq!(list(&report, "servers").len(), 1, "{report:#}");
 }
 
 /// Servers that are named are used, and nothing is left in them.

@@ -87,12 +87,16 @@ impl Databases {
             let text = format!("{} is down: {reason}", client.name());
             return Err(ScenarioError::NotMeasured(text));
         }
-        let version = version::of_client(&client).await;
+        self.record(version::of_client(&client).await);
+        Ok(client)
+    }
+
+    /// Records the version of a server that was used.
+    pub fn record(&self, version: ServerVersion) {
         let mut versions = self.versions.lock();
         if !versions.contains(&version) {
             versions.push(version);
         }
-        Ok(client)
     }
 
     /// Stops the embedded databases, and returns the versions of all that were used.
