@@ -104,17 +104,7 @@ async fn run_store(
     let paid = sold.paid;
     let tally = Tally { initial: units, stock: left, sold: paid };
     part.did(store.name(), LockOutcome::of(&tally, left + paid == units, false));
-    let observed = format!("of {units} units, {paid} were paid for and {left} are in stock");
-    part.check("every unit is paid for or back in stock", observed, left + paid == units);
-    let charged = sold.count(OrderOutcome::Paid);
-    let observed = format!("{charged} buyers were charged, and {paid} got a unit");
-    part.check("every charged buyer gets either a unit or a refund", observed, charged == paid);
-    let missing = units - unexpiring.left - unexpiring.paid;
-    part.check(
-        "control: if reservations never expire, abandoned orders leak units",
-        format!("{missing} of {units} units are neither paid for nor in stock"),
-        missing > 0,
-    );
+    judge(part, units, &sold, &unexpiring);
     let outcomes = [
         OrderOutcome::Paid,
         OrderOutcome::Refused,
@@ -133,6 +123,43 @@ async fn run_store(
     part.table("Order outcomes", &columns, rows);
     part.evidence.push(json!({ "buyers": sold.buyers, "left": left, "paid": paid }));
     Ok(())
+}
+
+/// Reconciles the store's counts with the payments that the buyers saw.
+fn judge(part: &mut Part, units: i64, sold: &SaleResult, unexpiring: &SaleResult) {
+    let SaleResult { left, paid, .. } = *sold;
+    let observed = format!(
+        "of {}, {} paid for and {} in stock",
+        signed(units, "unit", "units"),
+        signed(paid, "was", "were"),
+        signed(left, "is", "are")
+    );
+    part.check("every unit is paid for or back in stock", observed, left + paid == units);
+    let refunded = sold.count(OrderOutcome::Refunded);
+    let charged = sold.count(OrderOutcome::Paid) + refunded;
+    part.check(
+        "every charged buyer gets either a unit or a refund",
+        format!(
+            "{} charged: {paid} got a unit, and {refunded} got a refund",
+            signed(charged, "buyer was", "buyers were")
+        ),
+        charged == paid + refunded,
+    );
+    let missing = units - unexpiring.left - unexpiring.paid;
+    part.check(
+        "control: if reservations never expire, abandoned orders leak units",
+        format!(
+            "of {}, {} neither paid for nor in stock",
+            signed(units, "unit", "units"),
+            signed(missing, "is", "are")
+        ),
+        missing > 0,
+    );
+}
+
+/// Like [`counted`], for a count that a broken store can make negative.
+fn signed(count: i64, one: &str, many: &str) -> String {
+    u64::try_from(count).map_or_else(|_| format!("{count} {many}"), |it| counted(it, one, many))
 }
 
 async fn open(
@@ -254,4 +281,36 @@ async fn buy(
         }
         BuyerBehavior::Pays | BuyerBehavior::PaysLate => OrderOutcome::Refunded,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use locklab_report::CheckResult;
+
+    /// The checks of a sale of 2 units, in which one buyer got a unit and two got refunds.
+    fn checks(left: i64, paid: i64) -> Vec<(String, CheckResult)> {
+        let late = (BuyerBehavior::PaysLate, OrderOutcome::Refunded);
+        let buyers = vec![(BuyerBehavior::Pays, OrderOutcome::Paid), late, late];
+        let unexpiring = SaleResult { left: 0, paid: 1, buyers: Vec::new() };
+        let mut part = Part::new("a store");
+        judge(&mut part, 2, &SaleResult { left, paid, buyers }, &unexpiring);
+        part.checks.into_iter().map(|check| (check.seen, check.met)).collect()
+    }
+
+    #[test]
+    fn refunded_buyers_count_as_charged() {
+        let expected = [
+            "of 2 units, 1 was paid for and 1 is in stock",
+            "3 buyers were charged: 1 got a unit, and 2 got a refund",
+            "of 2 units, 1 is neither paid for nor in stock",
+        ];
+        assert_eq!(checks(1, 1), expected.map(|seen| (seen.to_owned(), CheckResult::Yes)));
+    }
+
+    #[test]
+    fn charge_with_neither_or_both_fails() {
+        assert_eq!(checks(2, 0)[1].1, CheckResult::No, "neither a unit nor a refund");
+        assert_eq!(checks(0, 2)[1].1, CheckResult::No, "both a unit and a refund");
+    }
 }
