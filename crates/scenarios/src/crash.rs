@@ -2,6 +2,7 @@
 //! shows the effect on the next buyer.
 
 mod killed_holder;
+mod release_verdict;
 mod ttl_edge;
 
 use tokio::time::Duration;

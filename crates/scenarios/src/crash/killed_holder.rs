@@ -6,7 +6,10 @@ use nix::sys::signal::Signal;
 use serde_json::json;
 use tokio::time::Duration;
 
-use super::{ReleasedBy, SLACK, outcome};
+use super::{
+    ReleasedBy, SLACK, outcome,
+    release_verdict::{self, Attempt, Crash, Verdict},
+};
 use crate::{
     FinalState, Harness, ScenarioError, StallMonitor,
     harness::{
@@ -22,7 +25,6 @@ use locklab_report::{
 };
 use locklab_shop::{
     order::Order,
-    outcome::Outcome,
     strategy::{Family, StrategyId},
 };
 
@@ -124,46 +126,34 @@ impl Killed {
             outcome(at_once),
             outcome(next)
         );
-        let is_served = next.success;
-        let was_blocked = !before.success;
         let released_by = ReleasedBy::of(self.lock);
-        // The lease was granted after the holder had begun, so it lasts at least this long.
-        let expiry_ns = self.began_ns + ttl.as_nanos() as u64;
-        let early = || [before, at_once].into_iter().filter(|entry| entry.success);
-        let were_blocked = early().count() == 0;
-        let (claim, is_met) = match released_by {
-            ReleasedBy::NotHeld => {
-                ("the killed process blocks no other buyer", before.success && at_once.success)
-            }
-            ReleasedBy::Connection => (
+        let claim = match released_by {
+            ReleasedBy::NotHeld => "the killed process blocks no other buyer",
+            ReleasedBy::Connection => {
                 "the lock is released as soon as the killed buyer's connection closes, before the \
-                 TTL expires",
-                was_blocked,
-            ),
+                 TTL expires"
+            }
             ReleasedBy::Session => {
-                ("the next buyer is served once the killed buyer's session expires", were_blocked)
+                "the next buyer is served once the killed buyer's session expires"
             }
-            ReleasedBy::Ttl => (
-                "the next buyer is served only after the killed buyer's lock expires",
-                were_blocked && self.acquired_ns >= expiry_ns,
-            ),
+            ReleasedBy::Ttl => {
+                "the next buyer is served only after the killed buyer's lock expires"
+            }
         };
-        let is_met = is_met && is_served;
-        let too_short = match released_by {
-            ReleasedBy::Connection if is_met && blocked_ms >= ttl.as_secs_f64() * 1e3 => {
-                "The TTL may have expired before the connection closed"
-            }
-            ReleasedBy::Session | ReleasedBy::Ttl
-                if !were_blocked && early().all(|entry| entry.ended_ns > expiry_ns) =>
-            {
-                "The lock may have expired before the other buyers arrived"
-            }
-            _ if were_blocked && next.outcome == Outcome::Lost => {
-                "The next buyer's own lease expired"
-            }
-            _ => return part.check(claim, observed, is_met),
+        let crash = Crash {
+            began_ns: self.began_ns,
+            killed_ns: self.killed_ns,
+            ttl_ns: ttl.as_nanos() as u64,
+            before: attempt(before),
+            at_once: attempt(at_once),
+            next: attempt(next),
         };
-        schedule.check(part, claim, format!("{observed}. {too_short}. Raise --ttl"), false);
+        match release_verdict::decide(released_by, &crash) {
+            Verdict::TtlTooShort(reason) => {
+                schedule.check(part, claim, format!("{observed}. {reason}. Raise --ttl"), false);
+            }
+            verdict => part.check(claim, observed, verdict == Verdict::Met),
+        }
     }
 
     /// Checks that the units sold match the confirmed purchases.
@@ -228,4 +218,9 @@ impl Killed {
         timeline.letters.push(('K', "killed"));
         Some(Picture::Timeline(timeline))
     }
+}
+
+fn attempt(entry: &RunEntry) -> Attempt {
+    let granted_by_ns = entry.ended_ns.saturating_sub((entry.hold_ms * 1e6) as u64);
+    Attempt { outcome: entry.outcome, granted_by_ns }
 }
