@@ -38,6 +38,7 @@ impl Table {
 }
 
 /// Columns that do not fit are written below the others, again with the names of the rows.
+/// A row is left out of the groups of columns in which it is empty.
 impl Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let width = line_width(f);
@@ -48,7 +49,7 @@ impl Display for Table {
             table.set_content_arrangement(ContentArrangement::Dynamic);
             table.set_width((width - INDENT) as u16);
             table.set_header(columns.iter().map(|&column| clean(&self.columns[column])));
-            for row in &self.rows {
+            for row in self.rows.iter().filter(|row| !is_only_elsewhere(row, &columns)) {
                 let cell =
                     |&column: &usize| row.get(column).map_or_else(String::new, |it| clean(it));
                 table.add_row(columns.iter().map(cell));
@@ -101,6 +102,12 @@ impl Table {
     }
 }
 
+/// Whether a row has values, but none in this group of columns. Column 0 is its name.
+fn is_only_elsewhere(row: &[String], group: &[usize]) -> bool {
+    let mut filled = (1..row.len()).filter(|&column| !row[column].is_empty()).peekable();
+    filled.peek().is_some() && !filled.any(|column| group.contains(&column))
+}
+
 /// Replaces control characters, which could move the cursor of a terminal.
 fn clean(text: &str) -> String {
     text.replace(char::is_control, " ")
@@ -141,6 +148,20 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn rows_are_not_repeated_without_values() {
+        let mut table = table(12, "a-long-column-", "");
+        for (row, name) in table.rows.iter_mut().zip(["sparse", "blank", "full"]) {
+            row[0] = name.to_owned();
+        }
+        table.rows[0][11] = "7.5".to_owned();
+        table.rows[2][1..].fill("1".to_owned());
+        let text = table.to_string();
+        assert!(text.matches("full").count() > 1, "{text}");
+        assert_eq!(text.matches("sparse").count(), 1, "{text}");
+        assert!(text.contains("7.5") && text.contains("blank"), "{text}");
     }
 
     #[test]
