@@ -37,7 +37,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         let mut part = Part::new(title(lock, &load));
         if harness.allows(lock, &mut part, checks::guarantee(lock, &load, &policies).claim()) {
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
-            if let Err(error) = warm_up(&harness, lock, &load).await {
+            if let Some(Err(error)) = harness.until_stopped(warm_up(&harness, lock, &load)).await {
                 part.unknown("the warm-up completes", error);
             }
         }

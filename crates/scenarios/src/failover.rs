@@ -17,7 +17,10 @@ mod split_brain;
 
 use parking_lot::Mutex;
 
-use super::{Progress, ScenarioError, harness::part_runner::run_parts};
+use super::{
+    Progress, ScenarioError,
+    harness::{part_runner::run_parts, teardown},
+};
 use locklab_cli::{Config, FailoverArgs, FailoverPart};
 use locklab_embedded::Embedded;
 use locklab_report::{Part, Report};
@@ -42,7 +45,7 @@ pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, Scenari
     let context = Context { config, postgres: &postgres, servers: &servers };
     let run_one = async |name, part: &mut Part| run_part(&context, name, part).await;
     report.parts = run_parts(config, (&args.parts, args.runs), title, run_one).await?;
-    postgres.stop().await;
+    teardown::run(postgres.stop()).await;
     report.servers = servers.into_inner();
     Ok(report)
 }

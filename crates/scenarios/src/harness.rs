@@ -12,6 +12,7 @@ pub(crate) mod race;
 pub(crate) mod schedule;
 pub mod scratch_tables;
 pub(crate) mod stall;
+pub(crate) mod teardown;
 pub(crate) mod two_buyers;
 pub(crate) mod web_races;
 
@@ -133,7 +134,7 @@ impl Harness {
     /// Closes the lab and stops its embedded servers, unless the lab is shared.
     pub async fn close(self) {
         if let Some(lab) = Arc::into_inner(self.lab) {
-            lab.close().await;
+            teardown::run(lab.close()).await;
         }
     }
 }

@@ -18,7 +18,7 @@ use tempfile::TempDir;
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    binary::{command, command_of, command_with_sighup, run, text},
+    binary::{command, command_of, command_with_sighup, read, run, text},
     held_purchase::hold_at,
     locklab_server::{Server, until},
     process_tree::descendants,
@@ -104,6 +104,27 @@ async fn interrupt_at(scenario: &[&str], progress: &'static str) -> String {
     assert_eq!(output.status.code(), Some(130), "{report}");
     assert!(report.starts_with("Stopped early"), "{report}");
     report
+}
+
+/// Releasing the leases at a Redis that hangs takes longer than a scenario has after a signal.
+#[tokio::test]
+#[ignore = "slow"]
+async fn report_is_printed_before_a_slow_teardown() {
+    let interrupt = async |scenario: &str| {
+        let redis = Redis::start().await;
+        let mut command = command(&[scenario, "--lock=safe", "--processes=1", "--json"]);
+        command.args(["--delay=8s", "--ttl=60s", "--redis-url", &redis.url()]);
+        let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+        let is_held = async || !redis.send::<Vec<String>>(&["KEYS", "lock:*"]).await.is_empty();
+        until("a buyer has the lock", is_held).await;
+        redis.hang();
+        signal::kill(Pid::from_raw(child.id().try_into().unwrap()), Signal::SIGTERM).unwrap();
+        let ended = tokio::task::spawn_blocking(|| child.wait_with_output().unwrap());
+        let (code, report) = read(&ended.await.unwrap());
+        assert_eq!(code, 143, "{report:#}");
+        assert!(report["answer"].as_str().unwrap().starts_with("Stopped early"), "{report:#}");
+    };
+    tokio::join!(interrupt("compare"), interrupt("retry"), interrupt("oversell"));
 }
 
 /// What was found until a signal came is shown.

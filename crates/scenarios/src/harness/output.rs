@@ -12,7 +12,7 @@ use std::{
 use dialoguer::console::Term;
 use tempfile::NamedTempFile;
 
-use super::progress;
+use super::{progress, teardown};
 use crate::{
     ScenarioError, StallMonitor,
     error::{EXIT_NOT_AS_EXPECTED, EXIT_NOT_MEASURED},
@@ -41,6 +41,15 @@ pub async fn print_report_with(
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
     render: impl FnOnce(Report, usize) -> String,
     met: impl Fn(&Report) -> CheckResult,
+) -> Result<u8, ScenarioError> {
+    teardown::scope(&config.stop, run_and_print(config, output, scenario, render)).await
+}
+
+async fn run_and_print(
+    config: &Config,
+    output: &OutputArgs,
+    scenario: impl Future<Output = Result<Report, ScenarioError>>,
+    render: impl FnOnce(Report, usize) -> String,
 ) -> Result<u8, ScenarioError> {
     check(output)?;
     if output.quiet {
