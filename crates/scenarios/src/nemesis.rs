@@ -4,6 +4,7 @@
 //! Each product is on sale during one fault only, and is checked once the fault has healed and its
 //! purchases have ended. `nemesis/faults.rs` defines which guarantees hold during which fault.
 
+mod answer;
 mod checks;
 mod faults;
 mod http_buyer;
@@ -30,7 +31,7 @@ use self::{
     testbed::Testbed,
     workload::{StrategyProducts, Workload},
 };
-use crate::{Progress, STEP_TIMEOUT, ScenarioError, until};
+use crate::{Progress, STEP_TIMEOUT, ScenarioError, harness::teardown, until};
 use locklab_cli::{Config, FaultName, NemesisArgs, each_once};
 use locklab_report::{
     Part, Report, counted,
@@ -81,7 +82,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     let mut phases = Vec::new();
     let deadline = Instant::now() + args.duration;
     let mut result = Ok(());
-    until_all_sell(&workload).await;
+    config.stop.run_until_cancelled(until_all_sell(&workload)).await;
     let (faults, min) = injectable_faults(args, &testbed, &mut part);
     for scheduled in draw(args.seed, faults.clone(), TTL) {
         if Instant::now() >= deadline && phases.len() >= min {
@@ -117,16 +118,16 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     // shown.
     if result.is_ok() && !config.stop.is_cancelled() {
         progress.set_message("Waiting for in-flight purchases");
-        time::timeout(STEP_TIMEOUT, async { while buyers.join_next().await.is_some() {} })
-            .await
-            .ok();
         let settled = async {
+            time::timeout(STEP_TIMEOUT, async { while buyers.join_next().await.is_some() {} })
+                .await
+                .ok();
             renew(&workload, None).await?;
             settle(&workload, &mut records).await?;
             reaudit(&workload, &mut records).await
         };
-        result = settled.await;
-        testbed.close().await;
+        result = config.stop.run_until_cancelled(settled).await.unwrap_or(Ok(()));
+        teardown::run(testbed.close()).await;
     }
     if let Err(error) = result {
         part.unknown("the scenario runs to completion", error);
@@ -134,6 +135,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     let mut report = Report { seed: Some(args.seed), servers, ..Report::new("nemesis") };
     report::write_report(&mut part, &workload, &records, &phases, &faults);
     report.parts.push(part);
+    report.answer = Some(answer::answer(&report, &records, phases.len()));
     Ok(report)
 }
 

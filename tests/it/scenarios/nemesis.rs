@@ -41,6 +41,8 @@ async fn guarantees_hold_under_faults() {
     let mut nemesis = command(&["nemesis", "--json", "--for=1ms", "--seed=1", "--rate=60"]);
     nemesis.args(["--lock", &locks.join(","), "--fault=locklabs-kill,postgres-sessions"]);
     let report = expect_report(nemesis).await;
+    let answer = report["answer"].as_str().unwrap();
+    assert!(answer.starts_with("Every strategy kept its guarantee through 2 faults."), "{answer}");
     let part = &report["parts"][0];
     for lock in locks {
         let claim = format!("`{lock}` does not oversell while its guarantee applies");
@@ -57,10 +59,13 @@ async fn control_is_caught_while_replies_are_lost() {
     let _cpu = reserve(Share::Core).await;
     let flags =
         ["--for=1ms", "--seed=1", "--buyers=8", "--lock=none,atomic", "--fault=redis-replies"];
-    let (code, part) = nemesis(&flags).await;
+    let nemesis = command(&[&["nemesis", "--json"], &flags[..]].concat());
+    let (code, report) = read(&output(nemesis).await);
+    let part = &report["parts"][0];
+    assert!(report["answer"].as_str().unwrap().contains("`none` oversold as expected"), "{part:#}");
     // Whether a lost reply belonged to a sale is random, and may be reported as not measured.
     let is_coverage = |check: &Value| check["claim"].as_str().unwrap().starts_with("at least one");
-    let checks = list(&part, "checks");
+    let checks = list(part, "checks");
     let unmet: Vec<&Value> = checks.iter().filter(|check| check["met"] != "yes").collect();
     assert!(unmet.iter().all(|it| is_coverage(it) && it["met"] == "unknown"), "{unmet:#?}");
     assert_eq!(code, if unmet.is_empty() { 0 } else { 2 }, "{checks:#?}");

@@ -1,6 +1,6 @@
 //! Audits products whose purchases have ended, checks for leaked locks, and collects the findings.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
 use futures_util::future::join_all;
 use tokio::time::Duration;
@@ -23,6 +23,15 @@ const HELD_MAX: Duration = Duration::from_secs(4);
 /// The maximum number of findings kept per kind and strategy.
 const VIOLATIONS_MAX: usize = 1_000;
 
+/// Why a strategy's guarantee does not cover a product.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Exclusion {
+    LeaseExpired,
+    Fault(FaultName),
+    /// The strategy has no guarantee across instances.
+    Control,
+}
+
 /// The findings on one strategy.
 #[derive(Default)]
 pub struct Record {
@@ -35,6 +44,8 @@ pub struct Record {
     pub violations: Vec<(Violation, String)>,
     /// The number of products oversold while no guarantee applied.
     pub excused: u64,
+    /// Why no guarantee applied to those products.
+    pub exclusions: BTreeSet<Exclusion>,
     /// Leaked locks: without a holder, but impossible to acquire.
     pub stuck: Vec<String>,
     /// Why some products could not be audited, such as a timeout. Other products are unaffected,
@@ -135,12 +146,18 @@ impl Record {
         }
         // A response reported an expired lease, so the guarantee does not apply to this product.
         let is_void = count.outlived > 0 && (LEASE_BASED.contains(&row.expected) || may_stick(row));
-        let is_guaranteed = !is_control(row)
-            && !is_void
-            && effect.is_none_or(|effect| effect.preserves_guarantee(row));
+        let exclusion = if is_control(row) {
+            Some(Exclusion::Control)
+        } else if is_void {
+            Some(Exclusion::LeaseExpired)
+        } else {
+            let voids = |fault: &FaultName| !FaultEffect::of(*fault).preserves_guarantee(row);
+            batch.fault.filter(voids).map(Exclusion::Fault)
+        };
         for (violation, observed) in count.judge(audited.as_ref()) {
-            if violation == Violation::Oversell && !is_guaranteed {
+            if violation == Violation::Oversell && exclusion.is_some() {
                 self.excused += u64::from(is_first);
+                self.exclusions.extend(exclusion.filter(|_| is_first));
             } else if is_first || violation != Violation::InvalidResponse {
                 self.note(violation, format!("{}. {observed}", describe_batch(batch)));
             }

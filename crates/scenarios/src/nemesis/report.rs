@@ -268,7 +268,10 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
         iter::once("fault").chain(locks.iter().map(|lock| lock.name)).collect();
     let title = "Recovery time in seconds. It is the time from the end of a fault until the \
         affected strategy makes its next sale";
-    (!names.is_empty()).then(|| Table::new(title, &columns, rows.collect()))
+    // A fault may hit none of the selected strategies.
+    let rows: Vec<_> =
+        rows.filter(|row: &Vec<String>| row[1..].iter().any(|it| !it.is_empty())).collect();
+    (!rows.is_empty()).then(|| Table::new(title, &columns, rows))
 }
 
 /// A timeline of the faults, and of the sales of each strategy.

@@ -1,0 +1,89 @@
+//! The first lines of the report: the result, and why some oversells do not fail the run.
+
+use std::collections::BTreeMap;
+
+use super::checks::{Exclusion, Record};
+use locklab_report::{CheckResult, Report, counted};
+
+pub fn answer(report: &Report, records: &[Record], faults: usize) -> String {
+    let met = report.met();
+    let mut checks = report.parts.iter().flat_map(|part| &part.checks);
+    let mut answer = match checks.find(|check| check.met == met && met != CheckResult::Yes) {
+        Some(check) if met == CheckResult::No => {
+            format!("FAIL: the check \"{}\" failed.", check.claim)
+        }
+        Some(check) => format!("Inconclusive: the check \"{}\" was not measured.", check.claim),
+        None => format!(
+            "Every strategy kept its guarantee through {}.",
+            counted(faults as u64, "fault", "faults")
+        ),
+    };
+    let mut excused: BTreeMap<Exclusion, Vec<String>> = BTreeMap::new();
+    for record in records {
+        for exclusion in &record.exclusions {
+            excused.entry(*exclusion).or_default().push(format!("`{}`", record.lock.row().name));
+        }
+    }
+    for (exclusion, names) in excused {
+        let whose = if names.len() == 1 { "its" } else { "their" };
+        let excluded = format!("which {whose} guarantee excludes");
+        let reason = match exclusion {
+            Exclusion::LeaseExpired => format!("after a lease expired, {excluded}"),
+            Exclusion::Fault(fault) => format!("during the fault `{}`, {excluded}", fault.name()),
+            Exclusion::Control => "as expected without a distributed lock".to_owned(),
+        };
+        answer += &format!(" {} oversold {reason}.", names.join(", "));
+    }
+    answer
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use locklab_cli::FaultName;
+    use locklab_report::Part;
+    use locklab_shop::strategy::StrategyId;
+
+    fn report(is_met: Option<bool>) -> Report {
+        let mut part = Part::new("a run");
+        part.check("it recovers", "it did", true);
+        match is_met {
+            Some(is_met) => part.check("no lock is leaked", "seen", is_met),
+            None => part.unknown("no lock is leaked", "nothing was audited"),
+        }
+        Report { parts: vec![part], ..Report::new("nemesis") }
+    }
+
+    #[test]
+    fn passing_run_explains_its_oversells() {
+        let record = |lock, exclusions: &[Exclusion]| Record {
+            lock,
+            exclusions: exclusions.iter().copied().collect(),
+            ..Record::default()
+        };
+        let records = [
+            record(StrategyId::None, &[Exclusion::Control]),
+            record(
+                StrategyId::Safe,
+                &[Exclusion::LeaseExpired, Exclusion::Fault(FaultName::RedisKill)],
+            ),
+            record(StrategyId::Redlock, &[Exclusion::LeaseExpired]),
+            record(StrategyId::Atomic, &[]),
+        ];
+        assert_eq!(
+            answer(&report(Some(true)), &records, 3),
+            "Every strategy kept its guarantee through 3 faults. `safe`, `redlock` oversold after \
+             a lease expired, which their guarantee excludes. `safe` oversold during the fault \
+             `redis-kill`, which its guarantee excludes. `none` oversold as expected without a \
+             distributed lock."
+        );
+    }
+
+    #[test]
+    fn unmet_check_comes_first() {
+        let failed = answer(&report(Some(false)), &[], 3);
+        assert_eq!(failed, "FAIL: the check \"no lock is leaked\" failed.");
+        let unknown = answer(&report(None), &[], 3);
+        assert_eq!(unknown, "Inconclusive: the check \"no lock is leaked\" was not measured.");
+    }
+}
