@@ -117,12 +117,14 @@ install-examples:
 	@scripts/need /usr/share/php/Illuminate/Database php-illuminate-database
 	@php -m | grep -qx pdo_pgsql || scripts/need - php-pgsql
 	@php -m | grep -qx pdo_mysql || scripts/need - php-mysql
+	@scripts/oscar
 
 install-test-all: install-test install-kubernetes install-check
 	@scripts/k6
 	@scripts/need shellcheck shellcheck
 	@scripts/pypi ruff ruff==0.17.5
 	@scripts/pypi mypy mypy==2.4.1
+	@scripts/pypi django_stubs_ext django-stubs==5.2.9
 	@scripts/conda-forge oxlint oxlint=1.2.0 https://oxc.rs/docs/guide/usage/linter.html
 	@scripts/conda-forge cargo-deny cargo-deny=0.19.0 https://embarkstudios.github.io/cargo-deny/
 
