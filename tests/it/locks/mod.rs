@@ -1,8 +1,8 @@
 //! Behaviour that every lock shares: the contract, faults, cancellation, renewal and retries.
 
 mod cancellation;
-mod idle_connections;
 mod holder_set;
+mod idle_connections;
 mod injected_faults;
 mod interop;
 mod known_defects;
