@@ -42,7 +42,7 @@ pub async fn print_report_with(
     render: impl FnOnce(Report, usize) -> String,
     met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
-    teardown::scope(&config.stop, run_and_print(config, output, scenario, render)).await
+    teardown::scope(&config.stop, run_and_print(config, output, scenario, render, met)).await
 }
 
 async fn run_and_print(
@@ -50,6 +50,7 @@ async fn run_and_print(
     output: &OutputArgs,
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
     render: impl FnOnce(Report, usize) -> String,
+    met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
     check(output)?;
     if output.quiet {
