@@ -236,15 +236,15 @@ docs: install-backends install-browser install-check ## rerun the commands shown
 	$(DIST)
 	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it -- --include-ignored docs::
 
-bench: install-backends install-bench ## measure everything in docs/benchmarks.md; OLDER=path also compares another locklab binary
+bench: install-backends install-bench ## measure everything in docs/benchmarks.md and docs/overhead.md; OLDER=path also compares another locklab binary
 	$(BENCH_TOOLS)
 	@# A separate workspace, which reuses the build artifacts of this one.
 	$(if $(filter peers,$(PARTS)),$(BENCH_BUILD) --manifest-path benches/peers/Cargo.toml --target-dir target)
-	target/$(PROFILE)/scaling baseline docs/benchmarks.md
+	target/$(PROFILE)/scaling baseline docs/overhead.md
 	target/$(PROFILE)/scaling strategies docs/benchmarks.md
 	@# This also redraws the charts, and updates the README's figures.
 	PARTS='$(or $(PARTS),connections waits)' benches/purchases docs/benchmarks.md
-	target/$(PROFILE)/scaling soak docs/benchmarks.md
+	target/$(PROFILE)/scaling soak docs/overhead.md
 
 bench-locks: install-backends install-bench ## compare the cost of the distributed locks
 	$(BENCH_TOOLS)

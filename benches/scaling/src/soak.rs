@@ -311,7 +311,7 @@ mod tests {
     use super::*;
     use crate::page;
 
-    const PAGE: &str = include_str!("../../../docs/benchmarks.md");
+    const PAGE: &str = include_str!("../../../docs/overhead.md");
 
     /// A hundred samples around 50, of which some are a fifth higher, and what is added to each.
     fn has_grown(added: impl Fn(f64) -> f64) -> bool {

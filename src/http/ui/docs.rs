@@ -27,7 +27,7 @@ const QUERY_MAX: usize = 200;
 /// A page of the manual.
 struct ManualPage {
     name: &'static str,
-    /// Its description in the index.
+    /// Its description in the index. The search ranks these words like those of a heading.
     about: &'static str,
     text: &'static str,
     rendered: OnceLock<Document>,
@@ -61,39 +61,44 @@ macro_rules! topics {
 }
 
 topics! {
-    "Choose a lock" {
+    "Get started" {
+        "quick-start.md": "Start Locklab, and run your first race.",
+    }
+    "Solve your problem" {
         "choosing.md": "Decide whether you need a lock, and which lock to use.",
-        "strategies.md": "The protocol, guarantee and failure modes of each strategy.",
         "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
             fails.",
-        "run-once.md": "Run a job once, with an outbox and an idempotency key.",
+        "run-once.md": "Run a cron job or a Kubernetes CronJob exactly once.",
         "concurrency-limits.md": "At most N at once: semaphores, read-write locks and re-entrant \
             locks.",
-        "benchmarks.md": "Throughput, latency and recovery time.",
-    }
-    "Understand failures" {
-        "how-locks-fail.md": "Races, lease expiry, process pauses, deadlocks and Redlock.",
         "fencing.md": "Reject stale writes in your own data store.",
-        "failover.md": "How a failover loses locks and sales.",
+        "libraries.md": "The guarantee and the pitfalls of each language's lock libraries.",
     }
-    "Test" {
+    "Check your code" {
         "check.md": "Inject faults into your own Redis lock code, in any language.",
         "load-tests.md": "k6 scripts for Locklab and for your own endpoint."
             = include_str!("../../../load-tests/README.md"),
-        "experiments.md": "Reproduce each failure with one command.",
-        "simulation.md": "Inject random faults, and replay any run from its seed.",
     }
-    "Operate" {
-        "running.md": "Flags, multiple processes, containers, Kubernetes and limits.",
-        "servers.md": "Redis, PostgreSQL, MySQL, etcd and ZooKeeper.",
-        "watching.md": "The built-in pages and the Grafana dashboards.",
-        "alerts.md": "The cause and fix of each alert.",
+    "See locks fail" {
+        "how-locks-fail.md": "Races, lease expiry, process pauses, deadlocks and Redlock.",
+        "watching.md": "A demo for a class or a talk, with k6 and live charts.",
+        "failover.md": "How a failover loses locks and sales.",
+        "experiments.md": "Reproduce each failure with one command.",
     }
     "Reference" {
+        "strategies.md": "The protocol, guarantee and failure modes of each strategy.",
+        "benchmarks.md": "Throughput, latency and recovery time.",
         "http.md": "Routes, parameters and outcomes.",
-        "metrics.md": "Names, types and labels.",
-        "architecture.md": "Packages, request path and invariants.",
+        "running.md": "Flags, multiple processes, Docker, Kubernetes and limits.",
+        "servers.md": "Redis, PostgreSQL, MySQL, etcd and ZooKeeper.",
+        "metrics.md": "Prometheus metrics and Grafana dashboards.",
+        "alerts.md": "The cause and fix of each alert.",
         "glossary.md": "The terms used in this manual.",
+    }
+    "For contributors" {
+        "architecture.md": "Packages, request path and invariants.",
+        "simulation.md": "Inject random faults, and replay any run from its seed.",
+        "overhead.md": "What Locklab adds to a purchase, and whether it leaks.",
     }
 }
 
@@ -138,7 +143,12 @@ pub async fn contents(RawQuery(query): RawQuery) -> Page {
     if query.is_empty() {
         return layout("Documentation", None, query, &index());
     }
-    let results = search::results(query, pages().map(|page| (page.name, page.document())));
+    let searched = pages().map(|page| search::Source {
+        name: page.name,
+        about: page.about,
+        sections: &page.document().sections,
+    });
+    let results = search::results(query, &searched.collect::<Vec<_>>());
     let article = html! {
         h1 { "Search results" }
         @if cut.is_some() { p.seen { "The query was cut to " (QUERY_MAX) " characters." } }
@@ -188,8 +198,8 @@ fn index() -> Markup {
     html! {
         h1 { "Documentation" }
         p.lead {
-            "New to distributed locks? Start with "
-            a href="/docs/how-locks-fail.md" { "How locks fail" } ". Need a lock now? Read "
+            "New to Locklab? Begin with the "
+            a href="/docs/quick-start.md" { "Quick start" } ". Need a lock now? Read "
             a href="/docs/choosing.md" { "Choosing a lock" } "."
         }
         @for (topic, pages) in TOPICS {

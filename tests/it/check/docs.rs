@@ -1,4 +1,4 @@
-//! The table of libraries in `docs/check.md` is what `locklab check` finds. `make docs` writes it.
+//! The results in `docs/libraries.md` are what `locklab check` finds. `make docs` writes them.
 
 use std::{env, fs, process::Command};
 
@@ -8,8 +8,21 @@ use crate::support::{
 };
 
 const LIMITS: &str = "lost-reply,slow,blip,cut,pause,late-write,restart,failover";
-const HEAD: &str = "| library | version | mistakes | blocked after a crash | withstands |\n\
-                    |---|---|---|---|---|\n";
+/// How the rows of the checked libraries begin.
+const ROWS: [&str; 6] = [
+    "| PHP: Laravel",
+    "| PHP: [Symfony Lock]",
+    "| Python: [redis-py]",
+    "| Python: python-redis-lock",
+    "| Node: [node-redlock]",
+    "| Node: redis-semaphore",
+];
+
+/// A library's row in two parts: the written cells, and the last cell, which is generated.
+fn row<'a>(page: &'a str, beginning: &str) -> (&'a str, &'a str) {
+    let row = page.lines().find(|line| line.starts_with(beginning)).expect(beginning);
+    row.strip_suffix(" |").unwrap().rsplit_once(" | ").unwrap()
+}
 
 /// The installed version of a Debian, PyPI or npm package.
 fn version(registry: &str, package: &str) -> String {
@@ -25,20 +38,32 @@ fn version(registry: &str, package: &str) -> String {
     version.trim().trim_start_matches('v').split('+').next().unwrap().to_owned()
 }
 
-/// The cells of a library's row that follow its version.
+/// The text that follows a library's version in its last cell.
 async fn measure(worker: &[String], trials: &str) -> String {
     let results = results(trials, &[], worker).await;
-    let cell = |verdicts: &[&str], otherwise: &str| {
+    let list = |verdicts: &[&str]| {
         let matching = with_verdicts(&results, verdicts);
         let matching = trials.split(',').filter(|trial| matching.iter().any(|it| it == trial));
         let matching: Vec<String> = matching.map(|trial| format!("`{trial}`")).collect();
-        if matching.is_empty() { otherwise.to_owned() } else { matching.join(", ") }
+        (!matching.is_empty()).then(|| matching.join(", "))
     };
+    let mistakes = list(&["fail"]).map_or("no mistakes found".into(), |it| format!("fails {it}"));
     // Rounded up, because a TTL is read a moment after it was set.
     let blocked = results["crash"]["blocks_for_ms"].as_u64();
-    let blocked = blocked.map_or("forever".to_owned(), |ms| format!("{} s", ms.div_ceil(1_000)));
-    let withstands = cell(&["holds", "fenced", "recovers", "released"], "none of the faults");
-    format!("{} | {blocked} | {withstands} |", cell(&["fail"], "none found"))
+    let blocked = blocked.map_or("forever".into(), |ms| format!("for {} s", ms.div_ceil(1_000)));
+    let withstands = list(&["holds", "fenced", "recovers", "released"]);
+    let withstands = withstands.map(|it| format!(" Withstands {it}.")).unwrap_or_default();
+    format!("{mistakes}. A crash blocks {blocked}.{withstands}")
+}
+
+#[test]
+fn only_checked_libraries_have_results() {
+    let page = fs::read_to_string(format!("{ROOT}/docs/libraries.md")).unwrap();
+    for beginning in ROWS {
+        let (_, result) = row(&page, beginning);
+        assert!(result.starts_with(|it: char| it.is_ascii_digit()), "{beginning}: {result}");
+    }
+    assert_eq!(page.matches("A crash blocks").count(), ROWS.len());
 }
 
 #[tokio::test]
@@ -49,18 +74,14 @@ async fn exhaustive_the_table_of_libraries_is_current() {
         let command = [program, &format!("{ROOT}/tests/check/{file}")].map(str::to_owned);
         command.into_iter().chain(arguments.iter().map(|it| (*it).to_owned())).collect::<Vec<_>>()
     };
-    let libraries = [
-        ("Laravel", "debian", "php-illuminate-cache", worker("php", "laravel.php", &["2"])),
-        ("Symfony Lock", "debian", "php-symfony-lock", worker("php", "symfony.php", &[])),
-        ("redis-py", "pypi", "redis", example("python", &folder)),
-        (
-            "python-redis-lock",
-            "pypi",
-            "python-redis-lock",
-            worker(PYTHON, "redis_lock_worker.py", &[]),
-        ),
-        ("redlock (npm)", "npm", "redlock", worker("node", "redlock.cjs", &[])),
-        ("redis-semaphore", "npm", "redis-semaphore", worker("node", "redis-semaphore.cjs", &[])),
+    // In the order of `ROWS`.
+    let libraries: [_; ROWS.len()] = [
+        ("debian", "php-illuminate-cache", worker("php", "laravel.php", &["2"])),
+        ("debian", "php-symfony-lock", worker("php", "symfony.php", &[])),
+        ("pypi", "redis", example("python", &folder)),
+        ("pypi", "python-redis-lock", worker(PYTHON, "redis_lock_worker.py", &[])),
+        ("npm", "redlock", worker("node", "redlock.cjs", &[])),
+        ("npm", "redis-semaphore", worker("node", "redis-semaphore.cjs", &[])),
     ];
     let trials = format!("{MISTAKES},{LIMITS}");
     let mut measured = Vec::new();
@@ -68,20 +89,21 @@ async fn exhaustive_the_table_of_libraries_is_current() {
         measured.push(measure(worker, &trials).await);
     }
 
-    let path = format!("{ROOT}/docs/check.md");
+    let path = format!("{ROOT}/docs/libraries.md");
     let page = fs::read_to_string(&path).unwrap();
-    let (before, rest) = page.split_once(HEAD).unwrap();
-    let (table, after) = rest.split_once("\n\n").unwrap();
+    let rows = ROWS.map(|beginning| row(&page, beginning));
     if env::var_os("LOCKLAB_DOCS").is_some() {
-        let rows = libraries.iter().zip(&measured).map(|((name, registry, package, _), cells)| {
-            format!("| {name} | {} | {cells}\n", version(registry, package))
-        });
-        return fs::write(path, format!("{before}{HEAD}{}\n{after}", rows.collect::<String>()))
-            .unwrap();
+        let mut updated = page.clone();
+        for (((cells, old), (registry, package, _)), new) in
+            rows.iter().zip(&libraries).zip(&measured)
+        {
+            let new = format!("{cells} | {}: {new}", version(registry, package));
+            updated = updated.replace(&format!("{cells} | {old}"), &new);
+        }
+        return fs::write(path, updated).unwrap();
     }
     // Versions are not compared: they differ between releases of Debian.
-    let documented: Vec<&str> =
-        table.lines().filter_map(|row| row.splitn(3, " | ").nth(2)).collect();
+    let documented = rows.map(|(_, result)| result.split_once(": ").unwrap().1).to_vec();
     assert_eq!(documented, measured, "run `make docs`");
 }
 

@@ -101,6 +101,27 @@ async fn search_works_without_javascript() {
     assert!(search("%22%3E%3Cb%3E%ff").await.contains("value=\"&quot;&gt;&lt;b&gt;\u{fffd}\""));
 }
 
+/// Readers search for their problem, not for Locklab's terms.
+#[tokio::test]
+async fn search_finds_the_guide_to_a_problem() {
+    let server = Server::start(&[]);
+    for (query, guide) in [
+        ("cron", "run-once.md"),
+        ("kubernetes+cronjob", "run-once.md"),
+        ("semaphore", "concurrency-limits.md"),
+        ("double+click", "choosing.md"),
+        ("double-click", "choosing.md"),
+        ("quick+start", "quick-start.md"),
+        ("class+demo", "watching.md"),
+        ("redisson", "libraries.md"),
+    ] {
+        let page = html(&server, &format!("/docs/?q={query}")).await;
+        let found = between(&page, "<li><a href=\"../docs/", "#");
+        assert_eq!(found.first(), Some(&guide), "{query}: {found:?}");
+        assert!(page.contains("<mark>"), "{query}");
+    }
+}
+
 #[tokio::test]
 async fn a_long_query_is_cut() {
     let server = Server::start(&[]);

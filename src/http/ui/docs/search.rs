@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use maud::{Markup, html};
 
-use super::markdown::{Document, Section};
+use super::markdown::Section;
 use locklab_report::counted;
 
 /// Further words of a query are ignored, which bounds the cost of a search.
@@ -14,26 +14,34 @@ const RESULTS_MAX: usize = 20;
 const EXCERPT_WORDS: usize = 26;
 const LEAD_IN_WORDS: usize = 6;
 
+/// A page to search.
+pub struct Source<'a> {
+    /// Its file name.
+    pub name: &'a str,
+    /// Its description, which is searched as part of its first section.
+    pub about: &'a str,
+    pub sections: &'a [Section],
+}
+
 struct Hit<'a> {
     page: &'a str,
     title: &'a str,
+    /// The page's description, if this is its first section.
+    about: &'a str,
     section: &'a Section,
     score: usize,
 }
 
-/// Lists the sections that contain every word of the query, the best match first. `pages` are the
-/// documents with their file names.
-pub fn results<'a>(query: &str, pages: impl Iterator<Item = (&'a str, &'a Document)>) -> Markup {
+/// Lists the sections that contain every word of the query, the best match first.
+pub fn results(query: &str, pages: &[Source<'_>]) -> Markup {
     let query = query.to_lowercase();
     let terms: Vec<&str> = query.split_whitespace().take(TERMS_MAX).map(stem).collect();
-    let mut hits = Vec::new();
-    for (page, Document { sections, .. }) in pages {
-        let title = sections.first().map_or(page, |it| &it.heading);
-        hits.extend(sections.iter().filter_map(|section| {
-            Some(Hit { page, title, section, score: score(&terms, title, section)? })
-        }));
+    let hits = find(&terms, pages);
+    // Hyphens are kept at first, for names such as `late-release`.
+    let unhyphenated = query.replace('-', " ");
+    if hits.is_empty() && unhyphenated != query && !unhyphenated.trim().is_empty() {
+        return results(&unhyphenated, pages);
     }
-    hits.sort_by_key(|hit| Reverse(hit.score));
     html! {
         div.results {
             p.seen {
@@ -46,18 +54,31 @@ pub fn results<'a>(query: &str, pages: impl Iterator<Item = (&'a str, &'a Docume
                 }
             }
             ol {
-                @for Hit { page, title, section, .. } in hits.iter().take(RESULTS_MAX) {
+                @for Hit { page, title, about, section, .. } in hits.iter().take(RESULTS_MAX) {
                     li {
                         a href={ "/docs/" (page) "#" (section.anchor) } {
                             strong { (section.heading) }
                             @if section.heading != *title { " " small { (title) } }
-                            " " span { (excerpt(&section.text, &terms)) }
+                            " " span { (excerpt(&section.text, about, &terms)) }
                         }
                     }
                 }
             }
         }
     }
+}
+
+fn find<'a>(terms: &[&str], pages: &[Source<'a>]) -> Vec<Hit<'a>> {
+    let mut hits = Vec::new();
+    for &Source { name: page, about, sections } in pages {
+        let title = sections.first().map_or(page, |it| &it.heading);
+        hits.extend(sections.iter().enumerate().filter_map(|(index, section)| {
+            let about = if index == 0 { about } else { "" };
+            Some(Hit { page, title, about, section, score: score(terms, title, about, section)? })
+        }));
+    }
+    hits.sort_by_key(|hit| Reverse(hit.score));
+    hits
 }
 
 /// Removes punctuation and a plural `s`, so that "Tokens?" finds "token".
@@ -74,22 +95,26 @@ fn matches(text: &str, term: &str) -> usize {
     text.match_indices(term).filter(|(index, _)| !is_word || starts_word(*index)).count()
 }
 
-/// How well a section matches. `None` if a term is missing. A match in a heading counts most.
-fn score(terms: &[&str], title: &str, section: &Section) -> Option<usize> {
-    let [title, heading, text] = [title, &section.heading, &section.text].map(str::to_lowercase);
+/// How well a section matches. `None` if a term is missing. A match in a heading or in the page's
+/// description counts most.
+fn score(terms: &[&str], title: &str, about: &str, section: &Section) -> Option<usize> {
+    let [title, about, heading, text] =
+        [title, about, &section.heading, &section.text].map(str::to_lowercase);
     let term_score = |term: &&str| {
-        let in_headings =
-            10 * usize::from(heading.contains(term)) + 2 * usize::from(title.contains(term));
+        let is_topic = heading.contains(term) || matches(&about, term) > 0;
+        let in_headings = 10 * usize::from(is_topic) + 2 * usize::from(title.contains(term));
         Some(in_headings + matches(&text, term).min(5)).filter(|score| *score > 0)
     };
     let is_heading = heading.split_whitespace().map(stem).eq(terms.iter().copied());
     Some(terms.iter().map(term_score).sum::<Option<usize>>()? + 20 * usize::from(is_heading))
 }
 
-/// The words around the first match, with all matches marked.
-fn excerpt(text: &str, terms: &[&str]) -> Markup {
-    let words: Vec<&str> = text.split_whitespace().collect();
+/// The words around the first match, with all matches marked. They come from the page's
+/// description if only that matches.
+fn excerpt(text: &str, about: &str, terms: &[&str]) -> Markup {
     let is_match = |word: &&str| terms.iter().any(|term| matches(&word.to_lowercase(), term) > 0);
+    let text = [text, about].into_iter().find(is_match).unwrap_or(text);
+    let words: Vec<&str> = text.split_whitespace().collect();
     let start = words.iter().position(is_match).unwrap_or(0).saturating_sub(LEAD_IN_WORDS);
     html! {
         @if start > 0 { "… " }
