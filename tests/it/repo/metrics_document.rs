@@ -14,19 +14,22 @@ const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
 const HEAD: &str = "\
 # Metrics
 
-- Every series starts at 0, so `increase(…) > 0` catches even the first event. However, Prometheus
-  cannot see an increase before its first scrape.
-- A strategy without a configured backend exports only `locklab_strategy_available`, set to 0.
-- Label cardinality is bounded, because requests never create new time series. The table omits long
-  lists of label values.
-- The `lock` label is the strategy's name.
-- The `backend` label names a server or a database connection pool. The servers are `redis`, `etcd`,
-  `zookeeper`, and the Redlock nodes (`redlock-1` and so on). Sales use the `postgres` and `mysql`
-  pools. Locks use the `postgres-locks` and `mysql-locks` pools. Unconfigured backends export
-  nothing.
-- A lost update leaves the stock too high. `locklab_lost_updates_total` counts the excess units.
-- When several processes share a port, each series has a `server` label. `locklab_server_up` is 1 if
-  a process reported its metrics in time, and 0 otherwise.
+`/metrics` exports the series below. Its `# HELP` lines explain each in more detail. Every series starts at 0, so
+`increase(…) > 0` catches even the first event, and requests never create new series. Unconfigured backends export
+nothing.
+
+The `lock` label is the strategy's name, and `backend` is a server or a database connection pool. When several processes
+share a port, each series has a `server` label, and `locklab_server_up` shows whether that process reported in time.
+
+## Grafana dashboards
+
+`docker compose up --build --wait` starts Grafana on http://127.0.0.1:3000, with dashboards for strategies, backends and
+k6 runs. Without Docker, configure Prometheus as in `prometheus.yml`, and import `grafana/dashboards`. The dashboards
+and [alerts](alerts.md) need a 1 s scrape interval.
+
+![Panels of the overview dashboard](images/overview.png)
+
+## Series
 
 | metric | type | labels | meaning |
 |---|---|---|---|
@@ -68,7 +71,8 @@ fn row(definition: &Definition, labels: &Labels<'_>) -> String {
         Kind::Gauge => "gauge",
         Kind::Histogram(_) => "histogram",
     };
-    format!("| `{}` | {kind} | {} | {} |\n", definition.name, labels.join("; "), definition.help)
+    let summary = definition.help.split_inclusive(". ").next().unwrap().trim_end();
+    format!("| `{}` | {kind} | {} | {summary} |\n", definition.name, labels.join("; "))
 }
 
 #[tokio::test]
