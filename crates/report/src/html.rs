@@ -1,6 +1,7 @@
 //! Renders a report as a self-contained HTML page, without network requests, scripts or fonts.
 
 mod race;
+mod schedule;
 mod style;
 
 pub use self::style::STYLE;
@@ -11,6 +12,7 @@ use self::race::View;
 use super::{
     Check, CheckResult, Figure, Host, LockOutcome, Part, Picture, Report, Table, Timeline,
     headline::{Headline, quoted},
+    schedule::Schedule,
     sentence::sentence,
     subject::Subject,
     summary::{Summary, short},
@@ -206,6 +208,9 @@ fn checks_about(checks: &[Check], subject: Subject) -> Markup {
 }
 
 fn render_table(table: &Table) -> Markup {
+    if let Some(steps) = Schedule::of(table) {
+        return schedule::render(&prose(&table.title), steps);
+    }
     let is_number: Vec<bool> = (0..table.columns.len()).map(|it| table.has_numbers(it)).collect();
     let class = |column: usize| is_number.get(column).filter(|it| **it).map(|_| "number");
     html! {

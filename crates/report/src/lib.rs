@@ -11,6 +11,7 @@ pub mod provenance;
 mod purchase_record;
 mod race_run;
 mod safety_result;
+mod schedule;
 mod section;
 mod sentence;
 mod subject;
@@ -84,7 +85,10 @@ impl Report {
     }
 
     fn subject(&self) -> Subject {
-        if self.scenario == "check" { Subject::UserCode } else { Subject::Experiment }
+        match self.scenario {
+            "check" | "check-app" => Subject::UserCode,
+            _ => Subject::Experiment,
+        }
     }
 
     fn checks(&self) -> impl Iterator<Item = &Check> {

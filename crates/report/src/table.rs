@@ -5,16 +5,17 @@ use std::fmt::{self, Display};
 use comfy_table::{CellAlignment, ContentArrangement, LineStyle, TableStyle};
 use serde::Serialize;
 
-use super::word_wrap::line_width;
+use super::{schedule::Schedule, word_wrap::line_width};
 
 /// The distance of text from the left margin, in characters.
-const INDENT: usize = 2;
+pub(crate) const INDENT: usize = 2;
 /// The distance between columns, in characters: for the line below the head, and for padding.
-const GAP: usize = 2;
+pub(crate) const GAP: usize = 2;
 /// Words that are longer than this may be broken, in characters.
 const WORD_MAX: usize = 24;
 
-/// A table of figures or words.
+/// A table of figures or words. With the columns `A` and `B`, it is drawn as a schedule: each row
+/// has a statement of one of two clients, or a remark that begins with `-- `.
 #[derive(Debug, Serialize)]
 pub struct Table {
     /// The title of the table.
@@ -41,6 +42,9 @@ impl Table {
 /// A row is left out of the groups of columns in which it is empty.
 impl Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(schedule) = Schedule::of(self) {
+            return schedule.fmt(f);
+        }
         let width = line_width(f);
         for columns in self.column_groups(width) {
             let mut table = comfy_table::Table::new();

@@ -205,6 +205,7 @@ mod tests {
         let yellow = AnsiColor::Yellow.on_default();
         for (scenario, label, summary, colour) in [
             ("check", "pass", "passed", AnsiColor::Red),
+            ("check-app", "pass", "passed", AnsiColor::Red),
             ("crash", "as expected", "as expected", AnsiColor::Yellow),
         ] {
             let report = Report { scenario, ..crate::tests::report(&results) };

@@ -20,11 +20,16 @@ pub fn wrap(f: &mut fmt::Formatter<'_>, indent: usize, text: &str) -> fmt::Resul
     // Control characters could move the cursor of a terminal.
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    let options = Options::new(line_width(f).saturating_sub(indent).max(WIDTH_MIN / 2))
+    let options = options(line_width(f).saturating_sub(indent).max(WIDTH_MIN / 2));
+    let lines = textwrap::wrap(&words.join(" "), options).join(&format!("\n{:indent$}", ""));
+    writeln!(f, "{lines}")
+}
+
+/// Breaks lines at spaces, and inside a word only if it is longer than a line.
+pub fn options(width: usize) -> Options<'static> {
+    Options::new(width)
         .word_separator(WordSeparator::AsciiSpace)
         // Flags and names are not broken at hyphens, so that readers can search for them.
         .word_splitter(WordSplitter::NoHyphenation)
-        .wrap_algorithm(WrapAlgorithm::FirstFit);
-    let lines = textwrap::wrap(&words.join(" "), options).join(&format!("\n{:indent$}", ""));
-    writeln!(f, "{lines}")
+        .wrap_algorithm(WrapAlgorithm::FirstFit)
 }

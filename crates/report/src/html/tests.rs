@@ -55,6 +55,7 @@ fn only_checks_of_user_code_pass_or_are_red() {
     let results = [CheckResult::Yes, CheckResult::No, CheckResult::Unknown];
     for (scenario, label, summary, class) in [
         ("check", "pass", "passed", "failed"),
+        ("check-app", "pass", "passed", "failed"),
         ("crash", "as expected", "as expected", "not-passed"),
     ] {
         let render = |results| page(&Report { scenario, ..crate::tests::report(results) });
@@ -71,6 +72,18 @@ fn only_checks_of_user_code_pass_or_are_red() {
             assert!(page.contains(&text), "{text}\n{page}");
         }
     }
+}
+
+#[test]
+fn a_schedule_shows_statements_as_they_were_sent() {
+    let steps = [["SELECT `a` < 1 -> (<b>)", ""], ["-- paused", ""], ["", "COMMIT"]];
+    let part = Part { tables: vec![crate::schedule::tests::table(&steps)], ..Part::new("race") };
+    let page = page(&Report { parts: vec![part], ..Report::new("check-app") });
+    let rows = "<tr><td>SELECT `a` &lt; 1 <b>-&gt; (&lt;b&gt;)</b></td><td></td></tr>\
+        <tr><td class=\"remark\">-- paused</td><td></td></tr>\
+        <tr><td></td><td>COMMIT</td></tr>";
+    let (before, _) = page.split_once(rows).expect(&page);
+    assert_eq!(before.matches("<details").count(), before.matches("</details>").count());
 }
 
 /// Timelines have a text alternative. Two buyers may arrive within a few µs.
