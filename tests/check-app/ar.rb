@@ -29,26 +29,49 @@ def place_order(buyer)
   true
 end
 
-def sell(product, buyer)
-  return false if product.stock < 1
+# docs/transactions.md shows these two.
+def save(buyer)
+  Product.transaction do
+    product = Product.find(1)
+    next false if product.stock < 1
 
-  product.update!(stock: product.stock - 1)
-  place_order(buyer)
+    product.update!(stock: product.stock - 1)
+    place_order(buyer)
+  end
+end
+
+def for_update(buyer)
+  Product.transaction do
+    product = Product.lock.find(1)
+    next false if product.stock < 1
+
+    product.update!(stock: product.stock - 1)
+    place_order(buyer)
+  end
+end
+
+def conditional(buyer)
+  Product.transaction do
+    Product.where(id: 1, stock: 1..).update_all("stock = stock - 1") == 1 && place_order(buyer)
+  end
+end
+
+def optimistic(buyer)
+  VersionedProduct.transaction do
+    product = VersionedProduct.find(1)
+    next false if product.stock < 1
+
+    product.update!(stock: product.stock - 1)
+    place_order(buyer)
+  end
 end
 
 # A variant takes the buyer's number, and returns whether it succeeded.
-VARIANTS = {
-  "save" => ->(buyer) { sell(Product.find(1), buyer) },
-  "for_update" => ->(buyer) { sell(Product.lock.find(1), buyer) },
-  "conditional" => lambda { |buyer|
-    Product.where(id: 1, stock: 1..).update_all("stock = stock - 1") == 1 && place_order(buyer)
-  },
-  "optimistic" => ->(buyer) { sell(VersionedProduct.find(1), buyer) }
-}.freeze
+VARIANTS = %w[save for_update conditional optimistic].to_h { |name| [name, method(name)] }.freeze
 
 def status_of(request)
   name, buyer = request.match(%r{\AGET /(\w+)\?buyer=(\d+) }).captures
-  ActiveRecord::Base.transaction { VARIANTS.fetch(name).call(Integer(buyer)) } ? "200 OK" : "409 Conflict"
+  VARIANTS.fetch(name).call(Integer(buyer)) ? "200 OK" : "409 Conflict"
 rescue ActiveRecord::StaleObjectError
   "409 Conflict"
 rescue StandardError => e

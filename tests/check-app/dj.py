@@ -152,10 +152,27 @@ def variant(function):
     return function
 
 
+# docs/transactions.md shows these two.
 @variant
-@transaction.atomic
 def save(buyer):
-    return sell(Product.objects.get(pk=1), buyer)
+    with transaction.atomic():
+        product = Product.objects.get(pk=1)
+        if product.stock < 1:
+            return False
+        product.stock -= 1
+        product.save()
+        return place_order(buyer)
+
+
+@variant
+def for_update(buyer):
+    with transaction.atomic():
+        product = Product.objects.select_for_update().get(pk=1)
+        if product.stock < 1:
+            return False
+        product.stock -= 1
+        product.save()
+        return place_order(buyer)
 
 
 @variant
@@ -180,12 +197,6 @@ def rowcount_ignored(buyer):
         return False
     decrement_if_in_stock()
     return place_order(buyer)
-
-
-@variant
-@transaction.atomic
-def for_update(buyer):
-    return sell(Product.objects.select_for_update().get(pk=1), buyer)
 
 
 @variant

@@ -37,22 +37,45 @@ function placeOrder(int $buyer): bool
     return true;
 }
 
-function sell(Product $product, int $buyer): bool
+// docs/transactions.md shows these two.
+function save(int $buyer): bool
 {
-    if ($product->stock < 1) {
-        return false;
-    }
-    $product->stock -= 1;
-    $product->save();
-    return placeOrder($buyer);
+    return DB::transaction(function () use ($buyer) {
+        $product = Product::findOrFail(1);
+        if ($product->stock < 1) {
+            return false;
+        }
+        $product->stock -= 1;
+        $product->save();
+        return placeOrder($buyer);
+    });
 }
 
-$buyer = (int) $_GET['buyer'];
+function for_update(int $buyer): bool
+{
+    return DB::transaction(function () use ($buyer) {
+        $product = Product::lockForUpdate()->findOrFail(1);
+        if ($product->stock < 1) {
+            return false;
+        }
+        $product->stock -= 1;
+        $product->save();
+        return placeOrder($buyer);
+    });
+}
+
+function conditional(int $buyer): bool
+{
+    return DB::transaction(
+        fn () => Product::whereKey(1)->where('stock', '>', 0)->decrement('stock') && placeOrder($buyer)
+    );
+}
+
 $purchase = match (parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH)) {
-    '/save' => fn () => sell(Product::findOrFail(1), $buyer),
-    '/for_update' => fn () => sell(Product::lockForUpdate()->findOrFail(1), $buyer),
-    '/conditional' => fn () => Product::whereKey(1)->where('stock', '>', 0)->decrement('stock') && placeOrder($buyer),
+    '/save' => save(...),
+    '/for_update' => for_update(...),
+    '/conditional' => conditional(...),
 };
 // With display_errors on, PHP would answer an exception with 200.
 http_response_code(500);
-http_response_code(DB::connection()->transaction($purchase) ? 200 : 409);
+http_response_code($purchase((int) $_GET['buyer']) ? 200 : 409);

@@ -66,6 +66,8 @@ topics! {
     }
     "Solve your problem" {
         "choosing.md": "Decide whether you need a lock, and which lock to use.",
+        "transactions.md": "Why a transaction oversells, what each isolation level changes, and \
+            the fix in Django, Rails, Laravel, JPA and Prisma.",
         "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
             fails.",
         "run-once.md": "Run a cron job or a Kubernetes CronJob exactly once.",

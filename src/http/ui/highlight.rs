@@ -34,7 +34,7 @@ const SHELL: Syntax = Syntax {
     style: Style::Shell,
 };
 
-const SYNTAXES: [Syntax; 8] = [
+const SYNTAXES: [Syntax; 10] = [
     SHELL,
     Syntax {
         names: &["sql", "redis"],
@@ -80,6 +80,20 @@ const SYNTAXES: [Syntax; 8] = [
         quotes: "'\"",
         keywords: "as catch else false finally fn foreach function if new null return throw true \
                    try use while",
+        style: Style::Program,
+    },
+    Syntax {
+        names: &["ruby"],
+        line_comments: &["#"],
+        quotes: "'\"",
+        keywords: "def do else end ensure false if next nil rescue return true unless",
+        style: Style::Program,
+    },
+    Syntax {
+        names: &["java"],
+        line_comments: &["//"],
+        quotes: "\"",
+        keywords: "catch else false finally if new null return throw true try var",
         style: Style::Program,
     },
     Syntax {

@@ -15,3 +15,4 @@ mod session_locks;
 mod standby;
 mod table_growth;
 mod tls;
+mod transactions_guide;
