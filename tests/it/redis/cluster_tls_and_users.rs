@@ -176,10 +176,10 @@ async fn cluster_without_the_asking_command_works() {
     Server::start(&["--redis-url", &other]).wait_for_reason("safe", "use database 0").await;
 }
 
-/// The rights that docs/servers.md names for a cluster, beside those for one Redis.
+/// The rights that deploy/redis-acl.txt names for a cluster, beside those for one Redis.
 fn cluster_permissions() -> Vec<String> {
-    let page = repository::read("docs/servers.md");
-    let (_, rest) = page.split_once("The Redis user also needs").unwrap();
+    let page = repository::read("deploy/redis-acl.txt");
+    let (_, rest) = page.split_once("the user also needs").unwrap();
     let (named, _) = rest.split_once('.').unwrap();
     let named = named.split('`').filter_map(|word| word.strip_prefix('+'));
     named.map(str::to_owned).collect()

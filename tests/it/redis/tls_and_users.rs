@@ -113,7 +113,7 @@ async fn redis_and_redlock_work_over_tls() {
     let redis = Redis::start().await;
     let nodes = voters().await;
     let certificate = authority.sign("localhost");
-    let page = repository::read("docs/servers.md");
+    let page = repository::read("deploy/redis-acl.txt");
     let permissions: Vec<&str> =
         page.lines().filter(|it| it.starts_with("ACL SETUSER node ")).collect();
     assert!(!permissions.is_empty());

@@ -10,9 +10,9 @@ use crate::support::{
     repository,
 };
 
-/// The commands that give a user the rights that docs/servers.md names.
+/// The commands that give a user the rights that deploy/redis-acl.txt names.
 pub fn documented_acl() -> Vec<String> {
-    let page = repository::read("docs/servers.md");
+    let page = repository::read("deploy/redis-acl.txt");
     page.lines()
         .filter(|queue_length| queue_length.starts_with("ACL SETUSER shop "))
         .map(str::to_owned)

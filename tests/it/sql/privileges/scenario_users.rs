@@ -52,7 +52,7 @@ async fn missing_privileges_are_named_and_nothing_is_left_behind() {
     is_denied(&["anomaly", "stale-snapshot"], &["PROCESS"]).await;
     grant("GRANT PROCESS").await;
 
-    let page = repository::read("docs/servers.md");
+    let page = repository::read("deploy/redis-acl.txt");
     let (before, _) = page.split_once("` for `locklab charge`").unwrap();
     let commands = before.rsplit('`').next().unwrap().split(' ');
     let acl: Vec<&str> = ["ACL", "SETUSER", "shop"].into_iter().chain(commands).collect();
