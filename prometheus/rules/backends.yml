@@ -50,6 +50,7 @@ groups:
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
       # A node that may have lost its locks is up, but does not vote. Without Redlock, the right side is empty.
+      # To reproduce: docker compose pause redlock-{1,2,3}; sleep 20; docker compose unpause redlock-{1,2,3}
       - alert: RedlockNoMajority
         expr: |
           locklab_redlock_voters
@@ -206,6 +207,7 @@ groups:
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
       # Normal lag under load is a few kilobytes, for a few milliseconds.
+      # To reproduce: docker compose --profile failover pause redis-2, under load
       - alert: ReplicaFallsBehind
         expr: locklab_redis_replicas_behind_bytes > 1e6
         for: 10s

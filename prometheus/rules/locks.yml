@@ -45,6 +45,7 @@ groups:
 
       # 0.75 is a bucket boundary, so the comparison is exact. The sample count comes from this histogram, not
       # from holds, because a lease that is handed over has many holds but one age.
+      # To reproduce: k6 run -e TTL=500ms -e DELAY=420ms -e RATE=20 load-tests/high-load-test.js
       - alert: HoldNearTtl
         expr: |
           job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
@@ -97,6 +98,7 @@ groups:
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
       # A stuck lock looks like contention until it has left the one-minute range, but needs another fix.
+      # To reproduce: k6 run -e PRODUCTS=1 -e DELAY=200ms -e RATE=100 -e VUS=50 load-tests/high-load-test.js
       - alert: HighContention
         expr: |
           job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m > 0.9

@@ -24,6 +24,7 @@ groups:
           )
           / (job:http_server_request_duration_seconds_count:rate1m > 0)
 
+      # To reproduce: curl "http://127.0.0.1:8080/purchase?fault=crash@after-acquire&product=p[1-20]"
       - alert: HttpErrors
         expr: |
           job:http_server_errors_per_requests:ratio_rate1m > 0.01
@@ -119,6 +120,7 @@ groups:
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
       # Tolerates the one or two scrapes that an overloaded machine may miss.
+      # To reproduce: docker compose stop app; sleep 20; docker compose start app
       - alert: TargetDown
         expr: up{job="locklab"} == 0
         for: 10s

@@ -57,6 +57,7 @@ spec:
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
         # A node that may have lost its locks is up, but does not vote. Without Redlock, the right side is empty.
+        # To reproduce: docker compose pause redlock-{1,2,3}; sleep 20; docker compose unpause redlock-{1,2,3}
         - alert: RedlockNoMajority
           expr: |
             locklab_redlock_voters
@@ -213,6 +214,7 @@ spec:
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
         # Normal lag under load is a few kilobytes, for a few milliseconds.
+        # To reproduce: docker compose --profile failover pause redis-2, under load
         - alert: ReplicaFallsBehind
           expr: locklab_redis_replicas_behind_bytes > 1e6
           for: 10s
@@ -466,6 +468,7 @@ spec:
 
         # 0.75 is a bucket boundary, so the comparison is exact. The sample count comes from this histogram, not
         # from holds, because a lease that is handed over has many holds but one age.
+        # To reproduce: k6 run -e TTL=500ms -e DELAY=420ms -e RATE=20 load-tests/high-load-test.js
         - alert: HoldNearTtl
           expr: |
             job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
@@ -518,6 +521,7 @@ spec:
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
         # A stuck lock looks like contention until it has left the one-minute range, but needs another fix.
+        # To reproduce: k6 run -e PRODUCTS=1 -e DELAY=200ms -e RATE=100 -e VUS=50 load-tests/high-load-test.js
         - alert: HighContention
           expr: |
             job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m > 0.9
@@ -656,6 +660,7 @@ spec:
             )
             / (job:http_server_request_duration_seconds_count:rate1m > 0)
 
+        # To reproduce: curl "http://locklab.locklab.svc:8080/purchase?fault=crash@after-acquire&product=p[1-20]"
         - alert: HttpErrors
           expr: |
             job:http_server_errors_per_requests:ratio_rate1m > 0.01
@@ -751,6 +756,7 @@ spec:
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
         # Tolerates the one or two scrapes that an overloaded machine may miss.
+        # To reproduce: docker compose stop app; sleep 20; docker compose start app
         - alert: TargetDown
           expr: up{job="locklab"} == 0
           for: 10s
