@@ -15,6 +15,9 @@
 #   COMPOSE_PROFILES=failover   a Redis with two replicas and three Sentinels
 #   COMPOSE_PROFILES=cluster    a Redis Cluster: three primaries with one replica each
 #
+# Redlock nodes grant no locks in their first 10 s. The comment on the ports of `app` shows how to start
+# several instances, and prometheus.yml how to scrape them all.
+#
 # `docker compose --profile '*' down --volumes` removes the containers and data of all profiles.
 
 # Least privilege for every service. A service that needs more overrides these settings.
@@ -577,7 +580,7 @@ services:
       ADMIN_TOKEN: ${LOCKLAB_ADMIN_TOKEN:-}
       K6_OUT: experimental-prometheus-rw
       K6_PROMETHEUS_RW_SERVER_URL: http://prometheus:9090/api/v1/write
-      # By default, k6 sends only p(99). load-tests/README.md lists the series.
+      # By default, k6 sends only p(99). load-tests/README.md describes the series.
       K6_PROMETHEUS_RW_TREND_STATS: p(50),p(95),p(99),min,max,avg
       # The default of five seconds is too slow for a race, which is over in two.
       K6_PROMETHEUS_RW_PUSH_INTERVAL: 1s

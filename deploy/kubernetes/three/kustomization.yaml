@@ -2,7 +2,8 @@
 #
 #   kubectl apply -k deploy/kubernetes/three
 #
-# The cluster needs a default StorageClass. Without one, the etcd pods stay Pending.
+# The cluster needs a default StorageClass. Without one, the etcd pods stay Pending. Redis loses its data
+# with its pod, so reset the products afterwards. ../monitoring/kustomization.yaml explains the monitoring.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: locklab
