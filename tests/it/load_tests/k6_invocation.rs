@@ -220,7 +220,7 @@ async fn works_behind_a_proxy() {
     assert!(!run.text.contains("secret"), "{}", run.text);
 }
 
-/// Every exit code in the README that a test can provoke.
+/// Provokes the exit codes in the README, and those that it leaves to k6.
 #[tokio::test]
 #[ignore = "slow"]
 async fn exit_codes_match_the_readme() {
@@ -266,8 +266,7 @@ async fn exit_codes_match_the_readme() {
         exits(101, &no_audit_url, "K6_TEARDOWN_TIMEOUT=8s"),
         others
     );
-    // 109 is a defect of k6 itself.
-    assert_eq!(documented, [0, 99, 100, 101, 103, 104, 105, 106, 107, 108, 109, 255].into());
+    assert_eq!(documented, [0, THRESHOLD_CROSSED, SCRIPT_EXCEPTION, ABORTED].into());
 }
 
 /// Stops a run by Ctrl+C (105), or through k6's REST API (103).
