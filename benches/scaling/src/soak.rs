@@ -48,7 +48,8 @@ const IDLE: Duration = Duration::from_secs(20);
 const WAITING: u16 = 10_000;
 /// How much memory they may add to what their connections take, in MB.
 const WAITING_MB: f64 = 100.0;
-/// The time allowed to free that memory after the clients disconnect.
+/// The time allowed to free that memory after the clients disconnect. The allocator returns memory
+/// lazily, so what remains varies between runs, and can exceed its limit.
 const RECOVERY_TIME: Duration = Duration::from_secs(60);
 /// How much of it the server may still have by then, in MB.
 const LEFT_MB: f64 = 10.0;
