@@ -32,6 +32,9 @@ pub const TTL: Duration = Duration::from_secs(300);
 /// How long the second buyer retries a held lock.
 const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(1);
 
+/// The second buyer's work, which makes two concurrent holders visible in the timeline.
+const WORK: Duration = Duration::from_millis(400);
+
 /// Two labs that sell one product.
 pub struct Pair {
     /// The labs of the first and the second buyer.
@@ -110,7 +113,7 @@ impl Pair {
             self.until_read(1).await?;
             let id = OwnerToken::random();
             let retry = fixed_retry(BASE, ACQUIRE_TIMEOUT);
-            let order = Order { id, patience: retry, ..self.order.clone() };
+            let order = Order { id, delay: WORK, patience: retry, ..self.order.clone() };
             let receipt = self.labs[1].shop().purchase(&order).await;
             let is_late = receipt.outcome == Outcome::Busy && receipt.failure.is_some();
             Ok((receipt.outcome.is_decided() && !is_late).then_some(receipt))

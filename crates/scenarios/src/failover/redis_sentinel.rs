@@ -78,7 +78,7 @@ async fn run_buyers(
     let killed = Instant::now();
     redis.fail_over(lost).await?;
     let second = pair.second().await?;
-    let second_answered = killed.elapsed();
+    let second_answered = killed.elapsed().saturating_sub(second.work);
     let (first, ended) = first.end().await?;
     let answered = [ended.saturating_duration_since(killed), second_answered];
     let conditions = json!({

@@ -103,7 +103,7 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
         // The Sentinels reach the old primary again, and demote it to a replica.
         redis.front.set_mode(LinkMode::All);
         redis.until_refused().await?;
-        both = replaced.elapsed();
+        both = replaced.elapsed().saturating_sub(second.work);
     }
     let conditions = json!({
         "lock": StrategyId::Safe.row().name,
