@@ -28,7 +28,7 @@ use locklab_shop::{
     strategy::{Expected, StrategyId},
 };
 
-/// How long the injected fault pauses the holder, so that its process can be stopped meanwhile.
+/// How long the holder waits before its write for its process to be stopped.
 const PAUSE_DURATION: Duration = Duration::from_secs(2);
 /// The most attempts to stop a holder during its pause. Only a signal that was measured to be late
 /// causes another attempt.
@@ -118,7 +118,7 @@ pub async fn stop(
     let retry = holder_process::fixed_retry(BASE, ttl + SLACK);
     let other = Order { delay, ttl, patience: retry, ..Order::of(lock, product.clone()) };
     let other = holder_process::buy(harness, Plan::new(1, other)).await;
-    let resumed_ns = stale.signal(Signal::SIGCONT)?;
+    let resumed_ns = stale.resume().await?;
     let other = other?;
     let stale = stale.entry().await?;
     let final_state = FinalState::of(&harness.lab, &product, lock).await?;

@@ -4,7 +4,11 @@
 use nix::sys::signal::Signal;
 use tokio::time::{Duration, Instant};
 
-use super::race::{buyer_plan::Plan, worker_pool::WorkerPool, worker_process};
+use super::race::{
+    buyer_plan::Plan,
+    worker_pool::WorkerPool,
+    worker_process::{self, WorkerCommand},
+};
 use crate::{Harness, ScenarioError};
 use locklab_locks::{
     fault::{Action, Fault},
@@ -41,6 +45,14 @@ impl Holder {
     pub fn signal(&mut self, signal: Signal) -> Result<u64, ScenarioError> {
         self.processes.signal(0, signal)?;
         Ok(clock::now_ns())
+    }
+
+    /// Resumes a stopped process, and ends its buyer's pause. Returns the time of the signal.
+    pub async fn resume(&mut self) -> Result<u64, ScenarioError> {
+        let resumed_ns = clock::now_ns();
+        self.processes.send(0, &WorkerCommand::EndPauses).await?;
+        self.processes.signal(0, Signal::SIGCONT)?;
+        Ok(resumed_ns)
     }
 
     /// Waits until the purchase has ended, and returns its result.

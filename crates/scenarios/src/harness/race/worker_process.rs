@@ -44,6 +44,8 @@ pub enum WorkerCommand {
         /// The time, in nanoseconds by the machine's clock.
         at_ns: u64,
     },
+    /// Ends the pauses that faults have injected.
+    EndPauses,
 }
 
 /// A message from a worker process.
@@ -96,6 +98,7 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
                 plans = assigned;
                 send_event(&WorkerEvent::Ready);
             }
+            WorkerCommand::EndPauses => lab.faults().end_pauses(),
             WorkerCommand::Start { at_ns } => {
                 let start =
                     Instant::now() + Duration::from_nanos(at_ns.saturating_sub(clock::now_ns()));
