@@ -61,6 +61,7 @@ fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(api::lock_holders::locks, api::lock_holders::end_lease))
         .routes(routes!(ui::recommendation::which))
         .routes(routes!(ui::live::live))
+        .routes(routes!(ui::live::clear_live))
         .routes(compressed(routes!(ui::products::products)))
         .routes(compressed(routes!(ui::products::product)))
         .routes(routes!(ui::alerts::problems))

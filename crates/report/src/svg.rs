@@ -9,7 +9,7 @@ mod timeline;
 
 pub use self::{
     legend::colour_of,
-    line_charts::{SMALL, course},
+    line_charts::{SMALL, course, course_with_cuts},
     timeline::draw as narrow,
 };
 
@@ -18,9 +18,17 @@ use maud::Markup;
 use self::shapes::WIDTH;
 use super::picture::Picture;
 
+/// A timeline with at most this many lanes is narrower, so that it fits a column of text without
+/// shrinking its labels.
+const FEW_LANES: usize = 6;
+const FEW_LANES_WIDTH: i32 = 620;
+
 /// Draws a picture as SVG.
 pub fn svg(picture: &Picture) -> Markup {
     match picture {
+        Picture::Timeline(timeline) if timeline.lanes.len() <= FEW_LANES => {
+            timeline::draw(timeline, FEW_LANES_WIDTH)
+        }
         Picture::Timeline(timeline) => timeline::draw(timeline, WIDTH),
         Picture::Distribution(groups) => line_charts::distribution(groups),
         Picture::Bars(groups) => bars::draw(groups),

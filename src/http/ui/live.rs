@@ -1,15 +1,22 @@
 //! `/live`: a dashboard with charts and tables of the last five minutes.
 
+mod event_list;
+mod time_axis;
+
 use std::sync::Arc;
 
-use axum::extract::State;
-use enum_map::EnumMap;
+use axum::{
+    extract::State,
+    http::{HeaderMap, StatusCode},
+};
 use maud::{Markup, html};
 use strum::VariantArray;
-use tokio::time::{Duration, Instant};
 
+use self::time_axis::{Step, TimeAxis};
 use crate::http::{
+    middleware::security::require_admin,
     multi_process::Fleet,
+    response::problem::Problem,
     state::App,
     ui::{
         self, Page, alerts,
@@ -17,7 +24,7 @@ use crate::http::{
             View,
             alert_rules::{Alert, Severity, firing_alerts},
             scrape::{Buckets, Counts},
-            time_series::{LiveEvent, SPAN, TimeSeriesStore},
+            time_series::{SPAN, TimeSeriesStore},
         },
         process_table,
     },
@@ -29,8 +36,8 @@ use locklab_report::{
 };
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
-/// The time that one point of a chart covers.
-const STEP: Duration = Duration::from_secs(3);
+/// How many of the latest samples give the current throughput.
+const RATE_SAMPLES: usize = 3;
 /// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
 const CHART_WIDTH: i32 = 356;
 /// Marks an event in the charts.
@@ -57,14 +64,16 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
     let main = html! {
         p.lead {
             "This page shows up to five minutes of metrics from " (process_table::scope_label(&app.fleet))
-            ". It updates every second."
+            ". The charts skip idle periods, at the dotted lines. "
+            (ui::request_button(&["live/clear"], "Clear"))
         }
         div.live data-stream="/events?page=live" {
             // The stylesheet hides this panel once there is traffic.
             section.panel.no-traffic {
                 h2 { "No traffic yet" }
                 p {
-                    a href="/" { "Run a race" } ", or start a "
+                    a href="/" { "Run a race" } ", follow the "
+                    a href="/docs/watching.md" { "ten-minute demo" } ", or start a "
                     a href="/docs/load-tests.md" { "load test" } " from the Locklab repository:"
                 }
                 (ui::copyable(&html! {
@@ -81,6 +90,26 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
         }
     };
     Page { is_pending: true, ..Page::new("/live", "Live", main) }
+}
+
+/// Clears the charts, events and alerts of the live pages for all viewers. Products and `/metrics`
+/// do not change.
+#[utoipa::path(
+    post,
+    path = "/live/clear",
+    tag = "pages",
+    responses((status = 204, description = "The pages were cleared")),
+    security((), ("admin" = []))
+)]
+pub async fn clear_live(
+    State(app): State<Arc<App>>,
+    headers: HeaderMap,
+) -> Result<StatusCode, Problem> {
+    require_admin(app.admin_token.as_deref(), &headers)?;
+    let mut series_store = app.live.series_store.lock();
+    series_store.clear();
+    app.live.set_badge(alerts::badge(&alerts::active(&app.backends, &series_store)));
+    Ok(StatusCode::NO_CONTENT)
 }
 
 /// The element id, title and description of each chart.
@@ -102,20 +131,20 @@ fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]
         (alerts::summary(problems))
         (now(series_store))
         div.charts {
-            @for ((id, title, about), chart) in CHARTS.iter().zip(&charts_of(series_store)) {
+            @for ((id, title, about), chart) in CHARTS.iter().zip(charts(series_store)) {
                 figure.panel {
                     figcaption { (title) " " small { (about) } }
-                    div #(id) { (svg::course(chart, CHART_WIDTH)) }
+                    div #(id) { (chart) }
                 }
             }
             figure.panel.events {
                 figcaption {
                     "Events "
                     small {
-                        (MARK) " marks these events in the charts. A reset restocks a product"
+                        (MARK) " marks resets (restocks), faults and outages in the charts"
                     }
                 }
-                div tabindex="0" role="group" aria-label="Events" { (happened(series_store)) }
+                div tabindex="0" role="group" aria-label="Events" { (event_list::render(series_store)) }
             }
         }
         h2 { "By strategy" }
@@ -129,10 +158,10 @@ pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) 
     html! {
         (alerts::summary(problems))
         (now(series_store))
-        @for ((id, ..), chart) in CHARTS.iter().zip(&charts_of(series_store)) {
-            div #(id) { (svg::course(chart, CHART_WIDTH)) }
+        @for ((id, ..), chart) in CHARTS.iter().zip(charts(series_store)) {
+            div #(id) { (chart) }
         }
-        (happened(series_store))
+        (event_list::render(series_store))
         (strategies(series_store))
         (process_table::table(series_store, fleet))
     }
@@ -144,7 +173,7 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
     series_store.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
     let mut sold = 0.0;
     let mut elapsed = 0.0;
-    for second in series_store.seconds.iter().rev().take(STEP.as_secs() as usize) {
+    for second in series_store.seconds.iter().rev().take(RATE_SAMPLES) {
         sold += second.strategies.iter().map(|(.., counts)| counts.all()).sum::<f64>();
         elapsed += second.took.as_secs_f64();
     }
@@ -183,51 +212,12 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
     }
 }
 
-/// What was counted during one [`STEP`] of a picture.
-struct Step {
-    /// When the step ended, in seconds from now: a negative number.
-    at: f64,
-    took: f64,
-    strategies: EnumMap<StrategyId, Option<Counts>>,
-}
-
-/// Puts the seconds into steps. Steps are counted from the first reading of the metrics, so new
-/// seconds never move a second into another step.
-fn steps(series_store: &TimeSeriesStore) -> Vec<Step> {
-    let (Some((now, _)), Some(began)) = (&series_store.last, series_store.began) else {
-        return Vec::new();
-    };
-    let mut steps: Vec<(u128, Step)> = Vec::new();
-    for second in &series_store.seconds {
-        let number = (second.at - began).as_millis() / STEP.as_millis();
-        if steps.last().is_none_or(|(last, _)| *last != number) {
-            steps.push((number, Step { at: 0.0, took: 0.0, strategies: EnumMap::default() }));
-        }
-        let Some((_, step)) = steps.last_mut() else { continue };
-        step.at = -(*now - second.at).as_secs_f64();
-        step.took += second.took.as_secs_f64();
-        for (_, id, counts) in &second.strategies {
-            step.strategies[*id].get_or_insert_default().merge(counts);
-        }
-    }
-    steps.into_iter().map(|(_, step)| step).collect()
-}
-
 /// The value of a point at which nothing was measured. The line has a gap there.
 const NO_DATA: f64 = f64::NAN;
 
-/// The shortest time range that shows all activity, so that a brief load test fills the charts.
-fn window(series_store: &TimeSeriesStore) -> Duration {
-    let sample = series_store.seconds.iter().find(|second| !second.strategies.is_empty());
-    let oldest =
-        sample.map(|it| it.at).into_iter().chain(series_store.happened.front().map(|it| it.at));
-    let age = series_store.last.as_ref().zip(oldest.min()).map_or(SPAN, |((now, _), at)| *now - at);
-    let mut windows = [50, 150].map(Duration::from_secs).into_iter();
-    windows.find(|window| age + STEP < *window).unwrap_or(SPAN)
-}
-
-fn charts_of(series_store: &TimeSeriesStore) -> [TimeSeries; 5] {
-    let steps = steps(series_store);
+fn charts(series_store: &TimeSeriesStore) -> [Markup; 5] {
+    let axis = TimeAxis::of(series_store);
+    let steps = axis.steps();
     let outcome = |outcome: &Outcome| {
         let count = |step: &Step| {
             step.strategies.values().flatten().map(|it| it.purchases[*outcome]).sum::<f64>()
@@ -249,8 +239,10 @@ fn charts_of(series_store: &TimeSeriesStore) -> [TimeSeries; 5] {
     };
     let of = |index: usize, y, lines, limit| {
         let title = CHARTS[index].1.to_owned();
-        let seconds = window(series_store).as_secs_f64();
-        TimeSeries { title, y, seconds, lines, limit, marks: marks(series_store) }
+        let marks = series_store.happened.iter().filter_map(|event| axis.position(event.at));
+        let marks = marks.map(|at| (at, MARK)).collect();
+        let series = TimeSeries { title, y, seconds: axis.length(), lines, limit, marks };
+        svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), CHART_WIDTH)
     };
     let age = strategy(|it| it.age.quantile(0.99).map_or(NO_DATA, |it| it * 1e2));
     [
@@ -274,34 +266,6 @@ fn oversold(steps: &[Step]) -> Vec<(usize, Curve)> {
         Some((id as usize, Curve { name: id.row().name.to_owned(), points: points.collect() }))
     };
     StrategyId::all().filter_map(line).collect()
-}
-
-fn marks(series_store: &TimeSeriesStore) -> Vec<(f64, char)> {
-    let Some((now, _)) = series_store.last else { return Vec::new() };
-    let mark = |it: &LiveEvent| (-(now - it.at).as_secs_f64(), MARK);
-    series_store.happened.iter().map(mark).collect()
-}
-
-fn happened(series_store: &TimeSeriesStore) -> Markup {
-    let ago = |at: Instant| series_store.last.as_ref().map_or(0, |(now, _)| (*now - at).as_secs());
-    // A backend that has been down for the whole window has no event in it.
-    let is_up =
-        series_store.last.iter().all(|(_, reading)| reading.up.values().all(|is_up| *is_up));
-    html! {
-        div #live-happened {
-            @if series_store.happened.is_empty() && is_up {
-                p.seen { "There were no resets, injected faults or outages." }
-            } @else if series_store.happened.is_empty() {
-                p.seen { "There were no resets or injected faults. A backend is still down." }
-            } @else {
-                ol.happened {
-                    @for LiveEvent { at, what } in series_store.happened.iter().rev() {
-                        li { span { (what) } " " span.seen { (ago(*at)) " s ago" } }
-                    }
-                }
-            }
-        }
-    }
 }
 
 fn millis(seconds: f64) -> String {
@@ -388,6 +352,8 @@ fn row(id: StrategyId, counts: &Counts) -> Markup {
 mod tests {
     use std::collections::BTreeMap;
 
+    use tokio::time::{Duration, Instant};
+
     use super::*;
     use crate::http::ui::live_data::scrape::Scrape;
 
@@ -426,35 +392,5 @@ mod tests {
             assert_eq!(tiles.contains(">expected<"), is_expected, "{tiles}");
             assert_eq!(tiles.contains("wrong"), !is_expected, "{tiles}");
         }
-    }
-
-    #[test]
-    fn charts_zoom_to_the_activity() {
-        let mut series_store = TimeSeriesStore::default();
-        let start = Instant::now();
-        let windows = [(0, 0.0), (1, 1.0), (100, 1.0), (200, 1.0)].map(|(second, sold)| {
-            let mut reading = Scrape::default();
-            reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = sold;
-            series_store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
-            window(&series_store).as_secs()
-        });
-        assert_eq!(windows, [300, 50, 150, 300]);
-    }
-
-    #[test]
-    fn long_outage_is_still_reported() {
-        let mut series_store = TimeSeriesStore::default();
-        let start = Instant::now();
-        let mut render_events = |second, is_up| {
-            let up = BTreeMap::from([("redis".to_owned(), is_up)]);
-            let reading = Scrape { up, ..Scrape::default() };
-            series_store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
-            happened(&series_store).into_string()
-        };
-        assert!(
-            render_events(0, true).contains("There were no resets, injected faults or outages.")
-        );
-        assert!(render_events(1, false).contains("redis went down"));
-        assert!(render_events(400, false).contains("A backend is still down."));
     }
 }

@@ -181,3 +181,23 @@ async fn a_missing_product_can_be_put_on_sale() {
     browser.eval("return document.querySelector('button[data-sends]:not([hidden])').click()").await;
     until("it is on sale", async || server.get("/stock/new").await.status == 200).await;
 }
+
+/// "Clear" empties the page, but not the metrics, and needs the admin token.
+#[tokio::test]
+#[ignore = "slow"]
+async fn live_page_can_be_cleared() {
+    let browser = Browser::start().await;
+    let server = Server::start(&["--admin-token=s3cret"]);
+    browser.open(&format!("{}/live", server.url)).await;
+    server.post("/purchase?lock=atomic").await.assert_outcome("sold");
+    wait_for_text(&browser, "lock=atomic: 1 sold, 0 oversold", true).await;
+    server.post("/live/clear").await.with_status(401);
+    assert!(server.get("/live").await.text.contains("1 sold, 0 oversold"));
+
+    browser.eval("return sessionStorage.setItem('admin_token', 's3cret')").await;
+    browser.driver.find(By::Css(".lead button")).await.unwrap().click().await.unwrap();
+    until("it is cleared", async || !server.get("/live").await.text.contains("1 sold")).await;
+    wait_for_text(&browser, "no purchases in the last five minutes", true).await;
+    let sold = "locklab_purchases_total{lock=\"atomic\",outcome=\"sold\"}";
+    assert_eq!(server.metric(sold).await, 1.0);
+}

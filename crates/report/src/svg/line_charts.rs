@@ -140,13 +140,34 @@ pub fn lines(lines: &Curves) -> Markup {
 
 /// Draws a time series at this width, with gaps where there is no data.
 pub fn course(course: &TimeSeries, across: i32) -> Markup {
+    draw_course(course, |pixels| time_ticks(course.seconds, pixels).collect(), &[], across)
+}
+
+/// Like [`course`], for an axis from which periods were cut out at the positions `cuts`. Such an
+/// axis is not linear, so the caller supplies its `labels`.
+pub fn course_with_cuts(
+    course: &TimeSeries,
+    labels: &[(f64, String)],
+    cuts: &[f64],
+    across: i32,
+) -> Markup {
+    draw_course(course, |_| labels.to_vec(), cuts, across)
+}
+
+/// `time_labels` receives the length of the time axis, in pixels.
+fn draw_course(
+    course: &TimeSeries,
+    time_labels: impl Fn(i32) -> Vec<(f64, String)>,
+    cuts: &[f64],
+    across: i32,
+) -> Markup {
     let TimeSeries { title, y: unit, seconds, lines, limit, marks } = course;
     let values = || lines.iter().flat_map(|(_, line)| &line.points).map(|(_, value)| *value);
     let scale = Scale::from_zero(scale::span(values().chain(*limit)).unwrap_or((0.0, 0.0)));
     let ticks = value_ticks(&scale, unit, values().all(|it| it.is_nan() || it.fract() == 0.0));
     let labels = ticks.iter().map(|(_, label)| width(label, SIZE)).max().unwrap_or(0);
     let left = labels.max(24) + 12;
-    let right = across - 18;
+    let right = across - 22;
     let bottom = SMALL_HEIGHT - 26;
     let chart = Chart {
         x: Axis { scale: Scale::exactly(-seconds..0.0), pixels: (left, right) },
@@ -161,8 +182,11 @@ pub fn course(course: &TimeSeries, across: i32) -> Markup {
             (line(&ends(*value), GRID, 1, None))
             (text(caption, (left - 8, chart.y.at(*value)), "end", &label))
         }
-        @for (at, caption) in time_ticks(*seconds, right - left) {
+        @for (at, caption) in time_labels(right - left) {
             (text(&caption, (chart.x.at(at), bottom + 14), "middle", &label))
+        }
+        @for x in cuts.iter().map(|at| chart.x.at(*at)) {
+            (line(&[(x, chart.y.pixels.1), (x, bottom)], FAINT, 1, Some("1 3")))
         }
         (self::marks(&chart, marks))
         @if lines.is_empty() {
@@ -239,7 +263,7 @@ fn time_ticks(seconds: f64, pixels: i32) -> impl Iterator<Item = (f64, String)> 
 /// A part of a line. A single point becomes a short line, because it would not be visible.
 fn visible(run: &[(f64, f64)], seconds: f64) -> Vec<(f64, f64)> {
     match run {
-        [(at, value)] => vec![(at - seconds / 60.0, *value), (*at, *value)],
+        [(at, value)] => vec![(at - seconds / 40.0, *value), (*at, *value)],
         run => run.to_vec(),
     }
 }

@@ -8,7 +8,7 @@ use super::{
     time_series::TimeSeriesStore,
 };
 use locklab_report::counted;
-use locklab_shop::strategy::{Strategy, StrategyId};
+use locklab_shop::strategy::{Expected, Strategy, StrategyId};
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG_WINDOW: Duration = Duration::from_secs(300);
@@ -40,7 +40,7 @@ pub struct Alert {
 pub enum Severity {
     /// A strategy violated its guarantee, or cannot sell.
     Critical,
-    /// Something is slow, or may fail soon.
+    /// Something is slow or may fail soon, or a strategy was used beyond its guarantee.
     Warning,
     /// An unsafe strategy or a race oversold on purpose.
     Expected,
@@ -84,11 +84,21 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         }
     };
     let oversold = format!("oversold {}", units(counts));
+    // Each holder that outlasts its TTL explains one stale write. Any more damage has another cause.
+    let is_beyond_guarantee = strategy.expected == Expected::ExactWithinTtl
+        && counts.oversold.max(counts.lost_updates) <= counts.age.above(1.0);
     if strategy.is_safe_on_many() {
-        let stop = "Stop selling. Do not reset the product, because that erases the evidence.";
-        add("Oversold", counts.oversold, oversold, stop, Severity::Critical);
+        let (cause, fix, severity) = if is_beyond_guarantee {
+            let fix = "This strategy is correct only within its TTL. Use `lock=watchdog` or \
+                `lock=fenced`, or raise the TTL.";
+            (", because the work outlasted the TTL", fix, Severity::Warning)
+        } else {
+            let fix = "Stop selling. Do not reset the product, because that erases the evidence.";
+            ("", fix, Severity::Critical)
+        };
+        add("Oversold", counts.oversold, oversold + cause, fix, severity);
         let lost = format!("lost {}", counted(counts.lost_updates as u64, "update", "updates"));
-        add("LostUpdates", counts.lost_updates, lost, stop, Severity::Critical);
+        add("LostUpdates", counts.lost_updates, lost + cause, fix, severity);
     } else {
         let fix = "This strategy is unsafe by design, so this does not count as a problem.";
         add("UnsafeStrategyOversold", counts.oversold, oversold, fix, Severity::Expected);

@@ -85,6 +85,12 @@ impl Buckets {
         self.bounds.iter().map(|(_, count)| *count).fold(0.0, f64::max)
     }
 
+    /// The number of samples above the bound of a bucket.
+    pub fn above(&self, bound: f64) -> f64 {
+        let within = self.bounds.iter().find(|(it, _)| *it >= bound);
+        within.map_or(0.0, |(_, count)| self.count() - count)
+    }
+
     /// The exact mean. `None` if there are no samples.
     pub fn mean(&self) -> Option<f64> {
         (self.count() > 0.0).then(|| self.sum / self.count())

@@ -84,6 +84,12 @@ impl TimeSeriesStore {
         self.last = Some((at, reading));
     }
 
+    /// Forgets all samples and events. The latest readings stay, as the base of the next sample.
+    pub fn clear(&mut self) {
+        self.seconds.clear();
+        self.happened.clear();
+    }
+
     /// Records which strategies were raced during the latest sample.
     pub fn mark_raced(&mut self, raced: Vec<StrategyId>) {
         if let Some(second) = self.seconds.back_mut() {
