@@ -5,6 +5,7 @@
 //! more than its first purchase lasts four seconds, which is longer than a stall.
 
 mod comparisons;
+mod demo;
 mod distributed;
 mod failover;
 mod k6_invocation;
@@ -21,18 +22,11 @@ use serde_json::json;
 
 use crate::support::{
     cpu_budget::{Share, reserve},
-    k6::{ABORTED, Run, Running, THRESHOLD_CROSSED, answer, inspect, k6, oversold},
+    k6::{ABORTED, THRESHOLD_CROSSED, answer, inspect, k6, oversold},
     locklab_server::Server,
 };
-use purchase_gate::Gate;
+use purchase_gate::overlapping;
 use stub_servers::{Purchase, Stub};
-
-/// Runs a script whose purchases all read the stock before any of them writes it.
-async fn overlapping(server: &Server, purchases: u32, script: &str, variables: &[&str]) -> Run {
-    let gate = Gate::before(server).await;
-    let run = Running::start(&gate.url, script, variables);
-    run.reaches(gate.opens_for(purchases)).await.wait().await
-}
 
 #[tokio::test]
 #[ignore = "slow"]

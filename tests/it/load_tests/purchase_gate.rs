@@ -2,6 +2,7 @@
 
 use crate::support::{
     held_purchase::hold_at,
+    k6::{Run, Running},
     locklab_server::{Server, until},
     metrics::{total, value},
     proxy::Proxy,
@@ -34,6 +35,13 @@ impl<'a> Gate<'a> {
         .await;
         self.server.end_pauses();
     }
+}
+
+/// Runs a script whose purchases all read the stock before any of them writes it.
+pub async fn overlapping(server: &Server, purchases: u32, script: &str, variables: &[&str]) -> Run {
+    let gate = Gate::before(server).await;
+    let run = Running::start(&gate.url, script, variables);
+    run.reaches(gate.opens_for(purchases)).await.wait().await
 }
 
 fn ended(metrics: &str) -> f64 {

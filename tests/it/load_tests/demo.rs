@@ -1,0 +1,46 @@
+//! The commands of `docs/watching.md` give their verdicts, and `/live` shows each run.
+
+use super::purchase_gate::overlapping;
+use crate::support::{
+    cpu_budget::{Share, reserve},
+    k6::k6,
+    locklab_server::{Server, until},
+    repository::read,
+};
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn demo_script_runs_as_written() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let page = read("docs/watching.md");
+    let commands: Vec<&str> = page.lines().filter_map(|it| it.strip_prefix("k6 run ")).collect();
+    // What `/live` shows after each command.
+    let expected: [&[&str]; 4] = [
+        &["lock=none</code>: 50 sold, 49 oversold", "As intended"],
+        &["lock=safe</code>: 1 sold, 0 oversold", "No problems"],
+        &["Warning: <code>lock=safe</code> oversold", "because the work outlasted the TTL"],
+        &["lock=fenced</code>: 1 sold, 0 oversold", "lock=watchdog</code>: 1 sold, 0 oversold"],
+    ];
+    assert_eq!(commands.len(), expected.len());
+    for (command, texts) in commands.into_iter().zip(expected) {
+        let (arguments, verdict) = command.split_once("  # ").unwrap();
+        let mut variables: Vec<&str> = arguments.split(' ').filter(|it| *it != "-e").collect();
+        let script = variables.pop().unwrap().strip_prefix("load-tests/").unwrap();
+        let run = match variables[..] {
+            // On an overloaded machine, buyers overlap only if they are held.
+            ["LOCK=none"] => overlapping(&server, 50, script, &variables).await,
+            ["LOCKS=safe"] => overlapping(&server, 5, script, &variables).await,
+            // A stall of over 130 ms would make `watchdog` lose a lease of the default TTL.
+            [] => k6(&server.url, script, &["TTL=2s", "DELAY=4s", "VUS=2"]).await,
+            _ => k6(&server.url, script, &variables).await,
+        };
+        run.assert_verdict(verdict);
+        until(&format!("/live shows {texts:?}"), async || {
+            let live = server.get("/live").await.text;
+            texts.iter().all(|text| live.contains(text))
+        })
+        .await;
+        server.post("/live/clear").await.with_status(204);
+    }
+}
