@@ -7,7 +7,7 @@ use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
 use locklab_shop::{
     backends::Backends,
-    strategy::{Expected, Family, Strategy, StrategyId, table::STRATEGIES},
+    strategy::{Expected, Family, Strategy, StrategyId, server::Store, table::STRATEGIES},
 };
 
 /// An entry of the shortlist.
@@ -82,8 +82,8 @@ pub fn page(backends: &Backends, requires_token: bool) -> Page {
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
         @if let Some(measured) = docs::measured(StrategyId::Safe.row().name) {
             p.note {
-                "Throughput is in purchases per second. In the hot key test, all clients buy the \
-                 same product. In the uncontended test, each client buys a different product. \
+                "The cards show purchases per second on a hot key: all clients buy the same \
+                 product. Compare only figures with the stock in the same data store. In the uncontended test, each client buys a different product. \
                  Latency is measured with a single client. These figures exclude your \
                  application's own work. "
                 "The " a href="/docs/benchmarks.md" { "benchmarks" } " were run on "
@@ -131,6 +131,25 @@ fn cost_list(row: &Strategy) -> Markup {
     }
 }
 
+/// The hot key throughput of an approach, for each data store. Only figures for the same store
+/// are comparable, because the store's cost outweighs the lock's.
+fn throughput_by_store(id: StrategyId, also: &[StrategyId]) -> Markup {
+    let throughput = |store: Store| {
+        let id = [&id].into_iter().chain(also).find(|id| id.row().store == store)?;
+        Some(format!("{}/s", docs::measured(id.row().name)?.hot_key_throughput))
+    };
+    html! {
+        dl.costs {
+            @for (store, name) in [(Store::Postgres, "PostgreSQL"), (Store::Redis, "Redis")] {
+                div {
+                    dt { "Stock in " (name) }
+                    dd { (throughput(store).as_deref().unwrap_or("–")) }
+                }
+            }
+        }
+    }
+}
+
 fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Markup {
     let link = |id: &StrategyId| {
         html! { a href={ "#" (id.row().name) } { (ui::strategy_name(id.row().name)) } }
@@ -140,7 +159,7 @@ fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Ma
             div { h2 { (title) } (link(id)) }
             p { small { "Use it if:" } " " (use_if) }
             p { small { "Main risk:" } " " (risk) }
-            (cost_list(id.row()))
+            (throughput_by_store(*id, also))
             p.also {
                 @for (index, id) in also.iter().enumerate() {
                     (if index == 0 { "Also: " } else { ", " }) (link(id))

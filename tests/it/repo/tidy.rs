@@ -104,30 +104,6 @@ fn strategies_document_their_guarantees() {
     }
 }
 
-/// The manual's table of strategies is the registry.
-#[test]
-fn manual_lists_the_registered_strategies() {
-    let row = |strategy: &locklab_shop::strategy::Strategy| {
-        format!(
-            "| `{}` | {} | {} | {} | {} |",
-            strategy.name,
-            strategy.store.name(),
-            strategy.summary,
-            strategy.expected.description(),
-            strategy.fails
-        )
-    };
-    let expected: Vec<String> = STRATEGIES.iter().map(row).collect();
-    let page = read("docs/strategies.md");
-    let table: Vec<&str> = page
-        .lines()
-        .skip_while(|line| !line.starts_with("| strategy |"))
-        .skip(2)
-        .take_while(|line| line.starts_with('|'))
-        .collect();
-    assert_eq!(table, expected);
-}
-
 /// Metric names follow the conventions that promtool does not check.
 #[test]
 fn metric_names_follow_conventions() {

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use locklab_shop::strategy::table::STRATEGIES;
+use locklab_shop::strategy::{Strategy, table::STRATEGIES};
 use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::json;
 
 use crate::support::{
     browser::Browser,
     locklab_server::{Server, until},
+    repository::read,
 };
 
 /// Browsers keep a file until its content, and so its name, is another.
@@ -77,6 +78,7 @@ async fn pages_are_accessible() {
     for path in [
         "/",
         "/?lesson=deadlock",
+        "/?lesson=transaction",
         race,
         "/live",
         "/locks",
@@ -170,10 +172,34 @@ async fn strategies_page_shows_costs() {
     let request = server.request(Method::GET, "/strategies").header(ACCEPT, "text/html");
     let page = server.exchange(request).await.text;
     let (shortlist, catalog) = page.split_once("</ol>").unwrap();
-    let costs = shortlist.split("<dd>").skip(1).map(|it| it.split(['/', ' ']).next().unwrap());
-    let costs: Vec<f64> = costs.map(|it| it.replace(',', "").parse().unwrap()).collect();
-    assert!(costs.len() == 5 * 3 && costs.iter().all(|it| *it > 0.0), "{costs:?}");
+    let costs = |store: &str| -> Vec<Option<f64>> {
+        let label = format!("Stock in {store}</dt><dd>");
+        let costs = shortlist.split(&label).skip(1).map(|it| it.split('/').next().unwrap());
+        costs.map(|it| it.replace(',', "").parse().ok()).collect()
+    };
+    let has_figures = |store| costs(store).iter().map(Option::is_some).collect::<Vec<_>>();
+    assert_eq!(has_figures("PostgreSQL"), [true, true, false, false, false]);
+    assert_eq!(has_figures("Redis"), [true, false, true, true, true]);
     for strategy in STRATEGIES {
         assert!(catalog.contains(&format!(" id=\"{}\"", strategy.name)), "{}", strategy.name);
     }
+}
+
+/// The manual's table has the rows of the catalog, in the order of the registry.
+#[tokio::test]
+async fn manual_lists_the_registered_strategies() {
+    let server = Server::start(&[]);
+    let request = server.request(Method::GET, "/strategies").header(ACCEPT, "text/html");
+    let page = server.exchange(request).await.text;
+    let row = |strategy: &Strategy| {
+        let name = strategy.name;
+        let (_, entry) = page.split_once(&format!(">{name}</code> <small>")).unwrap();
+        let (title, rest) = entry.split_once('<').unwrap();
+        let (_, pill) = rest.split_once("class=\"pill ").unwrap();
+        let guarantee = pill.split(['>', '<']).nth(1).unwrap();
+        format!("| `{name}` | {guarantee} | {title} | {} |\n", strategy.store.name())
+    };
+    let table: String = STRATEGIES.iter().map(row).collect();
+    let is_current = read("docs/strategies.md").contains(&format!("|---|\n{table}\n"));
+    assert!(is_current, "docs/strategies.md needs these rows:\n{table}");
 }
