@@ -5,8 +5,12 @@ use std::{panic::AssertUnwindSafe, sync::Arc};
 use futures_util::FutureExt;
 use tokio_util::sync::CancellationToken;
 
-use crate::{http::races::presets::BUYERS_MAX, lab::HttpLab};
+use crate::{
+    http::races::{Race, presets::BUYERS_MAX},
+    lab::HttpLab,
+};
 use locklab_cli::Config;
+use locklab_report::Report;
 #[cfg(fuzzing)]
 pub use locklab_scenarios::read_holds;
 pub use locklab_scenarios::{ScenarioError, run};
@@ -29,13 +33,7 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
     let mut receiver = lab.races().attend();
     let races = async {
         while let Some(Some(race)) = stop.run_until_cancelled(receiver.recv()).await {
-            let race_run = locklab_scenarios::carry_out(
-                &lab.inner,
-                config,
-                &race.command,
-                &race.watched,
-                &stop,
-            );
+            let race_run = run_race(&lab, config, &race, &stop);
             let report = AssertUnwindSafe(race_run).catch_unwind().await;
             let report = report.unwrap_or_else(|_| {
                 Err(ScenarioError::NotMeasured(
@@ -46,4 +44,27 @@ pub async fn host(lab: Arc<HttpLab>, config: &Config, stop: CancellationToken) {
         }
     };
     tokio::join!(races, Box::pin(lab.races().example().run_on_demand(&stop)));
+}
+
+/// Runs the commands of a race in turn, and joins their reports.
+async fn run_race(
+    lab: &HttpLab,
+    config: &Config,
+    race: &Race,
+    stop: &CancellationToken,
+) -> Result<Report, ScenarioError> {
+    let carry_out =
+        |command| locklab_scenarios::carry_out(&lab.inner, config, command, &race.watched, stop);
+    let mut joined = carry_out(&race.commands[0]).await?;
+    for command in &race.commands[1..] {
+        // Only a race that was stopped has an answer.
+        if joined.answer.is_some() {
+            break;
+        }
+        let report = carry_out(command).await?;
+        joined.answer = report.answer;
+        joined.parts.extend(report.parts);
+        joined.runs.0.extend(report.runs.0);
+    }
+    Ok(joined)
 }

@@ -114,8 +114,8 @@ pub struct Race {
     pub wanted: RaceRequest,
     /// When the race was asked for, in the format of RFC 3339.
     pub began: String,
-    /// The command line that runs this race, without the name of the program.
-    pub command: Vec<String>,
+    /// The command lines that run this race, without the name of the program.
+    pub commands: Vec<Vec<String>>,
     pub watched: ProgressHandle,
     shown: watch::Sender<RaceState>,
 }
@@ -131,12 +131,18 @@ impl Race {
     fn new(request: RaceRequest) -> Self {
         Self {
             id: OwnerToken::random().as_str()[..ID_CHARS].to_owned(),
-            command: request.command(),
+            commands: request.commands(),
             wanted: request,
             began: provenance::now(),
             watched: ProgressHandle::default(),
             shown: watch::Sender::default(),
         }
+    }
+
+    /// The commands, as one for a shell. `separator` is the white space after each `&&`.
+    pub fn shell_command(&self, separator: &str) -> String {
+        let commands = self.commands.iter().map(|args| format!("locklab {}", args.join(" ")));
+        commands.collect::<Vec<_>>().join(&format!(" &&{separator}"))
     }
 
     fn set_progress(&self, drawn: String) {

@@ -83,6 +83,11 @@ pub struct OversellArgs {
     #[arg(long, default_value = "none", value_parser = policy())]
     pub retry: RetryPolicy,
 
+    /// Read the stock without FOR UPDATE, to show that a transaction alone oversells. Needs --lock
+    /// postgres-row or mysql-row
+    #[arg(long, conflicts_with = "all")]
+    pub skip_row_lock: bool,
+
     /// The result that counts as a pass. The default is `exact`, which passes if nothing is
     /// oversold. With --all, the default is `listed`
     #[arg(long, value_enum, default_value_t = Expect::Exact, hide_default_value = true,

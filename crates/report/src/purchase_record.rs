@@ -57,10 +57,10 @@ pub struct RunEntry {
 }
 
 impl RunEntry {
-    /// The name of the buyer in reports.
+    /// The name of the buyer in reports, which count from 1.
     #[must_use]
     pub fn name(&self) -> String {
-        format!("buyer {}", self.buyer)
+        format!("buyer {}", self.buyer + 1)
     }
 
     /// Builds the entry from an order and its receipt.

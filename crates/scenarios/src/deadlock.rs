@@ -100,8 +100,10 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             let elapsed = entries.map(|entry| entry.duration_ms).collect();
             let lesson = match DeadlockBreaker::of(lock) {
                 DeadlockBreaker::Lease if !args.mitigate => "deadlocked, and finished after {}",
-                DeadlockBreaker::Nothing => "no deadlock, finished in {}",
-                _ => "no lasting deadlock, finished in {}",
+                DeadlockBreaker::Database if !args.mitigate => {
+                    "no lasting deadlock, finished in {}"
+                }
+                _ => "no deadlock, finished in {}",
             };
             part.waited("purchase latency, including timeouts", lesson, elapsed);
             (part, runs)
@@ -122,7 +124,9 @@ async fn run_cycle(
     let (entries, all, schedule) = loop {
         let monitor = StallMonitor::start();
         let (entries, all) = run_buyers(harness, args, lock, seed).await?;
-        let conditions = json!({ "run": number, "race": races, "lock": lock.row().name });
+        let conditions = json!({
+            "run": number, "race": races, "lock": lock.row().name, "sorted": args.mitigate,
+        });
         all.iter().for_each(|final_state| final_state.show(part, &conditions));
         let is_conclusive = inconclusive_reason(args, lock, &entries, is_cycle(&all)).is_none();
         if args.mitigate || is_hopeless || is_conclusive || races == RACES_MAX {
@@ -280,7 +284,7 @@ fn judge(
     let observed = entries.iter().map(|entry| {
         format!(
             "Buyer {} {} after {:.0} ms",
-            entry.buyer,
+            entry.buyer + 1,
             describe_outcome(entry.outcome),
             entry.duration_ms
         )

@@ -1,26 +1,45 @@
 //! `locklab oversell`: concurrent buyers compete for fewer units than there are buyers. The report
 //! shows how many units each strategy sells.
 
+mod buyer_names;
+
 use std::io::{self, Write};
 
 use serde_json::json;
 
+use self::buyer_names::{BuyerNames, name_buyers};
 use super::{
     Harness, Progress, RunContext, ScenarioError,
     harness::{
         expected_result::{Guarantee, judge, run_until_conclusive},
-        final_state::buyer_names,
         output,
         race::{self, Race},
     },
 };
 use locklab_cli::{Expect, OversellArgs};
-use locklab_locks::wait::RetryOptions;
-use locklab_report::{Part, Picture, Report, Run, RunEntry, counted, picture::Group};
-use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+use locklab_locks::{
+    fault::{Action, Fault},
+    step::Step,
+    wait::RetryOptions,
+};
+use locklab_report::{
+    Part, Picture, Report, Run, RunEntry, counted, picture::Group, timeline::from_history,
+};
+use locklab_shop::{
+    outcome::Outcome,
+    strategy::{Family, StrategyId},
+};
+
+const SKIP_ROW_LOCK: Fault = Fault { action: Action::Skip, step: Step::LockRow };
 
 pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, ScenarioError> {
     let locks = args.locks();
+    let has_row_lock =
+        |id: &StrategyId| id.row().family == Family::LockFree && id.row().locks_rows();
+    if args.skip_row_lock && !locks.iter().all(has_row_lock) {
+        let reason = "--skip-row-lock needs --lock=postgres-row or --lock=mysql-row";
+        return Err(ScenarioError::Usage(reason.to_owned()));
+    }
     if let Some(path) = &args.output {
         output::check_output(path)?;
     }
@@ -64,12 +83,16 @@ async fn sell(
     let clients = race::describe_clients(buyers, processes, ["buyer", "buyers"]);
     let stock = counted(units, "unit", "units");
     let compete = if buyers == 1 { "competes" } else { "compete" };
-    let mut part = Part::new(format!(
-        "{name}: {clients} {compete} for {stock}. The work takes {work:?}, and the lock TTL is {ttl:?}"
-    ));
+    let load = format!("{clients} {compete} for {stock}. The work takes {work:?}");
+    let mut part = Part::new(match args.skip_row_lock {
+        true => format!("{name}: without FOR UPDATE, {load}"),
+        false => format!("{name}: {load}, and the lock TTL is {ttl:?}"),
+    });
+    let faults = args.skip_row_lock.then_some(SKIP_ROW_LOCK);
     let guarantee = match args.expect {
         Expect::Exact => Guarantee::Exact,
         Expect::Oversell => Guarantee::Oversell,
+        Expect::Listed if args.skip_row_lock => Guarantee::Oversell,
         Expect::Listed => Guarantee::listed(&race),
     };
     let mut runs: Vec<Run> = Vec::new();
@@ -80,20 +103,27 @@ async fn sell(
     for number in 1..=args.run.runs {
         progress.set_message(format!("Racing {clients} with `{name}`, run {number}"));
         let seed = args.run.seed.wrapping_add(u64::from(number) - 1);
+        let mut names = BuyerNames::new();
+        let mut drawn = None;
         let raced = run_until_conclusive(&race, guarantee, async |races| {
-            let (entries, final_state) = race.run(harness, seed).await?;
-            final_state.show(&mut part, json!({ "run": number, "race": races, "lock": name }));
+            let (entries, final_state) = race.run_with(harness, seed, faults.as_slice()).await?;
+            (names, drawn) = name_buyers(&entries, &final_state);
+            let conditions = json!({
+                "run": number, "race": races, "lock": name, "skip_row_lock": args.skip_row_lock,
+                "buyers": names,
+            });
+            final_state.show(&mut part, conditions);
             Ok((entries, final_state))
         });
         let Some(raced) = harness.until_stopped(raced).await else { break };
         let Some((races, entries, final_state)) = part.known(raced) else { continue };
         if !args.run.report.quiet && !args.run.report.json {
-            print_entries(&entries);
+            print_entries(&entries, &names);
         }
         let is_first_oversold =
             final_state.tally.oversold() > 0 && runs.iter().all(|run| !run.oversold);
         if timeline.is_none() || is_first_oversold {
-            timeline = final_state.timeline(buyer_names(&entries));
+            timeline = drawn;
         }
         let run = final_state.run(entries);
         runs.push(Run { run: number, races, processes, retry: args.retry.name(), ..run });
@@ -101,21 +131,27 @@ async fn sell(
     if !runs.is_empty() {
         judge(&mut part, guarantee, &race, &runs);
     }
+    if args.skip_row_lock {
+        timeline = timeline.map(from_history::without_row_lock);
+    }
     part.pictures.extend(timeline.map(Picture::Timeline));
     (part, runs)
 }
 
 /// Writes the result of each purchase to standard error, as the PHP lab did.
-fn print_entries(entries: &[RunEntry]) {
+fn print_entries(entries: &[RunEntry], names: &BuyerNames) {
+    let mut named: Vec<(&String, &RunEntry)> =
+        entries.iter().filter_map(|entry| Some((names.get(&entry.order_id)?, entry))).collect();
+    // "buyer 9" comes before "buyer 10".
+    named.sort_by_key(|(name, _)| (name.len(), *name));
     let mut err = io::stderr().lock();
-    for entry in entries {
+    for (name, entry) in named {
         let outcome = <&str>::from(entry.outcome);
         // A buyer who did not get the lock has read no stock.
         let stock = match (entry.stock_before, entry.stock_after) {
             (-1, _) => String::new(),
             (before, after) => format!("stock {before} -> {after}"),
         };
-        let name = entry.name();
         let ms = entry.duration_ms;
         // An error only means that the output is closed.
         writeln!(err, "  {name:<9} {outcome:<11} {stock:<15} {ms:.1} ms").ok();

@@ -51,17 +51,13 @@ impl RaceRequest {
         }
         let mut locks = Vec::new();
         for lock in fields.take_all(&RACE_STRATEGIES)? {
-            if !lesson.suits(lock) {
+            if let Some(required) = lesson.unmet_requirement(lock) {
                 let detail = format!(
-                    "this lesson buys two products at once, which lock={} does not support. Use \
-                     another strategy, such as lock=safe",
-                    lock.row().name
+                    "this lesson does not support lock={}. Use {required}, such as lock={}",
+                    lock.row().name,
+                    lesson.about().locks[0]
                 );
-                return Err(Problem::invalid(
-                    "lock",
-                    detail,
-                    "a strategy that can sell several products in one purchase",
-                ));
+                return Err(Problem::invalid("lock", detail, required));
             }
             locks.push(lock.row().name);
         }
@@ -95,10 +91,19 @@ impl RaceRequest {
         self.values.iter().filter(move |(it, _)| *it == name).map(|(_, value)| value.as_str())
     }
 
-    /// The command line that runs this race, without the name of the program.
-    pub fn command(&self) -> Vec<String> {
-        let mut args: Vec<String> =
-            self.lesson.about().command.iter().map(|arg| (*arg).to_owned()).collect();
+    /// The command lines that run this race, without the name of the program. A single strategy is
+    /// compared with the lesson's fix, and several strategies with each other.
+    pub fn commands(&self) -> Vec<Vec<String>> {
+        match self.lesson.broken_and_fixed() {
+            None => vec![self.command(&[])],
+            Some([broken, _]) if self.all("lock").count() > 1 => vec![self.command(broken)],
+            Some(both) => both.map(|flags| self.command(flags)).into(),
+        }
+    }
+
+    fn command(&self, flags: &[&str]) -> Vec<String> {
+        let args = self.lesson.about().command.iter().chain(flags);
+        let mut args: Vec<String> = args.map(|arg| (*arg).to_owned()).collect();
         args.push(format!("--lock={}", self.all("lock").collect::<Vec<_>>().join(",")));
         let others = self.values.iter().filter(|(name, _)| !["lesson", "lock"].contains(name));
         args.extend(others.map(|(name, value)| format!("--{}={value}", self.lesson.flag(name))));
@@ -162,11 +167,12 @@ mod tests {
         for lesson in Lesson::VARIANTS {
             let name: &str = lesson.into();
             let request = read(&format!("lesson={name}")).unwrap();
-            let command = request.command();
-            Scenario::parse(&command).unwrap_or_else(|error| panic!("{command:?}: {error}"));
+            for command in request.commands() {
+                Scenario::parse(&command).unwrap_or_else(|error| panic!("{command:?}: {error}"));
+            }
         }
         let max = "lock=none&lock=atomic&buyers=200&stock=1000&work=10s&ttl=10s&retry=fifo&seed=7";
-        let command = read(max).unwrap().command();
+        let command = read(max).unwrap().commands().concat();
         assert_eq!(read(max).unwrap().told().1, "", "it is not about five people");
         assert_ne!(read("").unwrap().told().1, "");
         assert_eq!(
@@ -182,6 +188,7 @@ mod tests {
         for query in [
             "lesson=pause&buyers=3",
             "lesson=deadlock&lock=queue",
+            "lesson=transaction&lock=safe",
             "buyers=1",
             "buyers=201",
             "work=11s",

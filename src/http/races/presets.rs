@@ -2,7 +2,7 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy::{Family, StrategyId};
 
 pub const BUYERS_MAX: u64 = 200;
 pub const STOCK_MAX: u64 = 1_000;
@@ -17,6 +17,8 @@ pub enum Lesson {
     Crash,
     TwoServers,
     Deadlock,
+    // Last, because the others need only Redis.
+    Transaction,
 }
 
 pub struct LessonInfo {
@@ -53,7 +55,7 @@ impl Lesson {
                     hold it forever. But the lock also expires if the work takes longer than the \
                     TTL.",
                 command: &["crash", "--ttl-edge"],
-                locks: &["safe", "fenced"],
+                locks: &["safe", "watchdog"],
                 usual: &[("ttl", "500ms"), ("work", "800ms")],
             },
             Self::Pause => &LessonInfo {
@@ -90,14 +92,43 @@ impl Lesson {
                 story: "Two buyers both want items A and B. One buyer locks A first, and the other \
                     buyer locks B first. Each buyer then waits for the other buyer's lock.",
                 command: &["deadlock"],
-                locks: &["safe", "atomic"],
+                locks: &["safe"],
                 usual: &[("ttl", "1s")],
+            },
+            Self::Transaction => &LessonInfo {
+                title: "A transaction is not a lock",
+                summary: "Each buyer reads and writes inside a transaction, and PostgreSQL still \
+                    oversells.",
+                story: "Each buyer reads the stock and writes it back inside a database \
+                    transaction, as most ORM code does.",
+                command: &["oversell", "--expect=listed"],
+                locks: &["postgres-row"],
+                usual: &[("buyers", "5"), ("stock", "3"), ("work", "100ms")],
             },
         }
     }
 
-    pub fn suits(self, strategy: StrategyId) -> bool {
-        self != Self::Deadlock || strategy.row().sells_carts
+    /// The flags of the broken and of the fixed run, if the fix is not another strategy.
+    pub fn broken_and_fixed(self) -> Option<[&'static [&'static str]; 2]> {
+        match self {
+            Self::Deadlock => Some([&[], &["--mitigate"]]),
+            Self::Transaction => Some([&["--skip-row-lock"], &[]]),
+            _ => None,
+        }
+    }
+
+    /// What a strategy must be for this lesson, if this one is not.
+    pub fn unmet_requirement(self, strategy: StrategyId) -> Option<&'static str> {
+        let row = strategy.row();
+        match self {
+            Self::Deadlock if !row.sells_carts => {
+                Some("a strategy that can sell several products in one purchase")
+            }
+            Self::Transaction if row.family != Family::LockFree || !row.locks_rows() => {
+                Some("a strategy whose only lock is a row lock")
+            }
+            _ => None,
+        }
     }
 
     pub fn takes(self, parameter: &str) -> bool {

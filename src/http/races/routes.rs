@@ -30,7 +30,11 @@ use crate::http::{
     },
     response::{json::Json, problem::Problem},
     state::App,
-    ui::{self, Page, live_data::keep_alive_config, race},
+    ui::{
+        self, Page,
+        live_data::keep_alive_config,
+        race::{self, lessons::Start},
+    },
 };
 use locklab_scenarios::Doing;
 
@@ -68,7 +72,7 @@ impl RaceReply {
             id: race.id.clone(),
             began: race.began.clone(),
             ended: ended.is_some(),
-            command: format!("locklab {}", race.command.join(" ")),
+            command: race.shell_command(" "),
             error: report.and_then(|it| it.as_ref().err().cloned()),
             report: report
                 .filter(|it| it.is_ok())
@@ -213,18 +217,15 @@ pub async fn race_events(
     let mut updates = race.shown.subscribe();
     // Send the current state immediately.
     updates.mark_changed();
-    let requires_token = app.admin_token.is_some();
+    let start = Start::of(&app);
     let address = extensions.get::<Client>().map(|client| client.address);
     let watcher = (race, updates, app.live.admit(address)?);
     let events = stream::unfold(Some(watcher), move |watcher| async move {
         let (race, mut updates, permit) = watcher?;
         updates.changed().await.ok()?;
         let ended = race.ended();
-        let state = if ended.is_some() {
-            race::state(&race, requires_token).into_string()
-        } else {
-            race.drawn()
-        };
+        let state =
+            if ended.is_some() { race::state(&race, start).into_string() } else { race.drawn() };
         let end = ended.as_ref().map(|it| Event::default().event("end").data(&it.told));
         let events = [Some(Event::default().data(state)), end].into_iter().flatten();
         Some((stream::iter(events), ended.is_none().then_some((race, updates, permit))))
@@ -252,7 +253,7 @@ pub async fn race_by_id(
 ) -> Result<Response, Problem> {
     let race = app.races.find(&id)?;
     if ui::wants_html(&headers) {
-        return Ok(race::one(&race, app.admin_token.is_some()).into_response());
+        return Ok(race::one(&race, Start::of(&app)).into_response());
     }
     Ok(Json(RaceReply::of(&race)).into_response())
 }

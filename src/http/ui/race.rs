@@ -2,7 +2,7 @@
 
 pub mod form;
 pub mod home;
-mod lessons;
+pub mod lessons;
 
 use std::sync::Arc;
 
@@ -29,6 +29,10 @@ pub fn token() -> Markup {
     }
 }
 
+fn transactions_guide() -> Markup {
+    html! { a.button href="/docs/transactions.md" { "The fix in your ORM" } }
+}
+
 fn recent(races: &[Arc<Race>]) -> Markup {
     html! {
         @if !races.is_empty() {
@@ -47,7 +51,7 @@ fn recent(races: &[Arc<Race>]) -> Markup {
     }
 }
 
-pub fn one(race: &Race, requires_token: bool) -> Page {
+pub fn one(race: &Race, start: Start) -> Page {
     let (title, story) = race.wanted.told();
     let is_pending = race.ended().is_none();
     let events = is_pending.then(|| format!("/races/{}/events", race.id));
@@ -57,7 +61,7 @@ pub fn one(race: &Race, requires_token: bool) -> Page {
             p.settings { (settings(race)) }
             @if !story.is_empty() { p.story { (story) } }
         }
-        div data-stream=[events] { (state(race, requires_token)) }
+        div data-stream=[events] { (state(race, start)) }
     };
     Page { is_pending, has_heading: false, ..Page::new("/", title, main) }
 }
@@ -75,14 +79,14 @@ fn settings(race: &Race) -> Markup {
 }
 
 /// The part of the page that changes: the progress of the race, and later its result.
-pub fn state(race: &Race, requires_token: bool) -> Markup {
+pub fn state(race: &Race, start: Start) -> Markup {
     html! {
         div #race {
             @match race.ended() {
                 None => (PreEscaped(race.drawn())),
                 Some(ended) => {
                     (PreEscaped(&ended.shown))
-                    (actions(race, requires_token))
+                    (actions(race, start))
                     (PreEscaped(&ended.details))
                     (reproduction(race, ended.report.is_ok()))
                 }
@@ -91,7 +95,7 @@ pub fn state(race: &Race, requires_token: bool) -> Markup {
     }
 }
 
-fn actions(race: &Race, requires_token: bool) -> Markup {
+fn actions(race: &Race, start: Start) -> Markup {
     let mut query = form_urlencoded::Serializer::new(String::new());
     query.extend_pairs(&race.wanted.values);
     let next = Lesson::VARIANTS.iter().skip_while(|it| **it != race.wanted.lesson).nth(1);
@@ -100,12 +104,13 @@ fn actions(race: &Race, requires_token: bool) -> Markup {
             @match next {
                 Some(&next) => {
                     @let label = format!("Next: {} →", next.about().title);
-                    (Start::unless(requires_token).button(next, "main", &label))
+                    (start.button(next, "main", &label))
                 }
                 None => a.button.main href="/which" { "Next: Choose a lock →" },
             }
+            @if race.wanted.lesson == Lesson::Transaction { (transactions_guide()) }
             // The settings page asks for the admin token.
-            @if !requires_token {
+            @if !start.needs_form {
                 form method="post" action="/races" {
                     @for (name, value) in &race.wanted.values {
                         input type="hidden" name=(name) value=(value);
@@ -131,7 +136,7 @@ fn reproduction(race: &Race, has_report: bool) -> Markup {
     html! {
         details.race-details {
             summary { "Command line" @if has_report { " and report" } }
-            (ui::code_block("sh", &format!("locklab {}", race.command.join(" "))))
+            (ui::code_block("sh", &race.shell_command("\n")))
             p.seen {
                 "If you reuse the seed, the buyers arrive in the same order and with the same \
                  delays."

@@ -2,6 +2,7 @@
 
 mod docs_pages;
 mod event_streams;
+mod lessons;
 mod live_page;
 mod pages;
 mod product_pages;

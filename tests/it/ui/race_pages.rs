@@ -7,6 +7,7 @@ use serde_json::json;
 use thirtyfour::{By, Key};
 
 use crate::support::{
+    backends::Backends,
     binary::command,
     browser::Browser,
     locklab_server::{Server, until},
@@ -173,6 +174,7 @@ async fn exhaustive_every_lesson_fits_one_screen() {
         ("pause", "could not renew its lock"),
         ("crash", "never released its lock"),
         ("deadlock", "held one lock and waited for a second lock"),
+        ("transaction", "locks nothing, even in a transaction"),
     ])
     .await;
 }
@@ -181,7 +183,9 @@ async fn exhaustive_every_lesson_fits_one_screen() {
 /// up. On a phone, both timelines are on the first screen.
 async fn assert_lessons_fit(lessons: &[(&str, &str)]) {
     let browser = Browser::start().await;
-    let server = Server::start(&[]);
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
+    server.wait_until_available("postgres-row").await;
     let edges = async |selector: &str, edge: &str| -> Vec<f64> {
         let script = format!(
             "return [...document.querySelectorAll('{selector}')]\
@@ -314,7 +318,7 @@ async fn timeline_respects_reduced_motion() {
 async fn races_work_without_javascript() {
     let server = Server::start(&[]);
     let offer = server.get("/?lesson=long-work").await.text;
-    assert!(offer.contains("Default: safe, fenced"), "{offer}");
+    assert!(offer.contains("Default: safe, watchdog"), "{offer}");
     let form = server.request(Method::POST, "/races").header(ACCEPT, "text/html");
     let form = form.header("content-type", "application/x-www-form-urlencoded");
     let form = form.body("lesson=no-lock&lock=atomic&work=500ms");

@@ -5,8 +5,11 @@ mod commands;
 mod details;
 mod explanation;
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
 
+use self::commands::Protocol;
 use super::{TELEPHONE, colour, player, prose, section};
 use crate::{
     CheckResult, LockOutcome, Part, Picture, Report, Run, Timeline, counted, narrow,
@@ -56,15 +59,7 @@ fn subject(part: &Part) -> Option<(StrategyId, &str)> {
 
 /// Renders these parts side by side. Their timelines share one time axis and play together.
 pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
-    let mut all = StrategyRace::all(report, parts);
-    if view == View::Preview {
-        // Elsewhere, a lane keeps the number that its buyer has in the JSON report.
-        for timeline in all.iter_mut().flat_map(|raced| &mut raced.timelines) {
-            for (number, lane) in (1..).zip(&mut timeline.lanes) {
-                lane.name = format!("buyer {number}");
-            }
-        }
-    }
+    let all = StrategyRace::all(report, parts);
     let timelines = all.iter().flat_map(|raced| &raced.timelines);
     let duration_ns = timelines.map(|it| it.until_ns.saturating_sub(it.from_ns)).max().unwrap_or(0);
     html! {
@@ -99,7 +94,11 @@ impl<'a> StrategyRace<'a> {
     fn new(report: &'a Report, part: &'a Part) -> Option<Self> {
         let (strategy, conditions) = subject(part)?;
         let runs = report.runs.0.iter().rev().filter(|run| run.strategy == strategy.row().name);
-        let run = runs.max_by_key(|run| (run.units_oversold, run.lost_updates));
+        // A strategy may have several parts, so prefer the runs that this part recorded.
+        let records = part.evidence.iter().filter_map(|it| it["history"].as_array()).flatten();
+        let orders: BTreeSet<&str> = records.filter_map(|it| it["order_id"].as_str()).collect();
+        let is_own = |run: &Run| run.entries.iter().any(|it| orders.contains(&*it.order_id));
+        let run = runs.max_by_key(|run| (is_own(run), run.units_oversold, run.lost_updates));
         let timelines = part.pictures.iter().filter_map(|picture| match picture {
             Picture::Timeline(timeline) => Some(timeline.clone()),
             _ => None,
@@ -122,17 +121,50 @@ impl<'a> StrategyRace<'a> {
         run.map_or(0, |run| run.count(Outcome::Busy) as u64)
     }
 
+    /// Whether the scenario recorded this condition as true.
+    fn has_condition(&self, name: &str) -> bool {
+        self.part.evidence.iter().any(|evidence| evidence["conditions"][name] == true)
+    }
+
+    fn skips_row_lock(&self) -> bool {
+        self.has_condition("skip_row_lock")
+    }
+
+    fn is_sorted(&self) -> bool {
+        self.has_condition("sorted")
+    }
+
+    fn protocol(&self) -> Protocol {
+        if self.skips_row_lock() {
+            commands::PLAIN_TRANSACTION
+        } else {
+            commands::of(self.strategy)
+        }
+    }
+
+    /// What the strategy is, with the condition that tells it apart from its fix.
+    fn title(&self) -> String {
+        let order = match self.scenario {
+            _ if self.is_sorted() => ", same order",
+            "deadlock" => ", mixed order",
+            _ => "",
+        };
+        format!("{}{order}", self.protocol().title)
+    }
+
     /// What the strategy is, and its name.
     fn heading(&self) -> Markup {
         let name = self.strategy.row().name;
-        let title = commands::of(self.strategy).title;
-        html! { (title) " " code.strategy data-strategy=(name) { "lock=" (name) } }
+        html! {
+            (self.title())
+            @if !self.skips_row_lock() { " " code.strategy data-strategy=(name) { "lock=" (name) } }
+        }
     }
 
     fn card(&self, duration_ns: u64, view: View) -> Markup {
         let (class, verdict) = self.verdict();
         html! {
-            section.raced aria-label=(self.strategy.row().name) {
+            section.raced aria-label=(self.title()) {
                 div.run {
                     h2 {
                         (self.heading())
@@ -142,8 +174,8 @@ impl<'a> StrategyRace<'a> {
                     div { (self.figures(duration_ns)) }
                 }
                 div.how {
-                    p.why { b { (commands::of(self.strategy).title) } (prose(&self.why())) }
-                    @if view != View::Preview { (commands::draw(self.strategy)) }
+                    p.why { b { (self.title()) } (prose(&self.why())) }
+                    @if view != View::Preview { (self.protocol().draw()) }
                 }
             }
         }
@@ -186,7 +218,9 @@ impl<'a> StrategyRace<'a> {
     fn wait(&self) -> Option<(String, bool)> {
         let (figure, words) = self.part.figures.iter().find_map(|it| Some((it, it.lesson?)))?;
         let median_ms = Summary::of(&figure.samples)?.median;
-        Some((words.replace("{}", &duration((median_ms * 1e6) as u64)), median_ms >= LONG_MS))
+        // Sorted locks take turns, which includes the scenario's own pauses.
+        let is_long = median_ms >= LONG_MS && !self.is_sorted();
+        Some((words.replace("{}", &duration((median_ms * 1e6) as u64)), is_long))
     }
 
     fn why(&self) -> String {

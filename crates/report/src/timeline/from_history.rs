@@ -43,12 +43,20 @@ pub fn timeline(
     let from_ns = spans().map(|span| span.from_ns).chain(marks()).min()?;
     let until_ns = spans().map(|span| span.until_ns).chain(marks()).max()?;
     for (trace, lane) in orders.into_iter().zip(&mut lanes) {
-        lane.marks.extend(waiting(trace, from_ns, until_ns));
+        let waits = waiting(trace, lane, from_ns, until_ns);
+        lane.marks.extend(waits);
     }
     let has_lock = traces.iter().any(|trace| trace.leases().any(|it| it.exclusive));
     let is_lock_free = !traces.iter().any(|trace| trace.leases().next().is_some());
+    let has_row_lock = is_lock_free && traces.iter().any(locks_rows);
+    let (title, granted) = match (has_lock, has_row_lock) {
+        (true, _) => ("Lock timeline", "holds the lock"),
+        (_, true) => ("Lock timeline", "holds the row lock"),
+        _ if is_lock_free => (ATOMIC_TITLE, "atomic operation"),
+        _ => (UNLOCKED_TITLE, "holds the lock"),
+    };
     let shades = [
-        (Shade::Granted, if is_lock_free { "in the database" } else { "holds the lock" }),
+        (Shade::Granted, granted),
         (
             Shade::Believed,
             if has_lock { "lock expired, still running" } else { "running without a lock" },
@@ -80,11 +88,6 @@ pub fn timeline(
     // One number explains the others.
     let max = marked.iter().rev().find(|letter| letter.is_ascii_digit());
     let seen_units = max.map(|letter| (*letter, "stock that the buyer read"));
-    let title = match (has_lock, is_lock_free) {
-        (true, _) => "Lock timeline",
-        (_, true) => ATOMIC_TITLE,
-        _ => UNLOCKED_TITLE,
-    };
     Some(Timeline {
         title: title.to_owned(),
         from_ns,
@@ -99,17 +102,45 @@ pub fn timeline(
     })
 }
 
-/// Marks when an order began to wait for each of its leases. Omits waits that are too short to see
-/// in a timeline with these ends.
-fn waiting(trace: &Trace<'_>, from_ns: u64, until_ns: u64) -> Vec<Mark> {
+/// Redraws the timeline of a row-lock strategy whose reads skipped `FOR UPDATE`. A history does not
+/// record that fault, so [`timeline`] shows each transaction as a lock holder.
+#[must_use]
+pub fn without_row_lock(mut timeline: Timeline) -> Timeline {
+    for lane in &mut timeline.lanes {
+        lane.marks.retain(|mark| mark.letter != WAITING);
+        for span in &mut lane.spans {
+            span.shade = Shade::Believed;
+        }
+    }
+    mark_overlaps(&mut timeline.lanes);
+    timeline.letters.retain(|(letter, _)| *letter != WAITING);
+    let legend =
+        vec![(Shade::Believed, "in a transaction"), (Shade::Overlap, "concurrent transactions")];
+    Timeline { title: UNLOCKED_TITLE.to_owned(), legend, ..timeline }
+}
+
+/// Whether the order's only lock is a row lock.
+fn locks_rows(trace: &Trace<'_>) -> bool {
+    let strategy = trace.invoked().and_then(|(it, _)| it.origin.lock.parse::<StrategyId>().ok());
+    strategy.is_some_and(|id| id.row().family == Family::LockFree && id.row().locks_rows())
+}
+
+/// Marks when an order began to wait for each of its leases or row locks. Omits waits that are too
+/// short to see in a timeline with these ends.
+fn waiting(trace: &Trace<'_>, lane: &Lane, from_ns: u64, until_ns: u64) -> Vec<Mark> {
     let Some((invoked, _)) = trace.invoked() else { return Vec::new() };
+    let leases = trace.leases().filter(|lease| lease.exclusive);
+    let mut held: Vec<(u64, u64)> = leases.map(|it| (it.at_ns, it.believed_until())).collect();
+    if locks_rows(trace) {
+        held.extend(lane.spans.iter().map(|span| (span.from_ns, span.until_ns)));
+    }
     let mut at_ns = invoked.event.at_ns.max(from_ns);
     let mut marks = Vec::new();
-    for lease in trace.leases().filter(|lease| lease.exclusive) {
-        if lease.at_ns.saturating_sub(at_ns) > until_ns.saturating_sub(from_ns) / 50 {
+    for (granted_ns, ended_ns) in held {
+        if granted_ns.saturating_sub(at_ns) > until_ns.saturating_sub(from_ns) / 50 {
             marks.push(Mark { at_ns, letter: WAITING });
         }
-        at_ns = at_ns.max(lease.believed_until());
+        at_ns = at_ns.max(ended_ns);
     }
     marks
 }

@@ -21,7 +21,7 @@ use crate::{
 use locklab_locks::{fault::PAUSE_MAX, step::Step, wait::RetryOptions};
 use locklab_report::{
     Part, Picture, RunEntry, counted,
-    timeline::{EXPIRY, Mark, Shade},
+    timeline::{EXPIRY, Lane, Mark, Shade},
 };
 use locklab_shop::{
     order::Order,
@@ -90,6 +90,8 @@ pub async fn kill(
 
 /// The name of the holder that was killed, in the picture.
 const KILLED_BUYER: &str = "first buyer";
+/// The name of the buyer whose wait is measured.
+const NEXT_BUYER: &str = "next buyer";
 
 /// A holder that was killed, and the buyers who came before and after.
 struct Killed {
@@ -180,7 +182,7 @@ impl Killed {
             (&*self.victim_id, KILLED_BUYER),
             (&self.before.order_id, "second buyer"),
             (&self.at_once.order_id, "third buyer"),
-            (&self.next.order_id, "next buyer"),
+            (&self.next.order_id, NEXT_BUYER),
         ])
     }
 
@@ -191,6 +193,14 @@ impl Killed {
         let buyers = self.buyers();
         let mut timeline =
             self.final_state.timeline(|id| buyers.get(id).copied().map(str::to_owned))?;
+        if timeline.lanes.iter().all(|lane| lane.name != KILLED_BUYER) {
+            // It died before it sent anything. As with a lock, show the kill and the next buyer.
+            if ReleasedBy::of(self.lock) == ReleasedBy::NotHeld && self.final_state.verdict.ok {
+                timeline.lanes.retain(|lane| lane.name == NEXT_BUYER);
+            }
+            let name = KILLED_BUYER.to_owned();
+            timeline.lanes.insert(0, Lane { name, spans: Vec::new(), marks: Vec::new() });
+        }
         // The kill may come before all events: under `queue`, the holder died while it waited, and
         // was served later.
         timeline.from_ns = timeline.from_ns.min(killed_ns);

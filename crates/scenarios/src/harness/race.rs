@@ -16,7 +16,10 @@ use self::{
     worker_pool::{START_DELAY, WorkerPool},
 };
 use crate::{FinalState, Harness, ScenarioError};
-use locklab_locks::wait::{RetryOptions, RetryPolicy};
+use locklab_locks::{
+    fault::Fault,
+    wait::{RetryOptions, RetryPolicy},
+};
 use locklab_report::{RunEntry, counted};
 use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
 
@@ -78,8 +81,20 @@ impl Race {
         harness: &Harness,
         seed: u64,
     ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
+        self.run_with(harness, seed, &[]).await
+    }
+
+    /// Like [`Self::run`], with these faults in every purchase.
+    pub async fn run_with(
+        &self,
+        harness: &Harness,
+        seed: u64,
+        faults: &[Fault],
+    ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
         let product = harness.create_product(self.scenario, self.lock, self.units).await?;
-        let plans = shuffled(self.buyers, seed, |buyer| Plan::new(buyer, self.order(&product)));
+        let plan =
+            |buyer| Plan { faults: faults.to_vec(), ..Plan::new(buyer, self.order(&product)) };
+        let plans = shuffled(self.buyers, seed, plan);
         let entries = run(harness, plans, self.processes).await?;
         let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;
         Ok((entries, final_state))

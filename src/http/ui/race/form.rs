@@ -5,16 +5,16 @@ use strum::VariantArray;
 
 use super::{
     lessons::{self, Start},
-    recent, token,
+    recent, token, transactions_guide,
 };
 use crate::http::{
     races::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, STOCK_MAX},
     state::App,
-    ui::Page,
+    ui::{self, Page},
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::counted;
-use locklab_shop::strategy::{Strategy, table::STRATEGIES};
+use locklab_shop::strategy::{Strategy, StrategyId, table::STRATEGIES};
 
 /// Renders the form with the given values. `rejected` says why the last submission was rejected.
 pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Page {
@@ -22,6 +22,7 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
     let lesson = lesson.unwrap_or(Lesson::NoLock);
     let races = app.races.all();
     let running = races.first().filter(|race| race.ended().is_none());
+    let has_database = suitable(lesson).any(|row| app.backends.unavailable_reason(row).is_none());
     let main = html! {
         p.lead { (lesson.about().story) }
         @if let Some(rejected) = rejected { p.verdict.not-passed role="alert" { (rejected) } }
@@ -32,6 +33,7 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
             }
         }
         @match app.races.reason_against() {
+            None if lesson == Lesson::Transaction && !has_database => (missing_postgres(app)),
             None => (Form { app, given, lesson }.draw()),
             Some(reason) => p.verdict.not-passed {
                 strong { "This server cannot start races." } " " (reason)
@@ -41,6 +43,29 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
         (recent(&races))
     };
     Page::new("/", lesson.about().title, main)
+}
+
+fn suitable(lesson: Lesson) -> impl Iterator<Item = &'static Strategy> {
+    STRATEGIES.iter().filter(move |row| lesson.unmet_requirement(row.id).is_none())
+}
+
+/// Says how to get PostgreSQL, or what is wrong with the configured one.
+fn missing_postgres(app: &App) -> Markup {
+    let row = StrategyId::PostgresRow.row();
+    let reason = app.backends.unavailable_reason(row).unwrap_or_default();
+    html! {
+        section.race.panel {
+            p { strong { "This lesson needs PostgreSQL. " } (ui::flags(&reason)) "." }
+            @if !app.backends.has(row) {
+                p { "In the Locklab repository, this command installs and starts it:" }
+                (ui::code_block("sh", "make run EMBED=postgres"))
+            }
+            div.race-actions {
+                (transactions_guide())
+                a.button href="/which" { "Choose a lock" }
+            }
+        }
+    }
 }
 
 fn value<'a>(given: &'a [(String, String)], name: &str) -> Option<&'a str> {
@@ -120,13 +145,13 @@ impl Form<'_> {
         let locks = given.iter().filter(|(name, _)| name == "lock");
         let given: Vec<&str> = locks.map(|(_, lock)| lock.as_str()).collect();
         let chosen = if given.is_empty() { lesson.about().locks } else { &given };
-        let suitable = || STRATEGIES.iter().filter(|row| lesson.suits(row.id));
         let is_available = |row: &&Strategy| app.backends.unavailable_reason(row).is_none();
-        let unavailable: Vec<&Strategy> = suitable().filter(|row| !is_available(row)).collect();
+        let unavailable: Vec<&Strategy> =
+            suitable(*lesson).filter(|row| !is_available(row)).collect();
         html! {
             fieldset.choices data-most=(LOCKS_MAX) {
                 legend { "Strategies to compare (up to four)" }
-                @for row in suitable().filter(is_available) {
+                @for row in suitable(*lesson).filter(is_available) {
                     @let is_chosen = chosen.contains(&row.name);
                     label.choice title=(row.summary) {
                         input type="checkbox" name="lock" value=(row.name) checked[is_chosen];

@@ -4,36 +4,38 @@ use maud::{Markup, html};
 use strum::VariantArray;
 
 use crate::http::{races::presets::Lesson, state::App};
+use locklab_shop::strategy::StrategyId;
 
-/// How a button starts a lesson.
+/// How buttons start lessons: with one click, or by a link to a form that asks for the admin token
+/// or says why the lesson cannot run.
 #[derive(Debug, Clone, Copy)]
-pub enum Start {
-    /// With one click.
-    Directly,
-    /// By a link to its form, which asks for the admin token or says why races cannot run.
-    ByForm,
+pub struct Start {
+    pub needs_form: bool,
+    has_postgres: bool,
 }
 
 impl Start {
     pub fn of(app: &App) -> Self {
-        Self::unless(app.admin_token.is_some() || app.races.reason_against().is_some())
+        Self {
+            needs_form: app.admin_token.is_some() || app.races.reason_against().is_some(),
+            has_postgres: app.backends.unavailable_reason(StrategyId::PostgresRow.row()).is_none(),
+        }
     }
 
-    pub fn unless(needs_form: bool) -> Self {
-        if needs_form { Self::ByForm } else { Self::Directly }
+    fn lacks_postgres(self, lesson: Lesson) -> bool {
+        lesson == Lesson::Transaction && !self.has_postgres
     }
 
     pub fn button(self, lesson: Lesson, class: &str, label: &str) -> Markup {
         let name = <&str>::from(lesson);
         html! {
-            @match self {
-                Self::Directly => form method="post" action="/races" {
+            @if self.needs_form || self.lacks_postgres(lesson) {
+                a class={ "button " (class) } href={ "/?lesson=" (name) } { (label) }
+            } @else {
+                form method="post" action="/races" {
                     input type="hidden" name="lesson" value=(name);
                     button class=(class) type="submit" { (label) }
-                },
-                Self::ByForm => a class={ "button " (class) } href={ "/?lesson=" (name) } {
-                    (label)
-                },
+                }
             }
         }
     }
@@ -52,7 +54,10 @@ pub fn cards(start: Start, heading: &str, except: Option<Lesson>) -> Markup {
                     (sketch(lesson))
                     div {
                         (start.button(lesson, "cover", lesson.about().title))
-                        p { (lesson.about().summary) }
+                        p {
+                            (lesson.about().summary)
+                            @if start.lacks_postgres(lesson) { " Needs PostgreSQL." }
+                        }
                     }
                 }
             }
@@ -105,6 +110,12 @@ fn sketch(lesson: Lesson) -> Markup {
             (4, 59, 74, "held"),
             (0, 60, 60, "sold"),
             (4, 74, 74, "oversold"),
+        ],
+        Lesson::Transaction => &[
+            (1, 0, 58, "overlap"),
+            (3, 8, 74, "overlap"),
+            (1, 58, 58, "sold"),
+            (3, 74, 74, "oversold"),
         ],
         Lesson::Deadlock => &[
             (0, 0, 82, "held"),

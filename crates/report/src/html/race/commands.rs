@@ -25,6 +25,7 @@ const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless Redis has seen 
 const SELECT: Command = ("SELECT stock …", "read the stock, then do the work");
 const LOCK_ROW: Command = ("SELECT … FOR UPDATE", "lock and read the row, then do the work");
 const UPDATE: Command = ("UPDATE … SET stock = …", "write the new stock");
+const BEGIN: Command = ("BEGIN", "start a transaction");
 const COMMIT: Command = ("COMMIT", "release the row lock");
 const VERSIONED: &[Command] = &[
     ("SELECT … stock, version …", "read the stock and its version, then do the work"),
@@ -34,6 +35,12 @@ const CONDITIONAL: &[Command] = &[(
     "UPDATE … SET stock = stock - ? WHERE stock >= ?",
     "if no row matches, the product is sold out",
 )];
+
+/// A row-lock strategy that skips its row lock.
+pub const PLAIN_TRANSACTION: Protocol = Protocol {
+    title: "Transaction without a row lock",
+    commands: &[BEGIN, SELECT, UPDATE, ("COMMIT", "succeeds, even if the read was stale")],
+};
 
 pub fn of(strategy: StrategyId) -> Protocol {
     use StrategyId::*;
@@ -141,8 +148,8 @@ pub fn of(strategy: StrategyId) -> Protocol {
                 FENCED_WRITE,
             ],
         ),
-        PostgresRow => ("PostgreSQL row lock", &[LOCK_ROW, UPDATE, COMMIT]),
-        MysqlRow => ("MySQL row lock", &[LOCK_ROW, UPDATE, COMMIT]),
+        PostgresRow => ("PostgreSQL row lock", &[BEGIN, LOCK_ROW, UPDATE, COMMIT]),
+        MysqlRow => ("MySQL row lock", &[BEGIN, LOCK_ROW, UPDATE, COMMIT]),
         PostgresOptimistic => ("Optimistic locking in PostgreSQL", VERSIONED),
         MysqlOptimistic => ("Optimistic locking in MySQL", VERSIONED),
         PostgresAtomic => ("Atomic PostgreSQL update", CONDITIONAL),
@@ -151,13 +158,15 @@ pub fn of(strategy: StrategyId) -> Protocol {
     Protocol { title, commands }
 }
 
-pub fn draw(strategy: StrategyId) -> Markup {
-    html! {
-        div.commands {
-            h3 { "Main commands of one purchase" }
-            dl {
-                @for (command, purpose) in of(strategy).commands {
-                    dt { code { (command) } } dd { (purpose) }
+impl Protocol {
+    pub fn draw(&self) -> Markup {
+        html! {
+            div.commands {
+                h3 { "Main commands of one purchase" }
+                dl {
+                    @for (command, purpose) in self.commands {
+                        dt { code { (command) } } dd { (purpose) }
+                    }
                 }
             }
         }

@@ -83,7 +83,7 @@ fn units(part: &Part, run: Option<&Run>) -> Markup {
 /// The id of each order, and the name of its buyer in the pictures: the name that the scenario has
 /// given, or the number of the buyer.
 fn names(part: &Part, run: Option<&Run>) -> Vec<(String, String)> {
-    let last = part.evidence.last();
+    let last = recorded(part, run).pop();
     let given = last.and_then(|evidence| evidence["conditions"]["buyers"].as_object());
     let given = given.into_iter().flatten();
     let given = given.filter_map(|(id, name)| Some((id.clone(), name.as_str()?.to_owned())));

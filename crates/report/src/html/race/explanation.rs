@@ -39,6 +39,10 @@ pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
 fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
     let row = raced.strategy.row();
     Some(match raced.strategy {
+        _ if raced.skips_row_lock() => {
+            "A plain `SELECT` locks nothing, even in a transaction. Several buyers read the same \
+             stock, and the database committed all their writes."
+        }
         StrategyId::None => {
             "Several buyers read the same stock before any sale was saved. Their writes then \
              overwrote each other."
@@ -67,6 +71,10 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
     let row = raced.strategy.row();
     let is_shared = row.has_lock() && raced.strategy != StrategyId::Mutex;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
+    if row.steps.contains(&Step::Take) && has(raced, KILLED) {
+        return "The first buyer was killed just before its one atomic operation. It held no lock, \
+            so nothing blocked the next buyer.";
+    }
     if row.steps.contains(&Step::Take) {
         return "One atomic operation checks and decrements the stock. No other buyer can write in \
             between, so no lock is needed.";
@@ -86,13 +94,23 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
             "The killed process held no shared lock, so it blocked no other buyer."
         };
     }
+    if raced.is_sorted() && (is_shared || row.locks_rows()) {
+        return "All buyers acquired their locks in the same order, so no circular wait could form.";
+    }
     if raced.scenario == "deadlock" && has(raced, EXPIRY) {
-        return "Each buyer held one lock and waited for a second lock. Finally, a lock expired. \
-            Its holder retried after a random delay of up to one TTL. To prevent the deadlock, \
-            always acquire locks in the same order.";
+        return "Each buyer held one lock and waited for a second lock, until a lock expired. To \
+            prevent the deadlock, always acquire locks in the same order.";
+    }
+    if raced.scenario == "crash" && row.renews_leases && !has(raced, EXPIRY) {
+        return "The holder renews its lock while it works, so the lock did not expire. The next \
+            buyer waited, and found the product sold out.";
     }
     if raced.gave_up() > 0 {
         return "Buyers found the lock held and gave up, so some stock was left unsold.";
+    }
+    if raced.skips_row_lock() {
+        return "By chance, no sale was overwritten in this run. Without a row lock, the next run \
+            can oversell.";
     }
     if row.locks_rows() {
         return "`SELECT … FOR UPDATE` locks the row until the commit. Each buyer therefore read \

@@ -53,7 +53,9 @@ pub fn draw(
     let runs = runs(layout, lane);
     for &(shade, from, until) in &runs {
         labels.avoid(from..until);
-        unexplained.insert(Symbol::Shade(shade));
+        if !marks.iter().any(|mark| covers(layout, mark, (from, until))) {
+            unexplained.insert(Symbol::Shade(shade));
+        }
     }
     for &(from, until) in &waits {
         labels.avoid(from..until);
@@ -69,6 +71,13 @@ pub fn draw(
     let events =
         html! { (events(layout, &marks, middle, &mut labels, unexplained)) (pause_labels) };
     Drawn { bars, events, height: layout.row + if pauses.is_empty() { 0 } else { PAUSES } }
+}
+
+/// Whether the round symbol of a mark hides a whole bar, which then needs no legend.
+fn covers(layout: &Layout<'_>, mark: &Mark, (from, until): (i32, i32)) -> bool {
+    let is_round = !mark.letter.is_ascii_digit() && mark.letter != EXPIRY;
+    let x = layout.x(mark.at_ns);
+    is_round && x - RADIUS - 2 <= from && until <= x + RADIUS + 2
 }
 
 /// Removes the marks at which a wait begins, and returns the pixels of each wait.

@@ -1,0 +1,137 @@
+//! Each lesson shows its point: a failure beside its fix, on a timeline that names who did what.
+
+use reqwest::{Method, header::ACCEPT};
+use serde_json::Value;
+
+use crate::support::{
+    backends::Backends,
+    binary::{list, usage_error},
+    locklab_server::{Server, until},
+};
+
+/// A finished race.
+struct Lesson {
+    /// The HTML of each card.
+    cards: Vec<String>,
+    report: Value,
+    command: String,
+}
+
+impl Lesson {
+    async fn run(server: &Server, query: &str) -> Self {
+        let started = server.post(&format!("/races?lesson={query}")).await.with_status(303);
+        let race = format!("/{}", started.header("location"));
+        until("it has ended", async || server.get(&race).await.json["ended"] == true).await;
+        let page = html(server, &race).await;
+        let cards = page.split("<section class=\"raced\"").skip(1);
+        Self {
+            cards: cards.map(|it| it.split_once("</section>").unwrap().0.to_owned()).collect(),
+            report: server.get(&format!("{race}/report.json")).await.json,
+            command: server.get(&race).await.json["command"].as_str().unwrap().to_owned(),
+        }
+    }
+
+    #[track_caller]
+    fn assert_cards(&self, expected: [&[&str]; 2]) {
+        assert_eq!(self.cards.len(), 2);
+        for (card, texts) in self.cards.iter().zip(expected) {
+            for text in texts {
+                assert!(card.contains(text), "{text}: {card}");
+            }
+        }
+    }
+
+    fn lanes(&self, part: usize) -> Vec<&str> {
+        let lanes = list(&self.report["parts"][part]["pictures"][0], "lanes");
+        lanes.iter().map(|lane| lane["name"].as_str().unwrap()).collect()
+    }
+}
+
+async fn html(server: &Server, path: &str) -> String {
+    server.exchange(server.request(Method::GET, path).header(ACCEPT, "text/html")).await.text
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn transaction_oversells_beside_its_fix() {
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
+    server.wait_until_available("postgres-row").await;
+    assert!(html(&server, "/").await.contains("value=\"transaction\""), "one click starts it");
+    let lesson = Lesson::run(&server, "transaction").await;
+    lesson.assert_cards([
+        &["Transaction without a row lock", ">Oversold by ", ">concurrent transactions<"],
+        &["FOR UPDATE", ">No oversell<", ">3</strong> sold of 3", ">holds the row lock<"],
+    ]);
+    assert!(!lesson.cards[0].contains("FOR UPDATE"), "{}", lesson.cards[0]);
+    assert_eq!(lesson.report["parts"][0]["id"], "postgres-row.no-row-lock");
+    let checks = list(&lesson.report, "parts").iter().flat_map(|part| list(part, "checks"));
+    assert_eq!(checks.map(|check| &check["met"]).collect::<Vec<_>>(), ["yes", "yes"]);
+    let (broken, fixed) = lesson.command.split_once(" && ").unwrap();
+    assert_eq!(broken.replace(" --skip-row-lock", ""), fixed);
+}
+
+#[tokio::test]
+async fn transaction_lesson_says_how_to_get_postgres() {
+    let server = Server::start(&[]);
+    let home = html(&server, "/").await;
+    assert!(home.contains("?lesson=transaction\">A transaction is not a lock<"), "{home}");
+    let page = html(&server, "/?lesson=transaction").await;
+    for text in ["needs PostgreSQL", "--embed", "EMBED", "docs/transactions.md"] {
+        assert!(page.contains(text), "{text}: {page}");
+    }
+    assert!(!page.contains("Start the race"), "{page}");
+    let rejected = server.post("/races?lesson=transaction&lock=layered").await.with_status(400);
+    assert!(rejected.text.contains("such as lock=postgres-row"), "{}", rejected.text);
+    assert!(usage_error(&["oversell", "--skip-row-lock"]).contains("--lock=postgres-row"));
+}
+
+#[tokio::test]
+async fn buyers_are_numbered_from_the_top_with_their_process() {
+    let server = Server::start(&[]);
+    let lesson = Lesson::run(&server, "no-lock").await;
+    for part in 0..2 {
+        assert_eq!(lesson.lanes(part), ["buyer 1", "buyer 2", "buyer 3", "buyer 4", "buyer 5"]);
+    }
+    let lesson = Lesson::run(&server, "two-servers&lock=safe&buyers=4").await;
+    let expected = [(1, 1), (2, 1), (3, 2), (4, 2)];
+    let expected = expected.map(|(buyer, process)| format!("buyer {buyer} in process {process}"));
+    assert_eq!(lesson.lanes(0), expected);
+    let evidence = list(&lesson.report["parts"][0], "evidence").last().unwrap();
+    let pid = |name: &str| {
+        let names = &evidence["conditions"]["buyers"];
+        let mut entries = list(&lesson.report, "entries").iter();
+        &entries.find(|it| names[it["order_id"].as_str().unwrap()] == name).unwrap()["pid"]
+    };
+    let pids = expected.each_ref().map(|name| pid(name));
+    assert!(pids[0] == pids[1] && pids[1] != pids[2] && pids[2] == pids[3], "{pids:?}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn crash_is_on_both_cards() {
+    let lesson = Lesson::run(&Server::start(&[]), "crash").await;
+    lesson.assert_cards([&[">killed<"], &[">killed<", "It held no lock"]]);
+    assert_eq!(lesson.lanes(1), ["first buyer", "next buyer"]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn deadlock_is_fixed_by_lock_order() {
+    let server = Server::start(&[]);
+    let lesson = Lesson::run(&server, "deadlock").await;
+    lesson.assert_cards([
+        &["mixed order", "lock=safe", "buyer 2, item B"],
+        &[", same order", "lock=safe", "No deadlock"],
+    ]);
+    let compared = Lesson::run(&server, "deadlock&lock=atomic&lock=none").await;
+    compared.assert_cards([&["lock=atomic"], &["lock=none"]]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn slow_work_is_fixed_by_renewal() {
+    // A renewal may be over a second late.
+    let lesson = Lesson::run(&Server::start(&[]), "long-work&ttl=2s&work=2500ms").await;
+    lesson.assert_cards([&[">Oversold by 1<"], &["lock=watchdog", "renews its lock"]]);
+}
