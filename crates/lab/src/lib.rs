@@ -27,7 +27,7 @@ use locklab_shop::{
     backends::Backends,
     history::recorder,
     lock_free::Dependencies,
-    measure::exporter::Exporter,
+    measure::{cpu, exporter::Exporter},
     product::Product,
     shop::Shop,
     stock::stores::Stocks,
@@ -36,6 +36,9 @@ use locklab_shop::{
 
 /// How often the exporter sorts recorded samples into the buckets of its histograms.
 const UPKEEP_INTERVAL: Duration = Duration::from_secs(1);
+/// Upkeep waits until the process has used this much CPU time. An idle one records few samples, and
+/// would spend most of its time on upkeep.
+const UPKEEP_CPU: Duration = Duration::from_millis(50);
 /// Backoff before the default product is put on sale again in a store that did not respond; doubled
 /// each time that fails, up to [`RETRY_BACKOFF_MAX`].
 const RETRY_BACKOFF: Duration = Duration::from_secs(1);
@@ -272,8 +275,13 @@ async fn watch(embedded: Arc<Embedded>) {
 
 async fn metrics_upkeep_loop(exporter: Arc<Exporter>) {
     let mut interval = time::interval(UPKEEP_INTERVAL);
+    let mut due = Duration::ZERO;
     loop {
         interval.tick().await;
+        match cpu::here() {
+            Some(used) if used < due => continue,
+            used => due = used.unwrap_or_default() + UPKEEP_CPU,
+        }
         let exporter = Arc::clone(&exporter);
         // There may be a hundred thousand samples, and no purchase should wait for that. An error
         // only says that the process ends.

@@ -63,11 +63,15 @@ pub async fn problems(State(app): State<Arc<App>>) -> Page {
 
 /// The active alerts, the most serious first.
 pub fn active(backends: &Backends, series_store: &TimeSeriesStore) -> Vec<Alert> {
-    let mut problems = servers(backends);
-    problems.extend(nodes(backends));
+    let mut problems = of_backends(backends);
     problems.extend(firing_alerts(series_store));
     problems.sort_by_key(|problem| problem.severity);
     problems
+}
+
+/// The alerts that need no metrics.
+pub(super) fn of_backends(backends: &Backends) -> Vec<Alert> {
+    [servers(backends), nodes(backends)].concat()
 }
 
 fn unexpected(problems: &[Alert]) -> impl Iterator<Item = &Alert> {

@@ -25,14 +25,12 @@ use crate::http::{
     state::App,
     ui::{
         self,
-        live_data::{View, keep_alive_config, scrape::Scrape},
+        live_data::{View, keep_alive_config, scrape::Scrape, scrape_schedule::ScrapeSchedule},
     },
 };
 use locklab_shop::strategy::StrategyId;
 
 const INTERVAL: Duration = Duration::from_secs(1);
-/// The sampling interval without purchases or subscribers, when only backend health can change.
-const IDLE_INTERVAL: Duration = Duration::from_secs(5);
 
 parameters!(EventsParameters: VIEW);
 
@@ -96,15 +94,24 @@ fn raced_strategies(app: &App, except: &[String]) -> Vec<StrategyId> {
 async fn update_live_pages(app: &Arc<App>) {
     let mut ended = Vec::new();
     let mut interval = interval();
-    let mut last = None::<Instant>;
+    let mut schedule = ScrapeSchedule::default();
+    let mut backend_alerts = Vec::new();
     loop {
         interval.tick().await;
-        let is_idle =
-            !app.http.had_mutations() && !is_viewed(app) && app.fleet.supervisor().is_none();
-        if is_idle && last.is_some_and(|last| last.elapsed() < IDLE_INTERVAL) {
+        let before = mem::replace(&mut backend_alerts, ui::alerts::of_backends(&app.backends));
+        let activity = [
+            app.http.had_mutations(),
+            app.races.all().first().is_some_and(|race| !ended.contains(&race.id)),
+            backend_alerts != before,
+            is_viewed(app),
+            app.live.was_opened(),
+            // A supervisor does not see the requests of its servers.
+            app.fleet.supervisor().is_some(),
+        ];
+        if !schedule.is_due(Instant::now(), activity.contains(&true)) {
+            app.live.series_store.lock().add_idle(Instant::now());
             continue;
         }
-        last = Some(Instant::now());
         // A race that ended before the previous sample has no part in this one.
         let ended_before = mem::replace(&mut ended, ended_races(app));
         let app = Arc::clone(app);

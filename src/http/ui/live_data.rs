@@ -3,9 +3,16 @@
 
 pub mod alert_rules;
 pub mod scrape;
+pub mod scrape_schedule;
 pub mod time_series;
 
-use std::{net::IpAddr, sync::Arc};
+use std::{
+    net::IpAddr,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+};
 
 use axum::response::sse::{Event, KeepAlive};
 use enum_map::{Enum, EnumMap};
@@ -57,6 +64,7 @@ pub struct Live {
     /// it.
     updates: EnumMap<View, watch::Sender<Event>>,
     viewer_quota: Arc<ClientQuota>,
+    was_opened: AtomicBool,
 }
 
 impl Default for Live {
@@ -67,6 +75,7 @@ impl Default for Live {
             initial_renders: EnumMap::default(),
             updates: EnumMap::default(),
             viewer_quota: ClientQuota::new(VIEWERS_MAX),
+            was_opened: AtomicBool::default(),
         }
     }
 }
@@ -114,12 +123,18 @@ impl Live {
         self.updates[view].receiver_count() > 0
     }
 
+    /// Whether a page was opened since the last call. A browser without scripts does not subscribe.
+    pub fn was_opened(&self) -> bool {
+        self.was_opened.swap(false, Ordering::Relaxed)
+    }
+
     /// Renders a page's initial content on the blocking pool. Concurrent requests share the result.
     pub async fn open(
         &self,
         view: View,
         render: impl FnOnce() -> Markup + Send + 'static,
     ) -> Markup {
+        self.was_opened.store(true, Ordering::Relaxed);
         match self.initial_renders[view].text(move || render().into_string()).await {
             Ok(rendered) => PreEscaped(String::from_utf8_lossy(&rendered).into_owned()),
             Err(error) => html! { p { "The page could not be rendered: " (error) } },

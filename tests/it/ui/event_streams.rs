@@ -152,3 +152,16 @@ async fn streams_end_when_the_server_stops() {
     join_all(viewers.iter_mut().map(|viewer| viewer.until_end())).await;
     assert!(server.wait().await.success());
 }
+
+/// An idle server rarely scrapes its metrics, but records an outage that no viewer was watching.
+#[tokio::test]
+#[ignore = "slow"]
+async fn unwatched_outage_is_recorded() {
+    let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
+    redis.hang();
+    until("every page has the badge", async || badge(&server).await == "1").await;
+    redis.wake();
+    until("the badge is gone", async || badge(&server).await.is_empty()).await;
+    until("Live has the event", async || server.get("/live").await.text.contains("is back up"))
+        .await;
+}

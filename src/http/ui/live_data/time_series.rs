@@ -1,7 +1,10 @@
 //! An in-memory time series of the last five minutes, at about one sample per second. On a
 //! supervisor, it covers all server processes.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::{
+    collections::{BTreeMap, BTreeSet, VecDeque},
+    mem,
+};
 
 use tokio::time::{Duration, Instant};
 
@@ -74,6 +77,19 @@ impl TimeSeriesStore {
             |old: &ProcessKey| others.keys().any(|new| new.0 == old.0 && new.1 != old.1);
         self.others.retain(|old, _| !is_expired(old));
         self.others.extend(others);
+        self.expire(at);
+        self.last = Some((at, reading));
+    }
+
+    /// Adds an empty sample, for a time at which the metrics were not read.
+    pub fn add_idle(&mut self, at: Instant) {
+        let Some((before_at, _)) = &mut self.last else { return };
+        let took = at - mem::replace(before_at, at);
+        self.seconds.push_back(Second { at, took, strategies: Vec::new(), raced: Vec::new() });
+        self.expire(at);
+    }
+
+    fn expire(&mut self, at: Instant) {
         while self.seconds.front().is_some_and(|second| at - second.at > SPAN) {
             self.seconds.pop_front();
         }
@@ -81,7 +97,6 @@ impl TimeSeriesStore {
         while self.happened.len() > EVENTS_MAX || self.happened.front().is_some_and(is_expired) {
             self.happened.pop_front();
         }
-        self.last = Some((at, reading));
     }
 
     /// Forgets all samples and events. The latest readings stay, as the base of the next sample.
@@ -224,6 +239,20 @@ mod tests {
         assert_eq!((series_store.seconds.len(), series_store.happened.len()), (301, EVENTS_MAX));
         let retries = |window| series_store.totals(window)[0].1.retries;
         assert_eq!((retries(Duration::from_secs(10)), retries(Duration::MAX)), (10.0, 301.0));
+    }
+
+    #[test]
+    fn idle_samples_age_old_counts_and_lose_no_new_ones() {
+        let mut store = TimeSeriesStore::default();
+        let start = Instant::now();
+        let at = |second| start + Duration::from_secs(second);
+        store.add(at(0), reading(0.0, true, "closed"), BTreeMap::new());
+        store.add(at(1), reading(2.0, true, "closed"), BTreeMap::new());
+        (2..400).for_each(|second| store.add_idle(at(second)));
+        assert!(store.totals(Duration::MAX).is_empty() && store.happened.is_empty());
+        store.add(at(400), reading(5.0, true, "closed"), BTreeMap::new());
+        assert_eq!(store.totals(Duration::MAX)[0].1.retries, 3.0);
+        assert_eq!(store.seconds.back().unwrap().took, Duration::from_secs(1));
     }
 
     #[test]
