@@ -35,7 +35,8 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     let mut cells = Vec::new();
     for &lock in &locks {
         let mut part = Part::new(title(lock, &load));
-        if harness.allows(lock, &mut part, checks::guarantee(lock, &load, &policies).claim()) {
+        let claim = checks::guarantee(lock, &load, &policies).claim();
+        if harness.allows_ttl(lock, load.ttl, &mut part, claim) {
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
             if let Some(Err(error)) = harness.until_stopped(warm_up(&harness, lock, &load)).await {
                 part.unknown("the warm-up completes", error);

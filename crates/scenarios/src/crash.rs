@@ -66,7 +66,7 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
             };
             let mut part = Part::new(title);
             let mut runs = Vec::new();
-            if !harness.allows(lock, &mut part, "the next buyer is served") {
+            if !harness.allows_ttl(lock, ttl, &mut part, "the next buyer is served") {
                 return (part, runs);
             }
             if ttl_edge {

@@ -86,7 +86,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             );
             let mut part = Part::new(format!("{name}: {title}. The lock TTL is {ttl:?}"));
             let mut runs = Vec::new();
-            if !harness.allows(lock, &mut part, "every process finishes or times out") {
+            if !harness.allows_ttl(lock, ttl, &mut part, "every process finishes or times out") {
                 return (part, runs);
             }
             for number in 1..=args.run.runs {

@@ -98,6 +98,18 @@ impl Harness {
         self.need(lock).map_err(|reason| part.unknown(claim, reason)).is_ok()
     }
 
+    /// Like [`Self::allows`], for a strategy that is to run with the TTL of `--ttl`.
+    pub fn allows_ttl(
+        &self,
+        lock: StrategyId,
+        ttl: Duration,
+        part: &mut Part,
+        claim: &str,
+    ) -> bool {
+        need_ttl(lock, ttl).map_err(|reason| part.unknown(claim, reason)).is_ok()
+            && self.allows(lock, part, claim)
+    }
+
     /// Puts units of a new product on sale, which no other run uses.
     pub async fn create_product(
         &self,
@@ -183,6 +195,20 @@ impl RunContext {
         }
         harness.close().await;
         Ok(report)
+    }
+}
+
+/// Makes sure that a strategy can sell with the TTL of `--ttl`.
+///
+/// # Errors
+/// [`ScenarioError::NotMeasured`]: the TTL is too short. Includes the shortest usable one.
+pub fn need_ttl(lock: StrategyId, ttl: Duration) -> Result<(), ScenarioError> {
+    let name = lock.row().name;
+    match lock.row().ttl_min() {
+        Some((min, reason)) if ttl < min => Err(ScenarioError::NotMeasured(format!(
+            "the TTL is too short for `{name}`, which {reason}. Set --ttl to at least {min:?}"
+        ))),
+        _ => Ok(()),
     }
 }
 

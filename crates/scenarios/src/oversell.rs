@@ -96,7 +96,7 @@ async fn sell(
         Expect::Listed => Guarantee::listed(&race),
     };
     let mut runs: Vec<Run> = Vec::new();
-    if !harness.allows(lock, &mut part, guarantee.claim()) {
+    if !harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
         return (part, runs);
     }
     let mut timeline = None;

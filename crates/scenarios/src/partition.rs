@@ -17,7 +17,11 @@ use parking_lot::Mutex;
 use serde_json::json;
 
 use self::testbed::{Testbed, TestbedOptions};
-use crate::{ScenarioError, harness::part_runner::run_parts, record_versions};
+use crate::{
+    ScenarioError,
+    harness::{need_ttl, part_runner::run_parts},
+    record_versions,
+};
 use locklab_cli::{Config, PartName, PartitionArgs};
 use locklab_report::{Part, Report};
 use locklab_shop::{
@@ -84,6 +88,7 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
                     minority, majority, etcd-member or zookeeper-server";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
+    need_ttl(StrategyId::Redlock, args.ttl)?;
     let mut report = Report::new("partition");
     let servers = Mutex::default();
     let context = Context { config, args, servers: &servers };

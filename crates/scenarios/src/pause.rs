@@ -90,7 +90,7 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
             );
             let mut part = Part::new(title);
             let mut runs = Vec::new();
-            if !harness.allows(lock, &mut part, LateWrite::of(lock).claim()) {
+            if !harness.allows_ttl(lock, ttl, &mut part, LateWrite::of(lock).claim()) {
                 return (part, runs);
             }
             for number in 1..=args.run.runs {

@@ -43,7 +43,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     ));
     let raced = race(args, most_demanding_policy(args.policies(), args.processes));
     let guarantee = Guarantee::listed(&raced);
-    if harness.allows(lock, &mut part, guarantee.claim()) {
+    if harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
         let rounds = u64::from(args.run.runs) * args.policies().count() as u64;
         let bar = Progress::bar(rounds, "Comparing retry policies");
         // All policies race in each run, so that a disturbance of the machine affects all.

@@ -258,6 +258,24 @@ async fn too_short_lease_is_not_a_failure() {
 }
 
 #[tokio::test]
+async fn an_unusable_ttl_is_reported_with_the_least_usable_one() {
+    for (flags, least) in [
+        (&["oversell", "--lock=queue"][..], "2ms"),
+        (&["pause", "--lock=watchdog"], "2ms"),
+        (&["crash", "--lock=watchdog"], "2ms"),
+        (&["deadlock", "--lock=watchdog"], "2ms"),
+        (&["retry", "--lock=watchdog"], "2ms"),
+        (&["compare", "--lock=watchdog"], "2ms"),
+        (&["partition"], "3ms"),
+    ] {
+        let output = output(command(&[flags, &["--ttl=1ms", "--json"]].concat())).await;
+        let printed = text(&[output.stdout, output.stderr].concat());
+        assert_eq!(output.status.code(), Some(2), "{flags:?}: {printed}");
+        assert!(printed.contains(&format!("Set --ttl to at least {least}")), "{printed}");
+    }
+}
+
+#[tokio::test]
 #[ignore = "slow"]
 async fn opposite_lock_order_deadlocks_and_sorted_does_not() {
     let _cpu = reserve(Share::Core).await;
