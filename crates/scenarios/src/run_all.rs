@@ -5,7 +5,7 @@ use super::{
     RunContext, ScenarioError, crash, deadlock, harness::output, oversell, retry_comparison,
 };
 use locklab_cli::{Config, RunAllArgs};
-use locklab_report::Report;
+use locklab_report::{CheckResult, Report};
 
 pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioError> {
     if let Some(folder) = &args.output {
@@ -24,14 +24,17 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
         });
     }
     let policies = ["--retry=fixed,exponential,jitter", &processes];
-    for report in [
-        sold,
-        deadlock::run(context, &args.with(&[])?).await?,
-        deadlock::run(context, &args.with(&["--mitigate"])?).await?,
-        crash::run(context, &args.with(&[])?).await?,
-        crash::run(context, &args.with(&["--ttl-edge", "--ttl=1000"])?).await?,
-        retry_comparison::run(config, &args.with(&policies)?).await?,
+    let sorted = ["--mitigate"];
+    let slow = ["--ttl-edge", "--ttl=1000"];
+    for (mut report, flags) in [
+        (sold, &race[..]),
+        (deadlock::run(context, &args.with(&[])?).await?, &[]),
+        (deadlock::run(context, &args.with(&sorted)?).await?, &sorted),
+        (crash::run(context, &args.with(&[])?).await?, &[]),
+        (crash::run(context, &args.with(&slow)?).await?, &slow),
+        (retry_comparison::run(config, &args.with(&policies)?).await?, &policies),
     ] {
+        name_command(&mut report, flags);
         // Scenarios skipped after a signal have no server versions.
         if !report.servers.is_empty() {
             all.servers = report.servers;
@@ -40,4 +43,35 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
         all.runs.0.extend(report.runs.0);
     }
     Ok(all)
+}
+
+/// Adds its own command to a scenario's unmet checks, which may advise flags that `run-all` lacks.
+fn name_command(report: &mut Report, flags: &[&str]) {
+    let command = [&["locklab", report.scenario], flags].concat().join(" ");
+    let checks = report.parts.iter_mut().flat_map(|part| &mut part.checks);
+    for check in checks.filter(|check| check.met != CheckResult::Yes) {
+        let seen = check.seen.trim_end_matches('.');
+        check.seen = format!("{seen}. To change flags, run this scenario alone: `{command}`");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use locklab_report::Part;
+
+    use super::*;
+
+    #[test]
+    fn an_unmet_check_names_the_command_that_has_its_flags() {
+        let mut part = Part::new("safe");
+        part.check("met", "sold", true);
+        part.check("failed", "Raise --ttl", false);
+        part.unknown("inconclusive", "Raise --ttl.");
+        let mut report = Report { parts: vec![part], ..Report::new("crash") };
+        name_command(&mut report, &["--ttl-edge"]);
+        let seen: Vec<&str> = report.parts[0].checks.iter().map(|it| &*it.seen).collect();
+        let advice =
+            "Raise --ttl. To change flags, run this scenario alone: `locklab crash --ttl-edge`";
+        assert_eq!(seen, ["sold", advice, advice]);
+    }
 }
