@@ -151,7 +151,11 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
     }
     let postgres = postgres.0;
     let mysql = mysql.0;
-    let private = embedded.iter().map(|(backend, _)| *backend).collect();
+    // A scenario passes the servers that it has started by URL.
+    let is_private = |backend: &Backend| {
+        !config.uses_url_flags() || embedded.iter().any(|(it, _)| it == backend)
+    };
+    let private = places.iter().map(|(backend, _)| *backend).filter(is_private).collect();
     let lock_prefix = config.lock_prefix.clone();
     let backends =
         Backends { redis, redlock, etcd, zookeeper, postgres, mysql, private, lock_prefix };

@@ -39,10 +39,8 @@ pub enum ScenarioError {
 fn fix(error: &BackendError) -> &'static str {
     match error {
         BackendError::Contended { .. } => "Run the command again",
-        _ => {
-            "Check that the server is running. To use an embedded server instead, omit the \
-             server's URL"
-        }
+        // The server may be embedded, and then there is no URL to change.
+        _ => "If the server is your own, check that it is running. Then run the command again",
     }
 }
 

@@ -1,5 +1,11 @@
-//! If an embedded server is not installed, a message advises a flag only where that flag works.
+//! If a server is not installed or is down, a message advises a flag only where that flag works.
 
+use clap::Parser;
+use locklab_cli::Cli;
+use locklab_lab::Lab;
+use locklab_locks::error::BackendError;
+use locklab_scenarios::ScenarioError;
+use locklab_shop::strategy::server::Backend;
 use reqwest::{Method, header::ACCEPT};
 
 use crate::support::{
@@ -44,6 +50,23 @@ async fn a_scenario_with_its_own_servers_advises_no_url() {
         assert_eq!(output.status.code(), Some(2), "{scenario}: {printed}");
         assert!(!printed.contains("-url"), "{scenario}: {printed}");
     }
+}
+
+#[tokio::test]
+async fn only_a_server_of_the_user_that_is_down_advises_its_url() {
+    let closed = "redis://127.0.0.1:1";
+    let of_user = Cli::parse_from(["locklab", "--redis-url", closed]).config;
+    let of_scenario = of_user.with_servers(&[(Backend::Redis, closed.to_owned())]);
+    for (config, advises_url) in [(of_user, true), (of_scenario, false)] {
+        let lab = Lab::open(&config).await.unwrap();
+        let reason = lab.backends().found().remove(0).reason.unwrap();
+        assert_eq!(reason.contains("--redis-url"), advises_url, "{reason}");
+        lab.close().await;
+    }
+    // This error does not know whose server has failed.
+    let error = BackendError::Unavailable { backend: "redis", cause: "refused".into() };
+    let message = ScenarioError::from(error).to_string();
+    assert!(!message.contains("URL"), "{message}");
 }
 
 /// Only the caller knows whether an external server can replace an embedded one.
