@@ -55,8 +55,8 @@ macro_rules! semaphores {
 }
 
 semaphores! {
-    the_shell_semaphore_passes: "sh" "3",
-    exhaustive_the_shell_semaphore_passes_with_two_permits: "sh" "2",
+    the_shell_semaphore_passes: "sh" "2",
+    exhaustive_the_shell_semaphore_passes_with_three_permits: "sh" "3",
     exhaustive_the_php_semaphore_passes: "php" "3",
     exhaustive_the_python_semaphore_passes: "python" "3",
     exhaustive_the_node_semaphore_passes: "node" "3",

@@ -75,18 +75,30 @@ async fn a_race_is_caught_and_a_correct_shop_passes() {
     }
 }
 
+/// Races shops that admit too few requests, and respond to the others with `status`.
+async fn assert_never_competed(admitted: usize, status: u16) {
+    let excluded = CLIENTS - admitted;
+    let verdict = format!("INCONCLUSIVE: {excluded} requests got {status}, and never competed");
+    let design = Design { admits: (admitted, status), ..CORRECT };
+    for run in race_both(design, &[], [&verdict; 2]).await {
+        assert_eq!(run.report["responses"][status.to_string()], excluded);
+        run.assert_output(&format!("status {status} "));
+    }
+}
+
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_pass_needs_more_competing_requests_than_units() {
     let _cpu = reserve(Share::Core).await;
+    assert_never_competed(2, 429).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_a_pass_needs_more_competing_requests_than_units() {
+    let _cpu = reserve(Share::Core).await;
     for (admitted, status) in [(1, 429), (2, 401), (2, 403)] {
-        let excluded = CLIENTS - admitted;
-        let verdict = format!("INCONCLUSIVE: {excluded} requests got {status}, and never competed");
-        let design = Design { admits: (admitted, status), ..CORRECT };
-        for run in race_both(design, &[], [&verdict; 2]).await {
-            assert_eq!(run.report["responses"][status.to_string()], excluded);
-            run.assert_output(&format!("status {status} "));
-        }
+        assert_never_competed(admitted, status).await;
     }
     let pass = "PASS: 2 of 2 sold, none oversold; 2 requests got 429, and never competed\n";
     race_both(Design { admits: (3, 429), ..CORRECT }, &[], [pass, "FAIL: 1 oversold"]).await;
@@ -124,7 +136,7 @@ async fn a_status_that_every_request_gets_confirms_no_sale() {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn the_rule_decides_what_is_a_sale() {
+async fn exhaustive_the_rule_decides_what_is_a_sale() {
     let _cpu = reserve(Share::Core).await;
     let failed = "INCONCLUSIVE: 2 of 2 sold, but 3 requests got 503, and may have sold more";
     for (statuses, rule, verdict) in [
@@ -151,28 +163,43 @@ async fn a_dropped_request_is_not_resent() {
     for request in ["METHOD=GET", r#"HEADERS={"idempotency-key":"{uuid}"}"#] {
         race_both(design, &[request], [doubt; 2]).await;
     }
-    // A plain POST is never resent, and the count decides what the responses leave open.
+}
+
+/// A plain POST is never resent.
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_the_count_decides_about_dropped_requests() {
+    let _cpu = reserve(Share::Core).await;
+    let design = Design { responds_to: 2, ..CORRECT };
     race_both(design, COUNT, ["INCONCLUSIVE: no request was rejected", COUNTED_FAIL]).await;
     race_both(Design { responds_to: 3, ..CORRECT }, COUNT, [COUNTED_PASS, COUNTED_FAIL]).await;
+}
+
+/// Races one shop twice with this idempotency key, and returns the sales of the second race.
+async fn twice(design: Design, key: &str, first: &str, second: &str) -> usize {
+    let shop = Shop::start(design).await;
+    let headers = format!(r#"HEADERS={{"Idempotency-Key":"{key}"}}"#);
+    race(&shop, &[&headers, "RUN_ID=same"], first).await;
+    shop.restock();
+    race(&shop, &[&headers, "RUN_ID=same"], second).await;
+    shop.sales()
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn idempotency_keys_are_new_in_each_run() {
     let _cpu = reserve(Share::Core).await;
-    let twice = async |design, key: &str, first: &str, second: &str| {
-        let shop = Shop::start(design).await;
-        let headers = format!(r#"HEADERS={{"Idempotency-Key":"{key}"}}"#);
-        race(&shop, &[&headers, "RUN_ID=same"], first).await;
-        shop.restock();
-        race(&shop, &[&headers, "RUN_ID=same"], second).await;
-        shop.sales()
-    };
     let sales = tokio::join!(
         twice(CORRECT, "k-{run}-{vu}", PASS, PASS),
         twice(RACY, "k-{run}-{vu}", FAIL, FAIL)
     );
     assert_eq!(sales, (2, 5));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_replayed_responses_are_reported() {
+    let _cpu = reserve(Share::Core).await;
     let warned = "PASS: 2 of 2 sold, none oversold; warning: these may be stored responses";
     let replayed = "INCONCLUSIVE: 5 requests got a replayed response, and never competed";
     let sales = tokio::join!(
@@ -217,7 +244,7 @@ async fn each_user_gets_a_row_of_the_file() {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn only_a_count_of_sales_is_evidence() {
+async fn exhaustive_only_a_count_of_sales_is_evidence() {
     let _cpu = reserve(Share::Core).await;
     let admin = r#"COUNT_HEADERS={"X-Admin":"secret"}"#;
     for (design, path, verdict) in [
