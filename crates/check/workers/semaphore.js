@@ -1,6 +1,6 @@
 // npm install ioredis; locklab check --holders 3 -- node worker.js
 const PERMITS = 3;
-const TTL_MS = 2000; // longer than your slowest call
+const TTL_MS = 10000; // longer than your slowest call
 
 // A sorted set of holders, scored by their deadlines on the clock of Redis.
 const ACQUIRE = `
