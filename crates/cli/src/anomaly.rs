@@ -35,6 +35,9 @@ pub enum AnomalyName {
     /// A PostgreSQL transaction takes its snapshot before it gets an advisory lock. The transaction
     /// therefore reads stale data while it holds the lock
     LateAdvisoryLock,
+    /// Two PostgreSQL transactions check with FOR UPDATE that a room is free. No row exists yet, so
+    /// nothing is locked, and both book the room
+    DoubleBooking,
     /// A semaphore on Redis is only a counter. A worker crashes, and its permit never returns
     LeakedPermit,
     /// A semaphore's permit expires during a slow call. The partner sees more calls than the limit

@@ -4,6 +4,7 @@
 //! Each step waits until the server reports the expected lock wait, so runs are deterministic.
 
 mod databases;
+mod double_booking;
 mod expired_permit;
 mod late_advisory_lock;
 mod leaked_permit;
@@ -72,6 +73,10 @@ async fn reproduce(
             let run = async |ledger: &Ledger| late_advisory_lock::reproduce(ledger, part).await;
             with_ledger(databases, Dialect::Postgres, run).await
         }
+        AnomalyName::DoubleBooking => {
+            let run = async |ledger: &Ledger| double_booking::reproduce(ledger, part).await;
+            with_ledger(databases, Dialect::Postgres, run).await
+        }
         AnomalyName::LeakedPermit => with_redis(databases, part, leaked_permit::reproduce).await,
         AnomalyName::ExpiredPermit => with_redis(databases, part, expired_permit::reproduce).await,
         AnomalyName::StarvedWriter => with_redis(databases, part, starved_writer::reproduce).await,
@@ -122,6 +127,7 @@ fn title(name: AnomalyName) -> &'static str {
         AnomalyName::LateAdvisoryLock => {
             "late-advisory-lock: PostgreSQL takes the snapshot before it grants the lock"
         }
+        AnomalyName::DoubleBooking => "double-booking: FOR UPDATE locks only rows that exist",
         AnomalyName::LeakedPermit => {
             "leaked-permit: a counter loses a permit when a worker crashes"
         }

@@ -75,6 +75,10 @@ async fn every_anomaly_is_shown_beside_its_controls() {
     let stale = &list(&others[2], "evidence")[0];
     assert_eq!(answers(stale, "second", "SELECT stock"), [1, 0, 1], "with FOR UPDATE in between");
     assert_eq!(answers(stale, "first", "INSERT"), answers(stale, "second", "INSERT"));
+    let double_booking = &list(&others[4], "evidence")[0];
+    for guest in ["first", "second"] {
+        assert_eq!(answers(double_booking, guest, "FOR UPDATE"), [&Value::Null], "no row to lock");
+    }
 }
 
 /// The first case of each is the mistake. They use an embedded Redis, even if another is specified.
@@ -113,6 +117,7 @@ async fn external_servers_are_used_and_cleaned_up() {
         "stale-snapshot",
         "skip-locked-miscount",
         "late-advisory-lock",
+        "double-booking",
         "--postgres-url",
         &postgres.url,
         "--mysql-url",
@@ -134,7 +139,7 @@ async fn the_defaults_of_a_server_change_nothing() {
     let name: String = postgres.fetch("SELECT CAST(current_database() AS TEXT)").await;
     let set = |default: &str| format!("ALTER DATABASE {name} SET default_transaction_{default};");
     postgres.run(&["isolation = serializable", "read_only = on"].map(set).concat()).await;
-    let names = ["skip-locked-miscount", "late-advisory-lock"];
+    let names = ["skip-locked-miscount", "late-advisory-lock", "double-booking"];
     let (code, report) = anomaly(&[&names[..], &["--postgres-url", &postgres.url]].concat()).await;
     assert_eq!(code, 0, "{report:#}");
 }

@@ -49,6 +49,8 @@ pub enum LockWait {
     Named,
     /// The lock of a row in InnoDB.
     Row,
+    /// The lock of a row in Postgres, whose waiter waits for the holder's transaction.
+    Transaction,
 }
 
 impl LockWait {
@@ -68,6 +70,10 @@ impl LockWait {
             Self::Row => {
                 "SELECT trx_state FROM information_schema.innodb_trx \
                  WHERE trx_mysql_thread_id = ? AND trx_state = 'LOCK WAIT'"
+            }
+            Self::Transaction => {
+                "SELECT CONCAT(wait_event_type, ' ', wait_event) FROM pg_stat_activity \
+                 WHERE pid = ? AND wait_event = 'transactionid'"
             }
         }
     }
