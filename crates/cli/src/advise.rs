@@ -1,6 +1,10 @@
 //! The flags of `locklab advise`, which describe the user's case.
 
-use clap::{Arg, ArgAction, ArgMatches, Args, ValueEnum, value_parser};
+use clap::{
+    Arg, ArgAction, ArgMatches, Args, ValueEnum,
+    builder::{PossibleValue, PossibleValuesParser},
+    value_parser,
+};
 use serde::Serialize;
 use strum::IntoStaticStr;
 use tokio::time::Duration;
@@ -15,59 +19,61 @@ use locklab_shop::{number, strategy::server::Backend};
 /// The largest number of concurrent requests in a case.
 pub const WANTING_MAX: u32 = 1_000_000;
 
-/// The user's case. On a terminal, the program asks the questions that the flags leave open.
+/// The heading of the flags for figures.
+const WORKLOAD: &str = "Workload";
+
+/// The user's case. On a terminal, the program asks the questions that the flags leave open. The
+/// hidden flags are former spellings, which scripts may still use.
 #[derive(Debug, Clone, Args)]
 #[command(args = AdviseOptions::flags())]
 pub struct AdviseArgs {
-    /// Typical duration of your work, such as a payment or a job (default unit: ms). For a
-    /// payment, also pass `--work-when before-sale` [default: 300ms, or 5ms with --local-work]
-    #[arg(long, value_parser = duration::parse_flag)]
+    /// How long does the work take? For a payment, also pass `--between payment` (default unit: ms)
+    /// [default: 300ms, or 5ms for your own logic]
+    #[arg(long, value_parser = duration::parse_flag, help_heading = WORKLOAD, display_order = 0)]
     pub work: Option<Duration>,
 
-    /// How long your work takes in the worst case, including process pauses (default unit: ms)
+    /// How long does a run take in the worst case? Include process pauses (default unit: ms)
     /// [default: 10 times --work]
-    #[arg(long, value_parser = duration::parse_flag)]
+    #[arg(long, value_parser = duration::parse_flag, help_heading = WORKLOAD, display_order = 1)]
     pub worst: Option<Duration>,
 
-    /// Number of concurrent requests for the same product [default: 20]
-    #[arg(long, value_parser = number::between::<u32>(1, WANTING_MAX))]
+    /// The former spelling of `--concurrency`
+    #[arg(long, value_parser = number::between::<u32>(1, WANTING_MAX), hide = true)]
     pub buyers: Option<u32>,
 
-    /// How harmful it is to sell a unit twice or run a job twice [default: forbidden]
-    #[arg(long, value_enum)]
+    /// The former spelling of `--runs-twice`
+    #[arg(long, value_enum, hide = true)]
     pub double_sale: Option<DoubleSale>,
 
-    /// How many processes can run the code that you need to protect [default: many]
-    #[arg(long, value_enum)]
+    /// Can more than one process run the code? [default: many]
+    #[arg(long, value_enum, value_name = "ANSWER", display_order = 20)]
     pub processes: Option<Spread>,
 
-    /// What you need to protect from concurrent changes. To protect stock, pass `--change counter`
-    /// or `--change row`. To protect a job or an external API call, pass `--change outside`. This
-    /// flag or --holders is required if you run Locklab without a terminal, such as in a script
-    #[arg(long, value_enum, display_order = 0)]
+    /// The former spelling of `--protect`
+    #[arg(long, value_enum, hide = true)]
     pub change: Option<Change>,
 
-    /// Whether your work (a payment, for example) runs before or after you record the sale
-    /// [default: after-sale]
-    #[arg(long, value_enum, display_order = 1)]
+    /// The former spelling of `--between`
+    #[arg(long, value_enum, hide = true)]
     pub work_when: Option<WorkWhen>,
 
-    /// Whether your Redis or database can fail over to a replica [default: no]
-    #[arg(long, value_enum)]
+    /// The former spelling of `--survive-failover`
+    #[arg(long, value_enum, hide = true)]
     pub failover: Option<Failover>,
 
-    /// The backends that you can use, separated by commas [default: any]
-    #[arg(long, value_enum, value_delimiter = ',')]
+    /// The former spelling of `--backend`
+    #[arg(long, value_enum, value_delimiter = ',', hide = true)]
     pub have: Option<Vec<Runs>>,
 
     /// Lock TTL (default unit: ms). Run `locklab choose-ttl` to get a recommended TTL
-    #[arg(long, default_value = "5s", value_parser = ttl)]
+    #[arg(long, default_value = "5s", value_parser = ttl, help_heading = WORKLOAD,
+          display_order = 4)]
     pub ttl: Duration,
 
     /// Random seed for testing strategies. The seed determines the order of the test clients and
     /// how long they wait [default: random]
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
-          value_parser = seed())]
+          value_parser = seed(), display_order = 30)]
     pub seed: u64,
 
     /// The flags of the report.
@@ -75,10 +81,110 @@ pub struct AdviseArgs {
     pub report: OutputArgs,
 }
 
+/// The flag of a question. A test checks that the decision tree has the same words.
+struct QuestionFlag {
+    name: &'static str,
+    help: &'static str,
+    /// Each value, with the answer that it stands for.
+    answers: &'static [(&'static str, &'static str)],
+    /// The ids of the hidden flags that answer the same question.
+    replaces: &'static [&'static str],
+}
+
+static QUESTIONS: [QuestionFlag; 7] = [
+    QuestionFlag {
+        name: "protect",
+        help: "What do you need to protect? On a terminal, Locklab asks each question that no flag \
+               answers. In a script, this flag is required",
+        answers: &[
+            ("stock-in-postgres", "Stock in PostgreSQL"),
+            ("stock-in-mysql", "Stock in MySQL"),
+            ("stock-in-redis", "Stock in Redis"),
+            ("booking", "A booking, or a row that must not exist twice"),
+            ("job", "A cron job, CronJob or background task"),
+            ("n-at-once", "At most N at once"),
+        ],
+        replaces: &["change"],
+    },
+    QuestionFlag {
+        name: "between",
+        help: "What happens between the stock check and the sale? [default: nothing]",
+        answers: &[
+            ("nothing", "Nothing"),
+            ("payment", "A payment, or another call I can undo"),
+            ("irreversible-call", "A call I cannot undo"),
+            ("own-logic", "My own logic, with no external calls"),
+        ],
+        replaces: &["work_when", "local-work"],
+    },
+    QuestionFlag {
+        name: "survive-failover",
+        help: "Must every sale survive a Redis failover? [default: no]",
+        answers: &[("no", "No, or there is no replica"), ("yes", "Yes")],
+        replaces: &["failover"],
+    },
+    QuestionFlag {
+        name: "conflict",
+        help: "When do two rows conflict? [default: overlap]",
+        answers: &[
+            ("overlap", "Their dates or times overlap"),
+            ("same-value", "They have the same value, like a seat"),
+            ("over-limit", "They exceed a limit, like a course's places"),
+        ],
+        replaces: &[],
+    },
+    QuestionFlag {
+        name: "database",
+        help: "Which database holds the bookings? [default: postgres]",
+        answers: &[("postgres", "PostgreSQL"), ("mysql", "MySQL")],
+        replaces: &[],
+    },
+    QuestionFlag {
+        name: "runs-twice",
+        help: "What if the job runs twice? [default: damage]",
+        answers: &[
+            ("damage", "It does damage, like a double payout"),
+            ("wasted-work", "It only wastes work"),
+        ],
+        replaces: &["double_sale"],
+    },
+    QuestionFlag {
+        name: "writes-to",
+        help: "What does the job write to? [default: api]",
+        answers: &[
+            ("api", "An external API, like a bank's"),
+            ("database", "My database, in one transaction"),
+            ("storage", "Storage that can check a fencing token"),
+        ],
+        replaces: &["target"],
+    },
+];
+
+impl QuestionFlag {
+    fn arg(&self) -> Arg {
+        let values = self.answers.iter().map(|&(word, label)| PossibleValue::new(word).help(label));
+        flag(self.name)
+            .help(self.help)
+            .value_name("ANSWER")
+            .value_parser(PossibleValuesParser::new(values))
+            .conflicts_with_all(self.replaces.iter().copied())
+    }
+}
+
+fn flag(name: &'static str) -> Arg {
+    Arg::new(name).long(name).help_heading(None::<&str>)
+}
+
 /// More flags of `advise`. They are separate because [`AdviseArgs`] cannot gain fields.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct AdviseOptions {
+    /// The name and the value of each question's flag, except `--processes` and `--backend`.
+    pub answers: Vec<(&'static str, String)>,
+    /// The backends that the user runs.
+    pub backends: Option<Vec<Runs>>,
+    /// The number of concurrent requests for one product.
+    pub concurrency: Option<u32>,
     /// Whether the work between the stock check and the sale makes no external calls.
     pub local_work: bool,
     /// What a job writes to.
@@ -90,53 +196,66 @@ pub struct AdviseOptions {
 }
 
 impl AdviseOptions {
-    fn flags() -> [Arg; 4] {
-        let flag = |name: &'static str, help: &'static str| {
-            Arg::new(name).long(name).help(help).help_heading(None::<&str>).display_order(1)
-        };
-        [
-            flag(
-                "local-work",
-                "Set this flag if your code calls no external service between checking the stock \
-                 and recording the sale. You cannot combine this flag with --work-when",
-            )
-            .action(ArgAction::SetTrue)
-            .conflicts_with("work_when"),
-            flag(
-                "target",
-                "The system that your job writes to. This flag applies only if you are protecting \
-                 a job (`--change outside`) [default: api]",
-            )
-            .value_name("TARGET")
-            .value_parser(value_parser!(Target)),
-            flag(
-                "holders",
-                "Allow at most N calls or jobs at once, instead of protecting stock or a single \
-                 job. Locklab then recommends a semaphore",
-            )
-            .value_name("N")
-            .value_parser(number::between::<u32>(2, WANTING_MAX))
-            .conflicts_with_all([
-                "change",
-                "work_when",
-                "local-work",
-                "target",
-                "double_sale",
-            ]),
-            flag(
-                "details",
-                "Also explain how well each locking strategy fits your use case. With this flag, \
-                 Locklab also tests each suitable strategy",
-            )
-            .action(ArgAction::SetTrue)
-            .conflicts_with_all(["json", "quiet"])
-            .help_heading("Report")
-            .display_order(99),
-        ]
+    fn flags() -> Vec<Arg> {
+        let questions = QUESTIONS.iter().enumerate();
+        let questions = questions.map(|(order, question)| question.arg().display_order(order));
+        let others = [
+            flag("backend")
+                .help(
+                    "Which backend do you already run? Separate several with commas [default: any]",
+                )
+                .value_name("ANSWER")
+                .value_parser(value_parser!(Runs))
+                .value_delimiter(',')
+                .action(ArgAction::Append)
+                .conflicts_with("have")
+                .display_order(21),
+            flag("concurrency")
+                .help("How many concurrent requests does one product get? [default: 20]")
+                .value_name("N")
+                .value_parser(number::between::<u32>(1, WANTING_MAX))
+                .conflicts_with("buyers")
+                .help_heading(WORKLOAD)
+                .display_order(2),
+            flag("holders")
+                .help(
+                    "How many holders may run at once? Implies `--protect n-at-once` [default: 3]",
+                )
+                .value_name("N")
+                .value_parser(number::between::<u32>(2, WANTING_MAX))
+                .conflicts_with_all(["change", "work_when", "local-work", "target", "double_sale"])
+                .help_heading(WORKLOAD)
+                .display_order(3),
+            flag("details")
+                .help(
+                    "Also explain how well each locking strategy fits your use case. With this \
+                     flag, Locklab also tests each suitable strategy",
+                )
+                .action(ArgAction::SetTrue)
+                .conflicts_with_all(["json", "quiet"])
+                .help_heading("Report")
+                .display_order(99),
+            flag("local-work")
+                .help("The former spelling of `--between own-logic`")
+                .action(ArgAction::SetTrue)
+                .conflicts_with("work_when")
+                .hide(true),
+            flag("target")
+                .help("The former spelling of `--writes-to`")
+                .value_name("TARGET")
+                .value_parser(value_parser!(Target))
+                .hide(true),
+        ];
+        questions.chain(others).collect()
     }
 
     pub(super) fn from_matches(matches: &ArgMatches) -> Self {
         matches.subcommand_matches("advise").map_or_else(Self::default, |flags| Self {
+            answers: (QUESTIONS.iter())
+                .filter_map(|it| Some((it.name, flags.get_one::<String>(it.name)?.clone())))
+                .collect(),
+            backends: flags.get_many("backend").map(|backends| backends.copied().collect()),
+            concurrency: flags.get_one("concurrency").copied(),
             local_work: flags.get_flag("local-work"),
             target: flags.get_one("target").copied(),
             holders: flags.get_one("holders").copied(),
@@ -178,10 +297,9 @@ pub enum DoubleSale {
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Spread {
-    /// Only one process runs your code, even during a deploy
+    /// No, not even during a deploy
     One,
-    /// Several processes can run your code. Choose this value if you have several workers, several
-    /// hosts or rolling deploys
+    /// Yes: workers, hosts or rolling deploys
     Many,
 }
 

@@ -5,6 +5,7 @@ mod advice;
 mod assumptions;
 mod case;
 pub mod decision;
+mod flags;
 mod measurements;
 mod menu;
 mod prompts;
@@ -32,7 +33,7 @@ use super::{
     compare::{self, benchmark_run::Sample},
     harness::output::{print_report_with, text},
 };
-use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen};
+use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen, name};
 use locklab_report::{CheckResult, Part, Report, Table};
 use locklab_shop::{
     measure::sample,
@@ -50,8 +51,10 @@ pub fn choose(
     let change = if store == Store::Redis { Change::Counter } else { Change::Row };
     let servers = vec![store.into()];
     let case = Case { processes, change, work_when, servers, ..Case::default() };
-    let Decision { advice, case, .. } = Decision::from_case(case, &Workload::default());
-    Some((advice.strategy?, advice.reason.trim_end_matches('.').to_owned(), case.flags()))
+    let decision = Decision::from_case(case, &Workload::default());
+    let flags = format!("{} --processes {}", decision.flags(), name(&processes));
+    let advice = decision.advice;
+    Some((advice.strategy?, advice.reason.trim_end_matches('.').to_owned(), flags))
 }
 
 /// The detailed report measures at most this many strategies.
@@ -94,8 +97,7 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
 
 /// Whether any strategy is tested. If none is, the advice alone is a success.
 fn runs_tests(decision: &Decision, is_detailed: bool) -> bool {
-    // No strategy is a semaphore.
-    is_detailed && decision.holders().is_none() || decision.advice.measured_as.is_some()
+    is_detailed && decision.case.has_strategies() || decision.advice.measured_as.is_some()
 }
 
 /// Says on standard error why checks failed or were not measured, which the summary omits.
@@ -199,11 +201,12 @@ fn recommendation(decision: &Decision) -> Part {
     part.evidence.push(serde_json::json!({ "assumptions": decision.assumptions }));
     let answers = steps.iter().map(|(question, answer)| [question.text, answer.label]);
     let answers = answers.map(|row| row.map(str::to_owned).to_vec()).collect();
-    part.table(format!("Your case: {}", case.flags()), &["question", "answer"], answers);
+    part.table(format!("Your case: {}", decision.flags()), &["question", "answer"], answers);
 
     let code = advice.code.lines().map(|line| vec![line.to_owned()]).collect();
     let notes = [
         ("Limit", advice.limit.clone()),
+        ("Run ID", advice.run_id.map(str::to_owned)),
         ("Note", advice.note.map(str::to_owned)),
         ("Main risk", Some(format!("{} See docs/{}", advice.risk, advice.risk_page))),
         ("Your app", advice.app_check.map(str::to_owned)),

@@ -70,6 +70,7 @@ topics! {
             the fix in Django, Rails, Laravel, JPA and Prisma.",
         "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
             fails.",
+        "bookings.md": "Prevent double bookings and duplicate rows.",
         "run-once.md": "Run a cron job or a Kubernetes CronJob exactly once.",
         "concurrency-limits.md": "At most N at once: semaphores, read-write locks and re-entrant \
             locks.",

@@ -128,6 +128,7 @@ fn card(app: &App, decision: &Decision) -> Markup {
             (code_block(advice.language, &advice.code))
             dl.facts {
                 @if let Some(limit) = &advice.limit { dt { "Limit" } dd { (limit) } }
+                @if let Some(text) = advice.run_id { dt { "Run ID" } dd { (prose(text)) } }
                 @if let Some(note) = advice.note { dt { "Note" } dd { (prose(note)) } }
                 dt { "Main risk" }
                 dd {
@@ -135,6 +136,13 @@ fn card(app: &App, decision: &Decision) -> Markup {
                     a href={ "/docs/" (advice.risk_page) } { "What helps" }
                 }
                 @if let Some(measured) = &measured { dt { "Cost" } dd { (cost(measured)) } }
+                @if advice.is_check_then_write {
+                    dt { "Pitfall" }
+                    dd {
+                        a href="/docs/transactions.md" { "A transaction is not a lock" }
+                        ". A plain read and a write still race inside one."
+                    }
+                }
                 @if let Some(check) = advice.app_check { dt { "Your app" } dd { (prose(check)) } }
             }
             div.next {

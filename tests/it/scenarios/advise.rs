@@ -2,8 +2,11 @@
 
 mod agreement;
 mod assumptions;
+mod bookings;
 mod cases;
 mod claims;
+mod flags;
+mod job_recipe;
 mod run_once;
 mod snippets;
 mod sql_script;
@@ -221,17 +224,24 @@ async fn concurrency_limit_gets_a_semaphore() {
     assert!(printed.contains("This needs Redis") && printed.lines().count() <= 25, "{printed}");
 }
 
+/// No strategy inserts a booking, so none is tested.
+#[tokio::test]
+async fn booking_gets_no_strategy() {
+    let (code, report) = read(&cases::advise("locklab advise --protect booking --json").await);
+    assert!(code == 0 && answer(&report).contains("use an exclusion constraint"), "{report:#}");
+    assert_eq!(titles(&report)[1..], ["No strategy fits", "Strategies that do not fit"]);
+}
+
 #[test]
 fn invalid_flags_are_explained() {
     let error_of = |arguments: &[&str]| usage_error(&[&["advise"], arguments].concat());
     let none = error_of(&[]);
-    for flags in ["  --change row --have mysql ", "  --change counter ", "  --change outside "] {
+    for flags in ["  --protect stock-in-mysql ", "  --protect booking ", "  --protect job "] {
         assert!(none.lines().any(|line| line.starts_with(flags)), "{flags}: {none}");
     }
     let less = error_of(&["--change", "row", "--work", "2s", "--worst", "1s"]);
     assert!(less.contains("--worst (1s) must be at least --work (2s)"), "{less}");
     assert!(error_of(&["--local-work", "--work-when", "once"]).contains("cannot be used with"));
-    assert!(none.contains("  --holders N "), "{none}");
     assert!(error_of(&["--holders", "1"]).contains("a whole number from 2 to"));
     assert!(error_of(&["--holders", "3", "--change", "row"]).contains("cannot be used with"));
     assert!(error_of(&["--change", "mail"]).contains("outside"));

@@ -106,6 +106,7 @@ async fn search_works_without_javascript() {
 async fn search_finds_the_guide_to_a_problem() {
     let server = Server::start(&[]);
     for (query, guide) in [
+        ("booking", "bookings.md"),
         ("cron", "run-once.md"),
         ("kubernetes+cronjob", "run-once.md"),
         ("semaphore", "concurrency-limits.md"),

@@ -21,6 +21,15 @@ pub const ONCE: &str = "No lock prevents a duplicate call, because a process can
 
 const APP_CHECK: &str = "`locklab check-app` finds races in your own application code.";
 
+/// How every job names a run. `docs/run-once.md` has the same sentences.
+const RUN_ID: &str = "Use the job's name and scheduled time. In a Kubernetes CronJob, the Job's \
+    name has both. Neither `concurrencyPolicy: Forbid` nor Laravel's `onOneServer()` guarantees \
+    exactly one run.";
+
+const HARMLESS_JOBS: &str = "run-once.md#harmless-duplicates";
+
+const BOOKING_DEMO: &str = "`locklab anomaly double-booking` shows the race and its fixes.";
+
 /// A queue for one product that takes longer than this to drain gets a warning.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
@@ -40,6 +49,8 @@ pub struct Advice {
     pub code: String,
     /// The throughput limit for the user's figures.
     pub limit: Option<String>,
+    /// For a job: where the ID of a run comes from.
+    pub run_id: Option<&'static str>,
     /// What the user's figures or backends make necessary in addition.
     pub note: Option<&'static str>,
     /// The most likely way to fail.
@@ -53,6 +64,8 @@ pub struct Advice {
     pub measured_as: Option<StrategyId>,
     /// How to test the user's own version of the code, if `locklab check-app` can.
     pub app_check: Option<&'static str>,
+    /// Whether the code replaces a read and a write that a SQL transaction alone does not protect.
+    pub is_check_then_write: bool,
 }
 
 /// A risk, and the page that treats it.
@@ -93,10 +106,24 @@ const NO_IDEMPOTENCY: Risk = (
      case, look up the outcome before you retry.",
     "run-once.md#pitfalls",
 );
-const RUN_ID: Risk = (
-    "If two processes compute different run IDs, the job runs twice. Derive the ID from the \
-     scheduled time, not from the current time.",
-    "run-once.md#pitfalls",
+const SECOND_RUN_ID: Risk = (
+    "If two processes compute different run IDs, the job runs twice. Never derive the ID from the \
+     current time.",
+    "run-once.md#run-ids",
+);
+const CANCELLED_BOOKING: Risk = (
+    "A cancelled booking still blocks its dates. Delete it, or add `WHERE (NOT cancelled)` to the \
+     constraint.",
+    "bookings.md#overlapping-dates",
+);
+const NULL_VALUE: Risk = (
+    "Rows with a `NULL` in one of these columns never conflict. Declare the columns `NOT NULL`.",
+    "bookings.md#same-value",
+);
+const UNLOCKED_WRITER: Risk = (
+    "Every writer must take the lock, and check in a later statement. Under REPEATABLE READ, the \
+     check can read a snapshot from before the lock.",
+    "bookings.md#parent-row-lock",
 );
 const LATE_STARTER: Risk = (
     "A process that starts after the lock is released gets a valid token and repeats the job. \
@@ -104,13 +131,11 @@ const LATE_STARTER: Risk = (
     "run-once.md#why-a-lock-is-not-enough",
 );
 const EXPIRY: Risk = (
-    "The job can run twice if it outlasts the TTL, or if Redis fails over. It also runs again if \
-     another process starts after the lock is released.",
+    "The job runs twice if it outlasts the TTL, or if Redis loses its latest writes.",
     "run-once.md#why-a-lock-is-not-enough",
 );
 const PAUSE: Risk = (
-    "The job runs twice if its process pauses until the lock expires. It also runs again if \
-     another process starts after the lock is released.",
+    "The job runs twice if its process pauses until the lock expires.",
     "run-once.md#why-a-lock-is-not-enough",
 );
 const CONNECTION_LOSS: Risk = (
@@ -140,11 +165,13 @@ impl Advice {
             pattern,
             Pattern::AtomicUpdate | Pattern::ReadModifyWrite | Pattern::DurableStore
         );
-        // `check-app` judges by the rows in a SQL database. An advisory lock writes none.
-        let writes_rows = advice.language == "sql" && pattern != Pattern::AdvisoryLock;
+        // `check-app` judges by the rows in a SQL database.
+        let writes_rows = advice.language == "sql";
         Self {
             measured_as: advice.strategy.filter(|_| is_plain_sale),
+            run_id: (case.is_job() && case.holders.is_none()).then_some(RUN_ID),
             app_check: writes_rows.then_some(APP_CHECK),
+            is_check_then_write: writes_rows && !case.is_job(),
             ..advice
         }
     }
@@ -156,6 +183,34 @@ impl Advice {
             Pattern::Reservation => reservation(case),
             Pattern::SaleWithOutbox => sale_with_outbox(case),
             Pattern::DurableStore => durable_store(case),
+            Pattern::ExclusionConstraint => booking(
+                "No lock needed: use an exclusion constraint",
+                "`FOR UPDATE` locks only rows that exist, so two requests can both find the dates \
+                 free. The constraint rejects the second booking, whichever code inserts it.",
+                snippets::EXCLUSION_CONSTRAINT,
+                CANCELLED_BOOKING,
+            ),
+            Pattern::UniqueConstraint => booking(
+                "No lock needed: use a unique constraint",
+                "`FOR UPDATE` locks only rows that exist, so two requests can both find the value \
+                 free. Insert without checking first, and handle the duplicate key error.",
+                snippets::UNIQUE_CONSTRAINT,
+                NULL_VALUE,
+            ),
+            Pattern::ParentLock => booking(
+                "Lock the parent row, then check for an overlap",
+                "`FOR UPDATE` locks only rows that exist, and MySQL has no exclusion constraint. \
+                 Lock the room's row, so that its bookings take turns.",
+                snippets::PARENT_LOCK,
+                UNLOCKED_WRITER,
+            ),
+            Pattern::CountUnderLock => booking(
+                "Lock the parent row, then count",
+                "`FOR UPDATE` locks only rows that exist, so locking the enrolments cannot stop a \
+                 new one. Lock the course's row, so that its enrolments take turns.",
+                snippets::COUNT_UNDER_LOCK,
+                UNLOCKED_WRITER,
+            ),
             Pattern::JobOutbox => advice(
                 "A lock is not enough: use an outbox and an idempotency key",
                 "An external API cannot tell that your lock has expired. A lock also cannot stop a \
@@ -172,7 +227,7 @@ impl Advice {
                  later. A crash rolls back both the row and the job's writes, so a retry succeeds.",
                 None,
                 snippets::UNIQUE_RUN,
-                RUN_ID,
+                SECOND_RUN_ID,
                 "run-once.md",
             ),
             Pattern::Fencing => fencing(case),
@@ -181,12 +236,12 @@ impl Advice {
             Pattern::ConsensusLock => consensus_lock(case),
             Pattern::Mutex => advice(
                 "An in-process mutex is enough",
-                "With exactly one process, only its own threads and tasks can overlap. A mutex \
-                 needs no server and no network round trip.",
+                "With exactly one process, only its own threads and tasks can overlap. The mutex \
+                 stops an overlap, and the record of the run stops a repeat.",
                 Some(StrategyId::Mutex),
                 snippets::MUTEX,
                 SECOND_PROCESS,
-                "choosing.md",
+                HARMLESS_JOBS,
             ),
             Pattern::RedisSemaphore => with_permits(redis_semaphore(case), case),
             Pattern::LocalSemaphore => with_permits(local_semaphore(), case),
@@ -217,12 +272,14 @@ fn advice(
         language,
         code: code.to_owned(),
         limit: None,
+        run_id: None,
         note: None,
         risk,
         risk_page,
         guide_page,
         measured_as: None,
         app_check: None,
+        is_check_then_write: false,
     }
 }
 
@@ -285,12 +342,13 @@ fn read_modify_write(case: &Case) -> Advice {
     let row_lock = |strategy| {
         advice(
             "Lock the row with `SELECT … FOR UPDATE`",
-            "You need no lock service. The lock and the write are in one transaction, so the write \
-             cannot outlive the lock. Do not call other services while you hold the row lock.",
+            "The lock and the write share a transaction, so you need no lock service. Do not call \
+             other services while you hold the lock. `FOR UPDATE` locks only rows that exist, so \
+             it cannot stop a double booking.",
             Some(strategy),
             snippets::ROW_LOCK,
             POOL_EXHAUSTION,
-            "choosing.md#database-locks",
+            "transactions.md",
         )
     };
     let advice = match case.store() {
@@ -330,6 +388,10 @@ fn durable_store(case: &Case) -> Advice {
     Advice { note, ..advice }
 }
 
+fn booking(headline: &'static str, reason: &'static str, code: Snippet, risk: Risk) -> Advice {
+    Advice { note: Some(BOOKING_DEMO), ..advice(headline, reason, None, code, risk, "bookings.md") }
+}
+
 fn fencing(case: &Case) -> Advice {
     let has_consensus = case.has(Backend::Etcd) || case.has(Backend::ZooKeeper);
     let (strategy, note) = if has_consensus {
@@ -341,7 +403,7 @@ fn fencing(case: &Case) -> Advice {
     } else {
         (
             StrategyId::Etcd,
-            Some("This lock needs etcd or ZooKeeper, but you listed neither in `--have`."),
+            Some("This lock needs etcd or ZooKeeper, but you listed neither in `--backend`."),
         )
     };
     let advice = advice(
@@ -360,20 +422,18 @@ fn fencing(case: &Case) -> Advice {
 fn redis_lock(case: &Case) -> Advice {
     let headline = "A lock on a single Redis is enough";
     let mut advice = if case.worst < case.ttl {
-        let reason = "An occasional duplicate run is harmless, so you need neither Redlock nor \
-            fencing tokens. Choose a TTL that is longer than the slowest run.";
-        advice(headline, reason, Some(StrategyId::Safe), snippets::REDIS_LOCK, EXPIRY, "check.md")
+        let reason = "The lock stops an overlap, and the record of the run stops a late starter. \
+            Choose a TTL that is longer than the slowest run.";
+        let code = snippets::REDIS_LOCK;
+        advice(headline, reason, Some(StrategyId::Safe), code, EXPIRY, HARMLESS_JOBS)
     } else {
-        let reason = "An occasional duplicate run is harmless, so you need neither Redlock nor \
-            fencing tokens. A run can outlast the TTL, so renew the lock while the job runs.";
+        let reason = "The lock stops an overlap, and the record of the run stops a late starter. \
+            A run can outlast the TTL, so renew the lock while the job runs.";
         let code = snippets::RENEWED_REDIS_LOCK;
-        advice(headline, reason, Some(StrategyId::Watchdog), code, PAUSE, "check.md")
+        advice(headline, reason, Some(StrategyId::Watchdog), code, PAUSE, HARMLESS_JOBS)
     };
     advice.code = advice.code.replace("{ttl}", &case.ttl.as_secs_f64().ceil().to_string());
-    advice.note = Some(
-        "`locklab check --example php|python|node|sh` prints tested lock code. Run `locklab check` \
-         to test your own code.",
-    );
+    advice.note = Some("`locklab check --example python` prints tested lock code.");
     advice
 }
 
@@ -384,12 +444,12 @@ fn advisory_lock(case: &Case) -> Advice {
     };
     advice(
         "An advisory lock is enough",
-        "An occasional duplicate run is harmless, so use the database that you already run. The \
-         lock has no TTL to tune. It is released when its connection closes.",
+        "The lock stops an overlap, and the record of the run stops a late starter. The lock has \
+         no TTL to tune: it is released when its connection closes.",
         Some(strategy),
         code,
         CONNECTION_LOSS,
-        "choosing.md#database-locks",
+        HARMLESS_JOBS,
     )
 }
 
@@ -404,13 +464,12 @@ fn consensus_lock(case: &Case) -> Advice {
     let (strategy, code) = consensus(case);
     advice(
         "Use the lock in your client library",
-        "An occasional duplicate run is harmless, so use the cluster that you already run. The \
-         client library renews the lock for you. The lock survives as long as a majority of the \
-         servers is up.",
+        "The lock stops an overlap, and the record of the run stops a late starter. The client \
+         library renews the lock, which survives while a majority of the servers is up.",
         Some(strategy),
         code,
         PAUSE,
-        "choosing.md#libraries",
+        HARMLESS_JOBS,
     )
 }
 
@@ -438,8 +497,8 @@ fn redis_semaphore(case: &Case) -> Advice {
         "`locklab check --example python --holders 3` prints a complete, tested semaphore. So do \
          `php`, `node` and `sh`."
     } else {
-        "This needs Redis, which `--have` does not list. In SQL, lock one of N rows with `SELECT … \
-         FOR UPDATE SKIP LOCKED`."
+        "This needs Redis, which `--backend` does not list. In SQL, lock one of N rows with \
+         `SELECT … FOR UPDATE SKIP LOCKED`."
     };
     let code = advice.code.replace("{ttl}", &ttl.as_millis().to_string());
     Advice { code, limit, note: Some(note), ..advice }

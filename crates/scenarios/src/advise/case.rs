@@ -1,12 +1,12 @@
-//! The user's use case, and the flags that describe it.
+//! The user's use case, and the settings that describe it.
 
-use std::fmt::{self, Display};
+use std::mem::discriminant;
 
 use serde::Serialize;
 use tokio::time::Duration;
 
 use locklab_cli::{
-    AdviseArgs, AdviseOptions, Change, DoubleSale, Failover, Spread, Target, WorkWhen, name,
+    AdviseArgs, AdviseOptions, Change, DoubleSale, Failover, Spread, Target, WorkWhen,
 };
 use locklab_shop::strategy::server::{Backend, Store};
 
@@ -32,6 +32,18 @@ pub struct Case {
     pub servers: Vec<Backend>,
     /// How many calls may run at once, if the case is a concurrency limit.
     pub holders: Option<u32>,
+    /// Whether the code inserts rows that must not conflict, instead of changing stock.
+    pub is_booking: bool,
+    pub conflict: Conflict,
+}
+
+/// The rule that two rows can break together.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Conflict {
+    Overlap,
+    SameValue,
+    OverLimit,
 }
 
 /// An unanswered question gets the answer that assumes the least about the user's system.
@@ -51,16 +63,18 @@ impl Default for Case {
             failover: Failover::default(),
             servers: Vec::new(),
             holders: None,
+            is_booking: false,
+            conflict: Conflict::Overlap,
         }
     }
 }
 
 impl Case {
-    /// The case that the flags describe, without its [workload](super::workload::Workload).
-    pub fn from_flags(args: &AdviseArgs, options: &AdviseOptions) -> Self {
-        let servers = args.have.iter().flatten().map(|it| it.backend()).collect();
+    /// The case that these settings describe, without its [workload](super::workload::Workload).
+    pub fn new(args: &AdviseArgs, options: &AdviseOptions, settings: &[Setting]) -> Self {
+        let servers = backends(args, options);
         let mut case = Self { ttl: args.ttl, servers, ..Self::default() };
-        given_flags(args, options).for_each(|flag| flag.apply(&mut case));
+        settings.iter().for_each(|setting| setting.apply(&mut case));
         case
     }
 
@@ -78,7 +92,7 @@ impl Case {
         }
     }
 
-    /// Whether `--have` is missing, or lists this backend.
+    /// Whether `--backend` is missing, or lists this backend.
     pub fn lists(&self, backend: Backend) -> bool {
         self.servers.is_empty()
             || self.servers.contains(&backend)
@@ -94,6 +108,15 @@ impl Case {
         self.change == Change::Outside
     }
 
+    pub fn is_stock(&self) -> bool {
+        !self.is_job() && !self.is_booking
+    }
+
+    /// Whether the strategies apply: none is a semaphore, and none inserts a booking.
+    pub fn has_strategies(&self) -> bool {
+        self.holders.is_none() && !self.is_booking
+    }
+
     pub fn is_duplicate_harmful(&self) -> bool {
         self.double_sale != DoubleSale::Annoying
     }
@@ -105,37 +128,13 @@ impl Case {
 
     /// Whether the sale depends on another service, such as a payment provider.
     pub fn calls_service(&self) -> bool {
-        !self.is_job() && !self.local_work && self.work_when != WorkWhen::AfterSale
-    }
-
-    /// The whole case as flags of `locklab advise`.
-    pub fn flags(&self) -> String {
-        let work = if self.local_work { Flag::LocalWork } else { Flag::WorkWhen(self.work_when) };
-        let flags = [
-            Flag::Change(self.change),
-            Flag::DoubleSale(self.double_sale),
-            Flag::Processes(self.processes),
-            if self.is_job() { Flag::Target(self.target) } else { work },
-            Flag::Failover(self.failover),
-        ];
-        let flags = match self.holders {
-            Some(holders) => format!("--holders {holders} {}", Flag::Processes(self.processes)),
-            None => flags.map(|flag| flag.to_string()).join(" "),
-        };
-        let [work, worst, ttl] = [self.work, self.worst, self.ttl].map(flag_value);
-        let mut flags =
-            format!("{flags} --buyers {} --work {work} --worst {worst} --ttl {ttl}", self.buyers);
-        if !self.servers.is_empty() {
-            let servers: Vec<&str> = self.servers.iter().map(<&str>::from).collect();
-            flags += &format!(" --have {}", servers.join(","));
-        }
-        flags
+        self.is_stock() && !self.local_work && self.work_when != WorkWhen::AfterSale
     }
 }
 
-/// A flag with its value. Each answer to a question stands for some of these.
+/// One fact about a case. Each answer to a question stands for some of these.
 #[derive(Debug, Clone, Copy)]
-pub enum Flag {
+pub enum Setting {
     Change(Change),
     Have(Backend),
     WorkWhen(WorkWhen),
@@ -146,9 +145,11 @@ pub enum Flag {
     Failover(Failover),
     /// Its value is a [figure](super::workload::Figure).
     Holders,
+    Booking,
+    Conflict(Conflict),
 }
 
-impl Flag {
+impl Setting {
     pub fn apply(self, case: &mut Case) {
         match self {
             Self::Change(change) => case.change = change,
@@ -164,40 +165,36 @@ impl Flag {
             Self::Target(target) => case.target = target,
             Self::Failover(failover) => case.failover = failover,
             Self::Holders => (case.change, case.holders) = (Change::Outside, Some(HOLDERS_DEFAULT)),
+            Self::Booking => case.is_booking = true,
+            Self::Conflict(conflict) => case.conflict = conflict,
         }
+    }
+
+    /// Whether both set the same fact, whatever their values.
+    pub fn is_like(self, other: Self) -> bool {
+        discriminant(&self) == discriminant(&other)
     }
 }
 
-impl Display for Flag {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Change(change) => write!(f, "--change {}", name(change)),
-            Self::Have(backend) => write!(f, "--have {}", <&str>::from(backend)),
-            Self::WorkWhen(when) => write!(f, "--work-when {}", name(when)),
-            Self::LocalWork => f.write_str("--local-work"),
-            Self::DoubleSale(cost) => write!(f, "--double-sale {}", name(cost)),
-            Self::Processes(processes) => write!(f, "--processes {}", name(processes)),
-            Self::Target(target) => write!(f, "--target {}", name(target)),
-            Self::Failover(failover) => write!(f, "--failover {}", name(failover)),
-            Self::Holders => f.write_str("--holders N"),
-        }
-    }
+fn backends(args: &AdviseArgs, options: &AdviseOptions) -> Vec<Backend> {
+    options.backends.iter().chain(&args.have).flatten().map(|it| it.backend()).collect()
 }
 
-/// The flags on the command line that answer a question. Of `--have`, only the first backend.
-pub fn given_flags(args: &AdviseArgs, options: &AdviseOptions) -> impl Iterator<Item = Flag> {
-    let flags = [
-        args.change.map(Flag::Change),
-        args.have.iter().flatten().next().map(|it| Flag::Have(it.backend())),
-        args.work_when.map(Flag::WorkWhen),
-        options.local_work.then_some(Flag::LocalWork),
-        args.double_sale.map(Flag::DoubleSale),
-        args.processes.map(Flag::Processes),
-        options.target.map(Flag::Target),
-        args.failover.map(Flag::Failover),
-        options.holders.map(|_| Flag::Holders),
+/// What the typed flags set. Of the backends, only the first. The other flags select
+/// [answers](super::questions::Answer).
+pub fn typed_settings(args: &AdviseArgs, options: &AdviseOptions) -> impl Iterator<Item = Setting> {
+    let settings = [
+        args.change.map(Setting::Change),
+        backends(args, options).first().copied().map(Setting::Have),
+        args.work_when.map(Setting::WorkWhen),
+        options.local_work.then_some(Setting::LocalWork),
+        args.double_sale.map(Setting::DoubleSale),
+        args.processes.map(Setting::Processes),
+        options.target.map(Setting::Target),
+        args.failover.map(Setting::Failover),
+        options.holders.map(|_| Setting::Holders),
     ];
-    flags.into_iter().flatten()
+    settings.into_iter().flatten()
 }
 
 /// A duration in the largest unit of which it is a whole number.

@@ -7,9 +7,9 @@ pub use super::{
     questions::{Answer, Question},
 };
 use super::{
-    case::{Case, Flag},
+    case::Case,
     questions::{Pattern, Step, walk},
-    workload::{Figure, Workload},
+    workload::Workload,
 };
 
 /// The answers to the questions, and the advice that follows from them.
@@ -31,8 +31,10 @@ pub struct Decision {
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Input {
-    /// The name of its flag and its query parameter.
+    /// The name of its query parameter.
     pub name: &'static str,
+    /// The name of its flag.
+    pub flag: &'static str,
     /// The question that asks for it.
     pub question: &'static str,
     /// The value that the advice is based on.
@@ -77,6 +79,7 @@ impl Decision {
         workload.apply(&mut case);
         let inputs = pattern.figures().iter().map(|&figure| Input {
             name: figure.name(),
+            flag: figure.flag(),
             question: figure.question(),
             value: figure.value(&case),
             is_given: workload.has(figure),
@@ -100,15 +103,14 @@ impl Decision {
     /// The `locklab advise` command that gives these answers.
     #[must_use]
     pub fn command(&self) -> String {
-        let answers = self.steps.iter().flat_map(|(_, answer)| answer.flags);
-        let answers = answers.map(|flag| match (flag, self.holders()) {
-            (Flag::Holders, Some(holders)) => format!("--holders {holders}"),
-            _ => flag.to_string(),
-        });
-        let inputs = self.inputs.iter();
-        let inputs = inputs.filter(|input| input.is_given && input.name != Figure::Holders.name());
-        let inputs = inputs.map(|input| format!("--{} {}", input.name, input.value));
-        let flags: Vec<String> = answers.chain(inputs).collect();
-        format!("locklab advise {}", flags.join(" "))
+        format!("locklab advise {}", self.flags())
+    }
+
+    /// The flags that give these answers and figures.
+    pub(super) fn flags(&self) -> String {
+        let answers = self.steps.iter().map(|(question, answer)| (question.flag, answer.word));
+        let inputs = self.inputs.iter().filter(|input| input.is_given);
+        let flags = answers.chain(inputs.map(|input| (input.flag, &*input.value)));
+        flags.map(|(flag, value)| format!("--{flag} {value}")).collect::<Vec<_>>().join(" ")
     }
 }

@@ -1,9 +1,6 @@
 //! The dialogue of `locklab advise`: asks the questions that the flags leave open.
 
-use std::{
-    io::{self, ErrorKind, IsTerminal},
-    mem::discriminant,
-};
+use std::io::{self, ErrorKind, IsTerminal};
 
 use dialoguer::{
     Input,
@@ -18,9 +15,9 @@ use tokio_util::sync::CancellationToken;
 
 use super::{
     assumptions::with_assumptions,
-    case::{Case, Flag, given_flags},
+    case::{Case, Setting},
     decision::Decision,
-    menu,
+    flags, menu,
     questions::{Answer, Question, RESOURCE, walk},
     workload::{Figure, Workload},
 };
@@ -51,24 +48,32 @@ pub async fn decide(
     let workload = Workload {
         work: args.work,
         worst: args.worst,
-        buyers: args.buyers,
+        buyers: options.concurrency.or(args.buyers),
         holders: options.holders,
     };
     workload.validate().map_err(ScenarioError::Usage)?;
-    let case = Case::from_flags(args, options);
-    let given: Vec<Flag> = given_flags(args, options).collect();
-    if is_scripted(args) || !(io::stdin().is_terminal() && io::stderr().is_terminal()) {
-        if args.change.is_none() && options.holders.is_none() {
-            return Err(ScenarioError::Usage(no_terminal()));
+    let given = flags::given_settings(args, options);
+    let case = Case::new(args, options, &given);
+    let validate = |decision: Decision| {
+        let resource = decision.steps.first().map(|(_, answer)| *answer);
+        resource.map_or(Ok(()), |it| flags::validate(options, it)).map_err(ScenarioError::Usage)?;
+        Ok::<_, ScenarioError>(decision)
+    };
+    let asks = !is_scripted(args) && io::stdin().is_terminal() && io::stderr().is_terminal();
+    if RESOURCE.is_answered_by(&given) {
+        let decision = validate(Decision::from_case(case.clone(), &workload))?;
+        if !asks {
+            return Ok(with_assumptions(decision, &given, &workload));
         }
-        return Ok(with_assumptions(Decision::from_case(case, &workload), &given, &workload));
+    } else if !asks {
+        return Err(ScenarioError::Usage(flags::no_terminal()));
     }
     let _guard = TerminalGuard(tcgetattr(io::stdin()).map_err(io::Error::from)?);
     let prompts = task::spawn_blocking(move || interview(case, workload, &given));
     let answers = stop.run_until_cancelled(prompts).await;
     let answers = answers.ok_or_else(|| io::Error::from(ErrorKind::Interrupted))?;
     match answers.map_err(io::Error::from)? {
-        Ok(decision) => Ok(decision),
+        Ok(decision) => validate(decision),
         Err(error) if error.kind() == ErrorKind::Interrupted => {
             // The signal decides the exit code, and may be handled after the prompt has returned.
             time::timeout(SIGNAL_TIMEOUT, stop.cancelled()).await.ok();
@@ -84,28 +89,15 @@ fn is_scripted(args: &AdviseArgs) -> bool {
     has_workload && args.change.is_some() && args.double_sale.is_some() && args.processes.is_some()
 }
 
-fn no_terminal() -> String {
-    let lines = RESOURCE.answers.iter().map(|answer| {
-        let flags: Vec<String> = answer.flags.iter().map(Flag::to_string).collect();
-        format!("  {:32}{}\n", flags.join(" "), answer.label)
-    });
-    format!(
-        "cannot ask questions without a terminal. Say what you need to protect:\n{}\
-         `locklab advise --help` lists the flags for the other questions.",
-        lines.collect::<String>()
-    )
-}
-
 /// Asks the questions that no flag answers and, if there were any, the figures. Blocks.
-fn interview(mut case: Case, mut workload: Workload, given: &[Flag]) -> io::Result<Decision> {
-    let is_given = |flag: &Flag| given.iter().any(|it| discriminant(it) == discriminant(flag));
+fn interview(mut case: Case, mut workload: Workload, given: &[Setting]) -> io::Result<Decision> {
     let mut answered = given.to_vec();
     let (steps, pattern) = walk::<io::Error>(&mut case, |question| {
-        if question.answers.iter().filter_map(|answer| answer.flags.first()).any(is_given) {
+        if question.is_answered_by(given) {
             return Ok(None);
         }
         let answer = select(question)?;
-        answered.extend(answer.flags);
+        answered.extend(answer.settings);
         Ok(Some(answer))
     })?;
     let has_asked = answered.len() > given.len();

@@ -2,7 +2,7 @@
 //! `docs/choosing.md` has the same questions and answers.
 
 use super::{
-    case::{Case, Flag},
+    case::{Case, Conflict, Setting},
     workload::Figure,
 };
 use locklab_cli::{Change, DoubleSale, Failover, Spread, Target, WorkWhen};
@@ -14,6 +14,8 @@ use locklab_shop::strategy::server::{Backend, Store};
 pub struct Question {
     /// The name of its query parameter.
     pub name: &'static str,
+    /// The name of its flag.
+    pub flag: &'static str,
     /// The question itself.
     pub text: &'static str,
     /// The possible answers. The first is the default.
@@ -28,10 +30,12 @@ pub struct Question {
 pub struct Answer {
     /// The value of the query parameter.
     pub value: &'static str,
+    /// The value of the flag.
+    pub word: &'static str,
     /// The answer in words.
     pub label: &'static str,
-    /// The same answer as flags. The first of them belongs to this question.
-    pub(super) flags: &'static [Flag],
+    /// What the answer sets. The first of them belongs to this question.
+    pub(super) settings: &'static [Setting],
     next: Next,
 }
 
@@ -52,6 +56,10 @@ pub enum Pattern {
     Reservation,
     SaleWithOutbox,
     DurableStore,
+    ExclusionConstraint,
+    UniqueConstraint,
+    ParentLock,
+    CountUnderLock,
     JobOutbox,
     UniqueRun,
     Fencing,
@@ -81,44 +89,71 @@ impl Pattern {
 const fn answer(
     value: &'static str,
     label: &'static str,
-    flags: &'static [Flag],
+    settings: &'static [Setting],
     next: Next,
 ) -> Answer {
-    Answer { value, label, flags, next }
+    Answer { value, word: value, label, settings, next }
+}
+
+impl Answer {
+    /// Gives the flag a clearer value than the query parameter, which old links fix.
+    const fn worded(self, word: &'static str) -> Self {
+        Self { word, ..self }
+    }
+
+    /// The questions that can follow this answer.
+    pub(super) fn later_questions(&self) -> Vec<&'static Question> {
+        match self.next {
+            Next::Ask(question) => question.with_later_questions(),
+            Next::Use(_) => Vec::new(),
+        }
+    }
 }
 
 pub static RESOURCE: Question = Question {
     name: "stock",
+    flag: "protect",
     text: "What do you need to protect?",
     answers: &[
         answer(
             "postgres",
             "Stock in PostgreSQL",
-            &[Flag::Change(Change::Row), Flag::Have(Backend::Postgres)],
+            &[Setting::Change(Change::Row), Setting::Have(Backend::Postgres)],
             Next::Ask(&WORK),
-        ),
+        )
+        .worded("stock-in-postgres"),
         answer(
             "mysql",
             "Stock in MySQL",
-            &[Flag::Change(Change::Row), Flag::Have(Backend::MySql)],
+            &[Setting::Change(Change::Row), Setting::Have(Backend::MySql)],
             Next::Ask(&WORK),
-        ),
+        )
+        .worded("stock-in-mysql"),
         answer(
             "redis",
             "Stock in Redis",
-            &[Flag::Change(Change::Counter), Flag::Have(Backend::Redis)],
+            &[Setting::Change(Change::Counter), Setting::Have(Backend::Redis)],
             Next::Ask(&FAILOVER),
+        )
+        .worded("stock-in-redis"),
+        answer(
+            "booking",
+            "A booking, or a row that must not exist twice",
+            &[Setting::Booking],
+            Next::Ask(&CONFLICT),
         ),
         answer(
             "job",
-            "A scheduled job or background task",
-            &[Flag::Change(Change::Outside)],
+            "A cron job, CronJob or background task",
+            &[Setting::Change(Change::Outside)],
             Next::Ask(&DUPLICATE),
         ),
-        answer("limit", "At most N at once", &[Flag::Holders], Next::Ask(&CALLERS)),
+        answer("limit", "At most N at once", &[Setting::Holders], Next::Ask(&CALLERS))
+            .worded("n-at-once"),
     ],
     implied: |case| match case.store() {
         _ if case.holders.is_some() => "limit",
+        _ if case.is_booking => "booking",
         _ if case.is_job() => "job",
         Store::Postgres => "postgres",
         Store::MySql => "mysql",
@@ -128,47 +163,52 @@ pub static RESOURCE: Question = Question {
 
 static FAILOVER: Question = Question {
     name: "failover",
+    flag: "survive-failover",
     text: "Must every sale survive a Redis failover?",
     answers: &[
         answer(
             "no",
             "No, or there is no replica",
-            &[Flag::Failover(Failover::No)],
+            &[Setting::Failover(Failover::No)],
             Next::Ask(&WORK),
         ),
-        answer("yes", "Yes", &[Flag::Failover(Failover::Yes)], Next::Use(Pattern::DurableStore)),
+        answer("yes", "Yes", &[Setting::Failover(Failover::Yes)], Next::Use(Pattern::DurableStore)),
     ],
     implied: |case| if case.must_survive_failover() { "yes" } else { "no" },
 };
 
-static WORK: Question = Question {
+pub static WORK: Question = Question {
     name: "between",
+    flag: "between",
     text: "What happens between the stock check and the sale?",
     answers: &[
         answer(
             "nothing",
             "Nothing",
-            &[Flag::WorkWhen(WorkWhen::AfterSale)],
+            &[Setting::WorkWhen(WorkWhen::AfterSale)],
             Next::Use(Pattern::AtomicUpdate),
         ),
         answer(
             "undo",
             "A payment, or another call I can undo",
-            &[Flag::WorkWhen(WorkWhen::BeforeSale)],
+            &[Setting::WorkWhen(WorkWhen::BeforeSale)],
             Next::Use(Pattern::Reservation),
-        ),
+        )
+        .worded("payment"),
         answer(
             "once",
             "A call I cannot undo",
-            &[Flag::WorkWhen(WorkWhen::Once)],
+            &[Setting::WorkWhen(WorkWhen::Once)],
             Next::Use(Pattern::SaleWithOutbox),
-        ),
+        )
+        .worded("irreversible-call"),
         answer(
             "logic",
             "My own logic, with no external calls",
-            &[Flag::LocalWork],
+            &[Setting::LocalWork],
             Next::Use(Pattern::ReadModifyWrite),
-        ),
+        )
+        .worded("own-logic"),
     ],
     implied: |case| match case.work_when {
         _ if case.local_work => "logic",
@@ -178,46 +218,97 @@ static WORK: Question = Question {
     },
 };
 
+static CONFLICT: Question = Question {
+    name: "conflict",
+    flag: "conflict",
+    text: "When do two rows conflict?",
+    answers: &[
+        answer(
+            "overlap",
+            "Their dates or times overlap",
+            &[Setting::Conflict(Conflict::Overlap)],
+            Next::Ask(&DATABASE),
+        ),
+        answer(
+            "same-value",
+            "They have the same value, like a seat",
+            &[Setting::Conflict(Conflict::SameValue)],
+            Next::Use(Pattern::UniqueConstraint),
+        ),
+        answer(
+            "over-limit",
+            "They exceed a limit, like a course's places",
+            &[Setting::Conflict(Conflict::OverLimit)],
+            Next::Use(Pattern::CountUnderLock),
+        ),
+    ],
+    implied: |case| match case.conflict {
+        Conflict::Overlap => "overlap",
+        Conflict::SameValue => "same-value",
+        Conflict::OverLimit => "over-limit",
+    },
+};
+
+static DATABASE: Question = Question {
+    name: "database",
+    flag: "database",
+    text: "Which database holds the bookings?",
+    answers: &[
+        answer(
+            "postgres",
+            "PostgreSQL",
+            &[Setting::Have(Backend::Postgres)],
+            Next::Use(Pattern::ExclusionConstraint),
+        ),
+        answer("mysql", "MySQL", &[Setting::Have(Backend::MySql)], Next::Use(Pattern::ParentLock)),
+    ],
+    implied: |case| if case.store() == Store::MySql { "mysql" } else { "postgres" },
+};
+
 static DUPLICATE: Question = Question {
     name: "duplicate",
+    flag: "runs-twice",
     text: "What if the job runs twice?",
     answers: &[
         answer(
             "harmful",
             "It does damage, like a double payout",
-            &[Flag::DoubleSale(DoubleSale::Forbidden)],
+            &[Setting::DoubleSale(DoubleSale::Forbidden)],
             Next::Ask(&TARGET),
-        ),
+        )
+        .worded("damage"),
         answer(
             "harmless",
             "It only wastes work",
-            &[Flag::DoubleSale(DoubleSale::Annoying)],
+            &[Setting::DoubleSale(DoubleSale::Annoying)],
             Next::Ask(&PROCESSES),
-        ),
+        )
+        .worded("wasted-work"),
     ],
     implied: |case| if case.is_duplicate_harmful() { "harmful" } else { "harmless" },
 };
 
 static TARGET: Question = Question {
     name: "target",
+    flag: "writes-to",
     text: "What does the job write to?",
     answers: &[
         answer(
             "api",
             "An external API, like a bank's",
-            &[Flag::Target(Target::Api)],
+            &[Setting::Target(Target::Api)],
             Next::Use(Pattern::JobOutbox),
         ),
         answer(
             "database",
             "My database, in one transaction",
-            &[Flag::Target(Target::Database)],
+            &[Setting::Target(Target::Database)],
             Next::Use(Pattern::UniqueRun),
         ),
         answer(
             "storage",
             "Storage that can check a fencing token",
-            &[Flag::Target(Target::Storage)],
+            &[Setting::Target(Target::Storage)],
             Next::Use(Pattern::Fencing),
         ),
     ],
@@ -226,18 +317,19 @@ static TARGET: Question = Question {
 
 static PROCESSES: Question = Question {
     name: "processes",
-    text: "Can more than one process run the job?",
+    flag: "processes",
+    text: "Can more than one process run the code?",
     answers: &[
         answer(
             "many",
             "Yes: workers, hosts or rolling deploys",
-            &[Flag::Processes(Spread::Many)],
+            &[Setting::Processes(Spread::Many)],
             Next::Ask(&BACKEND),
         ),
         answer(
             "one",
             "No, not even during a deploy",
-            &[Flag::Processes(Spread::One)],
+            &[Setting::Processes(Spread::One)],
             Next::Use(Pattern::Mutex),
         ),
     ],
@@ -246,21 +338,27 @@ static PROCESSES: Question = Question {
 
 static BACKEND: Question = Question {
     name: "backend",
+    flag: "backend",
     text: "Which backend do you already run?",
     answers: &[
-        answer("redis", "Redis", &[Flag::Have(Backend::Redis)], Next::Use(Pattern::RedisLock)),
+        answer("redis", "Redis", &[Setting::Have(Backend::Redis)], Next::Use(Pattern::RedisLock)),
         answer(
             "postgres",
             "PostgreSQL",
-            &[Flag::Have(Backend::Postgres)],
+            &[Setting::Have(Backend::Postgres)],
             Next::Use(Pattern::AdvisoryLock),
         ),
-        answer("mysql", "MySQL", &[Flag::Have(Backend::MySql)], Next::Use(Pattern::AdvisoryLock)),
-        answer("etcd", "etcd", &[Flag::Have(Backend::Etcd)], Next::Use(Pattern::ConsensusLock)),
+        answer(
+            "mysql",
+            "MySQL",
+            &[Setting::Have(Backend::MySql)],
+            Next::Use(Pattern::AdvisoryLock),
+        ),
+        answer("etcd", "etcd", &[Setting::Have(Backend::Etcd)], Next::Use(Pattern::ConsensusLock)),
         answer(
             "zookeeper",
             "ZooKeeper",
-            &[Flag::Have(Backend::ZooKeeper)],
+            &[Setting::Have(Backend::ZooKeeper)],
             Next::Use(Pattern::ConsensusLock),
         ),
     ],
@@ -272,18 +370,19 @@ static BACKEND: Question = Question {
 
 static CALLERS: Question = Question {
     name: "processes",
-    text: "Can more than one process make the calls?",
+    flag: "processes",
+    text: "Can more than one process run the code?",
     answers: &[
         answer(
             "many",
             "Yes: workers, hosts or rolling deploys",
-            &[Flag::Processes(Spread::Many)],
+            &[Setting::Processes(Spread::Many)],
             Next::Use(Pattern::RedisSemaphore),
         ),
         answer(
             "one",
             "No, not even during a deploy",
-            &[Flag::Processes(Spread::One)],
+            &[Setting::Processes(Spread::One)],
             Next::Use(Pattern::LocalSemaphore),
         ),
     ],
@@ -294,6 +393,17 @@ impl Question {
     /// The answer with this value.
     pub(super) fn answer(&self, value: &str) -> Option<&'static Answer> {
         self.answers.iter().find(|answer| answer.value == value)
+    }
+
+    /// This question, and those that can follow it. One that several answers lead to is repeated.
+    pub(super) fn with_later_questions(&'static self) -> Vec<&'static Self> {
+        [self].into_iter().chain(self.answers.iter().flat_map(Answer::later_questions)).collect()
+    }
+
+    /// Whether one of these settings answers the question.
+    pub(super) fn is_answered_by(&self, given: &[Setting]) -> bool {
+        let mut own = self.answers.iter().filter_map(|answer| answer.settings.first());
+        own.any(|setting| given.iter().any(|it| it.is_like(*setting)))
     }
 }
 
@@ -308,7 +418,7 @@ pub fn walk<E>(
     loop {
         let answer = match ask(question)? {
             Some(answer) => {
-                answer.flags.iter().for_each(|flag| flag.apply(case));
+                answer.settings.iter().for_each(|setting| setting.apply(case));
                 answer
             }
             None => question.answer((question.implied)(case)).unwrap_or(&question.answers[0]),

@@ -49,6 +49,9 @@ fn assessment(case: &Case, row: &Strategy) -> Fit {
     if let Some(holders) = case.holders {
         return Err(format!("It is not a semaphore, so it cannot admit {holders} at once."));
     }
+    if case.is_booking {
+        return Err("It protects the stock in an existing row, not a new booking.".to_owned());
+    }
     if case.calls_service() && !is_atomic(row) {
         return Err(
             "Requests would make the external call one at a time, or would repeat it.".to_owned()
@@ -64,7 +67,7 @@ fn assessment(case: &Case, row: &Strategy) -> Fit {
         };
     }
     if let Some(missing) = missing_backend(case, row) {
-        return Err(format!("--have does not list {}.", <&str>::from(missing)));
+        return Err(format!("--backend does not list {}.", <&str>::from(missing)));
     }
     match row.family {
         Family::LockFree => without_lease(case, row).map(str::to_owned).map_err(str::to_owned),

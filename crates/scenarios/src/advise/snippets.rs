@@ -88,6 +88,50 @@ redis.call('XADD', KEYS[3], '*', 'order', ARGV[1])
 return 1",
 );
 
+pub const EXCLUSION_CONSTRAINT: Snippet = (
+    "sql",
+    "\
+CREATE EXTENSION IF NOT EXISTS btree_gist;
+ALTER TABLE booking ADD EXCLUDE USING gist
+  (room WITH =, daterange(starts, ends) WITH &&);  -- for times: tstzrange
+-- For each booking:
+INSERT INTO booking (room, starts, ends) VALUES (:room, :starts, :ends)
+ON CONFLICT DO NOTHING;  -- no row: taken",
+);
+
+pub const UNIQUE_CONSTRAINT: Snippet = (
+    "sql",
+    "\
+ALTER TABLE ticket ADD UNIQUE (concert, seat);
+-- For each ticket:
+INSERT INTO ticket (concert, seat)
+VALUES (:concert, :seat);  -- duplicate key: taken",
+);
+
+pub const PARENT_LOCK: Snippet = (
+    "sql",
+    "\
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;  -- MySQL only
+BEGIN;
+SELECT id FROM room WHERE id = :room FOR UPDATE;  -- no row: ROLLBACK
+SELECT 1 FROM booking WHERE room = :room
+AND starts < :ends AND ends > :starts;  -- a row: ROLLBACK, taken
+INSERT INTO booking (room, starts, ends) VALUES (:room, :starts, :ends);
+COMMIT;",
+);
+
+pub const COUNT_UNDER_LOCK: Snippet = (
+    "sql",
+    "\
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;  -- MySQL only
+BEGIN;
+SELECT id FROM course WHERE id = :course FOR UPDATE;
+SELECT id FROM course WHERE id = :course AND places >  -- no row: ROLLBACK
+  (SELECT COUNT(*) FROM enrolment WHERE course = :course);
+INSERT INTO enrolment (course, student) VALUES (:course, :student);
+COMMIT;",
+);
+
 pub const JOB_OUTBOX: Snippet = (
     "sql",
     "\
@@ -127,7 +171,9 @@ pub const REDIS_LOCK: Snippet = (
 lock = client.lock(\"job\", timeout={ttl})  # redis-py
 if lock.acquire(blocking=False):
     try:
-        work()
+        if not client.exists(f\"done:{run}\"):
+            work()
+            client.set(f\"done:{run}\", 1, ex=86400)
     finally:
         lock.release()",
 );
@@ -140,7 +186,9 @@ import redis_lock  # python-redis-lock
 lock = redis_lock.Lock(client, \"job\", expire={ttl}, auto_renewal=True)
 if lock.acquire(blocking=False):
     try:
-        work()
+        if not client.exists(f\"done:{run}\"):
+            work()
+            client.set(f\"done:{run}\", 1, ex=86400)
     finally:
         lock.release()",
 );
@@ -149,7 +197,9 @@ pub const POSTGRES_ADVISORY: Snippet = (
     "sql",
     "\
 SELECT pg_try_advisory_lock(42);  -- false: the job is already running
+SELECT id FROM job_run WHERE id = :run;  -- a row: done, so only unlock
 -- Run the job, and keep this connection open.
+INSERT INTO job_run (id) VALUES (:run);
 SELECT pg_advisory_unlock(42);",
 );
 
@@ -157,25 +207,37 @@ pub const MYSQL_ADVISORY: Snippet = (
     "sql",
     "\
 SELECT GET_LOCK('job', 0);  -- 0: the job is already running
+SELECT id FROM job_run WHERE id = :run;  -- a row: done, so only unlock
 -- Run the job, and keep this connection open.
+INSERT INTO job_run (id) VALUES (:run);
 SELECT RELEASE_LOCK('job');",
 );
 
-pub const ETCD_LOCK: Snippet = ("sh", "etcdctl lock job ./run-job");
+pub const ETCD_LOCK: Snippet = (
+    "sh",
+    "\
+etcdctl lock job -- sh -ec '
+  found=$(etcdctl get \"done/$RUN\")
+  if [ -z \"$found\" ]; then ./run-job; etcdctl put \"done/$RUN\" 1; fi'",
+);
 
 pub const ZOOKEEPER_LOCK: Snippet = (
     "python",
     "\
 with client.Lock(\"/locks/job\"):  # kazoo
-    work()",
+    if not client.exists(f\"/done/{run}\"):
+        work()
+        client.create(f\"/done/{run}\", makepath=True)",
 );
 
 pub const MUTEX: Snippet = (
     "python",
     "\
-mutex = threading.Lock()  # create it once, at startup
+mutex, done = threading.Lock(), set()  # create them once, at startup
 with mutex:
-    work()",
+    if run not in done:
+        work()
+        done.add(run)",
 );
 
 /// `{holders}` stands for the number of permits, and `{ttl}` for the TTL in milliseconds.

@@ -29,6 +29,7 @@ pub fn render(decision: &Decision, tested: Option<&str>, width: usize) -> String
     lines.extend(advice.code.lines().map(|line| format!("  {line}")));
     lines.push(String::new());
     lines.extend(advice.limit.as_deref().map(|limit| labelled("Limit:", limit)));
+    lines.extend(advice.run_id.map(|text| labelled("Run ID:", text)));
     lines.extend(advice.note.map(|note| labelled("Note:", note)));
     lines.push(labelled("Main risk:", &format!("{} See docs/{}", advice.risk, advice.risk_page)));
     lines.extend(tested.map(|tested| labelled("Test:", tested)));

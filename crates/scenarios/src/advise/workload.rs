@@ -6,7 +6,7 @@ use super::case::{Case, flag_value, in_units};
 use locklab_cli::{WANTING_MAX, WorkWhen};
 use locklab_locks::duration::parse_flag;
 
-/// A figure that the user can give. Its name is that of its flag and its query parameter.
+/// A figure that the user can give.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Figure {
     Work,
@@ -16,6 +16,7 @@ pub enum Figure {
 }
 
 impl Figure {
+    /// The name of its query parameter.
     pub fn name(self) -> &'static str {
         match self {
             Self::Work => "work",
@@ -25,12 +26,16 @@ impl Figure {
         }
     }
 
+    pub fn flag(self) -> &'static str {
+        if self == Self::Buyers { "concurrency" } else { self.name() }
+    }
+
     pub fn question(self) -> &'static str {
         match self {
-            Self::Work => "How long does that work take?",
-            Self::Worst => "How long does the slowest run take?",
+            Self::Work => "How long does the work take?",
+            Self::Worst => "How long does a run take in the worst case?",
             Self::Buyers => "How many concurrent requests does one product get?",
-            Self::Holders => "How many may run at once?",
+            Self::Holders => "How many holders may run at once?",
         }
     }
 

@@ -39,7 +39,8 @@ async fn page_and_command_agree_on_every_case() {
         let printed = plain(&printed);
         assert!(printed.starts_with(&plain(advice.headline)), "{path}: {printed}");
         let strategy = advice.strategy.map(|id| id.row().name);
-        let optional = [strategy, advice.limit.as_deref(), advice.note].into_iter().flatten();
+        let optional = [strategy, advice.limit.as_deref(), advice.run_id, advice.note];
+        let optional = optional.into_iter().flatten();
         let answers = decision.steps.iter().map(|(_, answer)| answer.label);
         for part in [advice.headline, advice.reason, advice.risk].into_iter().chain(optional) {
             let part = plain(part);
@@ -64,7 +65,7 @@ fn documented_questions() -> Vec<(String, Vec<String>)> {
             continue;
         }
         let (_, answers) = questions.last_mut().unwrap();
-        match line.strip_prefix("   - ") {
+        match line.trim_start().strip_prefix("- ") {
             Some(answer) => answers.push(answer.to_owned()),
             None => answers.last_mut().unwrap().push_str(line),
         }

@@ -18,16 +18,13 @@ async fn every_missing_flag_is_named() {
         let command = decision.command();
         let complete = assumed(&command).await;
         for input in &decision.inputs {
-            let default = format!("--{} {}", input.name, input.value);
-            assert!(complete.contains(&default) || command.contains(&default), "{command}");
+            let default = format!("--{} {}", input.flag, input.value);
+            assert!(complete.contains(&default), "{command}");
         }
         let flags: Vec<&str> = command.split(" --").collect();
         // Without the first flag, there is no advice.
         for flag in &flags[2..] {
-            let name = match flag.split(' ').next().unwrap() {
-                "local-work" => "`--work-when".to_owned(),
-                name => format!("`--{name}"),
-            };
+            let name = format!("`--{}", flag.split(' ').next().unwrap());
             assert!(!complete.contains(&name), "{command}: {complete}");
             let line = command.replace(&format!(" --{flag}"), "");
             assert!(assumed(&line).await.contains(&name), "{line} does not name {name}");
@@ -42,9 +39,9 @@ async fn work_without_its_place_is_not_dropped() {
         let (_, report) = read(&cases::advise(&format!("{line} --json")).await);
         for shown in [assumed(&line).await, report["answer"].to_string()] {
             assert!(shown.contains("Your 300 ms of work runs after the sale"), "{line}: {shown}");
-            assert!(shown.contains("payment, add `--work-when before-sale`"), "{line}: {shown}");
+            assert!(shown.contains("payment, add `--between payment`"), "{line}: {shown}");
         }
-        let stated = assumed(&format!("{line} --work-when after-sale")).await;
-        assert!(!stated.contains("--work-when"), "{line}: {stated}");
+        let stated = assumed(&format!("{line} --between nothing")).await;
+        assert!(!stated.contains("--between"), "{line}: {stated}");
     }
 }

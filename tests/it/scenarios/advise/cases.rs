@@ -10,6 +10,13 @@ pub fn all() -> Vec<Decision> {
     below(&[])
 }
 
+/// The decision for the query of a URL.
+pub fn decide(query: &str) -> Decision {
+    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+    let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    Decision::from_query(&pairs)
+}
+
 fn below(answers: &[(String, String)]) -> Vec<Decision> {
     let decision = Decision::from_query(answers);
     let Some(&(question, _)) = decision.steps.get(answers.len()) else { return vec![decision] };

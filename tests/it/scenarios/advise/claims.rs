@@ -43,3 +43,15 @@ async fn advice_that_writes_rows_points_to_check_app() {
         }
     }
 }
+
+#[tokio::test]
+async fn advice_on_stock_and_bookings_in_sql_links_to_the_transactions_guide() {
+    let server = Server::start(&[]);
+    for decision in cases::all() {
+        let path = cases::path(&decision);
+        let expected = decision.advice.language == "sql" && !path.contains("stock=job");
+        let html = server.get(&path).await.text;
+        let link = "href=\"/docs/transactions.md\">A transaction is not a lock";
+        assert_eq!(html.contains(link), expected, "{path}");
+    }
+}

@@ -19,21 +19,19 @@ async fn sql_admits_one_of_several_clients() {
     for database in &Database::both().await {
         let schemas = [section("docs/charging.md", "Schema"), section("docs/run-once.md", "Setup")];
         let mut schema = format!("{}\n{TABLES}", schemas.join("\n"));
-        let is_mysql = matches!(database, Database::MySql(_));
-        if is_mysql {
+        if database.is_mysql() {
             schema = schema.replace("TIMESTAMPTZ", "TIMESTAMP");
         }
         let mut sessions = join_all((0..4).map(|_| database.connect())).await;
         assert!(sessions[0].run(&statements(&schema, &[])).await);
 
         let decisions = cases::all().into_iter().filter(|it| it.advice.language == "sql");
+        // Bookings and advisory locks have their own tests.
+        let decisions = decisions.filter(|it| !cases::path(it).contains("stock=booking"));
+        let decisions = decisions.filter(|it| !cases::path(it).contains("duplicate=harmless"));
         for (case, decision) in decisions.enumerate() {
             let code = &decision.advice.code;
-            if code.contains(if is_mysql { "pg_try" } else { "GET_LOCK" }) {
-                continue;
-            } else if code.contains("pg_try") || code.contains("GET_LOCK") {
-                assert!(sessions[0].run(&statements(code, &[])).await);
-            } else if code.contains(":token") {
+            if code.contains(":token") {
                 for (token, is_accepted) in [("2", true), ("1", false), ("3", true)] {
                     let values = [("id", "i"), ("token", token), ("new", token)];
                     assert_eq!(sessions[0].run(&statements(code, &values)).await, is_accepted);

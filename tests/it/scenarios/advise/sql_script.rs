@@ -2,8 +2,10 @@
 //! say when to stop.
 
 use sqlx::{AssertSqlSafe, MySqlConnection, PgConnection, Row};
+use tokio::time::{self, Duration};
 
 use crate::support::{
+    locklab_server::until,
     repository::read,
     sql_servers::{MySql, Postgres},
 };
@@ -20,7 +22,7 @@ pub fn section(page: &str, name: &str) -> String {
 /// A statement, and the comments on its lines.
 pub struct Statement {
     pub sql: String,
-    comment: String,
+    pub comment: String,
 }
 
 /// Splits a script into statements, with each parameter replaced by a literal.
@@ -62,6 +64,27 @@ impl Database {
         }
     }
 
+    pub fn is_mysql(&self) -> bool {
+        matches!(self, Self::MySql(_))
+    }
+
+    /// Waits until a session waits for a row, or for the transaction that wrote it.
+    pub async fn until_blocked(&self) {
+        until("a session waits for a lock", async || match self {
+            Self::Postgres(_) => {
+                let waiting = "pg_stat_activity \
+                               WHERE datname = current_database() AND wait_event_type = 'Lock'";
+                self.count(waiting).await > 0
+            }
+            Self::MySql(_) => {
+                // InnoDB caches this table until it has not been read for 100 ms.
+                time::sleep(Duration::from_millis(110)).await;
+                self.count("information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'").await > 0
+            }
+        })
+        .await;
+    }
+
     /// The number of rows in `SELECT * FROM {from}`.
     pub async fn count(&self, from: &str) -> usize {
         self.connect().await.query(&format!("SELECT * FROM {from}")).await.unwrap().len()
@@ -97,7 +120,7 @@ impl Session {
     pub async fn run(&mut self, statements: &[Statement]) -> bool {
         for Statement { sql, comment } in statements {
             let stops = match self.query(sql).await {
-                Ok(rows) => rows.is_empty() && comment.contains("no row:"),
+                Ok(rows) => comment.contains(if rows.is_empty() { "no row:" } else { "a row:" }),
                 Err(sqlx::Error::Database(error))
                     if error.is_unique_violation() && comment.contains("duplicate key:") =>
                 {

@@ -136,7 +136,7 @@ async fn dialogue_has_defaults_and_explains_invalid_answers() {
     terminal.answer("Answer [20]", "many\r").await;
     terminal.answer("expected a whole number from 1 to", "200\r").await;
     let (_, screen) = terminal.finish().await;
-    for question in ["What do you need to protect?", "How long does that work take?"] {
+    for question in ["What do you need to protect?", "How long does the work take?"] {
         assert_eq!(screen.matches(question).count(), 1, "{screen}");
     }
     assert!(!screen.contains("What happens") && !screen.contains("?:"), "{screen}");
@@ -180,7 +180,11 @@ async fn menu_rejects_other_text_and_accepts_arrow_keys() {
 #[tokio::test]
 async fn flags_that_answer_every_question_skip_the_dialogue() {
     let six = "--change=row --work=1 --worst=1 --buyers=2 --double-sale=costly --processes=one";
-    for flags in [six, "--change=row --work-when=before-sale"] {
+    for flags in [
+        six,
+        "--change=row --work-when=before-sale",
+        "--protect=job --runs-twice=damage --writes-to=database",
+    ] {
         let arguments: Vec<_> = ["advise"].into_iter().chain(flags.split(' ')).collect();
         let (_, screen) = Terminal::run(80, &arguments).finish().await;
         assert!(screen.contains("No lock needed") && !screen.contains("What "), "{screen}");

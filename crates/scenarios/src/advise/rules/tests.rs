@@ -1,11 +1,10 @@
 //! Tests of the advice and the rulings, on typical cases and on every combination of flags.
 
 use tokio::time::Duration;
-use tokio_util::sync::CancellationToken;
 
 use super::*;
-use crate::advise::{prompts, summary, workload::Workload};
-use locklab_cli::{AdviseOptions, Failover, Scenario, WorkWhen};
+use crate::advise::{summary, workload::Workload};
+use locklab_cli::{Failover, WorkWhen};
 
 fn case(change: Change, double_sale: DoubleSale) -> Case {
     let work = Duration::from_millis(5);
@@ -177,7 +176,7 @@ fn only_available_backends_fit() {
     let case = Case { servers: vec![Backend::Postgres], ..case(Change::Row, DoubleSale::Costly) };
     let postgres = vec!["postgres-atomic", "postgres-row", "postgres-optimistic"];
     assert_eq!(fitting(&case), (postgres, vec![]));
-    assert_eq!(rejection(&case, "layered"), "--have does not list redis.");
+    assert_eq!(rejection(&case, "layered"), "--backend does not list redis.");
     let unlisted = Case { servers: vec![Backend::Redis], ..case };
     assert_eq!(fitting(&unlisted).0[0], "postgres-atomic", "a row implies a database");
     let etcd = Case { servers: vec![Backend::Etcd], change: Change::Outside, ..case };
@@ -189,21 +188,4 @@ fn unsafe_strategies_never_fit() {
     for case in all_cases().iter().step_by(8) {
         assert!(["none", "naive"].iter().all(|name| rejection(case, name).contains("oversell")));
     }
-}
-
-/// The flags that a report prints describe the same case.
-#[tokio::test]
-async fn case_round_trips_through_flags() {
-    let servers = vec![Backend::Redis, Backend::ZooKeeper];
-    let work = Duration::ZERO;
-    let worst = Duration::from_micros(1_500);
-    let case = Case { work, worst, servers, ..case(Change::Row, DoubleSale::Costly) };
-    let command = format!("advise {}", case.flags());
-    let words: Vec<String> = command.split(' ').map(str::to_owned).collect();
-    let parsed = Scenario::parse(&words);
-    let Ok(Scenario::Advise(args)) = parsed else { panic!("{command}: {parsed:?}") };
-    let options = AdviseOptions::default();
-    let stop = CancellationToken::new();
-    let decision = prompts::decide(&args, &options, &stop).await.unwrap();
-    assert_eq!(format!("{:?}", decision.case), format!("{case:?}"));
 }
