@@ -70,7 +70,7 @@ topics! {
             the fix in Django, Rails, Laravel, JPA and Prisma.",
         "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
             fails.",
-        "bookings.md": "Prevent double bookings and duplicate rows.",
+        "bookings.md": "Prevent double bookings, and duplicate rows after a double click.",
         "run-once.md": "Run a cron job or a Kubernetes CronJob exactly once.",
         "concurrency-limits.md": "At most N at once: semaphores, read-write locks and re-entrant \
             locks.",
@@ -89,7 +89,7 @@ topics! {
         "experiments.md": "Reproduce each failure with one command.",
     }
     "Reference" {
-        "strategies.md": "The protocol, guarantee and failure modes of each strategy.",
+        "strategies.md": "The guarantee and the mechanism of each strategy.",
         "benchmarks.md": "Throughput, latency and recovery time.",
         "http.md": "Routes, parameters and outcomes.",
         "running.md": "Flags, multiple processes, Docker, Kubernetes and limits.",
