@@ -10,7 +10,7 @@ pub const TO_WATCH: &str = "BLPOP";
 pub const REDIS_WISHES: &[RequiredCommand] = &[(TO_WATCH, 2), ("PUBSUB NUMSUB", 1)];
 
 /// Every other command that a strategy sends to the Redis of the stock, directly or in a script,
-/// with how many arguments it has at least. docs/servers.md lists the same commands.
+/// with how many arguments it has at least. deploy/redis-acl.txt lists the same commands.
 pub const REDIS: &[RequiredCommand] = &[
     ("GET", 1),
     ("SET", 2),

@@ -4,6 +4,8 @@
 //! key (`probe_key`). It carries keyless commands and pub/sub. One connection is enough, because
 //! nodes broadcast every message. All clients subscribe on that same node, because `PUBSUB NUMSUB`
 //! counts only local subscribers.
+//!
+//! A running client keeps using its cluster, even if the URL's hosts come to point to another one.
 
 mod routing;
 pub(super) mod slots;

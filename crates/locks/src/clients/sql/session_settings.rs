@@ -1,5 +1,6 @@
 //! Session settings, so that no guarantee depends on the defaults of a server, a database or a
-//! user.
+//! user. Transactions are explicitly read-write, so `default_transaction_read_only` does not stop
+//! sales. To stop them before a switchover, revoke the write privileges.
 //!
 //! A session is configured once, unless a PostgreSQL pooler may run each transaction in a different
 //! session, with another client's settings. Then each transaction sends its own settings along with

@@ -1,5 +1,6 @@
 //! The SQL supervisor: probes whether the database responds and meets the client's requirements. It
 //! has its own connection, because an exhausted pool does not mean that the database is down.
+//! The probes keep a serverless database from scaling to zero.
 
 use std::sync::Arc;
 

@@ -1,4 +1,6 @@
 //! Product resets in SQL, and detection of whether another database server has taken over since.
+//!
+//! A reset may free no disk space, because deleting rows adds to the write-ahead log.
 
 use tokio::time::Duration;
 
