@@ -7,7 +7,6 @@ pub mod assets;
 pub(crate) mod badge;
 pub(super) mod docs;
 pub(crate) mod events;
-mod highlight;
 pub mod live;
 pub(crate) mod live_data;
 pub mod lock_holders;
@@ -26,6 +25,7 @@ use maud::{DOCTYPE, Markup, Render, html};
 
 use self::badge::Badge;
 use crate::http::{middleware::security, response::problem::Problem};
+use locklab_report::html::highlight;
 
 const TABS: [(&str, &str); 5] = [
     ("/", "Race"),
@@ -162,7 +162,7 @@ pub fn flags(text: &str) -> Markup {
 
 /// A code block. `language` is its name in Markdown, such as `sql` or `sh`.
 pub fn code_block(language: &str, source: &str) -> Markup {
-    copyable(&highlight::highlight(language, source))
+    copyable(&highlight(language, source))
 }
 
 /// A code block with a copy button, for code that is already rendered.

@@ -1,10 +1,14 @@
 //! Renders a report as a self-contained HTML page, without network requests, scripts or fonts.
 
+mod highlight;
 mod race;
 mod schedule;
 mod style;
 
-pub use self::style::STYLE;
+pub use self::{
+    highlight::highlight,
+    style::{ICON, STYLE, stylesheet},
+};
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 

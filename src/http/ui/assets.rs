@@ -12,15 +12,13 @@ use axum::{
 };
 
 use crate::http::{request::path_param::PathParam, response::problem::Problem};
-use locklab_report::{html::STYLE, svg::colour_of};
-use locklab_shop::strategy::StrategyId;
+use locklab_report::html::{ICON, stylesheet};
 
 /// The name and content of each file in `docs/images`, listed by `build.rs`.
 const IMAGES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/images.rs"));
 
 /// In cascade order. Pages extend the stylesheet of the reports.
 const STYLESHEETS: &[&str] = &[
-    STYLE,
     include_str!("page.css"),
     include_str!("live.css"),
     include_str!("strategies.css"),
@@ -33,7 +31,7 @@ const FILES: &[(&str, &[u8])] = &[
     ("page.js", include_bytes!("page.js")),
     ("copy.js", include_bytes!("copy.js")),
     ("docs.js", include_bytes!("docs.js")),
-    ("icon.svg", include_bytes!("icon.svg")),
+    ("icon.svg", ICON.as_bytes()),
 ];
 
 struct Asset {
@@ -43,12 +41,7 @@ struct Asset {
     content: &'static [u8],
 }
 
-static STYLESHEET: LazyLock<String> = LazyLock::new(|| {
-    let colours = StrategyId::all().map(|id| {
-        format!("[data-strategy={}] {{ --strategy: {}; }}\n", id.row().name, colour_of(id))
-    });
-    STYLESHEETS.iter().map(|&sheet| sheet.to_owned()).chain(colours).collect()
-});
+static STYLESHEET: LazyLock<String> = LazyLock::new(|| stylesheet() + &STYLESHEETS.concat());
 
 static ASSETS: LazyLock<Vec<Asset>> = LazyLock::new(|| {
     let files = FILES.iter().chain(IMAGES).copied().chain([("page.css", STYLESHEET.as_bytes())]);

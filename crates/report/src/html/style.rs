@@ -1,4 +1,19 @@
-//! The stylesheet, with light and dark themes. Colour never carries information alone.
+//! The stylesheets, with light and dark themes. Colour never carries information alone.
 
-/// The design tokens of all pages, and the rules of reports.
-pub const STYLE: &str = include_str!("style.css");
+use crate::svg::colour_of;
+use locklab_shop::strategy::StrategyId;
+
+/// The design tokens and the components of report files and served pages.
+pub const STYLE: &str = concat!(include_str!("style.css"), "\n", include_str!("components.css"));
+
+/// Locklab's logo, as SVG.
+pub const ICON: &str = include_str!("icon.svg");
+
+/// [`STYLE`], and the colour of each strategy.
+#[must_use]
+pub fn stylesheet() -> String {
+    let colours = StrategyId::all().map(|id| {
+        format!("[data-strategy={}] {{ --strategy: {}; }}\n", id.row().name, colour_of(id))
+    });
+    STYLE.to_owned() + &colours.collect::<String>()
+}
