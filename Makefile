@@ -178,7 +178,7 @@ test-exhaustive: install-test-all install-examples ## run the daily tests: more 
 	cargo test --quiet --locked --workspace --tests --no-fail-fast -- --ignored exhaustive_
 
 test-nemesis: install-backends test-build ## run two minutes of nemesis, with the build of the tests
-	target/debug/locklab nemesis --for 120s --rate 100 --seed 1
+	target/debug/locklab nemesis --duration 120s --rate 100 --seed 1
 
 test-current: install-current ## run the version-dependent tests on current MySQL, PostgreSQL, Valkey and etcd
 	@scripts/test-current
@@ -212,7 +212,7 @@ compose-check: install-compose test-build ## start every profile of docker-compo
 
 nemesis: install-servers build ## run the chaos test. FOR sets the duration, and SEED the order of faults
 	@# Without a rate limit, clients starve the checker of CPU, and few faults are injected.
-	target/release/locklab nemesis --for $(or $(FOR),120s) --rate $(or $(RATE),150) $(if $(SEED),--seed $(SEED))
+	target/release/locklab nemesis --duration $(or $(FOR),120s) --rate $(or $(RATE),150) $(if $(SEED),--seed $(SEED))
 
 # The build that is published.
 DIST := cargo build --quiet --profile dist --locked

@@ -2,59 +2,40 @@
 
 use clap::Command;
 
-/// The headings and their commands, in display order. Other commands are listed under [`OTHER`].
-const GROUPS: [(&str, &[&str]); 4] = [
-    ("Run the server", &["serve", "healthcheck"]),
-    ("Choose and check a lock", &["advise", "check", "choose-ttl", "charge"]),
-    (
-        "See locks fail",
-        &[
-            "oversell",
-            "pause",
-            "crash",
-            "deadlock",
-            "failover",
-            "partition",
-            "leader",
-            "anomaly",
-            "nemesis",
-            "run-all",
-        ],
-    ),
-    ("Measure", &["compare", "retry"]),
+/// The commands that most users need, in display order.
+const MAIN: [&str; 6] = ["serve", "advise", "check", "check-app", "compare", "choose-ttl"];
+
+/// The demonstrations. Related ones share a line.
+const DEMONSTRATIONS: [(&[&str], &str); 5] = [
+    (&["oversell", "retry"], "Clients race for limited stock"),
+    (&["pause", "crash", "deadlock"], "A lock holder pauses, dies or deadlocks"),
+    (&["failover", "partition", "nemesis"], "Servers and networks fail"),
+    (&["anomaly", "charge"], "SQL mistakes, and reserving before payment"),
+    (&["leader"], "Leader election"),
 ];
 
-const OTHER: &str = "Other";
-
-/// Sets a help template that lists every visible subcommand with its summary.
+/// Sets a help template that lists these commands. The man pages and completions have all others.
 pub(super) fn with_grouped_help(command: Command) -> Command {
     let header = *command.get_styles().get_header();
     let literal = *command.get_styles().get_literal();
-    let line = |name: &str, summary: &str| format!("  {literal}{name:<13}{literal:#} {summary}\n");
-    let group = |heading: &str, names: &[&str]| {
-        let mut text = format!("\n{header}{heading}:{header:#}\n");
-        for subcommand in names.iter().filter_map(|name| command.find_subcommand(*name)) {
-            let summary = subcommand.get_about().map(ToString::to_string).unwrap_or_default();
-            text += &line(subcommand.get_name(), &summary);
-        }
-        text
+    let heading = |text: &str| format!("\n{header}{text}:{header:#}\n");
+    let line = |name: &str, width: usize, summary: &str| {
+        format!("  {literal}{name:<width$}{literal:#}  {summary}\n")
     };
-    let ungrouped: Vec<&str> = command
-        .get_subcommands()
-        .filter(|subcommand| !subcommand.is_hide_set())
-        .map(Command::get_name)
-        .filter(|name| GROUPS.iter().all(|(_, names)| !names.contains(name)))
-        .collect();
     let mut template = "{about-with-newline}\n{usage-heading} {usage}\n".to_owned();
-    for (heading, names) in GROUPS {
-        template += &group(heading, names);
+    template += &heading("Commands");
+    for subcommand in MAIN.iter().filter_map(|name| command.find_subcommand(*name)) {
+        let summary = subcommand.get_about().map(ToString::to_string).unwrap_or_default();
+        template += &line(subcommand.get_name(), 10, &summary);
     }
-    template += &group(OTHER, &ungrouped);
-    // clap adds these three later, when it builds the command.
-    template += &line("help", "Print the help of a command");
-    template += &group("Options", &[]);
-    template += &line("-h, --help", "Print help");
-    template += line("-V, --version", "Print version").trim_end();
+    template += &heading("Demonstrations");
+    for (names, summary) in DEMONSTRATIONS {
+        template += &line(&names.join(", "), 28, summary);
+    }
+    // clap adds these two later, when it builds the command.
+    template += &heading("Options");
+    template += &line("-h, --help", 13, "Print help");
+    template += line("-V, --version", 13, "Print version").trim_end();
     template += "{after-help}";
     command.help_template(template)
 }

@@ -12,6 +12,7 @@ mod config;
 mod embed;
 mod environment;
 mod failover;
+mod flag_names;
 mod leader;
 mod man_pages;
 mod nemesis;
@@ -69,9 +70,9 @@ pub const EXIT_USAGE: u8 = 64;
 /// The exit code if a command failed for another reason.
 pub const EXIT_FAILURE: u8 = 1;
 
-/// The end of the help of every scenario, and of the help that lists all commands.
+/// The end of the top-level help.
 const EXIT_CODES: &str = concat!(
-    "Exit codes: 0      All checks passed. An expected oversell counts as a pass.\n",
+    "Exit codes: 0      All checks passed.\n",
     "            1      A check failed.\n",
     "            2      Locklab could not measure a result.\n",
     "            64     The command line or the configuration is invalid.\n",
@@ -79,7 +80,9 @@ const EXIT_CODES: &str = concat!(
 );
 
 /// The text below the list of commands.
-const AFTER_HELP: &str = "To list a command's flags, run `locklab COMMAND --help`.";
+const AFTER_HELP: &str = "\
+    `locklab COMMAND --help` lists a command's flags. `locklab man | man -l -` lists\n\
+    all commands, such as `completions`.";
 
 /// Locklab tests distributed locks. It sells limited stock and detects overselling.
 #[derive(Debug, Parser)]
@@ -131,6 +134,9 @@ impl Cli {
         cli.config.clear_empty_values();
         cli.config.advise = AdviseOptions::from_matches(&matches);
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
+        if let Some(Command::Scenario(scenario)) = &mut cli.command {
+            flag_names::apply(scenario, &matches);
+        }
         Ok((cli, matches))
     }
 
@@ -144,7 +150,8 @@ impl Cli {
     #[must_use]
     pub fn command_line_with(extra: &[clap::Command]) -> clap::Command {
         let command = Self::command().subcommands(extra).mut_subcommands(HoldsFormat::augment);
-        let command = command_groups::with_grouped_help(command);
+        let command =
+            command_groups::with_grouped_help(command.mut_subcommands(flag_names::augment));
         man_pages::with_inherited_flags(command.mut_args(|flag| flag.global(true)))
     }
 }

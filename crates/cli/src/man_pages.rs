@@ -7,7 +7,6 @@ use clap_complete::Shell;
 use clap_mangen::Man;
 
 use super::{
-    EXIT_CODES,
     config::{LOGS, SERVERS, SERVING},
     scenarios::{is_scenario, uses_external_backends},
 };
@@ -90,7 +89,7 @@ pub fn with_inherited_flags(command: Command) -> Command {
         global.filter(move |arg| arg.get_help_heading() == Some(heading))
     };
     // The help shows flags in this order, after those of the subcommand itself.
-    let global: Vec<Arg> = [SERVERS, SERVING, LOGS].into_iter().flat_map(under).cloned().collect();
+    let global: Vec<Arg> = [SERVING, SERVERS, LOGS].into_iter().flat_map(under).cloned().collect();
     let hide = |arg: Arg| arg.hide_short_help(true).hide_long_help(true);
     let command = command.mut_args(hide);
     command.mut_subcommands(|subcommand| {
@@ -98,6 +97,8 @@ pub fn with_inherited_flags(command: Command) -> Command {
         let is_own = |arg: &Arg| subcommand.get_arguments().any(|own| own.get_id() == arg.get_id());
         let inherited: Vec<Arg> = global.iter().filter(|arg| !is_own(arg)).cloned().collect();
         let adapt = |arg: Arg| match arg.get_id().as_str() {
+            // Flags without a heading come first.
+            "listen" | "embed" if name == "serve" => arg.help_heading(None::<&str>),
             _ if name == "serve" => arg,
             "listen" if name == "healthcheck" => {
                 arg.help("IP address and port of the Locklab server to check")
@@ -111,7 +112,7 @@ pub fn with_inherited_flags(command: Command) -> Command {
             } else {
                 EMBEDDED_BACKENDS_HELP
             };
-            subcommand.after_help(format!("{servers}\n\n{EXIT_CODES}"))
+            subcommand.after_help(format!("{servers}\n`locklab --help` lists the exit codes."))
         } else {
             subcommand
         }

@@ -14,7 +14,7 @@ use locklab_shop::{number, strategy::StrategyId};
 pub struct NemesisArgs {
     /// How long to inject faults (default unit: ms). When this time is up, Locklab undoes the
     /// current fault before it ends the run
-    #[arg(long = "for", value_name = "DURATION", default_value = "120s",
+    #[arg(long, value_name = "DURATION", default_value = "120s",
           value_parser = positive_duration)]
     pub duration: Duration,
 
@@ -25,7 +25,8 @@ pub struct NemesisArgs {
     pub seed: u64,
 
     /// Number of clients per strategy. Each client keeps sending requests to two Locklab instances
-    #[arg(long, default_value_t = 3, value_parser = number::between::<u32>(2, 100))]
+    #[arg(long = "concurrency", value_name = "CONCURRENCY", default_value_t = 3,
+          value_parser = number::between::<u32>(2, 100))]
     pub buyers: u32,
 
     /// Maximum number of purchases per second, across all clients [default: no limit]
@@ -39,7 +40,7 @@ pub struct NemesisArgs {
     pub lock: Vec<StrategyId>,
 
     /// Faults to inject, separated by commas. Locklab injects each of these faults at least once.
-    /// The run can therefore take longer than you set with --for [default: all]
+    /// The run can therefore take longer than you set with --duration [default: all]
     #[arg(long = "fault", value_name = "FAULT", value_delimiter = ',')]
     faults: Vec<FaultName>,
 

@@ -53,7 +53,8 @@ pub enum Expect {
 /// Which strategies and buyers take part in `locklab oversell`.
 #[derive(Debug, Clone, Args)]
 pub struct OversellArgs {
-    /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
+    /// Locking strategies to test, one at a time, separated by commas. The default uses no lock, so
+    /// it oversells and exits with 1
     #[arg(long, default_value = "none", value_delimiter = ',', value_parser = strategy(),
           conflicts_with = "all")]
     lock: Vec<StrategyId>,

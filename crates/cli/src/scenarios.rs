@@ -76,6 +76,10 @@ pub enum Scenario {
     /// Recommend a lock, or an alternative, for your use case
     Advise(AdviseArgs),
     /// Make clients race for limited stock, and count oversold units
+    ///
+    /// By default, the clients use no lock. The product is then oversold, so the check fails and the
+    /// exit code is 1. To test a lock, set --lock. To count the oversell as a pass, add
+    /// --expect=oversell.
     Oversell(OversellArgs),
     /// Pause a lock holder until its lock expires
     Pause(PauseArgs),

@@ -21,12 +21,15 @@ fn flags() -> impl Iterator<Item = String> {
         let defaults = defaults.collect::<Vec<_>>().join(",");
         // The default of a seed is another one each time.
         let default = if flag.is_hide_default_value_set() { "" } else { &*defaults };
-        Some(format!("flag {command} --{} {variable} {default}", flag.get_long()?))
+        let names = flag.get_long().into_iter().chain(flag.get_all_aliases().unwrap_or_default());
+        names
+            .map(|name| format!("flag {command} --{name} {variable} {default}"))
+            .collect::<Vec<_>>()
     };
-    let common = line.get_arguments().filter_map(|it| flag("locklab", it));
+    let common = line.get_arguments().flat_map(|it| flag("locklab", it));
     let own = line.get_subcommands().flat_map(|command| {
         let own = command.get_arguments().filter(|it| !it.is_global_set());
-        own.filter_map(|it| flag(command.get_name(), it))
+        own.flat_map(|it| flag(command.get_name(), it))
     });
     common.chain(own).collect::<Vec<_>>().into_iter()
 }

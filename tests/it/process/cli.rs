@@ -250,32 +250,46 @@ fn subcommands() -> Vec<String> {
 }
 
 #[test]
-fn help_lists_every_command_in_one_group_on_one_line() {
+fn help_lists_the_main_commands_first_and_no_plumbing() {
     for flag in ["-h", "--help"] {
         let help = text(&run(&[flag]).stdout);
         assert!(help.lines().all(|line| line.chars().count() <= 80), "{help}");
-        let mut headings = Vec::new();
+        assert!(help.lines().count() <= 35, "{help}");
         let mut listed = Vec::new();
-        for (heading, lines) in help.split("\n\n").filter_map(|group| group.split_once(":\n")) {
-            headings.push(heading);
-            if heading == "Options" {
-                continue;
-            }
+        let groups = help.split("\n\n").filter_map(|group| group.split_once(":\n"));
+        for (_, lines) in groups.filter(|(heading, _)| *heading != "Options") {
             for line in lines.lines() {
-                let (name, summary) = line.trim().split_once("  ").expect(line);
+                let (names, summary) = line.trim().split_once("  ").expect(line);
                 assert!(summary.trim().starts_with(char::is_uppercase), "{line}");
-                let is_utility = ["completions", "man", "help"].contains(&name);
-                assert_eq!(heading == "Other", is_utility, "{name} is under {heading}");
-                listed.push(name.to_owned());
+                listed.extend(names.split(", "));
             }
         }
-        let groups = ["Run the server", "Choose and check a lock", "See locks fail", "Measure"];
-        assert_eq!(headings, [&groups[..], &["Other", "Options"][..]].concat(), "{help}");
+        assert_eq!(listed[..3], ["serve", "advise", "check"], "{help}");
+        listed.extend(["completions", "healthcheck", "man", "run-all"]);
+        listed.sort_unstable();
         let mut expected = subcommands();
-        expected.push("help".to_owned());
         expected.sort();
-        listed.sort();
         assert_eq!(listed, expected, "{help}");
+        assert!(help.contains("Exit codes: 0"), "{help}");
+        assert_eq!(flags(&text(&run(&["serve", flag]).stdout))[..2], ["listen", "embed"]);
+    }
+}
+
+/// A number without a unit means ms in `--work`, and µs in `--delay`.
+#[test]
+fn each_name_of_a_flag_sets_it() {
+    for (arguments, conditions) in [
+        (["--concurrency=2", "--work=7"], "2 buyers compete for 1 unit. The work takes 7ms"),
+        (["--buyers=3", "--delay=7"], "3 buyers compete for 1 unit. The work takes 7µs"),
+    ] {
+        let output = run(&[&["oversell", "--lock=atomic", "--json"], &arguments[..]].concat());
+        assert!(text(&output.stdout).contains(conditions), "{output:?}");
+    }
+    assert!(usage_error(&["retry", "--work=1", "--delay=1"]).contains("cannot be used with"));
+    for name in subcommands().iter().filter(|name| *name != "advise") {
+        let help = text(&run(&[name, "--help"]).stdout);
+        let is_former = |flag: &String| ["buyers", "delay", "for"].contains(&flag.as_str());
+        assert!(!flags(&help).iter().any(is_former) && !help.contains("128+N"), "{help}");
     }
 }
 
@@ -295,7 +309,7 @@ fn flags(help: &str) -> Vec<String> {
 fn help_shows_only_its_commands_flags() {
     for short in ["-h", "--help"] {
         let help = text(&run(&["leader", short]).stdout);
-        let positions = ["--candidates", "Report:", "serve --help", "Exit codes: 0"];
+        let positions = ["--candidates", "Report:", "serve --help", "lists the exit codes"];
         let positions = positions.map(|it| help.find(it).unwrap_or_else(|| panic!("{it}: {help}")));
         assert!(positions.is_sorted(), "{help}");
         let serves = text(&run(&["serve", short]).stdout);

@@ -20,7 +20,7 @@ use locklab_report::{
 use locklab_shop::strategy::{Strategy, server::Store};
 
 /// The reason given if the run ended before any product was audited.
-const NOT_AUDITED: &str = "no product was audited. Increase --for";
+const NOT_AUDITED: &str = "no product was audited. Increase --duration";
 
 /// Adds all results to a part. `faults` are those that could have been injected.
 pub fn write_report(
@@ -149,7 +149,7 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
     }
     let claim = "every strategy recovers after every fault";
     match (phases, &unrecovered[..]) {
-        ([], _) => part.unknown(claim, "no fault was injected. Increase --for"),
+        ([], _) => part.unknown(claim, "no fault was injected. Increase --duration"),
         (_, []) => {
             let faults = counted(phases.len() as u64, "fault", "faults");
             part.check(claim, format!("the test injected {faults}"), true);
@@ -216,11 +216,11 @@ fn check_coverage(
         let was_injected = phases.iter().any(|phase| phase.scheduled.name == fault);
         match count {
             0 if was_injected => {
-                part.unknown(claim, "this did not happen during the run. Increase --for");
+                part.unknown(claim, "this did not happen during the run. Increase --duration");
             }
             0 => {
                 let name = fault.name();
-                let reason = format!("the fault `{name}` was never injected. Increase --for");
+                let reason = format!("the fault `{name}` was never injected. Increase --duration");
                 part.unknown(claim, reason);
             }
             _ => {
