@@ -56,6 +56,24 @@ impl Run {
 }
 
 impl Report {
+    /// What happened with each strategy, in the scenarios that are about a wait and not about sales.
+    pub(crate) fn waits(&self) -> Vec<String> {
+        let cause = match self.scenario {
+            "crash" => "the holder was killed, and ",
+            "deadlock" => "",
+            _ => return Vec::new(),
+        };
+        // The explanation of a wait is true only if the checks confirm it.
+        let confirmed = self.parts.iter().filter(|part| part.is_met());
+        let lines = confirmed.filter_map(|part| {
+            let (name, _) = part.title.split_once(": ")?;
+            let (lesson, median_ms) = part.wait()?;
+            let wait = lesson.replace("{}", &format!("{median_ms:.0} ms"));
+            Some(format!("{}: {cause}{wait}", quoted(name)))
+        });
+        lines.collect()
+    }
+
     /// The headlines of the report, worst first.
     #[must_use]
     pub fn headlines(&self) -> Vec<Headline> {

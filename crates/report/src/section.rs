@@ -142,6 +142,17 @@ impl Part {
         self.add(Figure { name: name.into(), unit: "ms", samples, lesson: Some(lesson) });
     }
 
+    /// The explanation and the median, in ms, of the wait that this part is about.
+    pub(crate) fn wait(&self) -> Option<(&'static str, f64)> {
+        let (figure, lesson) = self.figures.iter().find_map(|it| Some((it, it.lesson?)))?;
+        Some((lesson, Summary::of(&figure.samples)?.median))
+    }
+
+    /// Whether every check had the expected result.
+    pub(crate) fn is_met(&self) -> bool {
+        self.checks.iter().all(|check| check.met == CheckResult::Yes)
+    }
+
     fn add(&mut self, figure: Figure) {
         match self.figures.iter_mut().find(|known| known.name == figure.name) {
             Some(known) => known.samples.extend(figure.samples),

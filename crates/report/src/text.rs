@@ -27,8 +27,7 @@ impl Display for Text<'_> {
         write_result(f, report)?;
         for part in &report.parts {
             if self.quiet || part.is_detail {
-                let is_fine = part.checks.iter().all(|check| check.met == CheckResult::Yes);
-                if !part.checks.is_empty() && (self.quiet || !is_fine) {
+                if !part.checks.is_empty() && (self.quiet || !part.is_met()) {
                     write_title(f, part)?;
                     write_checks(f, part, report.subject())?;
                 }
@@ -58,7 +57,7 @@ impl Display for Text<'_> {
 
 /// Writes the verdict: the answer, each lock's result, and the summary of the checks.
 fn write_result(f: &mut fmt::Formatter<'_>, report: &Report) -> fmt::Result {
-    if let Some(answer) = &report.answer {
+    for answer in report.answer.iter().chain(&report.waits()) {
         let bold = Style::new().bold();
         write!(f, "{bold}")?;
         wrap(f, 0, answer)?;
@@ -221,6 +220,23 @@ mod tests {
                     assert!(text.contains(&expected), "{expected:?}\n{text:?}");
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_confirmed_wait_comes_first() {
+        for (scenario, is_met, first) in [
+            ("deadlock", true, "`safe`: it took 1200 ms"),
+            ("crash", true, "`safe`: the holder was killed, and it took 1200 ms"),
+            ("deadlock", false, "no oversell: `safe`"),
+        ] {
+            let mut part = Part::new("safe: a race");
+            part.did("safe", Some(LockOutcome::SoldExactly));
+            part.check("it waits", "it did", is_met);
+            part.waited("wait", "it took {}", vec![1200.4]);
+            let report = Report { parts: vec![part], ..Report::new(scenario) };
+            let text = plain(Text { report: &report, quiet: true });
+            assert_eq!(text.lines().next(), Some(first), "{text}");
         }
     }
 
