@@ -77,9 +77,12 @@ async fn a_failure_shows_its_commands_timeline_and_fix() {
     assert_eq!(output.status.code(), Some(1), "{card}");
     assert!(card.starts_with("Found 1 mistake: `late-release`."), "{card}");
     let page = fs::read_to_string(page).unwrap();
-    for part in ["Fix: Store a random token", "DEL stock", "two holders", "Not checked"] {
+    for part in ["Store a random token", "DEL stock", "two holders", "Not checked"] {
         assert!(card.contains(part) && page.contains(part), "{part}: {card}");
     }
+    let (verdict, _) = page.split_once("</section>").unwrap();
+    assert!(verdict.contains(">FAIL<") && verdict.contains("get_then_del</code>"), "{verdict}");
+    assert!(page.contains(">PASS<") && page.contains("<b>Fix:</b>"), "{page}");
     assert!(card.contains("Not checked `race`, `down`, `crash`, `handover`"), "{card}");
     assert!(!card.contains("safe"), "{card}");
 }

@@ -24,7 +24,6 @@ mod word_wrap;
 
 use std::collections::BTreeMap;
 
-use self::subject::Subject;
 pub use self::{
     headline::{Headline, called},
     picture::Picture,
@@ -38,6 +37,7 @@ pub use self::{
     table::Table,
     timeline::Timeline,
 };
+use self::{ids::Ids, subject::Subject};
 use locklab_shop::{backends::version::ServerVersion, measure::revision};
 
 /// The results of a scenario.
@@ -89,6 +89,18 @@ impl Report {
             "check" | "check-app" => Subject::UserCode,
             _ => Subject::Experiment,
         }
+    }
+
+    /// The part with this stable id.
+    fn part(&self, id: &str) -> Option<&Part> {
+        let ids = Ids::of(self.scenario);
+        self.parts.iter().find(|part| ids.part(&part.title).as_deref() == Some(id))
+    }
+
+    /// The table with this stable id, in one of the parts.
+    fn table<'a>(&self, part: &'a Part, id: &str) -> Option<&'a Table> {
+        let ids = Ids::of(self.scenario);
+        part.tables.iter().find(|table| ids.table(&table.title).as_deref() == Some(id))
     }
 
     fn checks(&self) -> impl Iterator<Item = &Check> {

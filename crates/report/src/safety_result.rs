@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use locklab_shop::stock::ledger::Tally;
+use locklab_shop::{stock::ledger::Tally, strategy::StrategyId};
 
 /// A lock's result, according to the recorded evidence. This is independent of the check result: if
 /// a demonstration expects an oversell and gets one, its check passes.
@@ -52,6 +52,12 @@ impl LockOutcome {
     pub fn is_right(self) -> bool {
         self <= Self::RefusedLateWrite
     }
+}
+
+/// Whether a name, such as `naive, retry=fixed`, is that of a strategy that can oversell by design.
+pub(crate) fn is_unsafe(name: &str) -> bool {
+    let strategy = name.split(',').next().and_then(|it| it.parse::<StrategyId>().ok());
+    strategy.is_some_and(|it| !it.row().is_safe_on_many())
 }
 
 #[cfg(test)]

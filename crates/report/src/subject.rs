@@ -18,4 +18,12 @@ impl Subject {
             _ => met.words(),
         }
     }
+
+    /// The same on a page, where it stands alone.
+    pub(crate) fn badge(self, met: CheckResult) -> &'static str {
+        match (self, met) {
+            (Self::UserCode, CheckResult::Yes) => "PASS",
+            _ => met.words(),
+        }
+    }
 }

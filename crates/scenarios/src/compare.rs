@@ -63,7 +63,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     }
     report.answer = report::answer(&samples);
     if !samples.is_empty() {
-        report.parts.push(report::side_by_side(&locks, &policies, &samples));
+        report.parts.push(report::side_by_side(&locks, &policies, &load, &samples));
     }
     Ok(report)
 }
@@ -117,8 +117,5 @@ async fn measure(
 }
 
 pub fn title(lock: StrategyId, load: &Load) -> String {
-    let Load { buyers, duration, work, ttl, processes, .. } = load;
-    let name = lock.row().name;
-    let describe_clients = race::describe_clients(*buyers, *processes, ["client", "clients"]);
-    format!("{name}: {describe_clients} for {duration:?} (work {work:?}, TTL {ttl:?})")
+    format!("{}: {}", lock.row().name, load.describe())
 }

@@ -194,8 +194,13 @@ async fn details_and_html_show_the_full_report() {
     assert!(!summary.contains("Strategies that") && details.starts_with(&summary), "{details}");
     assert_eq!(details.matches("No lock needed").count(), 1, "{details}");
     assert!(details.lines().all(|line| line.chars().count() <= 80), "{details}");
-    for part in ["UPDATE stock SET", "Main risk", "Strategies that fit", "that do not fit"] {
+    for part in ["Main risk", "Strategies that fit", "that do not fit"] {
         assert!(details.contains(part) && page.contains(part), "{part}: {details}\n{page}");
+    }
+    assert!(details.contains("UPDATE stock SET"), "{details}");
+    let (shown, _) = page.split_once("<details").unwrap();
+    for markup in ["<span class=\"hl-keyword\">UPDATE</span> stock", ">Read the guide</a>"] {
+        assert!(shown.contains(markup), "{markup}: {shown}");
     }
 }
 

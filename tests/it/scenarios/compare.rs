@@ -61,6 +61,10 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
     }
     let (quick, tables) = list(side_by_side, "tables").split_first().unwrap();
     assert_eq!(list(quick, "rows").len(), 3, "one row for each strategy: {quick:#}");
+    assert_eq!(quick["rows"][2][0], "none", "an unsafe strategy comes last: {quick:#}");
+    let title = side_by_side["title"].as_str().unwrap();
+    assert!(title.starts_with("Comparison of 3 strategies: "), "{title}");
+    assert_eq!(title.contains("fifo"), tables[0]["rows"].to_string().contains("fifo"), "{title}");
     for table in tables {
         assert_eq!(list(table, "rows").len(), 6, "{table:#}");
         for row in table["rows"].as_array().unwrap() {

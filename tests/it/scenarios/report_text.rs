@@ -130,7 +130,7 @@ fn html_page_is_written_along_with_the_text() {
     assert!(text(&output.stdout).starts_with(RESULT));
     let written = fs::read_to_string(&page).unwrap();
     assert!(written.starts_with("<!DOCTYPE html>") && written.ends_with("</html>"), "{written}");
-    assert!(written.contains("<span class=\"mark\">not measured</span>"), "{written}");
+    assert!(written.contains("<span class=\"pill not-passed\">not measured</span>"), "{written}");
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
     // A folder that is missing is made, as for all files that are asked for.
     let page = folder.path().join("made/for/it.html");

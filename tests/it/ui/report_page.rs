@@ -8,8 +8,9 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, measured, text},
-    browser::chromium,
+    binary::{command, measured, output, text},
+    browser::{Browser, chromium},
+    check_command::handwritten,
     cpu_budget::{Share, reserve},
     sample_report,
 };
@@ -49,7 +50,9 @@ for (const picture of document.querySelectorAll('svg')) {
   }
 }
 for (const element of document.querySelectorAll('[src], [href], link, iframe, object, embed'))
-  seen.references.push(element.outerHTML);
+  // Links load nothing, and the logo is in the file.
+  if (!element.matches('a, base, [src^="data:"], [href^="data:"]'))
+    seen.references.push(element.outerHTML);
 for (const entry of performance.getEntriesByType('resource')) seen.references.push(entry.name);
 for (const style of document.querySelectorAll('style'))
   if (/url\(|@import/.test(style.textContent)) seen.references.push(style.textContent);
@@ -143,6 +146,30 @@ async fn scenario_reports_are_legible() {
         let has_oversold = text.contains("<strong class=\"wrong\">Oversold by ");
         assert_eq!(name != "retry", has_oversold, "{name}");
         assert_eq!(name == "retry", !text.contains(">oversold</text>"), "{name}");
+    }
+}
+
+/// Each layout of a report is usable on a desktop and on a phone, in both themes.
+#[tokio::test]
+#[ignore = "slow"]
+async fn every_layout_is_usable() {
+    let worker = handwritten("get_then_del", 2_000);
+    let worker: Vec<&str> = worker.iter().map(String::as_str).collect();
+    let browser = Browser::start().await;
+    for (name, flags) in [
+        ("check", &[&["--only=late-release", "--"], &worker[..]].concat()[..]),
+        ("advise", &["--holders=3"]),
+        ("compare", &["--lock=none,safe", "--retry=jitter", "--duration=50", "--runs=1"]),
+        ("deadlock", &["--ttl=500"]),
+    ] {
+        let page = file(&format!("layout-{name}.html"));
+        fs::remove_file(&page).ok();
+        // The layout must be usable whatever the checks found.
+        output(command(&[&[name, "--html", page.to_str().unwrap()], flags].concat())).await;
+        browser.assert_usable_at("", &url(&page)).await;
+        browser.eval("document.querySelectorAll('details').forEach(it => it.open = true)").await;
+        browser.set_viewport(390, false).await;
+        browser.assert_usable(&format!("{name}, unfolded")).await;
     }
 }
 

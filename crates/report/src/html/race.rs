@@ -14,7 +14,6 @@ use super::{TELEPHONE, colour, player, prose, section};
 use crate::{
     CheckResult, LockOutcome, Part, Picture, Report, Run, Timeline, counted, narrow,
     sentence::{capitalized, sentence},
-    summary::Summary,
     timeline::{ITEM, Lane, SOLD, TOO_MUCH, duration},
 };
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
@@ -70,10 +69,12 @@ pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
     }
 }
 
-/// Renders the details of these parts, and the `others` parts. Only a served page folds them.
+/// Renders the details of these parts, and the `others` parts. A file unfolds them if only they
+/// explain why a check did not pass.
 pub fn details(report: &Report, parts: &[&Part], others: &[&Part], is_served: bool) -> Markup {
+    let is_unexplained = report.met() != CheckResult::Yes && report.answer.is_none();
     html! {
-        details.race-details open[!is_served] {
+        details.race-details open[!is_served && is_unexplained] {
             summary { "Numbers and evidence" }
             div.beside {
                 @for raced in StrategyRace::all(report, parts) { (details::draw(&raced, is_served)) }
@@ -216,8 +217,7 @@ impl<'a> StrategyRace<'a> {
 
     /// The wait time in words, if that is what the race measures, and whether it was long.
     fn wait(&self) -> Option<(String, bool)> {
-        let (figure, words) = self.part.figures.iter().find_map(|it| Some((it, it.lesson?)))?;
-        let median_ms = Summary::of(&figure.samples)?.median;
+        let (words, median_ms) = self.part.wait()?;
         // Sorted locks take turns, which includes the scenario's own pauses.
         let is_long = median_ms >= LONG_MS && !self.is_sorted();
         Some((words.replace("{}", &duration((median_ms * 1e6) as u64)), is_long))

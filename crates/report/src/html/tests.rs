@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::{
+    CheckResult, Table,
     picture::Group,
     timeline::{Lane, Shade, Span},
 };
@@ -28,23 +29,21 @@ fn a_page_says_everything() {
     let page = page(&report);
     for text in [
         "<title>locklab test: oversold</title>",
-        "<strong>oversold</strong>: no lock</p>",
         "1 of 2 checks as expected, 1 not measured",
-        "<td>42</td>",
+        "<dd>42</dd>",
         report.commit,
-        "<td>Redis 7.0.15</td>",
+        "<dd>Redis 7.0.15</dd>",
         "<h2>a &lt;part&gt; &amp; more</h2>",
-        "<span class=\"mark\">as expected</span>",
-        "<span class=\"mark\">not measured</span>",
+        "<span class=\"pill\">as expected</span>",
+        "<span class=\"pill not-passed\">not measured</span>",
         "<td class=\"number\">2</td><td class=\"number\">1.25</td><td class=\"number\">900</td>",
         "&lt;1",
         "<title>how &lt;long&gt;</title>",
         "prefers-color-scheme: dark",
         // An oversell is red, even if it was expected. A failed check is not.
-        "<p class=\"verdict wrong\"><strong>oversold",
-        "<p class=\"mark wrong\">no lock: oversold</p>",
-        "<li class=\"passed\">",
-        "<p class=\"verdict not-passed\">1 of 2",
+        "<h2><span class=\"wrong\">Oversold:</span> no lock</h2>",
+        "<span class=\"pill wrong\">no lock: oversold</span>",
+        "<span class=\"pill not-passed\">1 of 2",
     ] {
         assert!(page.contains(text), "{text}\n{page}");
     }
@@ -53,10 +52,10 @@ fn a_page_says_everything() {
 #[test]
 fn only_checks_of_user_code_pass_or_are_red() {
     let results = [CheckResult::Yes, CheckResult::No, CheckResult::Unknown];
-    for (scenario, label, summary, class) in [
-        ("check", "pass", "passed", "failed"),
-        ("check-app", "pass", "passed", "failed"),
-        ("crash", "as expected", "as expected", "not-passed"),
+    for (scenario, label, summary, [passed, failed]) in [
+        ("check", "PASS", "passed", ["pill right", "pill wrong"]),
+        ("check-app", "PASS", "passed", ["pill right", "pill wrong"]),
+        ("crash", "as expected", "as expected", ["pill", "pill not-passed"]),
     ] {
         let render = |results| page(&Report { scenario, ..crate::tests::report(results) });
         let title = format!("<title>locklab {scenario}: {label}</title>");
@@ -64,10 +63,10 @@ fn only_checks_of_user_code_pass_or_are_red() {
         let page = render(&results);
         for text in [
             format!("<title>locklab {scenario}: FAIL</title>"),
-            format!("<p class=\"verdict {class}\">1 of 3 checks {summary}, 1 failed"),
-            format!("<li class=\"passed\"><span class=\"mark\">{label}<"),
-            format!("<li class=\"{class}\"><span class=\"mark\">FAIL<"),
-            "<li class=\"not-passed\"><span class=\"mark\">not measured<".to_owned(),
+            format!("<span class=\"{failed}\">1 of 3 checks {summary}, 1 failed"),
+            format!("<li><span class=\"{passed}\">{label}<"),
+            format!("<li><span class=\"{failed}\">FAIL<"),
+            "<li><span class=\"pill not-passed\">not measured<".to_owned(),
         ] {
             assert!(page.contains(&text), "{text}\n{page}");
         }
@@ -84,6 +83,84 @@ fn a_schedule_shows_statements_as_they_were_sent() {
         <tr><td></td><td>COMMIT</td></tr>";
     let (before, _) = page.split_once(rows).expect(&page);
     assert_eq!(before.matches("<details").count(), before.matches("</details>").count());
+}
+
+fn rows<const N: usize>(rows: &[[&str; N]]) -> Vec<Vec<String>> {
+    rows.iter().map(|row| row.map(str::to_owned).to_vec()).collect()
+}
+
+fn assert_in_order(page: &str, texts: &[&str]) {
+    let (_, mut rest) = page.split_once("<main>").unwrap();
+    for text in texts {
+        (_, rest) = rest.split_once(text).unwrap_or_else(|| panic!("{text}\n{rest}"));
+    }
+}
+
+#[test]
+fn a_check_shows_its_verdict_and_command_then_its_failures() {
+    let mut part = Part::new("Mistakes");
+    part.check("held: it excludes", "2 schedules", true);
+    part.check("race: it is atomic", "both entered. Fix: Use `SET NX`.", false);
+    part.table("Commands and events", &["event"], rows(&[["SET `a` <b>"]]));
+    part.evidence.push(serde_json::json!({ "command": "run '`<i>`'" }));
+    let answer = Some("Found 1 mistake: `race`. Searched 3 schedules.".to_owned());
+    let page = page(&Report { answer, parts: vec![part], ..Report::new("check") });
+    let expected = [
+        ">FAIL<",
+        "<h2>Found 1 mistake: <code>race</code></h2><p>Searched 3 schedules.</p>",
+        "'`&lt;i&gt;`'",
+        "<h2>Checks</h2>",
+        ">FAIL<",
+        "<b>Fix:</b> Use <code>SET NX</code>.",
+        ">PASS<",
+        "<td>SET `a` &lt;b&gt;</td>",
+        "<details",
+    ];
+    assert_in_order(&page, &expected);
+}
+
+#[test]
+fn advice_has_a_code_block_and_says_each_reason_once() {
+    let mut advice = Part::new("Recommendation");
+    advice.table("Code", &["sql"], rows(&[["BEGIN;"], ["  a < b"]]));
+    advice.table("Limits and risks", &["topic", "advice"], rows(&[["More", "docs/charging.md"]]));
+    let mut ruled_out = Part::new("Strategies that do not fit");
+    let reasons = rows(&[["safe", "it expires"], ["none", "it races"], ["etcd", "it expires"]]);
+    ruled_out.table("Reasons", &["strategy", "why it does not fit"], reasons);
+    let page = page(&Report { parts: vec![advice, ruled_out], ..Report::new("advise") });
+    let expected = [
+        "<code><span class=\"hl-keyword\">BEGIN</span>;\n  a &lt; b</code></pre>",
+        "href=\"/docs/charging.md\"",
+        "<details class=\"fold\"><summary>Strategies that do not fit",
+        "safe</code>, <code class=\"strategy\">etcd",
+    ];
+    assert_in_order(&page, &expected);
+    assert_eq!(page.matches("<td>it expires</td>").count(), 1, "{page}");
+    assert!(page.contains("<base href=") && !page.contains("no checks were run"), "{page}");
+}
+
+#[test]
+fn a_comparison_draws_unsafe_strategies_apart() {
+    let mut expired = Part { is_detail: true, ..Part::new("safe: 8 clients") };
+    expired.did("safe", Some(LockOutcome::SoldTwice));
+    let best = [["mutex", "–", "400", "1"], ["safe", "–", "200", "1"], ["atomic", "–", "100", "1"]];
+    let tables = vec![Table::new("Throughput with the best retry policy", &[""; 4], rows(&best))];
+    let groups = ["atomic", "naive, retry=fixed"].map(|name| Group::new(name, vec![1.0]));
+    let pictures = vec![Picture::bars("Throughput", "units/s", groups.into())];
+    let comparison = Part { tables, pictures, ..Part::new("Comparison of 3 strategies") };
+    let page = page(&Report { parts: vec![expired, comparison], ..Report::new("compare") });
+    let expected = [
+        "<h2>Comparison of 3 strategies</h2>",
+        ">atomic<",
+        "width: 25.0%",
+        "<tbody class=\"unsafe\">",
+        ">mutex<",
+        ">safe</code> <span class=\"pill wrong\">oversold",
+        "<details",
+        ">atomic</text>",
+        ">naive, retry=fixed (unsafe)</text>",
+    ];
+    assert_in_order(&page, &expected);
 }
 
 /// Timelines have a text alternative. Two buyers may arrive within a few µs.

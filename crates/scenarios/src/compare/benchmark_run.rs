@@ -45,6 +45,15 @@ pub struct Load {
 }
 
 impl Load {
+    /// The load in words, for a title.
+    pub(super) fn describe(&self) -> String {
+        let Self { buyers, duration, work, ttl, processes, .. } = self;
+        let clients = race::describe_clients(*buyers, *processes, ["client", "clients"]);
+        format!("{clients} for {duration:?} (work {work:?}, TTL {ttl:?})")
+    }
+}
+
+impl Load {
     /// The race of buyers under this load, for a product that does not sell out.
     pub fn race(&self, Cell { lock, policy }: Cell) -> Race {
         let Self { buyers, duration, work, ttl, base, cap, processes } = *self;

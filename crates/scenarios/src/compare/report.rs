@@ -1,7 +1,7 @@
 //! The report of `locklab compare`: tables and charts of throughput, latency, fairness and CPU
 //! time.
 
-use super::benchmark_run::{Cell, Sample};
+use super::benchmark_run::{Cell, Load, Sample};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{
     LockOutcome, Part, Picture, Table, counted,
@@ -37,24 +37,25 @@ pub fn figures(part: &mut Part, policies: &[RetryPolicy], samples: &[&Sample]) {
 /// How wide the longest bar of a chart is in a terminal, in characters.
 const BAR_WIDTH: f64 = 10.0;
 
-/// One row for each strategy, the quickest first, each with the retry policy that sells most. This
-/// is what a terminal shows.
+/// One row for each strategy, with the retry policy that sells most: the quickest first, but the
+/// unsafe ones last. This is what a terminal shows.
 fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
     let speed = |of: &CellSamples<'_>| sample::median(&of.values(|it| it.sold_per_s));
     best.sort_by(|one, other| speed(other).total_cmp(&speed(one)));
     let max = best.first().map_or(0.0, speed).max(1.0);
+    best.sort_by_key(|of| of.warning().is_some());
     let row = |of: &CellSamples<'_>| {
         let rate = speed(of);
         let waits = of.values(|it| sample::quantile(&it.waits_ms, 0.99));
-        let outcome = of.samples.iter().filter_map(|it| it.did).max();
-        let bar = "█".repeat((rate / max * BAR_WIDTH).ceil() as usize);
-        let wrong = outcome.filter(|outcome| !outcome.is_right()).map_or("", LockOutcome::words);
+        let warning = of.warning();
+        let block = if warning.is_some() { "░" } else { "█" };
+        let bar = block.repeat((rate / max * BAR_WIDTH).ceil() as usize);
         vec![
             of.lock().to_owned(),
             of.retry().unwrap_or(UNKNOWN).to_owned(),
             format_number(rate),
             format_number(sample::median(&waits)),
-            format!("{bar} {wrong}").trim_end().to_owned(),
+            format!("{bar} {}", warning.unwrap_or_default()).trim_end().to_owned(),
         ]
     };
     let columns = ["strategy", "retry", "sold/s", "p99 ms", ""];
@@ -64,12 +65,26 @@ fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
     part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
 }
 
-pub fn side_by_side(locks: &[StrategyId], policies: &[RetryPolicy], samples: &[Sample]) -> Part {
-    let mut part = Part::new(
-        "Comparison (medians over runs; – means not measured). With retry=fifo, the clients of \
-         each process take turns before they request the lock. Even a broken lock then admits one \
-         client at a time",
-    );
+/// What was run, and how to read the figures.
+fn title(strategies: usize, policies: &[RetryPolicy], load: &Load) -> String {
+    let strategies = counted(strategies as u64, "strategy", "strategies");
+    let fifo = match policies.contains(&RetryPolicy::Fifo) {
+        true => {
+            ". With retry=fifo, the clients of each process take turns, so even a broken lock \
+             admits one client at a time"
+        }
+        false => "",
+    };
+    format!("Comparison of {strategies}: {}. Figures are medians over runs{fifo}", load.describe())
+}
+
+pub fn side_by_side(
+    locks: &[StrategyId],
+    policies: &[RetryPolicy],
+    load: &Load,
+    samples: &[Sample],
+) -> Part {
+    let mut part = Part::new(title(best(locks, samples).len(), policies, load));
     overview(&mut part, best(locks, samples));
     let cells: Vec<CellSamples<'_>> = locks
         .iter()
@@ -207,6 +222,13 @@ impl CellSamples<'_> {
         if self.retry().is_some() { self.cell.name() } else { self.lock().to_owned() }
     }
 
+    /// What went wrong in these runs, or else whether the strategy can oversell by design.
+    fn warning(&self) -> Option<&'static str> {
+        let worst = self.samples.iter().filter_map(|it| it.did).max();
+        let failure = worst.filter(|outcome| !outcome.is_right()).map(LockOutcome::words);
+        failure.or((!self.cell.lock.row().is_safe_on_many()).then_some("unsafe"))
+    }
+
     /// A value of each run, if it is known.
     fn values(&self, of: fn(&Sample) -> f64) -> Vec<f64> {
         self.samples.iter().map(|it| of(it)).filter(|it| it.is_finite()).collect()
@@ -266,7 +288,7 @@ const TABLES: [(&str, &[Column]); 4] = [
     (
         "Throughput, and latency excluding work (min to max over runs). p50 and p99 omit the \
          clients that gave up. Those clients are counted in attempts per sale. With fewer than 100 \
-         sales in a run, p99 is the maximum",
+         sales in a run, p99 is the maximum. In all tables, – means not measured",
         &[
             ("sold/s", Aggregate::Spread, |it| it.sold_per_s),
             ("p50 ms", Aggregate::Median, |it| sample::median(&it.waits_ms)),

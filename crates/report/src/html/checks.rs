@@ -1,0 +1,68 @@
+//! Renders checks: the label, the expected result, and what was observed.
+
+use std::cmp::Reverse;
+
+use maud::{Markup, html};
+
+use super::text::linked;
+use crate::{Check, CheckResult, Report, sentence::sentence, subject::Subject};
+
+/// An observation of up to this many characters, such as "3 schedules", fits beside its claim.
+const BESIDE_MAX: usize = 16;
+
+/// Renders the expected and observed result of each check of an experiment.
+pub fn checks(checks: &[Check]) -> Markup {
+    checks_about(checks, Subject::Experiment)
+}
+
+pub(super) fn checks_about(checks: &[Check], subject: Subject) -> Markup {
+    let mut checks: Vec<&Check> = checks.iter().collect();
+    // The checks of an experiment tell its story in order.
+    if subject == Subject::UserCode {
+        checks.sort_by_key(|check| Reverse(check.met));
+    }
+    html! {
+        @if !checks.is_empty() {
+            ul.checks {
+                @for check in checks {
+                    li {
+                        span class=(class(check.met, subject)) { (subject.badge(check.met)) }
+                        div { (describe(check, subject)) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn describe(Check { claim, seen, .. }: &Check, subject: Subject) -> Markup {
+    let is_name = |it: &str| it.chars().all(|c| c.is_ascii_lowercase() || c == '-');
+    let named = claim.split_once(": ").filter(|it| subject == Subject::UserCode && is_name(it.0));
+    let (seen, fix) = seen.rsplit_once(" Fix: ").unwrap_or((seen, ""));
+    let is_beside = seen.chars().count() <= BESIDE_MAX;
+    html! {
+        @if is_beside { span.count { (linked(seen)) } }
+        @match named {
+            Some((trial, claim)) => { code.trial { (trial) } " " (linked(&sentence(claim))) }
+            None => (linked(&sentence(claim))),
+        }
+        @if !is_beside { p.seen { (linked(&sentence(seen))) } }
+        @if !fix.is_empty() { p.fix { b { "Fix:" } " " (linked(fix)) } }
+    }
+}
+
+/// How many checks passed.
+pub(super) fn tally(report: &Report) -> Markup {
+    html! { span class=(class(report.met(), report.subject())) { (report.passed()) } }
+}
+
+/// The CSS classes of a check's label. Only the user's code is green or red: an experiment may
+/// expect an oversell.
+pub(super) fn class(met: CheckResult, subject: Subject) -> &'static str {
+    match (met, subject) {
+        (CheckResult::Yes, Subject::UserCode) => "pill right",
+        (CheckResult::Yes, Subject::Experiment) => "pill",
+        (CheckResult::No, Subject::UserCode) => "pill wrong",
+        _ => "pill not-passed",
+    }
+}

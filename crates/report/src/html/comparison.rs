@@ -1,0 +1,77 @@
+//! The report of `locklab compare`: the winner, a ranking by throughput, and the folded rest.
+
+use maud::{Markup, html};
+
+use super::{
+    card,
+    parts::{fold, fold_all, header},
+    tables::{cell, render_table},
+    text::strategies,
+    verdict,
+};
+use crate::{LockOutcome, Part, Report, Table, safety_result::is_unsafe};
+
+pub(super) fn render(report: &Report) -> Markup {
+    let per_strategy: Vec<&Part> = report.parts.iter().filter(|part| part.is_detail).collect();
+    html! {
+        (verdict::card(report))
+        @if let Some(part) = report.part("comparison") {
+            section.part.panel {
+                (header(&part.title, part))
+                @if let Some(best) = report.table(part, "best") { (ranking(report, best)) }
+            }
+            (fold("Latency, fairness and cost, by retry policy", &html! {
+                @for table in part.tables.iter().filter(|it| it.is_detail) { (render_table(table)) }
+            }))
+            (fold("Charts", &html! { @for picture in &part.pictures { (card(picture)) } }))
+        }
+        (fold_all(&html! { "Checks of each strategy" }, &per_strategy))
+    }
+}
+
+/// Draws the rows of strategy, retry policy, throughput and p99 latency as bars. Strategies that
+/// can oversell, or did, are apart from the others: their speed is no merit.
+fn ranking(report: &Report, table: &Table) -> Markup {
+    let failure = |name: &str| -> Option<LockOutcome> {
+        let outcomes = report.parts.iter().filter_map(|part| part.locks.get(name));
+        outcomes.copied().max().filter(|outcome| !outcome.is_right())
+    };
+    let rate = |row: &Vec<String>| cell(row, 2).parse::<f64>().unwrap_or(0.0);
+    let max = table.rows.iter().map(rate).fold(1.0, f64::max);
+    let render_row = |row: &Vec<String>| {
+        html! {
+            tr {
+                th scope="row" {
+                    (strategies(cell(row, 0)))
+                    @if cell(row, 1) != "–" { " " small { "retry=" (cell(row, 1)) } }
+                    @if let Some(it) = failure(cell(row, 0)) { " " span.pill.wrong { (it.words()) } }
+                }
+                td.meter { div style=(format!("width: {:.1}%", rate(row) / max * 100.0)) {} }
+                td.number.rate { (cell(row, 2)) }
+                td.number { (cell(row, 3)) }
+            }
+        }
+    };
+    let (apart, safe): (Vec<_>, Vec<_>) = table
+        .rows
+        .iter()
+        .partition(|row| is_unsafe(cell(row, 0)) || failure(cell(row, 0)).is_some());
+    html! {
+        table.ranking {
+            thead {
+                tr {
+                    th scope="col" { "Strategy, best retry policy" }
+                    th.meter scope="col" { "Throughput" }
+                    @for column in [2, 3] { th.number scope="col" { (cell(&table.columns, column)) } }
+                }
+            }
+            tbody { @for row in safe { (render_row(row)) } }
+            @if !apart.is_empty() {
+                tbody.unsafe {
+                    tr { th scope="rowgroup" colspan="4" { "Unsafe: can oversell" } }
+                    @for row in apart { (render_row(row)) }
+                }
+            }
+        }
+    }
+}

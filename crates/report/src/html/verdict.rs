@@ -1,0 +1,67 @@
+//! The card at the top of a report: its answer, each lock's outcome, and the tested command.
+
+use maud::{Markup, html};
+
+use super::{
+    checks::class,
+    colour,
+    race::is_single_strategy,
+    tables::code_block,
+    text::{first_sentence, linked},
+};
+use crate::{CheckResult, Headline, Report, sentence::capitalized, subject::Subject};
+
+pub(super) fn card(report: &Report) -> Markup {
+    let subject = report.subject();
+    let met = report.met();
+    // The cards of a race show the outcomes.
+    let has_cards = report.parts.iter().any(|part| !part.is_detail && is_single_strategy(part));
+    let headlines = if has_cards { Vec::new() } else { report.headlines() };
+    let (heading, others) = match (&report.answer, headlines.split_first()) {
+        (Some(text), _) => (answer(text), &headlines[..]),
+        (None, Some((Headline { did, first, rest }, others))) => {
+            let first = linked(&capitalized(first));
+            (html! { h2 { span class=(colour(*did)) { (first) ":" } " " (linked(rest)) } }, others)
+        }
+        (None, None) => (html! { h2 { (capitalized(&report.passed())) } }, &headlines[..]),
+    };
+    html! {
+        section.panel.answer-card aria-label="Result" {
+            p.kicker {
+                "Result"
+                @if subject == Subject::UserCode {
+                    span class=(class(met, subject)) {
+                        @if met == CheckResult::Unknown { "INCONCLUSIVE" }
+                        @else { (subject.badge(met)) }
+                    }
+                }
+            }
+            (heading)
+            @if !others.is_empty() {
+                ul.outcomes {
+                    @for Headline { did, first, rest } in others {
+                        li { span class={ "pill " (colour(*did)) } { (linked(first)) } " " (linked(rest)) }
+                    }
+                }
+            }
+            @if let Some(line) = tested_command(report) { (command("Tested command", line)) }
+        }
+    }
+}
+
+/// An answer's first sentence as a heading, and the others below it.
+pub(super) fn answer(text: &str) -> Markup {
+    let (first, rest) = first_sentence(text);
+    html! { h2 { (linked(first)) } @if !rest.is_empty() { p { (linked(rest)) } } }
+}
+
+/// A shell command with a label.
+pub(super) fn command(label: &str, line: &str) -> Markup {
+    html! { div.command { h3 { (label) } (code_block("sh", line)) } }
+}
+
+/// The user's command, which a report on their code records as evidence.
+fn tested_command(report: &Report) -> Option<&str> {
+    let mut evidence = report.parts.iter().flat_map(|part| &part.evidence);
+    evidence.find_map(|it| it["command"].as_str()).filter(|_| report.subject() == Subject::UserCode)
+}
