@@ -4,26 +4,23 @@ use std::fmt::{self, Display};
 
 use textwrap::core::display_width;
 
-use super::{
-    table::{GAP, INDENT, Table},
-    word_wrap::{line_width, options},
-};
+use super::word_wrap::{GAP, INDENT, line_width, options};
 
 /// The columns that make a table a schedule.
 pub(crate) const CLIENTS: [&str; 2] = ["A", "B"];
 
 /// A table in which each row is a step of client A or B: a statement with its result, or a remark.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Schedule<'a>(&'a Table);
+pub(crate) struct Schedule<'a>(&'a [Vec<String>]);
 
 impl<'a> Schedule<'a> {
-    pub(crate) fn of(table: &'a Table) -> Option<Self> {
-        (table.columns == CLIENTS).then_some(Self(table))
+    pub(crate) fn of(columns: &[String], rows: &'a [Vec<String>]) -> Option<Self> {
+        (columns == CLIENTS).then_some(Self(rows))
     }
 
     /// The cells of A and B in each row. The cell of a client that does nothing is empty.
     pub(crate) fn steps(self) -> impl Iterator<Item = [&'a str; 2]> {
-        self.0.rows.iter().map(|row| [0, 1].map(|it| row.get(it).map_or("", String::as_str)))
+        self.0.iter().map(|row| [0, 1].map(|it| row.get(it).map_or("", String::as_str)))
     }
 }
 
@@ -60,58 +57,4 @@ fn wrapped(cell: &str, width: usize) -> Vec<String> {
 }
 
 #[cfg(test)]
-pub(crate) mod tests {
-    use super::*;
-
-    pub(crate) fn table(steps: &[[&str; 2]]) -> Table {
-        let rows = steps.iter().map(|cells| cells.map(str::to_owned).to_vec()).collect();
-        Table::new("A race", &CLIENTS, rows)
-    }
-
-    #[test]
-    fn a_is_on_the_left_and_b_on_the_right() {
-        let table = table(&[
-            ["SELECT stock\n    FROM products WHERE name = 'a  b' -> (1)", ""],
-            ["-- paused", ""],
-            ["", "UPDATE products SET stock = 0 -> waits for a lock"],
-            ["COMMIT", ""],
-        ]);
-        let expected = [
-            "  A                             B",
-            "  ────────────────────────────  ────────────────────────────",
-            "  SELECT stock FROM products",
-            "    WHERE name = 'a  b' -> (1)",
-            "  -- paused",
-            "                                UPDATE products SET stock =",
-            "                                  0 -> waits for a lock",
-            "  COMMIT",
-        ];
-        assert_eq!(format!("{table:60}").lines().collect::<Vec<_>>(), expected);
-    }
-
-    #[test]
-    fn statements_stay_whole_and_in_their_column() {
-        let columns = r#""shop_product"."available_stock","#.repeat(30);
-        let left = format!("SELECT {columns} '日本語日本語'\x1b\t\r\nFROM t -> (1)");
-        let right = "redis: SET lock:1 ".to_owned() + &"x".repeat(300);
-        let visible = |text: &str| text.replace(|c: char| c == ' ' || c.is_control(), "");
-        for width in 40..=80 {
-            let text = format!("{:width$}", table(&[[&left, ""], ["", &right]]));
-            assert!(!text.contains(['\x1b', '\t', '\r']), "{text:?}");
-            let middle = " ".repeat(width / 2 + 1);
-            let (b, a): (Vec<&str>, Vec<&str>) =
-                text.lines().skip(2).partition(|line| line.starts_with(&middle));
-            assert!(a.iter().all(|line| display_width(line) <= width / 2), "{text}");
-            assert!(b.iter().all(|line| display_width(line) <= width), "{text}");
-            assert_eq!(visible(&a.concat()), visible(&left));
-            assert_eq!(visible(&b.concat()), visible(&right));
-        }
-    }
-
-    #[test]
-    fn other_tables_are_not_schedules() {
-        for columns in [&["A"][..], &["B", "A"], &["A", "B", "C"], &["a", "b"]] {
-            assert!(Schedule::of(&Table::new("", columns, Vec::new())).is_none(), "{columns:?}");
-        }
-    }
-}
+pub(crate) mod tests;

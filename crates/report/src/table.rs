@@ -5,12 +5,11 @@ use std::fmt::{self, Display};
 use comfy_table::{CellAlignment, ContentArrangement, LineStyle, TableStyle};
 use serde::Serialize;
 
-use super::{schedule::Schedule, word_wrap::line_width};
+use super::{
+    schedule::Schedule,
+    word_wrap::{GAP, INDENT, line_width},
+};
 
-/// The distance of text from the left margin, in characters.
-pub(crate) const INDENT: usize = 2;
-/// The distance between columns, in characters: for the line below the head, and for padding.
-pub(crate) const GAP: usize = 2;
 /// Words that are longer than this may be broken, in characters.
 const WORD_MAX: usize = 24;
 
@@ -42,7 +41,7 @@ impl Table {
 /// A row is left out of the groups of columns in which it is empty.
 impl Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(schedule) = Schedule::of(self) {
+        if let Some(schedule) = Schedule::of(&self.columns, &self.rows) {
             return schedule.fmt(f);
         }
         let width = line_width(f);

@@ -6,6 +6,10 @@ use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
 
 /// The greatest width of a line, in characters.
 pub const WIDTH: usize = 80;
+/// The distance of a table from the left margin, in characters.
+pub const INDENT: usize = 2;
+/// The distance between columns, in characters: for the line below the head, and for padding.
+pub const GAP: usize = 2;
 /// The narrowest layout. Below this, tables and timelines would be unreadable.
 const WIDTH_MIN: usize = 40;
 

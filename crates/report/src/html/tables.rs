@@ -38,7 +38,7 @@ pub(super) fn cell(row: &[String], column: usize) -> &str {
 }
 
 pub(super) fn render_table(table: &Table) -> Markup {
-    if let Some(steps) = Schedule::of(table) {
+    if let Some(steps) = Schedule::of(&table.columns, &table.rows) {
         return schedule::render(&caption(&table.title), steps);
     }
     let is_text = |cell: &String| cell.chars().count() > TEXT_MIN;
