@@ -24,7 +24,7 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/embedded/", "--"),
     ("crates/scenarios/src/harness/faults/netns.rs", "--net"),
     // CSS, a unit, and parts of paths.
-    ("src/http/ui/assets.rs", "--strategy:"),
+    ("crates/report/src/html/style.rs", "--strategy:"),
     ("src/http/ui/assets.rs", "/images.rs"),
     ("src/http/ui/race.rs", "/report."),
     ("src/http/ui/recommendation.rs", "/s"),

@@ -8,7 +8,7 @@ use super::{
     checks::tally,
     parts::{fold, fold_all},
     tables::{cell, code_block, facts, render_table},
-    text::is_guide,
+    text::{is_guide, linked},
     verdict::{answer, command},
 };
 use crate::{Part, Report, Table};
@@ -23,15 +23,17 @@ pub(super) fn render(report: &Report) -> Markup {
     let mut tests: Vec<&Part> = report.parts.iter().filter(is_test).collect();
     // The comparison sums up the other tests.
     tests.sort_by_key(|part| !part.checks.is_empty());
+    let advice = report.answer.as_deref().unwrap_or_default();
+    let (advice, assumed) = advice.split_once(" Assumed: ").unwrap_or((advice, ""));
     html! {
         div.advice {
             section.panel.answer-card aria-label="Recommendation" {
                 p.kicker { "Recommendation" }
-                (answer(report.answer.as_deref().unwrap_or_default()))
+                (answer(advice))
                 @if let Some(code) = table("code") { (source(code)) }
                 @if let Some(risks) = table("risks") { (notes(risks)) }
             }
-            @if let Some(answers) = table("case") { (case(answers)) }
+            @if let Some(answers) = table("case") { (case(answers, assumed)) }
         }
         @for part in rulings.iter().filter(|part| !part.tables.is_empty()) {
             (fold(&part.title, &html! { @for it in &part.tables { (render_table(&merged(it))) } }))
@@ -58,14 +60,15 @@ fn notes(table: &Table) -> Markup {
     }
 }
 
-/// The user's answers, whose title ends with the flags that give them.
-fn case(table: &Table) -> Markup {
+/// The user's answers, whose title ends with the flags that give them, and what was assumed.
+fn case(table: &Table, assumed: &str) -> Markup {
     let (heading, flags) = table.title.split_once(": ").unwrap_or((&table.title, ""));
     let flags = flags.trim_start_matches("locklab advise ");
     html! {
         aside.case {
             h2 { (heading) }
             dl { @for row in &table.rows { dt { (cell(row, 0)) } dd { (cell(row, 1)) } } }
+            @if !assumed.is_empty() { p.note { b { "Assumed. " } (linked(assumed)) } }
             (command("The same advice on the command line", &format!("locklab advise {flags}")))
         }
     }
