@@ -143,7 +143,6 @@ fn card(app: &App, decision: &Decision) -> Markup {
                         ". A plain read and a write still race inside one."
                     }
                 }
-                @if let Some(check) = advice.app_check { dt { "Your app" } dd { (prose(check)) } }
             }
             div.next {
                 a.button.main href={ "/docs/" (advice.guide_page) } { "Read the guide" }
