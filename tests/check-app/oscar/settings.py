@@ -3,7 +3,7 @@
 import os
 
 import oscar
-from oscar.defaults import *  # noqa: F403
+from oscar.defaults import *
 
 ALLOWED_HOSTS = ["127.0.0.1", "localhost"]
 DATABASES = {
