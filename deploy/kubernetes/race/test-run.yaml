@@ -79,16 +79,22 @@ spec:
                   - {key: client.js, path: lib/client.js}
                   - {key: columns.js, path: lib/columns.js}
                   - {key: config.js, path: lib/config.js}
+                  - {key: endpoint-verdict.js, path: lib/endpoint-verdict.js}
                   - {key: endpoint.js, path: lib/endpoint.js}
                   - {key: errors.js, path: lib/errors.js}
+                  - {key: exchange.js, path: lib/exchange.js}
                   - {key: facts.js, path: lib/facts.js}
                   - {key: herd.js, path: lib/herd.js}
                   - {key: html.js, path: lib/html.js}
                   - {key: junit.js, path: lib/junit.js}
                   - {key: metrics.js, path: lib/metrics.js}
+                  - {key: paths.js, path: lib/paths.js}
+                  - {key: placeholders.js, path: lib/placeholders.js}
                   - {key: policies.js, path: lib/policies.js}
                   - {key: products.js, path: lib/products.js}
                   - {key: run.js, path: lib/run.js}
+                  - {key: sale-rule.js, path: lib/sale-rule.js}
+                  - {key: sales-count.js, path: lib/sales-count.js}
                   - {key: start.js, path: lib/start.js}
                   - {key: strategies.js, path: lib/strategies.js}
                   - {key: summary.js, path: lib/summary.js}
