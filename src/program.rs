@@ -24,7 +24,7 @@ use crate::{
 };
 use locklab_cli::{Cli, Command, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat};
 use locklab_lab::http_client;
-use locklab_scenarios::{ScenarioError, check};
+use locklab_scenarios::{ScenarioError, check, run_anomalies};
 use locklab_shop::measure::revision;
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
@@ -59,7 +59,7 @@ pub fn run() -> ExitCode {
             return EXIT_FAILURE.into();
         }
     };
-    let code = runtime.block_on(run_command(cli, matches.subcommand_matches(check::NAME)));
+    let code = runtime.block_on(run_command(cli, &matches));
     runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
     code
 }
@@ -114,11 +114,11 @@ fn runtime(cli: &Cli) -> io::Result<Runtime> {
     }
 }
 
-async fn run_command(cli: Cli, check_args: Option<&ArgMatches>) -> ExitCode {
+async fn run_command(cli: Cli, matches: &ArgMatches) -> ExitCode {
     let config = cli.config;
     let command = cli.command.unwrap_or(Command::Serve);
     let result = match command {
-        Command::Serve => match check_args {
+        Command::Serve => match matches.subcommand_matches(check::NAME) {
             Some(args) => {
                 run_scenario(&config, async |config| check::run(config, args).await).await
             }
@@ -131,7 +131,11 @@ async fn run_command(cli: Cli, check_args: Option<&ArgMatches>) -> ExitCode {
         }
         Command::Healthcheck => command_exit(http_client::check(config.listen).await),
         Command::Scenario(requested) => {
-            run_scenario(&config, async |config| scenario::run(config, &requested).await).await
+            let run = async |config: &Config| match matches.subcommand_matches("anomaly") {
+                Some(args) => run_anomalies(config, args).await,
+                None => scenario::run(config, &requested).await,
+            };
+            run_scenario(&config, run).await
         }
     };
     let code = result.unwrap_or_else(|(message, code)| {

@@ -37,7 +37,7 @@ pub use self::advise::{
     AdviseArgs, AdviseOptions, Change, DoubleSale, Failover, Runs, Spread, Target, Value,
     WANTING_MAX, WorkWhen, values,
 };
-pub use self::anomaly::{AnomalyArgs, AnomalyName};
+pub use self::anomaly::{Anomaly, AnomalyArgs, AnomalyName, AnomalySelection};
 pub use self::charge::ChargeArgs;
 pub use self::choose_ttl::{ChooseTtlArgs, HoldsFormat};
 pub use self::compare::CompareArgs;

@@ -20,15 +20,15 @@ mod stranded_advisory_lock;
 
 use self::{databases::Databases, private_redis::PrivateRedis, scratch_tables::Ledger};
 use crate::{Progress, ScenarioError};
-use locklab_cli::{AnomalyArgs, AnomalyName, Config, EXIT_USAGE};
+use locklab_cli::{Anomaly, Config, EXIT_USAGE};
 use locklab_locks::clients::sql::Dialect;
 use locklab_report::{Part, Report};
 
-pub async fn run(config: &Config, args: &AnomalyArgs) -> Result<Report, ScenarioError> {
-    let progress = Progress::bar(args.names.len() as u64, "Starting the databases");
+pub async fn run(config: &Config, names: Vec<Anomaly>) -> Result<Report, ScenarioError> {
+    let progress = Progress::bar(names.len() as u64, "Starting the databases");
     let databases = Databases::new(config);
     let mut report = Report::new("anomaly");
-    for &name in &args.names {
+    for name in names {
         if config.stop.is_cancelled() {
             break;
         }
@@ -48,39 +48,37 @@ pub async fn run(config: &Config, args: &AnomalyArgs) -> Result<Report, Scenario
 }
 
 async fn reproduce(
-    name: AnomalyName,
+    name: Anomaly,
     databases: &Databases,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     match name {
-        AnomalyName::StrandedAdvisoryLock => {
-            stranded_advisory_lock::reproduce(databases, part).await
-        }
-        AnomalyName::LostGetLock => {
+        Anomaly::StrandedAdvisoryLock => stranded_advisory_lock::reproduce(databases, part).await,
+        Anomaly::LostGetLock => {
             let run =
                 async |ledger: &Ledger| lost_get_lock::reproduce(databases, ledger, part).await;
             with_ledger(databases, Dialect::MySql, run).await
         }
-        AnomalyName::SkipLockedMiscount => {
+        Anomaly::SkipLockedMiscount => {
             let run = async |ledger: &Ledger| skip_locked_miscount::reproduce(ledger, part).await;
             with_ledger(databases, Dialect::Postgres, run).await
         }
-        AnomalyName::StaleSnapshot => {
+        Anomaly::StaleSnapshot => {
             let run = async |ledger: &Ledger| stale_snapshot::reproduce(ledger, part).await;
             with_ledger(databases, Dialect::MySql, run).await
         }
-        AnomalyName::LateAdvisoryLock => {
+        Anomaly::LateAdvisoryLock => {
             let run = async |ledger: &Ledger| late_advisory_lock::reproduce(ledger, part).await;
             with_ledger(databases, Dialect::Postgres, run).await
         }
-        AnomalyName::DoubleBooking => {
+        Anomaly::DoubleBooking => {
             let run = async |ledger: &Ledger| double_booking::reproduce(ledger, part).await;
             with_ledger(databases, Dialect::Postgres, run).await
         }
-        AnomalyName::LeakedPermit => with_redis(databases, part, leaked_permit::reproduce).await,
-        AnomalyName::ExpiredPermit => with_redis(databases, part, expired_permit::reproduce).await,
-        AnomalyName::StarvedWriter => with_redis(databases, part, starved_writer::reproduce).await,
-        AnomalyName::NestedAcquire => with_redis(databases, part, nested_acquire::reproduce).await,
+        Anomaly::LeakedPermit => with_redis(databases, part, leaked_permit::reproduce).await,
+        Anomaly::ExpiredPermit => with_redis(databases, part, expired_permit::reproduce).await,
+        Anomaly::StarvedWriter => with_redis(databases, part, starved_writer::reproduce).await,
+        Anomaly::NestedAcquire => with_redis(databases, part, nested_acquire::reproduce).await,
     }
 }
 
@@ -110,29 +108,25 @@ async fn with_ledger(
     result.unwrap_or(Ok(())).and(dropped)
 }
 
-fn title(name: AnomalyName) -> &'static str {
+fn title(name: Anomaly) -> &'static str {
     match name {
-        AnomalyName::StrandedAdvisoryLock => {
+        Anomaly::StrandedAdvisoryLock => {
             "stranded-advisory-lock: a PostgreSQL advisory lock leaks behind PgBouncer"
         }
-        AnomalyName::LostGetLock => {
+        Anomaly::LostGetLock => {
             "lost-get-lock: the connection that holds a MySQL GET_LOCK is killed"
         }
-        AnomalyName::SkipLockedMiscount => {
+        Anomaly::SkipLockedMiscount => {
             "skip-locked-miscount: a count with SKIP LOCKED misses locked rows"
         }
-        AnomalyName::StaleSnapshot => {
-            "stale-snapshot: MySQL reads a stale snapshot after a lock wait"
-        }
-        AnomalyName::LateAdvisoryLock => {
+        Anomaly::StaleSnapshot => "stale-snapshot: MySQL reads a stale snapshot after a lock wait",
+        Anomaly::LateAdvisoryLock => {
             "late-advisory-lock: PostgreSQL takes the snapshot before it grants the lock"
         }
-        AnomalyName::DoubleBooking => "double-booking: FOR UPDATE locks only rows that exist",
-        AnomalyName::LeakedPermit => {
-            "leaked-permit: a counter loses a permit when a worker crashes"
-        }
-        AnomalyName::ExpiredPermit => "expired-permit: a permit expires during a slow call",
-        AnomalyName::StarvedWriter => "starved-writer: overlapping readers keep a writer out",
-        AnomalyName::NestedAcquire => "nested-acquire: a lock holder waits for itself",
+        Anomaly::DoubleBooking => "double-booking: FOR UPDATE locks only rows that exist",
+        Anomaly::LeakedPermit => "leaked-permit: a counter loses a permit when a worker crashes",
+        Anomaly::ExpiredPermit => "expired-permit: a permit expires during a slow call",
+        Anomaly::StarvedWriter => "starved-writer: overlapping readers keep a writer out",
+        Anomaly::NestedAcquire => "nested-acquire: a lock holder waits for itself",
     }
 }

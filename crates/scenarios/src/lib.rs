@@ -44,7 +44,7 @@ use self::harness::{
     progress::Progress, record_versions, stall::StallMonitor, until,
 };
 use futures_util::future::LocalBoxFuture;
-use locklab_cli::{Config, Scenario};
+use locklab_cli::{AnomalySelection, Config, Scenario};
 
 /// Runs a scenario, shows its report, and gives the exit code.
 ///
@@ -73,12 +73,29 @@ pub fn run<'a>(
             Scenario::Partition(args) => (&args.report, Box::pin(partition::run(config, args))),
             Scenario::Failover(args) => (&args.report, Box::pin(failover::run(config, args))),
             Scenario::Nemesis(args) => (&args.report, Box::pin(nemesis::run(config, args))),
-            Scenario::Anomaly(args) => (&args.report, Box::pin(anomaly::run(config, args))),
+            Scenario::Anomaly(args) => {
+                let names = args.names.iter().map(|name| (*name).into()).collect();
+                (&args.report, Box::pin(anomaly::run(config, names)))
+            }
             Scenario::Charge(args) => (&args.report, Box::pin(charge::run(config, args))),
             Scenario::Advise(args) => return advise::run(config, args).await,
             Scenario::ChooseTtl(args) => (&args.report, Box::pin(choose_ttl::run(config, args))),
         };
         print_report(config, output, report).await
+    })
+}
+
+/// Like [`run`] for `locklab anomaly`, with the anomalies that [`Scenario`] cannot name.
+#[doc(hidden)]
+pub fn run_anomalies<'a>(
+    config: &'a Config,
+    matches: &'a clap::ArgMatches,
+) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
+    Box::pin(async move {
+        let AnomalySelection { names, report } = clap::FromArgMatches::from_arg_matches(matches)
+            .map_err(|error| ScenarioError::Usage(error.to_string()))?;
+        let scenario: LocalBoxFuture<'_, _> = Box::pin(anomaly::run(config, names));
+        print_report(config, &report, scenario).await
     })
 }
 

@@ -4,7 +4,7 @@
 use std::process::{Command, Stdio};
 
 use clap::ValueEnum;
-use locklab_cli::AnomalyName;
+use locklab_cli::Anomaly;
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
@@ -24,7 +24,7 @@ use crate::support::{
 const ON_REDIS: [&str; 4] = ["leaked-permit", "expired-permit", "starved-writer", "nested-acquire"];
 
 fn names() -> Vec<String> {
-    let names = AnomalyName::value_variants().iter().filter_map(ValueEnum::to_possible_value);
+    let names = Anomaly::value_variants().iter().filter_map(ValueEnum::to_possible_value);
     names.map(|name| name.get_name().to_owned()).collect()
 }
 

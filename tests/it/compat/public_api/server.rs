@@ -39,8 +39,7 @@ api! {
             failover, have, ttl, seed, report }
         struct AnomalyArgs { names, report }
         enum AnomalyName { StrandedAdvisoryLock, LostGetLock, SkipLockedMiscount, StaleSnapshot,
-            LateAdvisoryLock, DoubleBooking, LeakedPermit, ExpiredPermit, StarvedWriter,
-            NestedAcquire }
+            LateAdvisoryLock }
         enum Change { Counter, Row, Outside }
         struct ChargeArgs { concurrency, stock, seed, report }
         struct ChooseTtlArgs { holds, risk, lock, samples, work_p50, work_p99, concurrency,
