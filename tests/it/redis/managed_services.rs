@@ -65,16 +65,15 @@ async fn sale_rejected_halfway_is_rolled_back() {
 /// A Redis whose memory is full refuses every transaction, and still takes a lock back.
 #[tokio::test]
 async fn locks_are_released_when_redis_is_out_of_memory() {
-    let (redis, server) = Redis::with_server(&[]).await;
     for lock in ["naive", "safe"] {
+        // Each has its own servers: a late health check would reject the next purchase.
+        let (redis, server) = Redis::with_server(&[]).await;
         server.reset("p", 5).await;
         let buy = format!("/purchase?product=p&lock={lock}&ttl=600s");
         let purchase = server.hold(&buy, "release").await;
         redis.send::<()>(&["CONFIG", "SET", "maxmemory", "1"]).await;
         purchase.resume().await.assert_outcome("sold");
         assert!(!redis.is_locked("p").await, "{lock}");
-        redis.send::<()>(&["CONFIG", "SET", "maxmemory", "0"]).await;
-        server.wait_until_ready().await;
     }
 }
 
