@@ -163,7 +163,7 @@ async fn idle_connections_are_closed() {
     is_sold(&server, "optimistic").await;
 }
 
-/// Whoever lacks one of the rights that deploy/redis-acl.txt names is told which, before anybody has
+/// A user that lacks one of the rights that deploy/redis-acl.txt names is told which, before any client has
 /// tried to buy; and he has it as soon as he is given it.
 #[tokio::test]
 async fn each_missing_acl_permission_is_reported() {
