@@ -146,15 +146,17 @@ fn judge(part: &mut Part, units: i64, sold: &SaleResult, unexpiring: &SaleResult
         charged == paid + refunded,
     );
     let missing = units - unexpiring.left - unexpiring.paid;
-    part.check(
-        "control: if reservations never expire, abandoned orders leak units",
-        format!(
-            "of {}, {} neither paid for nor in stock",
-            signed(units, "unit", "units"),
-            signed(missing, "is", "are")
-        ),
-        missing > 0,
+    let claim = "control: if reservations never expire, abandoned orders leak units";
+    let observed = format!(
+        "of {}, {} neither paid for nor in stock",
+        signed(units, "unit", "units"),
+        signed(missing, "is", "are")
     );
+    if missing == 0 && unexpiring.count(OrderOutcome::Vanished) == 0 {
+        part.unknown(claim, format!("{observed}. No order was abandoned. Raise --stock"));
+    } else {
+        part.check(claim, observed, missing > 0);
+    }
 }
 
 /// Like [`counted`], for a count that a broken store can make negative.
@@ -306,6 +308,20 @@ mod tests {
             "of 2 units, 1 is neither paid for nor in stock",
         ];
         assert_eq!(checks(1, 1), expected.map(|seen| (seen.to_owned(), CheckResult::Yes)));
+    }
+
+    #[test]
+    fn control_without_an_abandoned_order_is_unknown() {
+        for (outcome, expected) in [
+            (OrderOutcome::SoldOut, CheckResult::Unknown),
+            (OrderOutcome::Vanished, CheckResult::No),
+        ] {
+            let buyers = vec![(BuyerBehavior::Vanishes, outcome)];
+            let sale = SaleResult { left: 0, paid: 1, buyers };
+            let mut part = Part::new("a store");
+            judge(&mut part, 1, &sale, &sale);
+            assert_eq!(part.checks[2].met, expected);
+        }
     }
 
     #[test]

@@ -287,7 +287,10 @@ fn control(samples: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
                 "{violated} of {} purchases exceeded a TTL of {ttl:?}",
                 trial.purchases.len()
             );
-            return part.check(claim, observed, violated > 0);
+            if violated > 0 {
+                return part.check(claim, observed, true);
+            }
+            format!("{observed}. Raise --purchases")
         }
         _ => format!("not tested: the TTL is not below {WORK_CAP:?}, the cap on simulated work"),
     };

@@ -4,7 +4,9 @@
 use std::collections::BTreeSet;
 
 use super::benchmark_run::{Cell, Load, Sample};
-use crate::harness::expected_result::{Guarantee, most_demanding_policy, record_undecided};
+use crate::harness::expected_result::{
+    Guarantee, NO_RACE, most_demanding_policy, record_undecided,
+};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::Part;
 use locklab_shop::strategy::StrategyId;
@@ -59,6 +61,7 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
             part.check(claim, format!("{observed}. {reason}"), false);
         }
         Guarantee::Exact | Guarantee::ExactWithinTtl => part.check(claim, observed, is_clean),
+        Guarantee::Oversell if is_clean => part.unknown(claim, format!("{observed}. {NO_RACE}")),
         Guarantee::Oversell => {
             let is_detected = |it: &&Sample| !it.ok && (it.lost_updates > 0 || it.oversold > 0);
             part.check(claim, observed, samples.iter().any(is_detected));

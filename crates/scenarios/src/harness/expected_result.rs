@@ -6,6 +6,9 @@ use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Run, RunEntry};
 use locklab_shop::{stock::ledger::Tally, strategy::Expected};
 
+/// Why a run is inconclusive if a strategy that is known to oversell did not.
+pub const NO_RACE: &str = "The expected race condition did not occur. Raise --work";
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guarantee {
     /// No oversell, in every run.
@@ -165,6 +168,10 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
                 "there is a unit for every buyer, so an oversell is impossible. Lower --stock",
             );
         }
+        // For a safe strategy, `--expect=oversell` is an assertion of the user, which has failed.
+        Guarantee::Oversell if all_are_exact && Guarantee::listed(race) == Guarantee::Oversell => {
+            part.unknown(claim, format!("{observed}. {NO_RACE}"));
+        }
         Guarantee::Oversell => part.check(claim, observed, any_is_detected),
     }
     let entries = runs.iter().flat_map(|run| &run.entries);
@@ -301,6 +308,14 @@ mod tests {
         assert_eq!(met(Guarantee::Exact, &alone, &[run(1, false)]), CheckResult::No);
         let enough = Race { units: 50, ..at };
         assert_eq!(met(Guarantee::Oversell, &enough, &[run(1, true)]), CheckResult::Unknown);
+    }
+
+    #[test]
+    fn unsafe_strategy_without_an_oversell_is_unknown() {
+        let unlocked = Race { lock: StrategyId::None, ..race() };
+        let met = |run| met(Guarantee::Oversell, &unlocked, &[run]);
+        assert_eq!(met(run(1, true)), CheckResult::Unknown);
+        assert_eq!(met(run(2, true)), CheckResult::No, "the audit missed it");
     }
 
     #[test]

@@ -179,9 +179,11 @@ fn check_guarantee(part: &mut Part, record: &Record) {
         let audited = counted(*ledgers, "product", "products");
         let observed = format!("{oversold} oversold. Locklab audited {audited}");
         let claim = format!("control: `{name}` oversells, and the audit detects it");
-        return match ledgers {
-            0 if excused == 0 => part.unknown(claim, "no product was audited"),
-            _ => part.check(claim, observed, excused > 0),
+        // An oversell that the audit misses fails the check of `/audit`.
+        return match (excused, ledgers) {
+            (0, 0) => part.unknown(claim, "no product was audited"),
+            (0, _) => part.unknown(claim, format!("{observed}. Increase --duration or --rate")),
+            _ => part.check(claim, observed, true),
         };
     }
     let claim = format!("`{name}` does not oversell while its guarantee applies");
@@ -315,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn unchecked_control_is_unknown() {
+    fn control_without_an_oversell_is_unknown() {
         let met = |ledgers, excused| {
             let mut part = Part::new("a run");
             let lock = StrategyId::None;
@@ -324,7 +326,7 @@ mod tests {
             part.checks[0].met
         };
         assert_eq!(met(0, 0), CheckResult::Unknown, "it was stopped before anything was judged");
-        assert_eq!(met(3, 0), CheckResult::No, "the judge is blind");
+        assert_eq!(met(3, 0), CheckResult::Unknown, "the race never happened");
         assert_eq!(met(3, 1), CheckResult::Yes);
     }
 
