@@ -319,22 +319,27 @@ static PROCESSES: Question = Question {
     name: "processes",
     flag: "processes",
     text: "Can more than one process run the code?",
-    answers: &[
+    answers: &many_or_one(Next::Ask(&BACKEND), Next::Use(Pattern::Mutex)),
+    implied: |case| case.processes.into(),
+};
+
+/// The same question, for a limit instead of a lock.
+static CALLERS: Question = Question {
+    answers: &many_or_one(Next::Use(Pattern::RedisSemaphore), Next::Use(Pattern::LocalSemaphore)),
+    ..PROCESSES
+};
+
+const fn many_or_one(many: Next, one: Next) -> [Answer; 2] {
+    [
         answer(
             "many",
             "Yes: workers, hosts or rolling deploys",
             &[Setting::Processes(Spread::Many)],
-            Next::Ask(&BACKEND),
+            many,
         ),
-        answer(
-            "one",
-            "No, not even during a deploy",
-            &[Setting::Processes(Spread::One)],
-            Next::Use(Pattern::Mutex),
-        ),
-    ],
-    implied: |case| case.processes.into(),
-};
+        answer("one", "No, not even during a deploy", &[Setting::Processes(Spread::One)], one),
+    ]
+}
 
 static BACKEND: Question = Question {
     name: "backend",
@@ -366,27 +371,6 @@ static BACKEND: Question = Question {
         let preferred = [Backend::Redis, Backend::Postgres, Backend::MySql, Backend::Etcd];
         preferred.into_iter().find(|it| case.has(*it)).unwrap_or(Backend::ZooKeeper).into()
     },
-};
-
-static CALLERS: Question = Question {
-    name: "processes",
-    flag: "processes",
-    text: "Can more than one process run the code?",
-    answers: &[
-        answer(
-            "many",
-            "Yes: workers, hosts or rolling deploys",
-            &[Setting::Processes(Spread::Many)],
-            Next::Use(Pattern::RedisSemaphore),
-        ),
-        answer(
-            "one",
-            "No, not even during a deploy",
-            &[Setting::Processes(Spread::One)],
-            Next::Use(Pattern::LocalSemaphore),
-        ),
-    ],
-    implied: |case| case.processes.into(),
 };
 
 impl Question {
