@@ -17,6 +17,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::Level;
 
 use crate::{
+    http::ui::docs,
     scenario,
     server::{self, ServerError},
     signals::Signals,
@@ -36,6 +37,7 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 /// are polled: the binary would compile most of the library a second time.
 pub fn run() -> ExitCode {
     revision::tell(env!("LOCKLAB_REVISION"));
+    locklab_report::html::set_manual(docs::standalone);
     // Workers of `check` inherit the environment, and may need variables such as PGHOST.
     let is_check = env::args_os().nth(1).is_some_and(|arg| arg == check::NAME);
     let reexec = if is_check { Ok(()) } else { locklab_cli::reexec_with_clean_env() };

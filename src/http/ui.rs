@@ -5,7 +5,7 @@
 pub mod alerts;
 pub mod assets;
 pub(crate) mod badge;
-pub(super) mod docs;
+pub(crate) mod docs;
 pub(crate) mod events;
 pub mod live;
 pub(crate) mod live_data;

@@ -4,6 +4,7 @@ mod advice;
 mod checks;
 mod comparison;
 mod file;
+mod guides;
 mod highlight;
 mod parts;
 mod race;
@@ -16,6 +17,7 @@ mod verdict;
 pub use self::{
     checks::checks,
     file::page,
+    guides::set_manual,
     highlight::highlight,
     parts::section,
     style::{ICON, STYLE, stylesheet},

@@ -10,6 +10,7 @@ use axum::{
     http::{HeaderMap, StatusCode, header},
     response::{IntoResponse, Response},
 };
+use percent_encoding::{NON_ALPHANUMERIC, percent_encode};
 
 use crate::http::{request::path_param::PathParam, response::problem::Problem};
 use locklab_report::html::{ICON, stylesheet};
@@ -56,6 +57,18 @@ static ASSETS: LazyLock<Vec<Asset>> = LazyLock::new(|| {
 pub fn path(file: &str) -> String {
     let asset = ASSETS.iter().find(|asset| asset.file == file);
     format!("/assets/{}", asset.map_or("", |asset| asset.name.as_str()))
+}
+
+/// Replaces the source of each image in `html` with a data URL.
+pub fn inline_images(mut html: String) -> String {
+    for (file, content) in IMAGES {
+        let source = format!("src=\"{}\"", path(file));
+        if html.contains(&source) {
+            let data = percent_encode(content, NON_ALPHANUMERIC);
+            html = html.replace(&source, &format!("src=\"data:{},{data}\"", media_type(file)));
+        }
+    }
+    html
 }
 
 fn media_type(file: &str) -> &'static str {

@@ -109,6 +109,12 @@ fn pages() -> impl Iterator<Item = &'static ManualPage> {
     TOPICS.iter().flat_map(|(_, pages)| *pages)
 }
 
+/// A page as HTML that needs no server, for report files.
+pub fn standalone(name: &str) -> Option<String> {
+    let page = pages().find(|page| page.name == name)?;
+    Some(assets::inline_images(page.document().html.clone()))
+}
+
 /// Redirects for pages that were moved or merged.
 const REDIRECTS: &[(&str, &str)] = &[
     ("README.md", "./"),

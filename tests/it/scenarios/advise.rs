@@ -202,6 +202,13 @@ async fn details_and_html_show_the_full_report() {
     for markup in ["<span class=\"hl-keyword\">UPDATE</span> stock", ">Read the guide</a>"] {
         assert!(shown.contains(markup), "{markup}: {shown}");
     }
+    // The guides are in the file, because its reader may have no server.
+    let links = page.split(" href=\"").skip(1).map(|it| it.split('"').next().unwrap());
+    for link in links.filter(|it| !it.starts_with("data:") && *it != "#") {
+        let id = link.strip_prefix('#').expect(link);
+        assert!(page.contains(&format!(" id=\"{id}\"")), "{link}");
+    }
+    assert!(page.contains("<div class=\"manual\"><h1"), "{page}");
 }
 
 #[tokio::test]

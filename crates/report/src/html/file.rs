@@ -2,18 +2,15 @@
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-use super::{ICON, checks::tally, parts::fold, result, stylesheet};
+use super::{ICON, checks::tally, guides::Guides, parts::fold, result, stylesheet};
 use crate::{Host, Report, sentence::capitalized};
-
-/// Where `locklab serve` listens by default. It serves the manual that a report links to.
-const SERVER: &str = "http://127.0.0.1:8080/";
 
 /// The HTML page of a report.
 #[must_use]
 pub fn page(report: &Report) -> String {
     let icon = format!("data:image/svg+xml,{}", ICON.trim_end().replace('#', "%23"));
     let result = result(report, false);
-    let has_links = result.0.contains(" href=\"/docs/");
+    let guides = Guides::linked_from(&result);
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -22,7 +19,6 @@ pub fn page(report: &Report) -> String {
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light dark";
                 title { "locklab " (report.scenario) (short_result(report)) }
-                @if has_links { base href=(SERVER); }
                 link rel="icon" href=(icon);
                 style { (PreEscaped(stylesheet())) (PreEscaped(include_str!("file.css"))) }
             }
@@ -37,16 +33,12 @@ pub fn page(report: &Report) -> String {
                         // The checks of `advise` test strategies, not the recommended code.
                         @if report.scenario != "advise" { (tally(report)) }
                     }
-                    (result)
+                    (guides.relink(&result))
                     (fold("Environment", &environment(report)))
                     (fold("Raw data", &raw(report)))
+                    (guides.render())
                 }
-                footer {
-                    span { "Locklab " (report.version) }
-                    @if has_links {
-                        div { "To open the links to the manual, run " code { "locklab serve" } "." }
-                    }
-                }
+                footer { span { "Locklab " (report.version) } }
             }
         }
     };

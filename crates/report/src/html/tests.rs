@@ -130,13 +130,13 @@ fn advice_has_a_code_block_and_says_each_reason_once() {
     let page = page(&Report { parts: vec![advice, ruled_out], ..Report::new("advise") });
     let expected = [
         "<code><span class=\"hl-keyword\">BEGIN</span>;\n  a &lt; b</code></pre>",
-        "href=\"/docs/charging.md\"",
+        "title=\"docs/charging.md\">Read the guide",
         "<details class=\"fold\"><summary>Strategies that do not fit",
         "safe</code>, <code class=\"strategy\">etcd",
     ];
     assert_in_order(&page, &expected);
     assert_eq!(page.matches("<td>it expires</td>").count(), 1, "{page}");
-    assert!(page.contains("<base href=") && !page.contains("no checks were run"), "{page}");
+    assert!(!page.contains("no checks were run"), "{page}");
 }
 
 #[test]
