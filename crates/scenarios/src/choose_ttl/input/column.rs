@@ -112,8 +112,8 @@ impl Column {
         if source == ASSUMED && !(1.0..=Unit::H.to_millis(1.0)).contains(&median) {
             let size = if median < 1.0 { "below 1 ms" } else { "above an hour" };
             return Err(format!(
-                "column {} has no unit. In milliseconds, its median of {median} would be {size}. \
-                 {SET_UNIT}",
+                "the hold times have no unit (column: {}). In milliseconds, their median of \
+                 {median} would be {size}. {SET_UNIT}",
                 self.name
             ));
         }
