@@ -46,7 +46,7 @@ fuzz_target!(|input: &str| {
         if reply.status() == StatusCode::INTERNAL_SERVER_ERROR {
             let body = body::to_bytes(reply.into_body(), REPLY_MAX).await.unwrap_or_default();
             let problem = String::from_utf8_lossy(&body);
-            // Whoever asks for a crash gets one.
+            // A client that asks for a crash gets one.
             assert!(problem.contains("crashed"), "{problem}");
         }
     });

@@ -236,7 +236,7 @@ mod tests {
     #[tokio::test]
     async fn races_are_bounded() {
         let races = Races::default();
-        assert!(races.start(wanted()).is_err(), "nobody carries it out");
+        assert!(races.start(wanted()).is_err(), "no task carries it out");
         let mut receiver = races.attend();
         let mut last = String::new();
         for _ in 0..=RACES_MAX {

@@ -32,7 +32,7 @@ type Failure = Box<dyn Error + Send + Sync>;
 /// How often each of them is measured, and for how long each time.
 const ROUNDS: usize = 9;
 const EACH: Duration = Duration::from_millis(400);
-/// How long a lock lasts if nobody releases it.
+/// How long a lock lasts if no client releases it.
 const TTL: Duration = Duration::from_secs(10);
 
 /// Which versions this program was built with.
@@ -57,7 +57,7 @@ async fn main() -> Result<(), Failure> {
         set.arg("peers:hand").arg(&token).arg("NX").arg("PX").arg(TTL.as_millis() as u64);
         let granted: Option<String> = set.query_async(&mut redis).await?;
         let freed: i64 = script.key("peers:hand").arg(&token).invoke_async(&mut redis).await?;
-        if granted.is_some() && freed == 1 { Ok(()) } else { Err("somebody else has it".into()) }
+        if granted.is_some() && freed == 1 { Ok(()) } else { Err("another client has it".into()) }
     };
 
     let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
@@ -71,7 +71,7 @@ async fn main() -> Result<(), Failure> {
     let patience = RetryOptions::default();
     let ours = async || -> Result<(), Failure> {
         let acquired = manager.acquire(&name, &options, &patience).await?;
-        let Acquired::Lease(lease) = acquired else { return Err("somebody else has it".into()) };
+        let Acquired::Lease(lease) = acquired else { return Err("another client has it".into()) };
         match lease.release().await {
             ReleaseOutcome::Released => Ok(()),
             ended => Err(format!("the lease was {ended:?}").into()),

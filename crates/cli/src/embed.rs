@@ -7,7 +7,7 @@ use locklab_shop::strategy::server::Backend;
 /// A kind of embedded server, or all of them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Embed {
-    /// No server: Docker Compose passes variables that nobody has set as empty ones.
+    /// No server: Docker Compose passes variables that are not set as empty ones.
     #[value(name = "", hide = true)]
     Nothing,
     /// One Redis server that stores the stock. Locklab starts this server by default, unless you

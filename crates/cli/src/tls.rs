@@ -88,7 +88,7 @@ impl TlsArgs {
 }
 
 /// The files with these names. An empty name counts as missing, because deployments pass flags that
-/// nobody has set as empty ones.
+/// are not set as empty ones.
 fn files(named: [&Option<String>; 3]) -> TlsFiles {
     let [ca, cert, key] =
         named.map(|file| file.as_ref().filter(|file| !file.is_empty()).map(Into::into));

@@ -131,7 +131,7 @@
 //!     };
 //!     work(&lease).await;
 //!     if let Err((turn, lease)) = turn.hand_over(lease) {
-//!         // Nobody waits, or the lease has ended.
+//!         // No client waits, or the lease has ended.
 //!         let _ = lease.release().await;
 //!         drop(turn);
 //!     }

@@ -116,7 +116,7 @@ fn public_types_are_debug_send_and_sync() {
     is_kept::<(Locks, LockManager, Lease, FifoQueues<Name, (), Box<Lease>>)>();
 }
 
-/// A lease of this lock, which nobody else wants.
+/// A lease of this lock, which no other client wants.
 async fn lease(lock: impl Lock + 'static) -> Lease {
     lease_on(&Suspension::default(), lock).await
 }
@@ -368,7 +368,7 @@ async fn huge_ttl_is_clamped() {
     for ttl in [Duration::MAX, Duration::from_millis(u64::MAX) + Duration::from_millis(1)] {
         let acquired =
             manager.acquire(&name, &LeaseOptions::with_ttl(ttl), &RetryOptions::default()).await;
-        let Acquired::Lease(lease) = acquired.unwrap() else { panic!("nobody else wants it") };
+        let Acquired::Lease(lease) = acquired.unwrap() else { panic!("no other client wants it") };
         assert!(lease.ttl() > TTL * 1_000_000, "{:?}", lease.ttl());
         assert!(lease.ttl().as_millis() < i64::MAX as u128, "{:?}", lease.ttl());
         assert_eq!(lease.release().await, ReleaseOutcome::Expired);

@@ -49,7 +49,7 @@ async fn a_lease_is_held_released_dropped_and_lost() {
 
     let held = ours.acquire(NAME, LONG).await.unwrap().unwrap();
     let token = held.fencing_token();
-    assert!(theirs.try_acquire(NAME, LONG).await.unwrap().is_none(), "somebody else has it");
+    assert!(theirs.try_acquire(NAME, LONG).await.unwrap().is_none(), "another client has it");
     let waiting = theirs.acquire_within(NAME, LONG, TEST_TIMEOUT);
     let (next, release) = tokio::join!(waiting, held.release());
     assert_eq!(release, ReleaseOutcome::Released);

@@ -152,7 +152,7 @@ mod tests {
         part.did("none", Some(LockOutcome::SoldTwice));
         part.did("none", Some(LockOutcome::SoldExactly));
         part.check("word ".repeat(50), "x".repeat(130), true);
-        part.unknown("it \x1b[31mholds", "nobody knows");
+        part.unknown("it \x1b[31mholds", "it is unknown");
         part.measure("how long", "ms", vec![3.0, 1.0, 2.0]);
         part.measure("nothing", "ms", Vec::new());
         part.table("side by side", &["lock"; 12], vec![vec!["long cell".repeat(9); 12]]);
@@ -245,7 +245,7 @@ mod tests {
         let report = Report { parts: vec![part()], ..Report::new("test") };
         let text = plain(Text { report: &report, quiet: true });
         assert!(text.contains("\n\na part") && text.contains("\n  as expected: word"), "{text}");
-        assert!(text.ends_with("\n  not measured: it [31mholds\n    nobody knows\n"), "{text}");
+        assert!(text.ends_with("\n  not measured: it [31mholds\n    it is unknown\n"), "{text}");
         assert!(!text.contains("how long") && !text.contains("side by side"), "{text}");
         let seeded = plain(Text { report: &Report { seed: Some(7), ..report }, quiet: true });
         assert_eq!(seeded, text + "seed: 7\n");

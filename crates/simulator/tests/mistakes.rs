@@ -40,9 +40,9 @@ type Row = (&'static str, StrategyId, &'static [FaultKind], Mistake);
 const MUTATIONS: [Row; 20] = [
     ("a release deletes whatever is there", Safe, &[Network, Leavers],
      script("if holder ~= ARGV[1] then return -1 end", "")),
-    ("a grant does not look whether somebody has the lock", Safe, &[],
+    ("a grant does not look whether a client has the lock", Safe, &[],
      sent(Slip::Word("SET", "NX", ""))),
-    ("a release tells nobody", Safe, &[], script("redis.pcall('PUBLISH', ARGV[2], '')", "")),
+    ("a release tells no client", Safe, &[], script("redis.pcall('PUBLISH', ARGV[2], '')", "")),
     ("a waiter does not listen", Safe, &[], treated(LockBug::HearsNothing)),
     ("a claim that may hold the lock is left alone", Safe, &[Unheard],
      treated(LockBug::LeavesClaims)),

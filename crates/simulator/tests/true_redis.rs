@@ -127,7 +127,7 @@ async fn replies_match_real_redis() {
     }
 }
 
-/// Whoever watches a key learns of each change to it, and of no other.
+/// A client that watches a key learns of each change to it, and of no other.
 #[tokio::test]
 async fn watch_matches_real_redis() {
     let real = Redis::start().await;

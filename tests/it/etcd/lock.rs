@@ -71,7 +71,7 @@ async fn earlier_waiters_are_served_first() {
 }
 
 /// A private etcd counts anew with each start, while the Redis of the stock remembers the highest
-/// fencing token. Whoever starts it is told what to do, and so is every buyer until it is done.
+/// fencing token. The operator is told what to do, and so is every buyer until it is done.
 #[tokio::test]
 async fn restarted_embedded_etcd_needs_a_reset() {
     let backends = Backends::with_etcd().await;
@@ -168,7 +168,7 @@ async fn crashed_holders_lock_expires_with_its_lease() {
 }
 
 /// A release whose answer is lost is sent again, and then finds no key: whether the lease had ended
-/// before, nobody knows.
+/// before, it is unknown.
 #[tokio::test]
 async fn release_without_a_reply_has_unknown_outcome() {
     let (etcd, proxy, lock) = behind_proxy().await;
@@ -204,8 +204,8 @@ async fn half_open_connection_is_replaced() {
     .await;
 }
 
-/// Whoever waits keeps its place for longer than a lease lasts, although its predecessors leave one
-/// after the other, each sooner than the lease has to be kept alive.
+/// A client that waits keeps its place for longer than a lease lasts, although its predecessors
+/// leave one after the other, each sooner than the lease has to be kept alive.
 #[tokio::test]
 #[ignore = "slow"]
 async fn waiter_keeps_its_position_as_predecessors_leave() {

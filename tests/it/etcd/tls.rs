@@ -91,8 +91,8 @@ async fn etcd_with_tls() {
     }
 }
 
-/// A load balancer without a member behind it takes our connection, and nobody answers the greeting
-/// of TLS. That is given up, and the next connection leads to a member.
+/// A load balancer without a member behind it takes our connection, and no server answers the
+/// greeting of TLS. That is given up, and the next connection leads to a member.
 #[tokio::test]
 async fn unanswered_tls_handshake_times_out() {
     let authority = Authority::new();

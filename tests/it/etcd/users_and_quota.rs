@@ -64,8 +64,8 @@ async fn until_renewed(server: &Server) {
     until("the lease is renewed", async || renewals().await > before).await;
 }
 
-/// Whoever names no user, or a wrong password, is told so, in the words of etcd; and is not asked
-/// again and again for a password that is wrong.
+/// A client that names no user, or a wrong password, is told so, in the words of etcd; and is not
+/// asked again and again for a password that is wrong.
 #[tokio::test]
 async fn authentication_failure_is_reported() {
     let (backends, _owner) = with_users().await;
@@ -137,8 +137,8 @@ async fn documented_permissions_are_minimal_and_sufficient() {
     wait_for_reason(&server, &["permission denied", grant]).await;
 }
 
-/// Without space, etcd grants no lease: nobody sells, and everybody is told what to do. Whoever
-/// holds the lock already finishes, and gives it back.
+/// Without space, etcd grants no lease: no instance sells, and everybody is told what to do. A
+/// client that holds the lock already finishes, and gives it back.
 #[tokio::test]
 #[ignore = "slow"]
 async fn exceeded_space_quota_is_reported() {
@@ -163,7 +163,7 @@ async fn exceeded_space_quota_is_reported() {
 }
 
 /// Two etcds that know nothing of each other are named as if they were members of one cluster. Both
-/// would grant the same lock, so nobody is sold anything.
+/// would grant the same lock, so nothing is sold.
 #[tokio::test]
 async fn endpoints_of_different_clusters_are_rejected() {
     let redis = Redis::start().await;

@@ -131,8 +131,8 @@ async fn unknown_routes_methods_and_products() {
     }
 }
 
-/// A product that was sold from two stores has two ledgers. Whoever asks has to say which one is
-/// meant, and is not shown one by chance.
+/// A product that was sold from two stores has two ledgers. A client that asks has to say which one
+/// is meant, and is not shown one by chance.
 #[tokio::test]
 async fn product_in_two_stores_requires_a_strategy() {
     let backends = Backends::with_postgres().await;
@@ -155,7 +155,7 @@ async fn product_in_two_stores_requires_a_strategy() {
 }
 
 /// A store or a lock service that the server was not told of will not be there a second later:
-/// nobody is told to try again, but what to do. Everything else sells.
+/// no client is told to try again, but what to do. Everything else sells.
 #[tokio::test]
 async fn unconfigured_backend_is_not_retryable() {
     let server = Server::start(&[]);

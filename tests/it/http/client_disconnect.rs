@@ -39,7 +39,7 @@ async fn assert_consistent(redis: &Redis, server: &Server, lock: &str, product: 
     assert_sold(&server.audit(product).await, sold + 1);
 }
 
-/// At every named step: whoever has come so far buys, and leaves nothing behind. Neither does
+/// At every named step: a client that has come so far buys, and leaves nothing behind. Neither does
 /// `naive`, not even between its two commands: hanging up does not end a task.
 #[tokio::test]
 #[ignore = "slow"]
@@ -69,8 +69,8 @@ async fn disconnect_at_any_step_leaks_no_lock() {
     }
 }
 
-/// Between two tries: that somebody else was faster at the first is no answer to whoever asks again
-/// with the same key.
+/// Between two tries: that another client was faster at the first is no answer to a client that
+/// asks again with the same key.
 #[tokio::test]
 async fn disconnect_between_retries_stores_no_result() {
     let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", HOLD_TIMEOUT]).await;
@@ -163,7 +163,8 @@ async fn disconnect_during_a_delayed_command_leaks_no_lock() {
 }
 
 /// While any one of its commands is delayed beyond its timeout, and is delivered after that: what
-/// an acquire locks for nobody is freed; but while a write may still land, nobody else is let in.
+/// an acquire locks for no client is freed; but while a write may still land, no other client is
+/// let in.
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
 async fn disconnect_during_a_timed_out_command_leaks_no_lock() {
@@ -219,7 +220,7 @@ async fn naive_leaks_when_its_second_command_is_lost() {
     assert_eq!(other.audit("p").await["sold"], 0);
 }
 
-/// While it waits: it does not buy later, and nobody waits for it.
+/// While it waits: it does not buy later, and no client waits for it.
 #[tokio::test]
 async fn disconnect_while_waiting_cancels_the_purchase() {
     let (redis, server) = Redis::with_server(&[]).await;
@@ -272,7 +273,7 @@ async fn disconnect_during_a_delayed_attempt_leaks_no_lock() {
     });
     let waited: Vec<_> = join_all(tasks).await.into_iter().flatten().collect();
     for name in ["naive", "safe", "watchdog", "fenced"] {
-        assert!(waited.contains(&name), "{name} waited for nobody");
+        assert!(waited.contains(&name), "{name} waited for no client");
     }
 }
 
@@ -291,8 +292,8 @@ async fn reset_completes_after_a_disconnect() {
     }
 }
 
-/// Whoever hangs up before its turn resets nothing. Otherwise, resets that nobody waits for would
-/// pile up, as many as somebody asks for.
+/// A client that hangs up before its turn resets nothing. Otherwise, resets that no client waits
+/// for would pile up, as many as a client asks for.
 #[tokio::test]
 async fn queued_reset_is_cancelled_by_a_disconnect() {
     let (_redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", HOLD_TIMEOUT]).await;

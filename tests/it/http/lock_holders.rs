@@ -20,7 +20,7 @@ async fn every_held_lock_is_listed() {
     for strategy in locks.filter(|it| it.expected != Expected::Oversells) {
         let lock = strategy.name;
         server.reset_for(lock, lock, 1_000).await;
-        assert_eq!(held(&server, lock).await, Value::Null, "{lock}: nobody wants it yet");
+        assert_eq!(held(&server, lock).await, Value::Null, "{lock}: no client wants it yet");
         let extensions = if strategy.extends_leases { 9 } else { 0 };
         let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s&extensions={extensions}");
         let purchase = server.hold(&buy, "work").await;
@@ -134,7 +134,7 @@ async fn admin_can_revoke_a_lease() {
     assert!(!evidence.contains("lease lost"), "{audit}");
 }
 
-/// The next in line does not get a lease that was ended: somebody else may have the lock by then.
+/// The next in line does not get a lease that was ended: another client may have the lock by then.
 #[tokio::test]
 async fn revoked_lease_is_not_handed_over() {
     let (_redis, [server, other_server]) = Redis::with_two_servers().await;

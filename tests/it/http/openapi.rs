@@ -40,7 +40,7 @@ fn openapi_document_is_consistent() {
     }
 }
 
-/// Whoever writes a client finds every status of a purchase in the page about the interface.
+/// A client's author finds every status of a purchase in the page about the interface.
 #[test]
 fn every_status_code_is_documented() {
     let page = read("docs/http.md");

@@ -34,7 +34,7 @@ fn thread_limit_is_reported_at_startup() {
     let mut command = Command::new("prlimit");
     command.arg("--nproc=4:4");
     if Uid::effective().is_root() {
-        // Root has no such limit, and nobody else runs as this user.
+        // Root has no such limit, and no other process runs as this user.
         command.args(["setpriv", "--reuid=54321", "--regid=54321", "--clear-groups"]);
     }
     let output = command.arg(&program).arg("man").output().unwrap();
@@ -105,8 +105,8 @@ async fn silent_connection_is_closed_early() {
     .await;
 }
 
-/// Purchases that nobody waits for do not keep others out: they are broken off, and their leases
-/// released. One that somebody waits for stays.
+/// Purchases that no client waits for do not keep others out: they are broken off, and their leases
+/// released. One that a client waits for stays.
 #[tokio::test]
 async fn abandoned_purchases_are_shed_first() {
     let (redis, server) = Redis::with_server(&["--max-in-flight", "4"]).await;
@@ -120,7 +120,7 @@ async fn abandoned_purchases_are_shed_first() {
         first.get_or_insert(client);
     }
     assert_eq!(server.in_flight().await, 4.0);
-    until("somebody else buys", async || {
+    until("another client buys", async || {
         server.post("/purchase?product=default&lock=safe").await.status == StatusCode::OK
     })
     .await;
@@ -133,7 +133,7 @@ async fn abandoned_purchases_are_shed_first() {
     })
     .await;
     let [free] = free[..] else { panic!("{free:?}: no more than has to") };
-    assert_ne!(free, "a", "somebody waits for it");
+    assert_ne!(free, "a", "a client waits for it");
     assert_eq!(server.audit(free).await["sold"], 0);
     let retry = server.post(&format!("/purchase?product={free}&lock=safe")).await;
     assert_eq!(retry.outcome(), "sold");

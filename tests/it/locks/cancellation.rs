@@ -77,7 +77,7 @@ async fn a_dropped_renewal_leaves_the_lease_as_it_was() {
             .at_every_await(async |product, polls| {
                 let claim = harness.claim(&product);
                 let attempt = harness.lock.attempt(&claim).await.unwrap();
-                assert!(matches!(attempt, Attempt::Granted(_)), "nobody holds {product}");
+                assert!(matches!(attempt, Attempt::Granted(_)), "no client holds {product}");
                 let done = drop_after(polls, harness.lock.renew(&claim)).await;
                 assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
                 done
@@ -87,7 +87,7 @@ async fn a_dropped_renewal_leaves_the_lease_as_it_was() {
     }
 }
 
-/// One that arrives after the release takes nobody's lock, and nobody is kept out by it.
+/// One that arrives after the release takes no client's lock, and no client is kept out by it.
 #[tokio::test]
 async fn late_renewal_does_not_restore_a_released_lock() {
     for harness in all_harnesses().await {
@@ -313,7 +313,9 @@ async fn etcd_lease_starts_at_the_grant_request() {
             polled
         });
         let attempt = attempt.await;
-        let Ok(Attempt::Granted(grant)) = attempt else { panic!("nobody holds it: {attempt:?}") };
+        let Ok(Attempt::Granted(grant)) = attempt else {
+            panic!("no client holds it: {attempt:?}")
+        };
         assert!(grant.deadline.unwrap() <= answered.unwrap() + TTL, "queueing: {is_queueing}");
         assert_eq!(harness.lock.release(&claim).await.unwrap(), ReleaseOutcome::Released);
     }

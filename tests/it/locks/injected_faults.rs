@@ -143,7 +143,7 @@ async fn fencing_token_is_registered_before_the_read() {
     assert_eq!((tally.sold, tally.lost_updates()), (2, 0));
 }
 
-/// A ghost that nobody has followed is late, and harms nobody: its write is not refused.
+/// A ghost that no holder has followed is late, and does no harm: its write is not refused.
 #[tokio::test(start_paused = true)]
 async fn stale_holder_may_write_without_a_newer_token() {
     let shops = SimulatedShops::with_stock(StrategyId::Fenced, 1).await;
@@ -183,7 +183,7 @@ async fn lost_release_reply_frees_no_other_lock() {
     assert_eq!(shops.total("releases", "unknown"), 1.0);
 }
 
-/// A crash of somebody who does not hold the mutex frees nobody's.
+/// A crash of a client that does not hold the mutex frees no client's.
 #[tokio::test(start_paused = true)]
 async fn crash_of_a_non_holder_frees_nothing() {
     let shops = SimulatedShops::with_stock(StrategyId::Mutex, 9).await;

@@ -17,7 +17,7 @@
 //! | leases are not renewed by the library | `locks::renewal::renewal_covers_work_longer_than_the_ttl` |
 //! | a lock is granted although its own key has expired while it was waited for (etcd 11456) | `locks::server_side_queues::lost_queue_entry_is_detected_while_waiting` |
 //! | … or to a node that is left of the session before (Curator 1121) | `zookeeper::lock::a_node_of_another_session_is_not_ours` |
-//! | the work goes on when the session is lost, or nobody can see it any more (Curator 727) | `locks::server_side_queues::a_lease_lost_while_paused_is_fenced`, `zookeeper::lock::hung_zookeeper_ends_the_lease_then_recovers` |
+//! | the work goes on when the session is lost, or no client can see it any more (Curator 727) | `locks::server_side_queues::a_lease_lost_while_paused_is_fenced`, `zookeeper::lock::hung_zookeeper_ends_the_lease_then_recovers` |
 //! | a release without a connection leaves the node for as long as the session lives (Curator 1193) | `zookeeper::lock::hung_zookeeper_ends_the_lease_then_recovers` |
 //! | a command without an answer is sent again, which is another command by then (jetcd) | `locks::known_defects::acquire_without_a_reply_is_not_resent`, `zookeeper::lock::create_without_a_reply_is_recovered_by_guid` |
 //! | a stuck holder renews for ever | `locks::renewal::hold_time_is_capped` |
@@ -40,7 +40,7 @@
 //! | … when it arrives later than its clean-up | `redis::outage::an_acquire_that_lands_after_its_undo_leaves_no_lock` |
 //! | waiting is bounded by tries, and not by time | `locks::retry_policies::timeout_and_retry_limit_end_the_wait` |
 //! | a missed unlock message lets a waiter sleep to the ttl | `redis::pubsub::a_confirmed_subscription_misses_nothing`, `redis::pubsub::reconnect_wakes_one_waiter_per_channel` |
-//! | … or for longer, when nobody unlocks | `locks::retry_policies::the_ttl_of_a_dead_holder_ends_the_wait` |
+//! | … or for longer, when no client unlocks | `locks::retry_policies::the_ttl_of_a_dead_holder_ends_the_wait` |
 //! | … or because its wake-up went to a waiter that had left | `redis::pubsub::the_wakeup_of_a_dropped_waiter_goes_to_the_next` |
 //! | a dead waiter blocks a fair lock's queue | `locks::retry_policies::disconnected_fifo_waiter_blocks_no_one` |
 //! | polling starves those who wait longest | `locks::retry_policies::fifo_serves_in_arrival_order`, `locks::retry_policies::handovers_do_not_starve_other_servers` |
@@ -68,13 +68,13 @@
 //! | a holder cannot be removed | `locks::known_defects::failed_acquire_does_not_affect_the_holder` |
 //! | an auth token of etcd ends, or its member restarts, and the next command fails (etcd 7012, 13413; python-etcd3 2301) | `etcd::users_and_quota::documented_permissions_are_minimal_and_sufficient` |
 //! | a member of etcd that hangs is asked until the timeout, and no other one (etcd 10816, 10832) | `etcd::lock::member_failure_fails_no_purchase` |
-//! | a pooled connection keeps a lock of somebody who has gone (authentik 23876, DistributedLock 168, sqlx 4198) | `scenarios::anomaly::no_pooled_connection_keeps_a_lock` |
+//! | a pooled connection keeps a lock of a client that has gone (authentik 23876, DistributedLock 168, sqlx 4198) | `scenarios::anomaly::no_pooled_connection_keeps_a_lock` |
 //! | the work goes on when the connection that held the lock is gone (`GET_LOCK`, advisory locks) | `sql::session_locks::a_connection_killed_during_the_work` |
 //! | what others have locked is not counted (`SKIP LOCKED`, The-Leetcode-City 1654); who has waited for a row acts on what was there before (vendure 4930) | `scenarios::anomaly::locked_rows_are_counted_and_waited_for` |
 //! | a demoted primary is written to for ever, behind an address that leads to the new one (redigo 150, StackExchange.Redis 2264); by some of the connections (redisson 1845) | `redis::unhealthy::replica_is_unhealthy`, `redis::unhealthy::failover_behind_one_address_is_followed` |
 //! | who is turned away, or lacks a right, tries again at once, for ever (node-redis 528), until his account is locked | `redis::access_denied::wrong_password_is_retried_with_backoff`, `redis::access_denied::maxclients_rejection_is_retried_with_backoff`, `sql::privileges::rejected_login_is_retried_with_backoff`, `sql::privileges::documented_privileges_are_minimal_and_sufficient` |
 //! | where MyISAM is the default, a sale that failed has changed the stock | `sql::server_settings::mysql_with_other_defaults_does_not_oversell`, `sql::server_settings::non_transactional_tables_are_rejected` |
-//! | behind PgBouncer, "prepared statement … already exists" (sqlx 67); and a session lock that somebody else is given (pgbouncer 102, DistributedLock 168) | `sql::poolers::transaction_pooling_disables_session_locks` |
+//! | behind PgBouncer, "prepared statement … already exists" (sqlx 67); and a session lock that another client is given (pgbouncer 102, DistributedLock 168) | `sql::poolers::transaction_pooling_disables_session_locks` |
 //! | a pool asks a server that is full for another connection, whatever comes free meanwhile (sqlx 2848) | `sql::privileges::pool_adapts_to_the_servers_connection_limit` |
 //! | a MULTI that fails leaves what follows to be carried out, or the client hanging (txredisapi 59) | `redis::access_denied::denied_multi_sells_nothing` |
 //! | variables meant for other servers reach private ones, or their clients | `process::environment::embedded_servers_inherit_no_variables` |
@@ -82,7 +82,7 @@
 //! | a wrapper sends a signal twice, and the drain is cut short | `process::shutdown::shutdown_drains_in_flight_purchases` |
 //! | keys and channels of a lock are outside of the prefix that its user may use (redisson 5439, python-redis-lock 101); a script touches keys that it was not given, which some servers refuse (bullmq 3760) | `redis::prefix::nothing_is_outside_of_the_prefix` |
 //! | an error repeats a parameter of a URL, which may be a password (sqlx) | `process::cli::passwords_are_not_shown` |
-//! | whoever names a CA with `sslmode=require` has nothing verified (sqlx; libpq does) | `sql::tls::postgres_with_tls` |
+//! | a client that names a CA with `sslmode=require` has nothing verified (sqlx; libpq does) | `sql::tls::postgres_with_tls` |
 //! | a number of a database in `?db=` is not used (redis-rs) | `redis::tls_and_users::unix_socket_urls_work` |
 
 use std::path::Path;
@@ -251,8 +251,8 @@ async fn grant_arriving_after_its_ttl_is_not_a_valid_lease() {
     }
 }
 
-/// However a lock ends, by release, by expiry, by a reset or by hand, and whoever asks next: the
-/// next grant has a greater number.
+/// However a lock ends, by release, by expiry, by a reset or by hand, and whichever client asks
+/// next: the next grant has a greater number.
 #[tokio::test]
 async fn fencing_tokens_increase_across_grants() {
     let (redis, servers) = Redis::with_two_servers().await;
@@ -313,8 +313,8 @@ async fn requested_ttl_is_sent_unchanged() {
     }
 }
 
-/// Whoever does not get a lock neither shortens nor lengthens the lease of its holder, nor ends it.
-/// A reset does, whoever the holder is.
+/// A client that does not get a lock neither shortens nor lengthens the lease of its holder, nor
+/// ends it. A reset does, regardless of the holder.
 #[tokio::test]
 async fn failed_acquire_does_not_affect_the_holder() {
     let (redis, server) = Redis::with_server(&[]).await;

@@ -60,7 +60,7 @@ async fn a_release_wakes_a_waiter() {
     }
 }
 
-/// A stranger's lock is not released, so nobody is woken.
+/// A stranger's lock is not released, so no client is woken.
 #[tokio::test]
 async fn release_by_a_non_holder_wakes_no_waiter() {
     let (redis, client) = start().await;
@@ -89,8 +89,8 @@ async fn acquire(lock: &dyn Lock, claim: &Claim) -> u32 {
     attempts.retries
 }
 
-/// A waiter is woken by a release, by the end of a lease that nobody releases, and by a reset; it
-/// does not ask in between.
+/// A waiter is woken by a release, by the end of a lease that no client releases, and by a reset;
+/// it does not ask in between.
 #[tokio::test]
 async fn waiter_retries_only_when_notified() {
     let (redis, client) = start().await;
@@ -106,7 +106,7 @@ async fn waiter_retries_only_when_notified() {
                     assert_eq!(lock.release(&held).await.unwrap(), ReleaseOutcome::Released);
                 }
                 "clear" => lock.clear(&held.name).await.unwrap(),
-                // Its time is over, and Redis tells nobody.
+                // Its time is over, and Redis tells no client.
                 _ => redis.send::<()>(&["PEXPIRE", "lock:default", "1"]).await,
             }
         };
@@ -117,7 +117,7 @@ async fn waiter_retries_only_when_notified() {
     }
 }
 
-/// Many wait, each is woken in its turn, nobody sleeps through: the leases last far longer than
+/// Many wait, each is woken in its turn, no client sleeps through: the leases last far longer than
 /// the test may.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_waiter_eventually_acquires() {

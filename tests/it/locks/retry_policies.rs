@@ -179,8 +179,8 @@ async fn the_ttl_of_a_dead_holder_ends_the_wait_on_real_backends() {
     join_all(tasks).await;
 }
 
-/// Redlock needs a majority of its nodes: nobody waits for the others, which somebody else may hold
-/// for much longer.
+/// Redlock needs a majority of its nodes: no client waits for the others, which another client may
+/// hold for much longer.
 #[tokio::test(start_paused = true)]
 async fn redlock_does_not_wait_for_a_minority() {
     let shops = SimulatedShops::with_stock(StrategyId::Redlock, 1).await;

@@ -29,7 +29,7 @@ impl LockQueue {
         format!("/purchase?product=p&lock={}&{parameters}", self.lock)
     }
 
-    /// Whoever holds or wants the lock, the oldest first.
+    /// The lock's holder and waiters, the oldest first.
     async fn entries(&self) -> Vec<String> {
         match self.lock {
             "etcd" => self.backends.etcd.keys("p").await,
@@ -245,7 +245,7 @@ async fn dead_holders_lock_passes_to_the_next_waiter() {
     .await;
 }
 
-/// Nobody holds it when they look, and one of them is first: the others take back what they have
+/// No client holds it when they look, and one of them is first: the others take back what they have
 /// made for their tries.
 #[tokio::test]
 async fn failed_attempt_leaves_no_queue_entry() {

@@ -32,7 +32,7 @@ fn temporary() -> TempDir {
     folder
 }
 
-/// Whether a process has not ended. Nobody may have waited yet for one that has.
+/// Whether a process has not ended. Its parent may not have waited yet for one that has.
 fn runs(process: &Process) -> bool {
     process.stat().is_ok_and(|stat| stat.state != 'Z')
 }
@@ -161,7 +161,7 @@ async fn interrupted_scenario_reports_completed_runs() {
     assert!(report.contains("as expected: the backend never grants leadership"), "{report}");
 }
 
-/// Whoever writes the hold times may never come to an end.
+/// The process that writes the hold times may never come to an end.
 #[tokio::test]
 async fn a_scenario_that_waits_for_its_input_is_interrupted() {
     let mut command = command(&["choose-ttl", "--holds", "-"]);
@@ -230,7 +230,7 @@ async fn readiness_fails_before_the_drain() {
     let ready = async || server.get("/readyz").await.status;
     until("it is not ready", async || ready().await == StatusCode::SERVICE_UNAVAILABLE).await;
     let address = server.url.trim_start_matches("http://");
-    until("whoever looks at the health of a container reads why", async || {
+    until("the container's health check says why", async || {
         text(&run(&["healthcheck", "--listen", address]).stderr)
             .contains("the server is shutting down")
     })

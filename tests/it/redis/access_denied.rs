@@ -64,8 +64,8 @@ async fn connection_attempts(redis: &Redis, own_connections: &mut i64) -> i64 {
 }
 
 /// A wrong password is tried a few times, and not ten times a second: accounts get locked. Neither
-/// purchases, nor transactions, nor whoever waits for messages change that. One line of the log
-/// says so; and whoever buys after it was put right is sold to.
+/// purchases, nor transactions, nor a client that waits for messages change that. One line of the
+/// log says so; and a client that buys after it was put right is sold to.
 #[tokio::test]
 #[ignore = "slow"]
 async fn wrong_password_is_retried_with_backoff() {
@@ -110,8 +110,8 @@ async fn wrong_password_is_retried_with_backoff() {
     join_all(tasks).await;
 }
 
-/// A Redis with no place for another connection: what is connected goes on, and nobody knocks again
-/// and again.
+/// A Redis with no place for another connection: what is connected goes on, and no client knocks
+/// again and again.
 #[tokio::test]
 #[ignore = "slow"]
 async fn maxclients_rejection_is_retried_with_backoff() {
@@ -257,8 +257,8 @@ async fn denied_exec_is_a_definite_failure() {
     assert_eq!(redis.send::<String>(&["GET", "inventory:p"]).await, "1", "nothing is sold");
 }
 
-/// Who may not be told that he is served looks himself; and where nobody can be served, that is no
-/// busy lock, and no answer that whoever asks again would get.
+/// Who may not be told that he is served looks himself; and where no client can be served, that is
+/// no busy lock, and no answer that a client that asks again would get.
 #[tokio::test]
 #[ignore = "slow"]
 async fn queue_polls_without_pubsub_permission() {
@@ -287,7 +287,7 @@ async fn queue_polls_without_pubsub_permission() {
     until("he may buy", async || permissions().await.json["outcome"] == "sold").await;
 }
 
-/// Whoever misses `MULTI` in the middle of a sale has carried out what was to follow it.
+/// A client that misses `MULTI` in the middle of a sale has carried out what was to follow it.
 #[tokio::test]
 async fn missing_multi_command_sells_nothing() {
     let folder = tempfile::tempdir().unwrap();

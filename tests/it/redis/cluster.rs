@@ -200,7 +200,7 @@ async fn a_foreign_holder_is_respected() {
     until("the holder is shown", is_shown).await;
 }
 
-/// A primary does not answer: nobody knows who holds its locks, and the other holders are shown.
+/// A primary does not answer: it is unknown who holds its locks, and the other holders are shown.
 #[tokio::test]
 #[ignore = "slow"]
 async fn holders_at_other_nodes_are_shown() {
@@ -226,7 +226,7 @@ async fn holders_at_other_nodes_are_shown() {
     assert!(locks["unseen"].to_string().contains("(only for b)"), "{locks}");
 }
 
-/// A release is told to whoever waits, at whichever server, and whichever node has the lock.
+/// A release is told to every waiter, at whichever server, and whichever node has the lock.
 #[tokio::test]
 #[ignore = "slow"]
 async fn release_wakes_waiters_of_other_servers() {

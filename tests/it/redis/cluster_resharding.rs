@@ -165,7 +165,7 @@ async fn a_reset_is_whole(server: &Server, nodes: &Nodes) {
     assert_eq!(remaining, Some(7));
 }
 
-/// Nobody waits any more for the only ticket in the queue.
+/// No client waits any more for the only ticket in the queue.
 async fn a_ticket_follows_an_expired_one(server: &Server, nodes: &Nodes) {
     server.reset_for("queue", "b", 1).await;
     let (_, host) = nodes.locate("b").await;
@@ -193,7 +193,7 @@ async fn the_last_ticket_is_answered(server: &Server, nodes: &Nodes) {
     let purchase = server.hold(buy, "read").await;
     let moving = nodes.begin_migration("c").await;
     purchase.resume().await.assert_outcome("sold_out");
-    // The old node sends whoever asks for a key that it does not have to the new one.
+    // The old node sends a client that asks for a key that it does not have to the new one.
     let is_gone = async || nodes.try_send::<u64>(&host, &["LLEN", "queue:{c}"]).await.is_err();
     until("the ticket is removed", is_gone).await;
     let stats: String = nodes.send(&host, &["INFO", "commandstats"]).await;

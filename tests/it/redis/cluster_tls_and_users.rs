@@ -19,7 +19,7 @@ use crate::support::{
 
 /// Two primaries that speak TLS with clients and with each other, at ports of their own.
 struct TlsCluster {
-    /// They also answer without TLS, to whoever asks what they know.
+    /// They also answer without TLS, to a client that asks what they know.
     nodes: Nodes,
     /// Where they speak TLS.
     hosts: String,
@@ -76,7 +76,7 @@ impl TlsCluster {
         Self { nodes, hosts: hosts.join(","), _running: running }
     }
 
-    /// Somebody else has the lock of a product, and gives it back: a buyer who waits is told.
+    /// Another client has the lock of a product, and gives it back: a buyer who waits is told.
     async fn wakes_a_waiter(&self, server: &Server, product: &str) {
         let (_, host) = self.nodes.locate(product).await;
         let lock = format!("lock:{{{product}}}");
@@ -125,7 +125,7 @@ async fn everything_works_over_tls() {
         cluster.wakes_a_waiter(&server, tag).await;
     }
     for host in &cluster.nodes.hosts {
-        until("nobody but this test comes without TLS", async || {
+        until("no client but this test comes without TLS", async || {
             let clients: String = cluster.nodes.send(host, &["CLIENT", "LIST"]).await;
             clients.matches(&format!(" laddr={host} ")).count() == 1
         })
@@ -157,7 +157,7 @@ async fn certificate_for_the_urls_host_is_accepted() {
         server.reset(product, 9).await;
         server.wait_for_sale(&format!("/purchase?product={product}&lock=safe")).await;
     }
-    // The control: nobody has named the host that this certificate is for.
+    // The control: the URL does not name the host that this certificate is for.
     start(&cluster.hosts).wait_for_reason("safe", "does not match the host").await;
 }
 
@@ -219,8 +219,8 @@ async fn documented_acl_is_sufficient() {
     }
 }
 
-/// A sale is confirmed by a replica of the node that has the product: while that one hangs, nobody
-/// is told of a sale there, and products of other nodes are sold.
+/// A sale is confirmed by a replica of the node that has the product: while that one hangs, no
+/// client is told of a sale there, and products of other nodes are sold.
 #[tokio::test]
 #[ignore = "slow"]
 async fn sale_waits_for_the_owning_nodes_replica() {

@@ -73,8 +73,9 @@ async fn hung_redis_is_not_reported_as_pool_exhaustion() {
     assert_eq!(server.metric("locklab_pool_timeouts_total{backend=\"redis\"}").await, 0.0);
 }
 
-/// Whoever waits in line behind a buyer to whom Redis does not answer is not told that somebody has
-/// the lock. Nor is anybody told to name a store, which does not help if there is only one.
+/// A client that waits in line behind a buyer to whom Redis does not answer is not told that a
+/// client has the lock. Nor is anybody told to name a store, which does not help if there is only
+/// one.
 #[tokio::test]
 async fn fifo_waiters_see_a_hung_redis_as_an_outage() {
     let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
@@ -112,7 +113,7 @@ async fn circuit_breaker_opens_and_closes() {
     })
     .await;
     let half_open = "locklab_circuit_transitions_total{backend=\"redis\",to=\"half_open\"}";
-    until("it lets somebody through to see", async || {
+    until("it lets a client through to see", async || {
         server.post("/purchase?product=p").await;
         server.metric(half_open).await >= 1.0
     })
@@ -206,7 +207,7 @@ async fn server_starts_before_redis_is_up() {
         server.post("/purchase").await.status == StatusCode::OK
     })
     .await;
-    assert!(is_clean().await, "nobody has bought anything before");
+    assert!(is_clean().await, "no client has bought anything before");
     redis.kill().await.unwrap();
     until("its Redis is missed", async || !is_ready().await).await;
     let _redis = start();
@@ -300,7 +301,8 @@ async fn pooled_mode_sells() {
     assert!(server.metric(pool).await > 0.0, "connections were checked out");
 }
 
-/// A connection that breaks under a question does not fail it: whoever only reads asks once more.
+/// A connection that breaks under a question does not fail it: a client that only reads asks once
+/// more.
 #[tokio::test]
 async fn reads_are_retried_after_a_connection_loss() {
     let (_redis, proxy, server) = Redis::behind_proxy(&[]).await;
@@ -309,7 +311,7 @@ async fn reads_are_retried_after_a_connection_loss() {
     // The record of that purchase is sent at some time, and names the ledger as well.
     assert_eq!(server.get("/history/p").await.status, StatusCode::OK);
     for path in ["/stock/p", "/audit/p", "/history/p"] {
-        // What is asked for in each of them, and by nobody else.
+        // What is asked for in each of them, and by no other client.
         proxy.hold_at("ledger:p");
         let cut = async {
             proxy.held().await;
@@ -332,8 +334,8 @@ async fn pooled() -> RedisClient {
     MemoryRedis::start().client(&options).await
 }
 
-/// Whoever finds every connection of the pool in use has learned nothing of Redis: others are let
-/// through.
+/// A client that finds every connection of the pool in use has learned nothing of Redis: others are
+/// let through.
 #[tokio::test(start_paused = true)]
 async fn pool_exhaustion_is_not_an_outage() {
     let client = pooled().await;

@@ -37,7 +37,7 @@ async fn nothing_is_outside_of_the_prefix() {
     for node in &backends.nodes {
         let () = node.send(&["RENAME", VOTER_KEY, &format!("{PREFIX}{VOTER_KEY}")]).await;
     }
-    // Each new history takes the place of one that nobody has used for long.
+    // Each new history takes the place of one that no client has used for long.
     let full = "for i = 1, 100 do
         redis.call('ZADD', 'shop:histories', 0, 'shop:history:' .. i)
         redis.call('RPUSH', 'shop:history:' .. i, 'old') end";

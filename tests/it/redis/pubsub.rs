@@ -110,7 +110,7 @@ async fn last_waiter_unsubscribes() {
 }
 
 /// Many come, go, and give up while they come, on few channels: who was told that they are
-/// subscribed is, always; and in the end nobody is.
+/// subscribed is, always; and in the end no client is.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn concurrent_subscribe_and_unsubscribe_converge() {
     const CHANNELS: [&str; 2] = ["c", "d"];
@@ -199,8 +199,8 @@ async fn denied_subscription_is_reported() {
     assert!(!format!("{error} {error:?}").contains("secret"), "{error:?}");
 }
 
-/// Redis subscribes to none of several channels if it denies one of them. Whoever wants that one is
-/// told so, and all others are woken.
+/// Redis subscribes to none of several channels if it denies one of them. A client that wants that
+/// one is told so, and all others are woken.
 #[tokio::test]
 async fn denied_channel_does_not_affect_the_others() {
     let redis = Redis::start().await;

@@ -49,7 +49,7 @@ async fn tolerates_a_minority_of_nodes_down() {
     sells(json!({"granted": 5, "refused": 0, "failed": 0})).await;
     backends.nodes[..2].iter().for_each(Redis::hang);
     sells(json!({"granted": 3, "refused": 0, "failed": 2})).await;
-    until("whoever gets the alert finds out why", async || {
+    until("the alert's recipient finds out why", async || {
         let node = server.backend("redlock-2").await;
         node["reason"].as_str().is_some_and(|reason| reason.contains("redlock-2 is not responding"))
     })
@@ -83,7 +83,7 @@ async fn tolerates_a_minority_of_nodes_down() {
     assert_eq!(server.audit("p").await["ok"], true);
 }
 
-/// Whoever has the majority keeps others out, and a claim that lost leaves nothing behind.
+/// A client that has the majority keeps others out, and a claim that lost leaves nothing behind.
 #[tokio::test]
 async fn majority_grants_the_lock() {
     let backends = Backends::with_redlock().await;
@@ -122,7 +122,7 @@ async fn failed_acquire_does_not_wake_itself() {
     }
 }
 
-/// Nobody has a majority, and nobody can: that is no contention, and counted apart.
+/// No client has a majority, and no client can: that is no contention, and counted apart.
 #[tokio::test(start_paused = true)]
 async fn split_votes_are_counted_apart_from_contention() {
     let shops = SimulatedShops::with_stock(Redlock, 2).await;
@@ -136,8 +136,9 @@ async fn split_votes_are_counted_apart_from_contention() {
     after(1_000, async || assert_eq!(shops.locked_at(), NODES[1..3], "its vote is undone")).await;
 }
 
-/// Whoever is outvoted while a node is silent has not done with it: its vote may come yet, and is
-/// taken back then, also if it is the only one. Otherwise it would keep others out until the ttl.
+/// A client that is outvoted while a node is silent has not done with it: its vote may come yet,
+/// and is taken back then, also if it is the only one. Otherwise it would keep others out until the
+/// ttl.
 #[tokio::test]
 #[ignore = "slow"]
 async fn unanswered_vote_is_released_later() {
@@ -171,8 +172,8 @@ async fn unanswered_vote_is_released_later() {
     until("the late votes are taken back", async || held().await == (3, 4)).await;
 }
 
-/// Whoever gives its votes back while a node is silent does not know whether it was the holder, nor
-/// whether that node still knows it.
+/// A client that gives its votes back while a node is silent does not know whether it was the
+/// holder, nor whether that node still knows it.
 #[tokio::test]
 #[ignore = "slow"]
 async fn release_outcome_is_unknown_with_a_silent_node() {

@@ -131,7 +131,7 @@ async fn extension_does_not_restore_a_lost_key() {
 }
 
 /// A node that does not vote extends nothing, even if it knows the claim: what else it has
-/// forgotten, nobody can tell. That is no loss before the lease ends.
+/// forgotten, the holder cannot tell. That is no loss before the lease ends.
 #[tokio::test(start_paused = true)]
 async fn non_voting_node_does_not_extend() {
     let shops = SimulatedShops::with_stock(Redlock, 1).await;

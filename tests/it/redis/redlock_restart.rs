@@ -76,8 +76,8 @@ async fn delayed_nodes_are_reported_apart_from_down_nodes() {
     .await;
 }
 
-/// Whoever waits for a majority must not count a node that would not vote: it would try at once,
-/// and lose, until its tries are used up.
+/// A client that waits for a majority must not count a node that would not vote: it would try at
+/// once, and lose, until its tries are used up.
 #[tokio::test]
 async fn non_voting_node_does_not_count_as_free() {
     let nodes = pooled_voters().await;

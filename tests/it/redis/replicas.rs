@@ -65,8 +65,8 @@ async fn acknowledged_sale_is_on_the_replica() {
     assert_eq!(server.metric(SHORTFALLS).await, 0.0);
 }
 
-/// The replica hangs: a lock is given back, and a sale that stands is told to nobody, however often
-/// he asks. When the replica is well again, he hears of that one sale.
+/// The replica hangs: a lock is given back, and a sale that stands is told to no client, however
+/// often he asks. When the replica is well again, he hears of that one sale.
 #[tokio::test]
 async fn unreplicated_write_is_not_acknowledged() {
     let (primary, replica) = pair().await;
@@ -118,7 +118,7 @@ async fn queue_does_not_acknowledge_an_unreplicated_sale() {
 async fn stale_consumer_write_reverts_no_sale() {
     let (primary, _replica) = pair().await;
     let proxy = Proxy::start(&primary.url()).await;
-    // A write that is to be confirmed has a connection of its own, and holds up nobody else.
+    // A write that is to be confirmed has a connection of its own, and holds up no other client.
     let acked = ["--redis-replicas-acked", "1", "--redis-ack-timeout", "20s"];
     let reached = ["--redis-url", &proxy.url(), "--command-timeout", MEDIUM_TIMEOUT];
     let server = Server::start(&[reached, acked].concat());
@@ -158,7 +158,7 @@ async fn too_few_replicas_are_reported() {
     is_sold(&server, "safe").await;
 }
 
-/// Whoever does not write does not wait for the replicas of others.
+/// A client that does not write does not wait for the replicas of others.
 #[tokio::test]
 async fn only_writes_wait_for_replicas() {
     let (primary, replica) = pair().await;
@@ -179,8 +179,8 @@ async fn only_writes_wait_for_replicas() {
         .assert_outcome("sold");
 }
 
-/// Whoever gives up while the replicas are waited for leaves no lock behind, and no connection on
-/// which somebody else would get the answer.
+/// A client that gives up while the replicas are waited for leaves no lock behind, and no
+/// connection on which another client would get the answer.
 #[tokio::test]
 async fn cancelled_replica_wait_leaks_nothing() {
     let (primary, replica) = pair().await;
@@ -219,7 +219,7 @@ impl Connect for FailingConnector {
     }
 }
 
-/// While Redis is away, nobody has to wait for a connection to find that out but the first few,
+/// While Redis is away, no client has to wait for a connection to find that out but the first few,
 /// also if all want one to themselves.
 #[tokio::test(start_paused = true)]
 async fn dedicated_connections_fail_fast_during_an_outage() {

@@ -97,7 +97,7 @@ impl SentinelGroup {
     }
 }
 
-/// Whoever buys finds the new primary, whether the old one has died or answers on.
+/// A client that buys finds the new primary, whether the old one has died or answers on.
 #[tokio::test]
 #[ignore = "slow"]
 async fn new_primary_is_discovered() {
@@ -256,7 +256,7 @@ async fn unreachable_announced_address_is_reported() {
     }
 }
 
-/// Somebody else may take a port after it was found free. Then others are tried.
+/// Another process may take a port after it was found free. Then others are tried.
 #[tokio::test]
 #[ignore = "slow"]
 async fn port_conflict_is_retried() {
@@ -265,7 +265,7 @@ async fn port_conflict_is_retried() {
                   echo 'bind: Address already in use' && exit 1; exec redis-server \"$@\"";
     let (command, _folder) = command_with_wrapper("redis-server", script, &["--embed", "sentinel"]);
     let server = Server::run(command).discard_log();
-    until("somebody buys", async || server.post("/purchase").await.outcome() == "sold").await;
+    until("a client buys", async || server.post("/purchase").await.outcome() == "sold").await;
     // Scenarios start such servers one by one.
     for (scenario, part) in [("failover", "--part=atomic"), ("partition", "--part=ghost")] {
         let arguments = [scenario, "--json", part];

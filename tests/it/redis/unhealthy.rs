@@ -67,7 +67,7 @@ async fn failover_behind_one_address_is_followed() {
         server.reset("p", 1_000).await;
         let replies = server.race(20, "product=p&lock=optimistic&retry=jitter&delay=20ms").await;
         assert!(count(&replies, "sold") > 0, "and there are connections for transactions");
-        // Somebody who waits for messages.
+        // A client that waits for messages.
         let () = old.send(&["SET", "lock:p", "a stranger", "PX", "600000"]).await;
         let fail_over = async {
             until("a client waits", async || old.subscriber_count("released:p").await == 1).await;
@@ -90,7 +90,7 @@ async fn failover_behind_one_address_is_followed() {
             .post_while("/purchase?product=p&lock=safe&retry=notify&wait=60s", fail_over)
             .await
             .assert_outcome("sold");
-        until("nobody stays behind", async || clients(&old).await == 0).await;
+        until("no client stays behind", async || clients(&old).await == 0).await;
         let sold = async |redis: &Redis| redis.send::<i64>(&["HGET", "ledger:p", "sold"]).await;
         for strategy in redis_strategies() {
             let before = sold(&new).await;

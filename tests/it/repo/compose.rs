@@ -94,8 +94,8 @@ fn hosts(app: &Map<String, Value>) -> BTreeSet<String> {
     addresses.map(host).collect()
 }
 
-/// Whoever starts a Locklab, as `docker compose run k6` does, finds every server healthy that its
-/// URLs name: without one of them, some strategies cannot sell.
+/// A command that starts a Locklab, as `docker compose run k6` does, finds every server healthy
+/// that its URLs name: without one of them, some strategies cannot sell.
 #[test]
 fn locklab_waits_for_every_backend_to_be_healthy() {
     let services = services();
@@ -140,8 +140,8 @@ fn every_profile_has_a_locklab() {
     assert!(served.contains(default.unwrap()), "{environment}");
 }
 
-/// Who cloned under umask 077 has files that nobody else may read: only root can, and only with
-/// this capability. Nobody else has any.
+/// Who cloned under umask 077 has files that no other user may read: only root can, and only with
+/// this capability. No other service has any.
 #[test]
 fn files_of_the_checkout_can_be_read() {
     for (name, service) in services() {
@@ -175,7 +175,7 @@ fn database_urls_match_the_services() {
     }
 }
 
-/// Whoever sets it in the shell need not write it into a file, or into an argument of k6.
+/// A user who sets it in the shell need not write it into a file, or into an argument of k6.
 #[test]
 fn the_admin_token_comes_from_the_shell() {
     let services = services();

@@ -115,7 +115,7 @@ async fn external_resource_gets_no_guarantee() {
     assert_eq!(list(control, "evidence")[0]["audit"]["oversold"], 1);
 }
 
-/// Work that may outlast a lease rules out leases that nobody renews. Longer work than can be
+/// Work that may outlast a lease rules out leases that are not renewed. Longer work than can be
 /// waited for is scaled, and that is said.
 #[tokio::test]
 #[ignore = "slow"]

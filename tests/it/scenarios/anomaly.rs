@@ -222,14 +222,14 @@ async fn no_pooled_connection_keeps_a_lock() {
         let is_held = until("the holder is paused", async || server.pauses().await > earlier);
         server.disconnect_after(&format!("{buy}&ttl=60s&{}", hold_at("work")), is_held).await;
         server.end_pauses();
-        until("nobody has the lock", async || !is_locked().await).await;
+        until("no client has the lock", async || !is_locked().await).await;
         assert_eq!(server.post(&buy).await.outcome(), "sold", "{lock}");
         assert!(!is_locked().await, "{lock}");
     }
 }
 
-/// A stranger keeps the rows of a product locked: the ledger counts them, and whoever has waited
-/// for them acts on what is there by then.
+/// A stranger keeps the rows of a product locked: the ledger counts them, and a client that has
+/// waited for them acts on what is there by then.
 #[tokio::test]
 async fn locked_rows_are_counted_and_waited_for() {
     let (server, postgres, mysql) = server().await;
@@ -256,7 +256,7 @@ async fn locked_rows_are_counted_and_waited_for() {
                          WHERE id <> CONNECTION_ID() AND info LIKE '%product = _p_ FOR UPDATE'";
             let waits_in_postgres = "SELECT COUNT(*) FROM pg_stat_activity WHERE \
                                      datname = current_database() AND wait_event_type = 'Lock'";
-            until("somebody waits for the row", async || {
+            until("a client waits for the row", async || {
                 let waiting = if is_mysql {
                     mysql.fetch::<i64>(waits).await
                 } else {

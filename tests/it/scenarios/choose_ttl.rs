@@ -18,7 +18,7 @@ fn run(flags: &[&str], input: &str) -> Output {
     let mut command = command(&[&["choose-ttl"], flags].concat());
     let pipes = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = pipes.spawn().unwrap();
-    // Whoever refuses its flags does not read.
+    // A command that rejects its flags does not read.
     child.stdin.take().unwrap().write_all(input.as_bytes()).ok();
     child.wait_with_output().unwrap()
 }
@@ -106,7 +106,7 @@ fn recommended_ttl_is_validated() {
     assert!(violated(&evidence[0]) > violated(evidence.last().unwrap()), "{validation:#}");
 }
 
-/// Every lock that nobody renews. Redlock takes a part of each ttl for the drift of clocks.
+/// Every lock that is not renewed. Redlock takes a part of each ttl for the drift of clocks.
 #[test]
 #[ignore = "slow"]
 fn every_unrenewed_lock_is_validated() {

@@ -29,8 +29,8 @@ async fn report(arguments: &[&str]) -> Value {
     expect_report(seeded(&[&["--json"], arguments].concat())).await
 }
 
-/// Each run of each combination is kept as it was measured; `none` loses updates, and nobody else
-/// does.
+/// Each run of each combination is kept as it was measured; `none` loses updates, and no other
+/// strategy does.
 #[tokio::test]
 async fn each_combination_is_measured_and_the_control_is_caught() {
     let load = ["--lock", "none,safe,atomic", "--retry", "none,notify"];
@@ -72,11 +72,7 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
         }
     }
     let hand_off = |row: usize| tables[1]["rows"][row][3].as_str().unwrap();
-    assert_eq!(
-        [hand_off(0), hand_off(1)],
-        ["–"; 2],
-        "not 0: nobody knows, for `none` grants no lease"
-    );
+    assert_eq!([hand_off(0), hand_off(1)], ["–"; 2], "not 0: unknown, for `none` grants no lease");
     assert_ne!(hand_off(3), "–");
     let kinds = list(side_by_side, "pictures").iter().map(|it| it["kind"].as_str().unwrap());
     let kinds: Vec<_> = kinds.collect();
@@ -84,7 +80,7 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
 }
 
 /// Buyers in processes of their own race as those of one do. A mutex of one process cannot know of
-/// the others; and what servers use that somebody else started is not known.
+/// the others; and what servers use that another process started is not known.
 #[tokio::test]
 #[ignore = "slow"]
 async fn multi_process_run_shares_load_and_hides_passwords() {

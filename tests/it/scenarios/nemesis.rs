@@ -84,7 +84,7 @@ async fn run_without_faults_is_inconclusive() {
     assert_eq!(recovered.unwrap()["met"], "unknown");
 }
 
-/// A server that is not installed is named, and the strategies that need it are left out. Nobody
+/// A server that is not installed is named, and the strategies that need it are left out. No run
 /// waits for them, and they do not count as broken.
 #[tokio::test]
 #[ignore = "slow"]
@@ -132,7 +132,7 @@ async fn partial_results_are_reported_after_an_error() {
                 signal::kill(Pid::from_raw(process.pid), Signal::SIGKILL).unwrap();
             }
         }
-        // Nobody can go on who writes to a pipe that is full.
+        // A process blocks if it writes to a full pipe.
         thread::spawn(|| stderr.for_each(drop));
         child.wait_with_output().unwrap()
     };
@@ -144,7 +144,7 @@ async fn partial_results_are_reported_after_an_error() {
     assert_eq!(find(expected_claim)["met"], "yes", "{checks:#?}");
 }
 
-/// It runs for hours if it is told to, and meanwhile somebody may build another version.
+/// It runs for hours if it is told to, and meanwhile the user may build another version.
 #[test]
 fn binary_may_be_replaced_during_a_run() {
     // Beside the program, because a link cannot lead to another disk.

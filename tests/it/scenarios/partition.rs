@@ -72,7 +72,7 @@ async fn minority_of_nodes_down() {
     }
 }
 
-/// Nobody is sold anything; afterwards, nobody the same; and nodes that forgot do not vote at once.
+/// Nothing is sold; afterwards, no unit twice; and nodes that forgot do not vote at once.
 #[tokio::test]
 #[ignore = "slow"]
 async fn majority_of_nodes_down() {

@@ -58,7 +58,7 @@ async fn expectation_decides_the_exit_code() {
         (&["--lock=none", "--expect=oversell"], 0),
         (&["--lock=safe"], 0),
         // In the line of one process, nothing can show what a lock does not do. Without a lock,
-        // nobody stands in line.
+        // no client stands in line.
         (&["--lock=naive", "--retry=fifo"], 2),
         (&["--lock=none", "--retry=fifo"], 1),
         // A single buyer is no proof of a lock, either.

@@ -108,7 +108,7 @@ fn failure_to_write_the_report_is_an_error() {
     }
 }
 
-/// Refused before anything is run: nobody waits for a report that is lost.
+/// Refused before anything is run: the user does not wait for a report that is lost.
 #[test]
 fn unwritable_html_path_is_rejected_before_the_run() {
     let folder = tempfile::tempdir().unwrap();

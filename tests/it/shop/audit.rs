@@ -37,7 +37,7 @@ fn overlaps(audit: &Value) -> [u64; 3] {
     ["grants", "beliefs", "effects"].map(|kind| audit["overlaps"][kind].as_u64().unwrap())
 }
 
-/// Recording what others did is no change of the stock: nobody's transaction fails of it.
+/// Recording what others did is no change of the stock: no client's transaction fails of it.
 #[tokio::test]
 async fn history_writes_cause_no_conflicts() {
     let server = Server::start(&[]);
@@ -165,7 +165,7 @@ async fn the_history_agrees_with_the_ledger() {
         let audit = server.audit(name).await;
         assert_eq!(audit["ok"], is_exact, "{audit}");
         assert_eq!(overlaps(&audit)[2] == 0, is_exact, "{audit}");
-        assert_eq!(overlaps(&audit)[..2], [0, 0], "nobody was promised to be alone: {audit}");
+        assert_eq!(overlaps(&audit)[..2], [0, 0], "no client was promised to be alone: {audit}");
         assert_eq!(audit["gaps"], Value::Array(Vec::new()), "{name}");
     }
 }
@@ -179,7 +179,7 @@ async fn unknown_outcome_is_not_a_failure() {
     other.post(path).await.assert_outcome("unavailable");
     let audit = other.audit("p").await;
     assert_eq!((&audit["unknown"], &audit["sold"]), (&1.into(), &1.into()), "{audit}");
-    assert_eq!(audit["ok"], true, "it was sold, and nobody was told otherwise: {audit}");
+    assert_eq!(audit["ok"], true, "it was sold, and no client was told otherwise: {audit}");
     redis.release("p").await;
     let path = "/purchase?product=p&lock=safe&delay=60s";
     let granted = async || {
@@ -265,7 +265,8 @@ async fn histories_are_bounded_in_number() {
     until("one has rested before the clock has caught up", async || buy(102).await > 0).await;
 }
 
-/// Whoever asks for the evidence waits for what was recorded, and a store that fails gets it later.
+/// A client that asks for the evidence waits for what was recorded, and a store that fails gets it
+/// later.
 #[tokio::test]
 async fn records_are_retried_until_stored() {
     let redis = Redis::start().await;

@@ -55,8 +55,8 @@ async fn expire_claims(redis: &Redis) {
     }
 }
 
-/// Whoever hangs up while waiting, and asks again with the same key, may buy: that somebody else
-/// was faster before is no answer any more.
+/// A client that hangs up while waiting, and asks again with the same key, may buy: that another
+/// client was faster before is no answer any more.
 #[tokio::test]
 async fn retry_after_a_disconnect_may_buy() {
     let tasks = ["safe", "queue"].map(async |lock| {
@@ -117,7 +117,8 @@ async fn retry_after_a_lost_reply_gets_the_stored_result() {
         let query = format!("product={name}&lock={name}&ttl=5s");
         let lost = buy(&server, &format!("{query}&fault=drop-reply@{step}"), "k").await;
         if lost.status == StatusCode::OK {
-            // Whoever can find out by itself what became of the sale need not ask the buyer to.
+            // A client that can find out by itself what became of the sale need not ask the buyer
+            // to.
             assert_eq!((strategy.name, lost.outcome()), ("queue", "sold"));
         } else {
             assert_eq!(lost.outcome(), "unavailable", "{name}: {}", lost.text);
@@ -314,8 +315,8 @@ async fn cart_has_one_stored_result() {
     }
 }
 
-/// While somebody keeps the answer locked, whoever asks again is told nothing else: a purchase that
-/// was sold is never said to have come to nothing.
+/// While a client keeps the answer locked, a client that asks again is told nothing else: a
+/// purchase that was sold is never said to have come to nothing.
 #[tokio::test]
 #[ignore = "slow"]
 async fn locked_result_is_not_reported_as_unsold() {
@@ -342,7 +343,7 @@ async fn locked_result_is_not_reported_as_unsold() {
     assert_same(&first, &retry);
 }
 
-/// While others have all connections, nobody knows what became of an earlier request: it is not
+/// While others have all connections, it is unknown what became of an earlier request: it is not
 /// said to have come to nothing.
 #[tokio::test]
 #[ignore = "slow"]

@@ -88,7 +88,7 @@ async fn reset_works_in_a_full_redis() {
     }
 }
 
-/// Products that nobody wants are forgotten, and those that somebody wants are not.
+/// Products that no client wants are forgotten, and those that a client wants are not.
 #[tokio::test]
 #[ignore = "slow"]
 async fn idle_products_expire() {

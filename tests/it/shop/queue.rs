@@ -90,7 +90,7 @@ async fn a_full_queue_sheds_early() {
     }
 }
 
-/// As many as may wait do, whoever is served among them, and not one more.
+/// As many as may wait do, whichever of them is served, and not one more.
 #[tokio::test]
 async fn queue_length_limit_is_exact() {
     let (redis, server) = Redis::with_server(&["--queue-max", "2"]).await;
@@ -141,7 +141,7 @@ async fn server_stays_a_candidate_while_it_has_waiters() {
     server.post_while(buy, other).await.assert_outcome("sold");
 }
 
-/// Two servers, one consumer: whoever it is serves the tickets of both, one after the other.
+/// Two servers, one consumer: whichever it is, it serves the tickets of both, one after the other.
 #[tokio::test]
 async fn one_consumer_serves_two_servers() {
     const BUYERS: usize = 30;
@@ -158,7 +158,7 @@ async fn one_consumer_serves_two_servers() {
     let audit = servers[1].audit("p").await;
     assert_eq!((&audit["ok"], &audit["fencing"]), (&true.into(), &0.into()), "{audit}");
     assert_eq!(audit["overlaps"]["beliefs"], 0, "never two consumers: {audit}");
-    until("nobody waits", async || servers[0].metric(WAITING).await == 0.0).await;
+    until("no client waits", async || servers[0].metric(WAITING).await == 0.0).await;
     until("the consumer has resigned", async || !redis.is_locked("p").await).await;
 }
 
@@ -234,11 +234,11 @@ async fn redelivered_ticket_is_sold_once() {
 async fn cancelled_ticket_is_not_sold() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 5).await;
-    // Nobody can be elected, so nobody is served.
+    // No consumer can be elected, so no client is served.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     server.post("/purchase?product=p&lock=queue&wait=200ms").await.assert_outcome("busy");
     let waiting = async || redis.send::<i64>(&["LLEN", "queue:p"]).await;
-    assert_eq!(waiting().await, 0, "whoever gives up takes nobody's place");
+    assert_eq!(waiting().await, 0, "a client that gives up takes no client's place");
     let others = async {
         until("it waits", async || waiting().await == 1).await;
         server.post("/purchase?product=p&lock=queue&wait=200ms").await;
@@ -246,8 +246,8 @@ async fn cancelled_ticket_is_not_sold() {
         assert!(pttl > 30_000, "{pttl} ms: the queue lasts for those who wait longer");
     };
     server.disconnect_after("/purchase?product=p&lock=queue&wait=60s", others).await;
-    until("nobody waits", async || server.metric(WAITING).await == 0.0).await;
-    assert_eq!(waiting().await, 0, "nor does whoever hangs up");
+    until("no client waits", async || server.metric(WAITING).await == 0.0).await;
+    assert_eq!(waiting().await, 0, "nor does a client that hangs up");
     let () = redis.send(&["DEL", "lock:p"]).await;
     assert_eq!(server.post("/purchase?product=p&lock=queue").await.outcome(), "sold");
     assert_sold(&server.audit("p").await, 1);
@@ -271,12 +271,12 @@ async fn lost_enqueue_reply_is_not_reported_as_rejected() {
     assert_sold(&server.audit("p").await, 1);
 }
 
-/// A queue of tickets that nobody waits for any more, for their server was killed: it is full until
-/// their time is over, and then it is not.
+/// A queue of tickets that no client waits for any more, for their server was killed: it is full
+/// until their time is over, and then it is not.
 #[tokio::test(start_paused = true)]
 async fn tickets_of_a_dead_server_expire() {
     let shops = SimulatedShops::with_stock(Queue, 5).await;
-    // Nobody is elected while they are in time.
+    // No consumer is elected while they are in time.
     shops.occupy(&[REDIS], "p", 8_200);
     let buy = async |process| shops.purchase(process, waiting(&shops, 8_000, 5_000, 1)).await;
     let other = after(500, async || {

@@ -65,14 +65,15 @@ async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
 }
 
 /// A purchase with an idempotency key waits for its lock during a reset. Its answer would be kept
-/// with those from before the reset, where nobody looks for it any more. So it sells nothing, and
+/// with those from before the reset, where no audit looks for it any more. So it sells nothing, and
 /// sells once when it is sent again.
 #[tokio::test]
 async fn a_key_from_before_a_reset_sells_nothing() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 5).await;
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
-    // It tries again when the reset is over: whoever tries during a reset is turned away for that.
+    // It tries again when the reset is over: a client that tries during a reset is turned away for
+    // that.
     let query = "product=p&lock=safe&retry=fixed&base=1s&wait=60s";
     let reset = async {
         until("it waits", async || server.attempts("safe").await >= 1.0).await;
@@ -151,7 +152,7 @@ async fn cart_does_not_block_a_reset() {
     assert_eq!(reply.outcome(), "conflict", "{}", reply.text);
 }
 
-/// Who waits in the queue is told of a reset at once: nobody works for what cannot be sold.
+/// Who waits in the queue is told of a reset at once: no consumer works for what cannot be sold.
 #[tokio::test]
 async fn a_reset_empties_the_queue() {
     const BUYERS: usize = 30;
@@ -220,10 +221,10 @@ async fn replaced_store_is_reported() {
     }
 }
 
-/// Resets while buyers come and go: nobody who was granted a lease before a reset sells from the
-/// stock that came after, so no lock that holds is made to oversell by it. One unit shows what is
-/// sold too often; with many, every buyer writes, and whoever writes what it read before a reset is
-/// seen.
+/// Resets while buyers come and go: no client that was granted a lease before a reset sells from
+/// the stock that came after, so no lock that holds is made to oversell by it. One unit shows what
+/// is sold too often; with many, every buyer writes, and a client that writes what it read before a
+/// reset is seen.
 #[tokio::test]
 #[ignore = "slow"]
 async fn resets_do_not_make_a_lock_oversell() {
@@ -256,8 +257,8 @@ async fn resets_do_not_make_a_lock_oversell() {
     }
 }
 
-/// A buyer who wanted more than there is hands its lease over to the next in line. Whoever came
-/// after a reset can use no lease from before it.
+/// A buyer who wanted more than there is hands its lease over to the next in line. A client that
+/// came after a reset can use no lease from before it.
 #[tokio::test]
 async fn no_lease_is_handed_over_across_a_reset() {
     let (redis, proxy, server) = Redis::behind_proxy(&[]).await;

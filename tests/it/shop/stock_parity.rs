@@ -88,7 +88,7 @@ const TABLE: &[(Operation, &str)] = &[
     (Reset("a", 3), "done"),
     (Write(&[("a", 3, 1)], Kept, None), "reset"),
     (Tally("a"), "3 - 0 = 3"),
-    // A holder from before the reset keeps nobody out.
+    // A holder from before the reset keeps no client out.
     (Raise("a", 9, Kept), "true"),
     (Write(&[("a", 3, 1)], Now, None), "sold 3-2:1"),
     (Reset("a", 3), "done"),
@@ -117,7 +117,7 @@ const TABLE: &[(Operation, &str)] = &[
     (Write(&[("b", 2, 1), ("a", 1, 1)], Now, None), "sold 2-1:1 1-0:3"),
     (Write(&[("a", 1, 1), ("b", 1, 1)], Never, None), "reset"),
     (Tally("b"), "2 - 1 = 1"),
-    // Fencing: older holders are refused, and whoever has no token.
+    // Fencing: older holders are refused, and a client that has no token.
     (Reset("a", 9), "done"),
     (Raise("a", 5, Now), "true"),
     (Raise("a", 5, Now), "true"),

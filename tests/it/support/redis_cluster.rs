@@ -90,7 +90,7 @@ impl Nodes {
                 return (slot.to_string(), host);
             }
         }
-        panic!("nobody has {key}");
+        panic!("no node has {key}");
     }
 
     /// The host of a primary's replica.

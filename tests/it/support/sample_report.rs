@@ -18,7 +18,7 @@ pub fn report() -> Report {
         report.parts.push(part);
     }
     let mut part = Part::new("figures");
-    part.unknown("they are what they were", "nobody knows what they were");
+    part.unknown("they are what they were", "their values are unknown");
     part.measure("how long a purchase took", "ms", samples(3, 40));
     let row = |lock: &str| vec![lock.to_owned(), "1.5".to_owned(), "a word or two ".repeat(9)];
     let columns = ["lock", "p50 ms", "what it costs"];
@@ -80,7 +80,7 @@ fn timeline(lanes: u64) -> Timeline {
         legend: vec![
             (Shade::Granted, "has the lock"),
             (Shade::Believed, "only believes so"),
-            (Shade::Overlap, "at the same time as somebody else"),
+            (Shade::Overlap, "at the same time as another holder"),
         ],
         letters: vec![
             ('W', "sold"),

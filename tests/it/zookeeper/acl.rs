@@ -37,7 +37,7 @@ fn rejected_server(redis: &Redis, hosts: &str) -> Server {
 }
 
 /// The right that docs/servers.md names is enough: to create nodes below /locklab. Who has it not
-/// is told so, and what its owner has created is nobody else's to delete.
+/// is told so, and what its owner has created is no other client's to delete.
 #[tokio::test]
 #[ignore = "slow"]
 async fn documented_acl_is_sufficient() {
@@ -90,8 +90,9 @@ async fn documented_acl_is_sufficient() {
     assert_eq!(shop.post(BUY).await.outcome(), "sold", "a reset forgets the holder");
 }
 
-/// The ensemble belongs to others, who have created a node for our locks: whoever has that node may
-/// sell, although he may create nothing beside it. Whoever has none is told that he may not.
+/// The ensemble belongs to others, who have created a node for our locks: a client that has that
+/// node may sell, although it may create nothing beside it. A client that has none is told that it
+/// may not.
 #[tokio::test]
 async fn root_created_by_another_user_works() {
     let redis = Redis::start().await;
@@ -110,7 +111,7 @@ async fn root_created_by_another_user_works() {
     missing_root.wait_for_reason("zookeeper", "not authorized").await;
 }
 
-/// Somebody cleans up, and deletes the node below which all locks are. It is made again, so that
+/// An operator cleans up, and deletes the node below which all locks are. It is made again, so that
 /// selling goes on without a restart.
 #[tokio::test]
 async fn deleted_root_is_recreated() {
@@ -157,7 +158,7 @@ async fn product_node_of_another_user_is_reported() {
 }
 
 /// One of three servers whose others are gone, set up to be read nevertheless: a lock has to be
-/// written, so nobody is sold anything there.
+/// written, so nothing is sold there.
 #[tokio::test]
 #[ignore = "slow"]
 async fn read_only_server_grants_no_lock() {
@@ -206,7 +207,7 @@ async fn read_only_server_grants_no_lock() {
 }
 
 /// Two servers that know nothing of each other are named as if they were an ensemble. Both would
-/// grant the same lock, so nobody is sold anything.
+/// grant the same lock, so nothing is sold.
 #[tokio::test]
 #[ignore = "slow"]
 async fn servers_outside_one_ensemble_are_rejected() {

@@ -133,8 +133,8 @@ async fn hung_zookeeper_ends_the_lease_then_recovers() {
     assert_eq!(server.audit("p").await["ok"], true);
 }
 
-/// The connection is lost when the node has been created, and nobody has been told: it is found by
-/// its GUID, so there is one node, and its buyer gets the lock.
+/// The connection is lost when the node has been created, and no client has been told: it is found
+/// by its GUID, so there is one node, and its buyer gets the lock.
 #[tokio::test]
 async fn create_without_a_reply_is_recovered_by_guid() {
     let backends = Backends::with_zookeeper().await;
@@ -194,7 +194,8 @@ async fn crashed_holders_lock_expires_with_its_session() {
     assert_eq!(server.orphans("zookeeper", "crash").await, 1.0);
 }
 
-/// Whoever has a lock knows the name of its node, and does not list all who wait to delete it.
+/// A client that has a lock knows the name of its node, and does not list all who wait to delete
+/// it.
 #[tokio::test]
 async fn a_release_takes_one_command() {
     let backends = Backends::with_zookeeper().await;
@@ -262,8 +263,8 @@ async fn a_node_of_another_session_is_not_ours() {
     assert!(zookeeper.nodes("p").await.is_empty());
 }
 
-/// Others may not let us read their nodes, and so not watch them. Whoever stands behind such a node
-/// looks again and again; and that is no reason to send nothing to ZooKeeper any more.
+/// Others may not let us read their nodes, and so not watch them. A client that stands behind such
+/// a node looks again and again; and that is no reason to send nothing to ZooKeeper any more.
 #[tokio::test]
 async fn unwatchable_predecessor_is_polled() {
     let harness = LockHarness::new("zookeeper", RedisMode::Multiplexed).await;

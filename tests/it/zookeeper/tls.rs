@@ -107,7 +107,7 @@ async fn zookeeper_with_tls() {
     };
     assert_certificate_errors_are_reported(&server, "zookeeper", &authority, show).await;
 
-    // Somebody may renew our certificate, and fail. It is needed for the next connection.
+    // An operator may renew our certificate, and fail. It is needed for the next connection.
     let cert = fs::read(&client.cert).unwrap();
     fs::remove_file(&client.cert).unwrap();
     show(&good).await;

@@ -12,7 +12,7 @@ fn report() -> Report {
     let mut part = Part::new("a <part> & more");
     part.did("none", Some(LockOutcome::SoldTwice));
     part.check("it holds", "so it was", true);
-    part.unknown("it lasts", "nobody </script><script>alert(1)</script> looked");
+    part.unknown("it lasts", "no test </script><script>alert(1)</script> looked");
     part.measure("how long", "ms", vec![1.25, 2.0, 900.0]);
     let groups = vec![Group::new("safe", vec![4.0, 5.0])];
     part.pictures.push(Picture::bars("how <long>", "ms", groups));

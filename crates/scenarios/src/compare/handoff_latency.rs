@@ -51,12 +51,12 @@ mod tests {
             *exclusive = false;
         }
         for (history, reason) in [
-            (vec![], "nobody came"),
-            (vec![first.clone()], "nobody came after"),
-            (vec![held("a", 1, None), next.clone()], "nobody knows when it was released"),
+            (vec![], "no client came"),
+            (vec![first.clone()], "no client came after"),
+            (vec![held("a", 1, None), next.clone()], "it is unknown when it was released"),
             (vec![held("a", 1, Some(20)), next.clone()], "the next was granted before"),
             (vec![first, elsewhere], "clocks cannot be compared"),
-            (vec![shared, next], "a lock that excludes nobody is handed to nobody"),
+            (vec![shared, next], "a lock that excludes no client is handed to no client"),
         ] {
             assert!(hand_offs(&history).is_empty(), "{reason}");
         }

@@ -165,7 +165,7 @@ mod tests {
         assert_eq!(
             findings(&count(7, 2), 10, 0, true),
             [Violation::Ledger],
-            "one that nobody asked for"
+            "one that no client asked for"
         );
         assert_eq!(
             findings(&count(7, 0), 7, 4, false),

@@ -351,7 +351,7 @@ mod tests {
         assert_eq!(met(atomic, &replies, &[], 0), Some((CheckResult::Unknown, true)));
         assert_eq!(met(atomic, &replies, &replies, 0), Some((CheckResult::Unknown, false)));
         assert_eq!(met(atomic, &replies, &replies, 2), Some((CheckResult::Yes, false)));
-        assert_eq!(met(atomic, &[FaultName::RedisKill], &[], 0), None, "nobody asked for it");
+        assert_eq!(met(atomic, &[FaultName::RedisKill], &[], 0), None, "it was not selected");
         assert_eq!(met(StrategyId::PostgresAtomic, &replies, &replies, 0), None, "it cannot");
     }
 }

@@ -166,7 +166,7 @@ fn lost_lease_is_reported() {
     let verdict = audit_of(&tally(1, 1, 0), &[first, second, record("c", "s", &third)]);
     // Order `c` was granted the lock just when `a` gave it up, so these two do not overlap.
     assert_eq!(verdict.overlaps, Overlaps { grants: 2, beliefs: 2, effects: 0, unclear: 0 });
-    assert!(verdict.ok, "nobody sold anything");
+    assert!(verdict.ok, "nothing was sold");
     assert_eq!(
         verdict.evidence[0],
         "double grant: order a (server s, lock=safe) held the lock from 0.000 ms to 30.000 ms. But \
@@ -209,7 +209,7 @@ fn lease_validity_is_inferred_from_events() {
     if let EventKind::Granted { exclusive, .. } = &mut shared.kind {
         *exclusive = false;
     }
-    assert_eq!(grants(&[shared, read(70, 9, 0)]), (0, 0), "nobody promised anything");
+    assert_eq!(grants(&[shared, read(70, 9, 0)]), (0, 0), "there is no guarantee");
 }
 
 /// A reply was lost. Nothing is wrong, whether the sale took effect or not. After a failure, the

@@ -34,7 +34,7 @@ pub fn imports(sources: &[(String, String)]) -> Imports {
 /// Files that import each other, each by way of the next; none if there are none.
 pub fn find_cycle(imports: &Imports) -> Option<Vec<&str>> {
     let mut open = imports.clone();
-    // Whoever imports nobody who is left is in no circle.
+    // A module that imports no remaining module is in no circle.
     while let Some(done) = open.iter().find(|(_, to)| to.is_empty()).map(|(file, _)| file.clone()) {
         open.remove(&done);
         open.values_mut().for_each(|to| to.retain(|it| *it != done));

@@ -158,6 +158,6 @@ mod tests {
         {
             assert_eq!(split(&[bad]), None, "{bad}");
         }
-        assert_eq!(split(&[]), None, "nobody would ever answer");
+        assert_eq!(split(&[]), None, "no server would ever answer");
     }
 }

@@ -115,7 +115,7 @@ impl Target {
                     target = target.host(&host);
                 }
                 if has_socket(&url) {
-                    // Nobody else can listen there, and Postgres speaks no TLS there.
+                    // No other process can listen there, and Postgres speaks no TLS there.
                     target = target.ssl_mode(PgSslMode::Disable);
                 } else if trusts_system || requires_binding {
                     target = target.ssl_mode(PgSslMode::VerifyFull);

@@ -19,7 +19,7 @@ const CONTENDED: &[&str] = &["55P03", "57014", "1205", "3572"];
 /// (`deadlock_detected`), 40001 (`serialization_failure`). MySQL: 1213 (`ER_LOCK_DEADLOCK`), 3058
 /// (`ER_USER_LEVEL_LOCK_DEADLOCK`), and MariaDB's 1020 (`ER_CHECKREAD`). Where several servers of a
 /// group take writes, and another one was faster: 3101 (`ER_TRANSACTION_ROLLBACK_DURING_COMMIT`).
-/// After somebody has altered a table: 1412 (`ER_TABLE_DEF_CHANGED`) and 1615
+/// After a client has altered a table: 1412 (`ER_TABLE_DEF_CHANGED`) and 1615
 /// (`ER_NEED_REPREPARE`), which leave the transaction open, so that we roll it back.
 const ROLLED_BACK: &[&str] = &["40P01", "40001", "1213", "3058", "1020", "3101", "1412", "1615"];
 

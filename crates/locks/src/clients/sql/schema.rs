@@ -39,7 +39,7 @@ pub struct Table {
 type Row = (String, String, i64);
 
 /// The codes of Postgres and MySQL for something that exists already: a table, a column, an index,
-/// or something that somebody else is just making.
+/// or something that another client is just making.
 const ALREADY_EXISTS: &[&str] = &["42P07", "42701", "42710", "23505", "1050", "1060", "1061"];
 /// What a server answers that reads a CHECK and forgets it: MySQL before 8.0.16, and MariaDB before
 /// 10.2. These do not know the table `check_constraints` either.
@@ -58,7 +58,7 @@ const IN_POSTGRES: &str = "SELECT CAST(c.relname AS TEXT), CASE \
     WHERE k.contype = 'c' AND k.convalidated AND pg_table_is_visible(k.conrelid)";
 
 /// MariaDB opens each table of the database whose name alone does not rule it out, and waits for
-/// those that somebody is altering. So each part has a condition on the name. MySQL opens none; its
+/// those that a client is altering. So each part has a condition on the name. MySQL opens none; its
 /// table of CHECKs does not say to which tables they belong, nor whether they are enforced, which
 /// in MariaDB they always are.
 const IN_MYSQL: &str = "SELECT CAST(t.table_name AS CHAR), \

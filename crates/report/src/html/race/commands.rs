@@ -54,7 +54,7 @@ pub fn of(strategy: StrategyId) -> Protocol {
                 ("PEXPIRE lock:item <ttl>", "set the TTL in a second step"),
                 READ,
                 WRITE,
-                ("EVALSHA <release>", "DEL the lock, whoever holds it"),
+                ("EVALSHA <release>", "DEL the lock, regardless of its holder"),
             ],
         ),
         Safe => ("Redis lock", &[SET, READ, WRITE, RELEASE]),
