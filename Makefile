@@ -1,7 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all servers build test-build test test-slow test-current test-all \
   test-exhaustive test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
-  soak fuzz docs bench bench-locks bench-databases bench-scaling
+  soak fuzz docs bench bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
 
@@ -245,6 +245,11 @@ bench: install-backends install-bench ## measure everything in docs/benchmarks.m
 	@# This also redraws the charts, and updates the README's figures.
 	PARTS='$(or $(PARTS),connections waits)' benches/purchases docs/benchmarks.md
 	target/$(PROFILE)/scaling soak docs/overhead.md
+
+bench-instructions: install-bench ## count the instructions and cache misses of a purchase. LOCK selects the strategy
+	@scripts/need valgrind valgrind
+	$(BENCH_TOOLS)
+	benches/instructions target/$(PROFILE)/locklab
 
 bench-locks: install-backends install-bench ## compare the cost of the distributed locks
 	$(BENCH_TOOLS)
