@@ -13,6 +13,8 @@ use super::{
 
 const FIX_WIDTH: &str = "Use the same delimiter between all columns. Put quotes around cells that \
                          contain the delimiter, and not around whole rows";
+/// The length of the longest word that labels a summary row.
+const LABEL_BYTES_MAX: usize = b"gesamtergebnis".len();
 
 pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let delimiter = rows::delimiter(text, options)?;
@@ -77,8 +79,19 @@ enum Label {
 }
 
 impl Label {
-    fn of(word: Option<&[u8]>) -> Self {
-        match word.unwrap_or_default() {
+    /// Runs for every row, so it uses plain loops: they are fast without optimization too.
+    fn of(word: &[u8]) -> Self {
+        let mut lowercase = [0; LABEL_BYTES_MAX];
+        let length = word.len();
+        if length > LABEL_BYTES_MAX {
+            return Self::Sample;
+        }
+        let mut at = 0;
+        while at < length {
+            lowercase[at] = if let upper @ b'A'..=b'Z' = word[at] { upper + 32 } else { word[at] };
+            at += 1;
+        }
+        match &lowercase[..length] {
             b"total" | b"totals" | b"subtotal" | b"summe" | b"gesamt" | b"gesamtergebnis" => {
                 Self::Total
             }
@@ -213,16 +226,21 @@ impl<'a> Layout<'a> {
             cells = rest;
         }
         let [text, ..] = cells else { return Label::Sample };
-        let text = text.as_bytes().to_ascii_lowercase();
-        let ([text @ .., b':'] | text) = &text[..];
-        let mut words = text.split(|byte| matches!(byte, b' ' | b':'));
-        let first = Label::of(words.next());
-        let last = words.next_back();
+        let ([text @ .., b':'] | text) = text.as_bytes();
+        let mut rest = text;
+        while let [byte, tail @ ..] = rest
+            && !matches!(byte, b' ' | b':')
+        {
+            rest = tail;
+        }
+        let first = Label::of(&text[..text.len() - rest.len()]);
+        if rest.is_empty() {
+            return first;
+        }
+        let last = rest.rsplit(|byte| matches!(byte, b' ' | b':')).next().unwrap_or_default();
         match if let Label::Sample = first { Label::of(last) } else { first } {
             // A complete row with a label such as `Get total` may be a sample.
-            Label::Total if last.is_some() && row.filled().count() >= self.width.max(3) => {
-                Label::Statistic
-            }
+            Label::Total if row.filled().count() >= self.width.max(3) => Label::Statistic,
             label => label,
         }
     }
