@@ -15,11 +15,13 @@ use locklab_simulator::{
         FaultKind::{self, *},
     },
     search,
-    simulation::Mistake,
+    simulation::{Mistake, play},
 };
 
 /// Within how many seeds a mistake has to be noticed.
 const SEEDS: u64 = 10_000;
+/// Seeds that expose the rarest mistakes. They are tried first, only to save time.
+const KNOWN_SEEDS: [u64; 3] = [131, 206, 1_001];
 
 const fn sent(slip: Slip) -> Mistake {
     Mistake::Sent(slip)
@@ -76,19 +78,23 @@ const MUTATIONS: [Row; 20] = [
 ];
 
 /// Plays a mistake, and says under which seed it was noticed.
-fn first_failing_seed(&(what, strategy, faults, mistake): &Row) -> (&'static str, Option<u64>) {
+fn failing_seed(&(what, strategy, faults, mistake): &Row) -> (&'static str, Option<u64>) {
     let faults = Cow::Borrowed(faults);
     let case = Case { strategy, troubles: faults, processes: 2, is_hasty: false };
     let tolerates = |exact: &Case| {
         exact.strategy == strategy && case.troubles.iter().all(|it| exact.troubles.contains(it))
     };
     assert!(cases::EXACT.iter().any(tolerates), "{case} need not be exact without the mistake");
-    (what, search(&case, SEEDS, Some(mistake)).unwrap().found)
+    let fails = |&seed: &u64| {
+        !play(&case, &case.plan(seed), seed, Some(mistake), false).unwrap().findings.is_empty()
+    };
+    let known = KNOWN_SEEDS.into_iter().find(fails);
+    (what, known.or_else(|| search(&case, SEEDS, Some(mistake)).unwrap().found))
 }
 
 #[test]
 fn every_mutation_is_detected() {
-    let all: Vec<(&str, Option<u64>)> = MUTATIONS.iter().map(first_failing_seed).collect();
+    let all: Vec<(&str, Option<u64>)> = MUTATIONS.iter().map(failing_seed).collect();
     all.iter().for_each(|(what, seed)| println!("{what}: seed {seed:?}"));
     let missed: Vec<_> = all.iter().filter(|(_, seed)| seed.is_none()).collect();
     assert!(missed.is_empty(), "{missed:#?}");

@@ -10,6 +10,9 @@ use locklab_simulator::{Met, cases, explain, schedule::Case, search, simulation:
 const SEEDS: u64 = 100;
 /// How many it gets daily. `cargo run --package locklab-simulator` takes more.
 const EXHAUSTIVE_SEEDS: u64 = 1_000;
+/// The seed that exposes the rarest failure, Redlock's with clock steps. It is tried first, only to
+/// save time.
+const KNOWN_SEED: u64 = 587;
 
 /// Fails unless all seeds of all cases are without findings.
 fn assert_no_violation(cases: &[Case], seeds: u64) -> Met {
@@ -54,9 +57,11 @@ fn exhaustive_waiters_are_served_promptly() {
 #[test]
 fn unsafe_cases_fail() {
     for case in cases::BROKEN {
+        let known = play(case, &case.plan(KNOWN_SEED), KNOWN_SEED, None, false).unwrap();
         // The search stops at the first failure.
         assert!(
-            search(case, EXHAUSTIVE_SEEDS, None).unwrap().found.is_some(),
+            !known.findings.is_empty()
+                || search(case, EXHAUSTIVE_SEEDS, None).unwrap().found.is_some(),
             "{case} never fails"
         );
     }
