@@ -163,8 +163,8 @@ async fn idle_connections_are_closed() {
     is_sold(&server, "optimistic").await;
 }
 
-/// A user that lacks one of the rights that deploy/redis-acl.txt names is told which, before any client has
-/// tried to buy; and he has it as soon as he is given it.
+/// Each missing permission of deploy/redis-acl.txt is reported before the first purchase. Granting
+/// it takes effect without a restart.
 #[tokio::test]
 async fn each_missing_acl_permission_is_reported() {
     let redis = Redis::start().await;
