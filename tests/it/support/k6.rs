@@ -104,6 +104,8 @@ impl Running {
         // k6 reads the environment as script variables. Usage reports are off, too.
         command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default());
         command.env("K6_NO_USAGE_REPORT", "true");
+        // Less garbage collection, which saves CPU time.
+        command.env("GOGC", "400");
         command.env("SUMMARY_JSON", folder.path().join("summary.json"));
         command.args(["run", "--quiet", "-e", &format!("BASE_URL={url}")]);
         for argument in arguments {

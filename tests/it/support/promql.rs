@@ -12,6 +12,8 @@ use crate::support::repository::{files, read};
 pub fn promtool(arguments: &[&str]) {
     let output = Command::new("promtool")
         .args(arguments)
+        // Less garbage collection, which saves CPU time.
+        .env("GOGC", "400")
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
         .expect("the tests need promtool; `make test` installs it");
