@@ -79,7 +79,6 @@ install-test: install-backends install-browser
 	@scripts/pypi redis redis==8.1.0
 	@scripts/pypi redlock redlock-py==1.0.8
 	@scripts/pypi kazoo kazoo==2.11.0
-	@scripts/pypi schemathesis schemathesis==4.32.5
 
 # The lock libraries and database clients that the slow tests of `locklab check` and `check-app` run.
 install-check:
@@ -110,6 +109,7 @@ install-examples:
 	@scripts/pypi dramatiq dramatiq==2.2.1
 	@scripts/pypi huey huey==3.5.5
 	@scripts/pypi tooz tooz==9.2.0
+	@scripts/pypi schemathesis schemathesis==4.32.5
 	@ruby -e 'gem "activerecord"' 2>/dev/null || scripts/need - ruby-activerecord
 	@ruby -e 'gem "pg"' 2>/dev/null || scripts/need - ruby-pg
 	@ruby -e 'gem "mysql2"' 2>/dev/null || scripts/need - ruby-mysql2

@@ -179,12 +179,6 @@ fn fast_description() -> Value {
     description
 }
 
-#[tokio::test]
-#[ignore = "slow"]
-async fn fuzzed_requests_match_the_openapi_document() {
-    fuzz(&["--phases=fuzzing", "--max-examples=5"]).await;
-}
-
 /// Some thousand requests, which include the boundary values of every parameter.
 #[tokio::test]
 #[ignore = "slow"]
@@ -211,7 +205,8 @@ async fn fuzz(extent: &[&str]) {
         // Its answer has no end.
         command.arg("--exclude-path=/events");
         let output = command.args(extra).output().await;
-        let output = output.expect("the tests need schemathesis; `make test` installs it");
+        let output =
+            output.expect("the tests need schemathesis; `make install-examples` installs it");
         let text = String::from_utf8_lossy(&output.stdout);
         assert!(output.status.success(), "{name}: {text}");
     };

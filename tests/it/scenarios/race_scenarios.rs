@@ -169,27 +169,33 @@ async fn export_failure_is_reported() {
     assert!(folder.path().join("atomic_r.json").is_file());
 }
 
-/// Every strategy does what it is listed to do, within one process and between several.
+/// Every strategy does what it is listed to do, among this many processes.
+async fn assert_all_behave_as_registered(processes: &str) {
+    let _cpu = reserve(Share::Core).await;
+    let flags = ["oversell", "--all", "--concurrency=12", "--delay=50ms", "--processes", processes];
+    let report = expected_report(&flags).await;
+    let runs = list(&report, "runs");
+    assert_eq!(runs.len(), locklab_shop::strategy::StrategyId::names().len());
+    for run in runs {
+        let pids: BTreeSet<_> =
+            list(run, "entries").iter().map(|entry| entry["pid"].as_u64()).collect();
+        assert_eq!(pids.len().to_string(), processes, "{}", run["strategy"]);
+        let sold = run["sold"].as_i64().unwrap();
+        let is_safe = run["strategy"] != "none" && (run["strategy"] != "mutex" || processes == "1");
+        assert_eq!(sold == 1, is_safe, "{}: {sold} sold", run["strategy"]);
+    }
+}
+
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_strategy_behaves_as_registered() {
-    let _cpu = reserve(Share::Core).await;
-    for processes in ["1", "3"] {
-        let flags =
-            ["oversell", "--all", "--concurrency=12", "--delay=50ms", "--processes", processes];
-        let report = expected_report(&flags).await;
-        let runs = list(&report, "runs");
-        assert_eq!(runs.len(), locklab_shop::strategy::StrategyId::names().len());
-        for run in runs {
-            let pids: BTreeSet<_> =
-                list(run, "entries").iter().map(|entry| entry["pid"].as_u64()).collect();
-            assert_eq!(pids.len().to_string(), processes, "{}", run["strategy"]);
-            let sold = run["sold"].as_i64().unwrap();
-            let is_safe =
-                run["strategy"] != "none" && (run["strategy"] != "mutex" || processes == "1");
-            assert_eq!(sold == 1, is_safe, "{}: {sold} sold", run["strategy"]);
-        }
-    }
+    assert_all_behave_as_registered("3").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_every_strategy_behaves_as_registered_in_one_process() {
+    assert_all_behave_as_registered("1").await;
 }
 
 /// The one that oversells is pointed at: by its write, and by who believed to be alone at that
