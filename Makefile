@@ -193,13 +193,14 @@ lint-sources: install-test-all kubernetes-check ## check formatting, scripts, li
 	scripts/lint-scripts
 	oxlint --quiet
 	cargo deny --locked check bans licenses sources
-	RUSTDOCFLAGS='$(LINT_FLAGS)' cargo doc --quiet --locked --workspace --no-deps
+	RUSTDOC=$(CURDIR)/scripts/rustdoc RUSTDOCFLAGS='$(LINT_FLAGS)' cargo test --quiet --locked --workspace --doc
 
-lint-features: install-build ## lint each cargo feature alone, and check packaging
+lint-features: install-build ## lint each cargo feature alone, and check packaging and `cargo doc`
 	cargo clippy --quiet --locked --no-default-features -- $(LINT_FLAGS)
 	for server in redis etcd zookeeper postgres mysql; do cargo clippy --quiet --locked --package locklab-locks \
 	  --no-default-features --features $$server -- $(LINT_FLAGS) || exit 1; done
 	cargo package --quiet --locked --workspace --no-verify --allow-dirty
+	RUSTDOCFLAGS='$(LINT_FLAGS)' cargo doc --quiet --locked --workspace --no-deps
 
 kubernetes-check: install-kubernetes ## validate deploy/kubernetes against the Kubernetes schemas, without a cluster
 	.venv/bin/python tests/kubernetes/check.py
