@@ -166,7 +166,8 @@ impl Embedded {
     }
 
     /// The password in the URL; empty if there is none.
-    fn password(&self) -> &str {
+    #[must_use]
+    pub fn password(&self) -> &str {
         self.url.split([':', '@']).nth(2).unwrap_or_default()
     }
 

@@ -51,12 +51,12 @@ const START: &str = r#"
 cd "${0%/*}" && mkdir files && export TMPDIR=. && cat >init.sql <<SQL || exit
 CREATE DATABASE locklab COLLATE utf8mb4_bin;
 CREATE USER 'locklab'@'127.0.0.1' IDENTIFIED BY '$PASSWORD';
-GRANT ALL ON locklab.* TO 'locklab'@'127.0.0.1';
+GRANT ALL ON $DATABASES.* TO 'locklab'@'127.0.0.1';
 GRANT PROCESS ON *.* TO 'locklab'@'127.0.0.1';
 DROP USER IF EXISTS 'root'@'127.0.0.1';
 DROP USER IF EXISTS 'root'@'::1';
 SQL
-unset PASSWORD
+unset PASSWORD DATABASES
 fill=$1
 shift
 below() { for it in $(cat /proc/$1/task/*/children); do echo $it; below $it; done; }
@@ -99,6 +99,19 @@ pub async fn start() -> Result<Embedded, EmbeddedError> {
 /// # Errors
 /// No such server is installed, a part of it is missing, or it did not start.
 pub async fn start_with(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
+    start_with_grant("locklab", settings).await
+}
+
+/// Like [`start_with`], with a user who has every privilege, as migrations that create databases
+/// require.
+///
+/// # Errors
+/// No such server is installed, a part of it is missing, or it did not start.
+pub async fn start_with_superuser(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
+    start_with_grant("*", settings).await
+}
+
+async fn start_with_grant(databases: &str, settings: &[&str]) -> Result<Embedded, EmbeddedError> {
     // MariaDB also installs itself as `mysqld`, but is initialized in another way.
     let is_alias = |server: &Program| {
         server.name == MYSQL
@@ -113,13 +126,14 @@ pub async fn start_with(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
     if program == MARIADB && !programs::is_installed(MARIADB_HELPER) {
         return Err(EmbeddedError::NotInstalled(NO_HELPER));
     }
-    on_free_ports(|| start_once(program, &server, init, settings)).await
+    on_free_ports(|| start_once(program, &server, init, databases, settings)).await
 }
 
 async fn start_once(
     program: &'static str,
     server: &str,
     init: &str,
+    databases: &str,
     settings: &[&str],
 ) -> Result<Embedded, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program, source };
@@ -151,7 +165,7 @@ async fn start_once(
     command.extend(as_root);
     let password = OwnerToken::random().as_str().to_owned();
     let url = format!("mysql://locklab:{password}@{address}/locklab");
-    let variables = [("PASSWORD", password)];
+    let variables = [("PASSWORD", password), ("DATABASES", databases.to_owned())];
     let version = programs::version(server);
     let server =
         Embedded::spawn(variables, program, address, url, StopMode::Quit, folder, &command);

@@ -1,9 +1,9 @@
 //! An embedded PostgreSQL server, from `PATH` or a distribution package.
 //!
 //! The server listens on a loopback port, which every user of this machine can reach. So clients
-//! need a password, and can use only one database. The superuser, who could run programs, cannot
-//! connect at all. The settings for durability are the defaults, so that measurements show what
-//! durability costs.
+//! need a password, and can use only one database. A superuser, who could run programs, can connect
+//! only after [`start_with_superuser`]. The settings for durability are the defaults, so that
+//! measurements show what durability costs.
 
 pub mod standby;
 
@@ -62,10 +62,10 @@ trap 'kill $! && wait $!; exit 1' TERM
   --locale=C --no-sync &
 wait $! && printf '%s\n' "$ACCESS" >"$0/pg_hba.conf" || exit
 "$1" --single -F -c password_encryption=scram-sha-256 -D "$0" postgres <<SQL &
-CREATE ROLE locklab LOGIN REPLICATION PASSWORD '$PASSWORD'
+CREATE ROLE locklab LOGIN $RIGHTS PASSWORD '$PASSWORD'
 CREATE DATABASE locklab OWNER locklab
 SQL
-wait $! && unset ACCESS PASSWORD && exec "$@"
+wait $! && unset ACCESS PASSWORD RIGHTS && exec "$@"
 "#;
 
 /// Who may connect, as a line of `pg_hba.conf`.
@@ -149,9 +149,27 @@ struct Origin<'a> {
 /// # Errors
 /// PostgreSQL is not installed, or did not start.
 pub async fn start_with(access: &str, settings: &[&str]) -> Result<Embedded, EmbeddedError> {
+    start_with_rights(access, "REPLICATION", settings).await
+}
+
+/// Starts a PostgreSQL with additional settings, whose user is a superuser, as migrations that
+/// create extensions or databases require.
+///
+/// # Errors
+/// PostgreSQL is not installed, or did not start.
+pub async fn start_with_superuser(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
+    start_with_rights("host all all 127.0.0.1/32 scram-sha-256", "SUPERUSER", settings).await
+}
+
+async fn start_with_rights(
+    access: &str,
+    rights: &str,
+    settings: &[&str],
+) -> Result<Embedded, EmbeddedError> {
     let password = OwnerToken::random();
     let password = password.as_str();
-    let variables = vec![("ACCESS", access.to_owned()), ("PASSWORD", password.to_owned())];
+    let variables = [("ACCESS", access), ("PASSWORD", password), ("RIGHTS", rights)];
+    let variables = variables.map(|(name, value)| (name, value.to_owned())).to_vec();
     launch(&Origin { script: START, creator: INITDB, variables, password, settings }).await
 }
 
@@ -195,7 +213,8 @@ async fn launch_once(
     let is_own_server = async |server: &Embedded| {
         let file = fs::read_to_string(&lock_file).unwrap_or_default();
         file.lines().next() == Some(server.server.to_string().as_str())
-            && PgConnection::connect(&server.url()).await.is_ok()
+            // The user's `PGSSLMODE` is meant for another server.
+            && PgConnection::connect(&format!("{}?sslmode=disable", server.url())).await.is_ok()
     };
     let version = programs::version(&path(programs, PROGRAM));
     let server = server.await?.with_version(version).wait_until_ready(is_own_server).await?;
