@@ -38,7 +38,8 @@ pub(super) fn checks_about(checks: &[Check], subject: Subject) -> Markup {
 fn describe(Check { claim, seen, .. }: &Check, subject: Subject) -> Markup {
     let is_name = |it: &str| it.chars().all(|c| c.is_ascii_lowercase() || c == '-');
     let named = claim.split_once(": ").filter(|it| subject == Subject::UserCode && is_name(it.0));
-    let (seen, fix) = seen.rsplit_once(" Fix: ").unwrap_or((seen, ""));
+    let label = if seen.contains(" Likely fix: ") { "Likely fix:" } else { "Fix:" };
+    let (seen, fix) = seen.rsplit_once(&format!(" {label} ")).unwrap_or((seen, ""));
     let is_beside = seen.chars().count() <= BESIDE_MAX;
     html! {
         @if is_beside { span.count { (linked(seen)) } }
@@ -47,7 +48,7 @@ fn describe(Check { claim, seen, .. }: &Check, subject: Subject) -> Markup {
             None => (linked(&sentence(claim))),
         }
         @if !is_beside { p.seen { (linked(&sentence(seen))) } }
-        @if !fix.is_empty() { p.fix { b { "Fix:" } " " (linked(fix)) } }
+        @if !fix.is_empty() { p.fix { b { (label) } " " (linked(fix)) } }
     }
 }
 
