@@ -129,16 +129,7 @@ impl CheckArgs {
 
     /// The worker's command line, for display.
     pub(crate) fn command_line(&self) -> String {
-        let quoted = |word: &OsString| {
-            let word = word.to_string_lossy().replace(char::is_control, " ");
-            let is_plain = |it: char| it.is_alphanumeric() || "%+,-./:=@_".contains(it);
-            if !word.is_empty() && word.chars().all(is_plain) {
-                word
-            } else {
-                format!("'{}'", word.replace('\'', r"'\''"))
-            }
-        };
-        self.command.iter().map(quoted).collect::<Vec<_>>().join(" ")
+        shell_words(&self.command)
     }
 
     /// The selected trials, in the order of the card.
@@ -147,6 +138,20 @@ impl CheckArgs {
         let all = Trial::value_variants().iter().copied();
         all.filter(|it| self.only.is_empty() || it.is_prerequisite() || is_named(it)).collect()
     }
+}
+
+/// A command line, quoted for a shell.
+pub(crate) fn shell_words(command: &[OsString]) -> String {
+    let quoted = |word: &OsString| {
+        let word = word.to_string_lossy().replace(char::is_control, " ");
+        let is_plain = |it: char| it.is_alphanumeric() || "%+,-./:=@_".contains(it);
+        if !word.is_empty() && word.chars().all(is_plain) {
+            word
+        } else {
+            format!("'{}'", word.replace('\'', r"'\''"))
+        }
+    };
+    command.iter().map(quoted).collect::<Vec<_>>().join(" ")
 }
 
 fn missing_separator(program: &str) -> Result<String, String> {
@@ -159,7 +164,10 @@ fn limit() -> impl TypedValueParser<Value = Trial> {
         .try_map(|name| Trial::from_str(&name, false))
 }
 
-fn between(min: Duration, max: Duration) -> impl Fn(&str) -> Result<Duration, String> + Clone {
+pub(crate) fn between(
+    min: Duration,
+    max: Duration,
+) -> impl Fn(&str) -> Result<Duration, String> + Clone {
     move |text| match duration::parse_flag(text) {
         Ok(duration) if (min..=max).contains(&duration) => Ok(duration),
         _ => Err(format!(

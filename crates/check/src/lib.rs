@@ -9,6 +9,8 @@
 //! steps as it goes. Three properties judge every run: exclusion, ownership and progress. A *trial*
 //! is the label of a kind of mistake, or a *limit*: a fault that a correct lock may not withstand.
 //!
+//! [`app`] uses the same scheduler to check a whole application against its database.
+//!
 //! # Invariants
 //!
 //! - A verdict rests on recorded events, never on silence. Anything else is "not measured".
@@ -16,6 +18,7 @@
 //! - Workers are untrusted: every wait has a deadline, every buffer a limit, and no process
 //!   outlives the run.
 
+pub mod app;
 mod args;
 mod deviations;
 mod evidence;
@@ -28,6 +31,7 @@ mod profiling_run;
 mod progress_probe;
 mod properties;
 mod redis_command;
+mod redis_link;
 mod redis_proxy;
 mod report_card;
 mod resp;

@@ -2,7 +2,7 @@
 
 use std::{
     collections::VecDeque,
-    ffi::OsString,
+    ffi::{OsStr, OsString},
     fs, io,
     os::fd::OwnedFd,
     process::{ExitStatus, Stdio},
@@ -53,14 +53,24 @@ impl Process {
         variables: &[(&str, String)],
         on_exit: impl FnOnce() + Send + 'static,
     ) -> io::Result<Self> {
+        Self::spawn_without(command, variables, &[], on_exit)
+    }
+
+    /// Like [`Self::spawn`], without the variables in `removed`.
+    pub(crate) fn spawn_without(
+        command: &[OsString],
+        variables: &[(impl AsRef<OsStr>, String)],
+        removed: &[&str],
+        on_exit: impl FnOnce() + Send + 'static,
+    ) -> io::Result<Self> {
         let (program, arguments) = command.split_first().ok_or(io::ErrorKind::InvalidInput)?;
         let (reader, writer) = io::pipe()?;
         let reader = pipe::Receiver::from_owned_fd(OwnedFd::from(reader))?;
         let mut worker = Command::new(program);
-        for name in PROXY_VARIABLES {
+        for name in PROXY_VARIABLES.iter().chain(removed) {
             worker.env_remove(name);
         }
-        worker.args(arguments).envs(variables.iter().cloned());
+        worker.args(arguments).envs(variables.iter().map(|(name, value)| (name, value)));
         worker.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer);
         let mut child = worker.process_group(0).kill_on_drop(true).spawn()?;
         let leader = pid(&child).ok_or(io::ErrorKind::NotFound)?;

@@ -17,50 +17,13 @@ use tokio::{
 use crate::{
     keyspace_observer::Keyspace,
     redis_command::Command,
-    resp::{self, BUFFER_MAX, Closed, Connection, Frame},
+    redis_link::{self, Link, REPLY_TIMEOUT},
+    resp::{self, Closed, Frame},
     trial::Inconclusive,
     worker_history::{Delivery, Fault, History, Phase, Reply, SharedHistory, Step},
 };
 
-/// Bounds a command that never ends, such as a looping script: its step holds the keyspace lock.
-const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
-/// Commands that are not steps.
-const SETUP: [&str; 19] = [
-    "AUTH",
-    "CLIENT",
-    "CLUSTER",
-    "COMMAND",
-    "CONFIG",
-    "ECHO",
-    "FUNCTION",
-    "HELLO",
-    "INFO",
-    "MODULE",
-    "MULTI",
-    "PING",
-    "QUIT",
-    "READONLY",
-    "READWRITE",
-    "ROLE",
-    "SCRIPT",
-    "SELECT",
-    "SENTINEL",
-];
 const LOADING: &str = "LOADING Redis is loading the dataset in memory";
-const BLOCKING: [&str; 12] = [
-    "BLMOVE",
-    "BLMPOP",
-    "BLPOP",
-    "BRPOP",
-    "BRPOPLPUSH",
-    "BZMPOP",
-    "BZPOPMAX",
-    "BZPOPMIN",
-    "WAIT",
-    "WAITAOF",
-    "XREAD",
-    "XREADGROUP",
-];
 const CONNECTIONS_MAX: usize = 64;
 const STEPS_MAX: usize = 10_000;
 /// After this many steps or connections, each further one is delayed, so that a worker that
@@ -162,13 +125,9 @@ fn admit(history: &mut History) -> bool {
 }
 
 struct Relay<'a> {
-    client: Connection,
-    server: Connection,
+    link: Link,
     keyspace: &'a Mutex<Keyspace>,
     history: &'a SharedHistory,
-    is_subscribed: bool,
-    /// The commands since `MULTI`, as one step.
-    transaction: Option<Command>,
 }
 
 impl<'a> Relay<'a> {
@@ -183,17 +142,14 @@ impl<'a> Relay<'a> {
                 "could not be connected to the temporary Redis server: {error}"
             ))
         })?;
-        let client = Connection::new(client);
-        let server = Connection::new(server);
-        let mut relay =
-            Self { client, server, keyspace, history, is_subscribed: false, transaction: None };
+        let mut relay = Self { link: Link::new(client, server), keyspace, history };
         loop {
             tokio::select! {
-                push = relay.server.next(resp::reply) => {
+                push = relay.link.server.next(resp::reply) => {
                     relay.pass_partition().await?;
-                    relay.client.send(&push?.bytes).await;
+                    relay.link.client.send(&push?.bytes).await;
                 }
-                command = relay.client.next(resp::command) => relay.forward(&command?).await?,
+                command = relay.link.client.next(resp::command) => relay.forward(&command?).await?,
             }
         }
     }
@@ -205,7 +161,7 @@ impl<'a> Relay<'a> {
         while changes.borrow_and_update().fault == Fault::Partition {
             tokio::select! {
                 _ = changes.changed() => {}
-                filled = self.client.fill(), if !self.client.is_eof => {
+                filled = self.link.client.fill(), if !self.link.client.is_eof => {
                     filled?;
                     self.history.send_modify(|it| it.last_sent = Instant::now());
                 }
@@ -226,16 +182,14 @@ impl<'a> Relay<'a> {
         });
         if is_subscription {
             self.pass_partition().await?;
-            // Its confirmations are forwarded like messages.
-            self.is_subscribed = true;
-            self.server.send(&frame.bytes).await;
+            self.link.subscribe(&frame.bytes).await;
             return Ok(());
         }
         let is_client_command = command.name == "CLIENT";
-        let Some(command) = self.as_step(command) else {
+        let Some(command) = self.link.step(command) else {
             self.pass_partition().await?;
-            let reply = self.exchange(&frame.bytes, false).await?;
-            let is_setup = self.transaction.is_none();
+            let reply = self.link.exchange(&frame.bytes, false).await?;
+            let is_setup = !self.link.in_transaction();
             let mut is_delayed = false;
             self.history.send_modify(|it| {
                 is_delayed = is_setup && it.fault == Fault::DelaySetupReply(it.setup_commands);
@@ -248,7 +202,7 @@ impl<'a> Relay<'a> {
             if is_delayed {
                 self.outlast_timeout().await?;
             }
-            self.client.send(&reply.bytes).await;
+            self.link.client.send(&reply.bytes).await;
             return Ok(());
         };
         let mut index = Ok(0);
@@ -257,18 +211,6 @@ impl<'a> Relay<'a> {
         let delivered = self.deliver(index, frame).await;
         self.history.send_modify(|it| it.steps[index].is_settled = true);
         delivered
-    }
-
-    /// The step that a command is, if any. Commands in a transaction are only queued.
-    fn as_step(&mut self, command: Command) -> Option<Command> {
-        match (command.name.as_str(), &mut self.transaction) {
-            ("MULTI", None) => self.transaction = Some(command),
-            ("DISCARD", _) => self.transaction = None,
-            ("EXEC", Some(_)) => return self.transaction.take().map(Command::executed),
-            (_, Some(transaction)) => transaction.queue(command),
-            (name, None) => return (!SETUP.contains(&name)).then_some(command),
-        }
-        None
     }
 
     /// Holds a step until its delivery is decided, and carries that out.
@@ -297,21 +239,21 @@ impl<'a> Relay<'a> {
             self.outlast_timeout().await?;
         }
         self.pass_partition().await?;
-        self.client.send(&bytes).await;
+        self.link.client.send(&bytes).await;
         Ok(())
     }
 
     /// Waits until the worker sends more on this connection, or closes it.
     async fn outlast_timeout(&mut self) -> Result<(), Closed> {
         self.history.send_modify(|it| it.note('E', "the reply is delayed past its timeout"));
-        if self.client.is_eof { Ok(()) } else { self.client.fill().await }
+        if self.link.client.is_eof { Ok(()) } else { self.link.client.fill().await }
     }
 
     /// Answers a step in place of Redis, and returns the reply.
     async fn reject(&mut self, index: usize, step: &Step, error: &str) -> Result<Vec<u8>, Closed> {
         let mut text = error.to_owned();
         if step.name == "EXEC" {
-            self.exchange(b"DISCARD\r\n", false).await?;
+            self.link.exchange(b"DISCARD\r\n", false).await?;
             text = format!("EXECABORT Transaction discarded because of: {error}");
         }
         let bytes = format!("-{text}\r\n").into_bytes();
@@ -337,7 +279,7 @@ impl<'a> Relay<'a> {
         let shared = self.keyspace;
         let sent;
         let (reply, mut keyspace) = if step.is_blocking {
-            let reply = self.exchange(&frame.bytes, true).await?;
+            let reply = self.link.exchange(&frame.bytes, true).await?;
             sent = Instant::now();
             (reply, shared.lock().await)
         } else {
@@ -345,7 +287,7 @@ impl<'a> Relay<'a> {
             keyspace.is_watched |= step.name == "WATCH";
             keyspace.unpin().await.map_err(unobservable)?;
             sent = Instant::now();
-            (self.exchange(&frame.bytes, false).await?, keyspace)
+            (self.link.exchange(&frame.bytes, false).await?, keyspace)
         };
         let effects = keyspace.observe(sent).await;
         let text = resp::words(&reply.value).join(" ");
@@ -365,50 +307,6 @@ impl<'a> Relay<'a> {
         });
         Ok(reply.bytes)
     }
-
-    /// Sends a command to Redis, and returns the reply.
-    async fn exchange(&mut self, command: &[u8], is_blocking: bool) -> Result<Frame, Closed> {
-        self.server.send(command).await;
-        if is_blocking {
-            return self.await_reply(true).await;
-        }
-        time::timeout(REPLY_TIMEOUT, self.await_reply(false)).await.map_err(|_| {
-            Closed::Unsupported("sent a command that Redis did not answer in time".to_owned())
-        })?
-    }
-
-    /// The reply to the pending command. Its bytes include the messages that came before it.
-    async fn await_reply(&mut self, is_blocking: bool) -> Result<Frame, Closed> {
-        let mut bytes = Vec::new();
-        while bytes.len() < BUFFER_MAX {
-            // A dead client's BLPOP must not consume the element that wakes another one.
-            if is_blocking && self.client.is_eof {
-                return Err(Closed::Disconnected);
-            }
-            tokio::select! {
-                frame = self.server.next(resp::reply) => {
-                    let frame = frame?;
-                    bytes.extend(frame.bytes);
-                    if !self.is_push(&frame.value) {
-                        return Ok(Frame { bytes, value: frame.value });
-                    }
-                }
-                filled = self.client.fill(), if is_blocking => filled?,
-            }
-        }
-        Err(resp::oversized())
-    }
-
-    fn is_push(&self, value: &Value) -> bool {
-        let is_kind = |kind: &String| kind.ends_with("message") || kind.ends_with("subscribe");
-        match value {
-            Value::Push { .. } => true,
-            Value::Array(_) => {
-                self.is_subscribed && resp::words(value).first().is_some_and(is_kind)
-            }
-            _ => false,
-        }
-    }
 }
 
 /// Records a step, and returns its index. Decides its delivery, unless the scheduler will.
@@ -421,7 +319,7 @@ fn record(history: &mut History, command: Command) -> Result<usize, Closed> {
     let mut step = Step {
         phase,
         label: command.label(&history.named_keys),
-        is_blocking: BLOCKING.contains(&command.name.as_str()),
+        is_blocking: redis_link::is_blocking(&command.name),
         name: command.name,
         text: command.text,
         arguments: command.arguments,

@@ -11,7 +11,7 @@ use tokio::{
 /// The most bytes that are buffered per connection and direction.
 pub(crate) const BUFFER_MAX: usize = 1 << 20;
 /// The first byte of a TLS handshake.
-const TLS_HANDSHAKE: u8 = 0x16;
+pub(crate) const TLS_HANDSHAKE: u8 = 0x16;
 /// The first bytes of all RESP2 and RESP3 types.
 const TYPE_BYTES: &[u8] = b"+-:_,#($!=*~>%|";
 /// The nesting limit of the `redis` crate's parser.

@@ -1,0 +1,159 @@
+//! Starts the user's three commands: the setup, the application and the operation.
+
+use std::{
+    ffi::{OsStr, OsString},
+    net::{Ipv4Addr, SocketAddr, TcpListener},
+};
+
+use tokio::{
+    net::TcpStream,
+    time::{self, Duration, Instant},
+};
+
+use crate::{
+    app::{
+        args::CheckAppArgs,
+        environment::{Addresses, Environment, REMOVED},
+        gate::Gate,
+        plan::Buyer,
+    },
+    process_group::Process,
+    trial::{Inconclusive, Measured, inconclusive, seconds},
+};
+
+const SETUP_TIMEOUT: Duration = Duration::from_secs(600);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// Below the ephemeral ports, which any connection may take while the application starts.
+const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
+
+pub(crate) struct Commands<'a> {
+    pub args: &'a CheckAppArgs,
+    pub environment: Environment,
+    pub gate: Gate,
+}
+
+impl Commands<'_> {
+    fn spawn(
+        &self,
+        command: &[OsString],
+        at: Addresses,
+        buyer: Option<Buyer>,
+    ) -> Measured<Process> {
+        let variables = self.environment.variables(at, buyer);
+        let gate = self.gate.clone();
+        let on_exit = move || gate.send_modify(|_| {});
+        Process::spawn_without(command, &variables, &REMOVED, on_exit).map_err(|error| {
+            Inconclusive(format!(
+                "cannot start {}: {error}. Check its path, and that it is executable",
+                command[0].display()
+            ))
+        })
+    }
+
+    fn spawn_shell(
+        &self,
+        script: &OsStr,
+        at: Addresses,
+        buyer: Option<Buyer>,
+    ) -> Measured<Process> {
+        self.spawn(&["/bin/sh".into(), "-c".into(), script.to_owned()], at, buyer)
+    }
+
+    pub(crate) fn start_operation(&self, at: Addresses, buyer: Buyer) -> Measured<Process> {
+        self.spawn(&self.args.command, at, Some(buyer))
+    }
+
+    /// Runs the setup to its end. Nothing else may run unless it has used the private database.
+    pub(crate) async fn run_setup(&self, at: Addresses) -> Measured<()> {
+        let setup = self.spawn_shell(self.args.setup.as_deref().unwrap_or_default(), at, None)?;
+        let has_exited = self.await_exit(&setup, SETUP_TIMEOUT).await;
+        let has_logged_in = self.gate.borrow().logins > 0;
+        let mut reason = match setup.status().filter(|_| has_exited) {
+            Some(status) if status.success() && has_logged_in => return Ok(()),
+            Some(status) if status.success() => {
+                "the setup command never connected to the temporary \
+                database, so Locklab ran nothing else. If it connected to another database, it may \
+                have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT"
+                    .to_owned()
+            }
+            Some(status) => format!("the setup command failed ({status})"),
+            None => format!(
+                "the setup command did not end in {}. Start servers with --serve",
+                seconds(SETUP_TIMEOUT)
+            ),
+        };
+        if setup.status().is_some_and(|it| !it.success()) && !has_logged_in {
+            reason += ", and never logged in to the temporary database. Check that it uses \
+                DATABASE_URL, and that --db names its database";
+        }
+        Err(self.explain(&reason, &[("setup", &setup)]).await)
+    }
+
+    pub(crate) async fn await_exit(&self, process: &Process, timeout: Duration) -> bool {
+        let mut changes = self.gate.subscribe();
+        time::timeout(timeout, changes.wait_for(|_| process.status().is_some())).await.is_ok()
+    }
+
+    /// Starts the application for one buyer, if there is one, and waits until it listens.
+    pub(crate) async fn start_app(&self, at: Addresses, buyer: Buyer) -> Measured<Option<Process>> {
+        let Some(serve) = &self.args.serve else { return Ok(None) };
+        let app = self.spawn_shell(serve, at, Some(buyer))?;
+        let deadline = Instant::now() + self.args.patience;
+        while TcpStream::connect(at.app).await.is_err() {
+            let reason = match app.status() {
+                Some(status) => format!(
+                    "the application exited before it listened ({status}). The command of --serve \
+                     must stay in the foreground, and listen on $PORT, because it runs twice"
+                ),
+                None if Instant::now() > deadline => format!(
+                    "the application did not listen on 127.0.0.1:$PORT in {}. Pass $PORT to it, \
+                     in single quotes, or raise --patience",
+                    seconds(self.args.patience)
+                ),
+                None => {
+                    time::sleep(POLL_INTERVAL).await;
+                    continue;
+                }
+            };
+            return Err(self.explain(&reason, &[("application", &app)]).await);
+        }
+        Ok(Some(app))
+    }
+
+    /// Adds what the proxies saw, and the output of these programs, to the reason for a failure.
+    pub(crate) async fn explain(
+        &self,
+        reason: &str,
+        programs: &[(&str, &Process)],
+    ) -> Inconclusive {
+        // Their last output may still be in the pipe.
+        time::sleep(Duration::from_millis(100)).await;
+        let mut text = format!("{reason}.");
+        let traffic = self.gate.borrow();
+        if let Some(violation) = traffic.violation.as_ref().filter(|it| *it != reason) {
+            text += &format!("\nBefore that, {violation}.");
+        }
+        if traffic.has_refused_plaintext {
+            text += "\nA client seems to require TLS, which the temporary database does not offer. \
+                Turn TLS off for this check: for example, with sslmode=disable or --skip-ssl.";
+        }
+        for (name, process) in programs {
+            let output = process.output();
+            if !output.is_empty() {
+                text += &format!("\nOutput of the {name}:\n  {}", output.replace('\n', "\n  "));
+            }
+        }
+        Inconclusive(text)
+    }
+}
+
+/// A listener on a port that an application can take once it is dropped.
+pub(crate) fn reserve_port() -> Measured<(TcpListener, SocketAddr)> {
+    for _ in 0..1_000 {
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, rand::random_range(APP_PORTS)));
+        if let Ok(listener) = TcpListener::bind(address) {
+            return Ok((listener, address));
+        }
+    }
+    inconclusive("there is no free port for the application")
+}

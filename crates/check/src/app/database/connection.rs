@@ -1,0 +1,79 @@
+//! A connection to either database that returns every value as text.
+
+use futures_util::{StreamExt, TryStreamExt};
+use sqlx::{
+    AssertSqlSafe, ConnectOptions, Executor, MySqlConnection, PgConnection, Row as _,
+    mysql::{MySqlConnectOptions, MySqlRow, MySqlSslMode},
+    postgres::{PgConnectOptions, PgRow, PgSslMode},
+};
+use tokio::time::{self, Duration};
+
+use crate::{
+    app::args::Dialect,
+    trial::{Inconclusive, Measured, inconclusive, seconds},
+};
+
+/// Further rows of a result are dropped.
+pub(super) const ROWS_MAX: usize = 200_000;
+const QUERY_TIMEOUT: Duration = Duration::from_secs(120);
+
+pub(crate) type Row = Vec<Option<String>>;
+
+pub(super) enum Connection {
+    Postgres(Box<PgConnection>),
+    Mysql(Box<MySqlConnection>),
+}
+
+impl Connection {
+    pub(super) async fn open(url: &str, dialect: Dialect) -> Measured<Self> {
+        Ok(match dialect {
+            Dialect::Postgres => {
+                let options = url.parse::<PgConnectOptions>()?.ssl_mode(PgSslMode::Disable);
+                Self::Postgres(Box::new(options.disable_statement_logging().connect().await?))
+            }
+            Dialect::Mysql => {
+                let options = url.parse::<MySqlConnectOptions>()?.ssl_mode(MySqlSslMode::Disabled);
+                Self::Mysql(Box::new(options.disable_statement_logging().connect().await?))
+            }
+        })
+    }
+
+    /// Runs one or more statements.
+    pub(super) async fn query(&mut self, sql: &str) -> Measured<Vec<Row>> {
+        let sql = sqlx::raw_sql(AssertSqlSafe(sql.to_owned()));
+        let rows = match self {
+            Self::Postgres(connection) => {
+                connection.fetch(sql).map(|it| postgres_row(&it?)).boxed()
+            }
+            Self::Mysql(connection) => connection.fetch(sql).map(|it| mysql_row(&it?)).boxed(),
+        };
+        match time::timeout(QUERY_TIMEOUT, rows.take(ROWS_MAX).try_collect()).await {
+            Ok(Err(sqlx::Error::Database(error))) => inconclusive(error.message()),
+            Ok(rows) => Ok(rows?),
+            Err(_) => {
+                inconclusive(format!("the database did not answer in {}", seconds(QUERY_TIMEOUT)))
+            }
+        }
+    }
+
+    /// Like [`Self::query`], for `N` columns. NULL becomes the empty text.
+    pub(super) async fn texts<const N: usize>(&mut self, sql: &str) -> Measured<Vec<[String; N]>> {
+        let texts = |row: Row| {
+            let texts: Vec<String> =
+                row.into_iter().take(N).map(Option::unwrap_or_default).collect();
+            texts.try_into().map_err(|_| Inconclusive(format!("too few columns from: {sql}")))
+        };
+        self.query(sql).await?.into_iter().map(texts).collect()
+    }
+}
+
+fn postgres_row(row: &PgRow) -> Result<Row, sqlx::Error> {
+    (0..row.len()).map(|index| row.try_get_unchecked(index)).collect()
+}
+
+fn mysql_row(row: &MySqlRow) -> Result<Row, sqlx::Error> {
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    (0..row.len())
+        .map(|index| Ok(row.try_get_unchecked::<Option<&[u8]>, _>(index)?.map(text)))
+        .collect()
+}

@@ -1,0 +1,373 @@
+//! Parses the packets of MySQL's protocol that tell what a statement is and what it did.
+
+use std::collections::HashMap;
+
+use super::PREPARED_MAX;
+use crate::app::statement::{Conflict, Reply, literal};
+
+/// The length and the sequence number.
+pub(super) const HEADER: usize = 4;
+/// A packet of this length is continued by the next one.
+const CONTINUED: usize = 0xff_ffff;
+
+/// `CLIENT_SSL`.
+const TLS: u32 = 1 << 11;
+/// The capabilities that change the framing: compression, `LOCAL INFILE`, TLS, `DEPRECATE_EOF`,
+/// optional metadata, zstd and query attributes.
+const HIDDEN: u32 = (1 << 5) | (1 << 7) | TLS | (0xf << 24);
+
+pub(super) const IN_TRANSACTION: u8 = 0x01;
+pub(super) const AUTOCOMMIT: u8 = 0x02;
+const MORE_RESULTS: u8 = 0x08;
+const HAS_CURSOR: u8 = 0x40;
+
+pub(super) const QUIT: u8 = 0x01;
+pub(super) const QUERY: u8 = 0x03;
+const FIELD_LIST: u8 = 0x04;
+const STATISTICS: u8 = 0x09;
+pub(super) const CHANGE_USER: u8 = 0x11;
+const PREPARE: u8 = 0x16;
+const EXECUTE: u8 = 0x17;
+pub(super) const SEND_LONG_DATA: u8 = 0x18;
+pub(super) const CLOSE: u8 = 0x19;
+const FETCH: u8 = 0x1c;
+
+pub(super) const OK: u8 = 0x00;
+const NULL: u8 = 0xfb;
+const EOF: u8 = 0xfe;
+pub(super) const ERROR: u8 = 0xff;
+
+/// The length of a packet with its continuations.
+pub(crate) fn packet_length(buffer: &[u8]) -> Option<usize> {
+    let mut end = 0;
+    loop {
+        let length = Fields(buffer.get(end..)?).int(3)? as usize;
+        end += HEADER + length;
+        if length < CONTINUED {
+            return Some(end);
+        }
+    }
+}
+
+pub(super) fn query(text: &str) -> Vec<u8> {
+    [&(text.len() as u32 + 1).to_le_bytes()[..], &[QUERY], text.as_bytes()].concat()
+}
+
+/// Removes the hidden capabilities from a server's greeting, and returns the connection's id.
+pub(crate) fn edit_greeting(packet: &mut [u8]) -> Option<u32> {
+    let version = packet.get(HEADER + 1..)?.iter().position(|byte| *byte == 0)?;
+    let fields = packet.get_mut(HEADER + version + 2..)?.first_chunk_mut::<31>()?;
+    for (at, hidden) in [13, 14, 18, 19].into_iter().zip(HIDDEN.to_le_bytes()) {
+        fields[at] &= !hidden;
+    }
+    // MariaDB's own capabilities.
+    fields[27..].fill(0);
+    Fields(&fields[..]).int(4).map(|id| id as u32)
+}
+
+/// Removes the hidden capabilities from a login, because some clients request what was not offered.
+/// `None` if it requests TLS.
+pub(crate) fn edit_login(packet: &mut [u8]) -> Option<()> {
+    let fields = packet.get_mut(HEADER..)?.first_chunk_mut::<32>()?;
+    let capabilities = Fields(&fields[..]).int(4)? as u32;
+    fields[..4].copy_from_slice(&(capabilities & !HIDDEN).to_le_bytes());
+    fields[28..].fill(0);
+    (capabilities & TLS == 0).then_some(())
+}
+
+struct Fields<'a>(&'a [u8]);
+
+impl<'a> Fields<'a> {
+    fn bytes(&mut self, length: usize) -> Option<&'a [u8]> {
+        self.0.split_off(..length)
+    }
+
+    fn int(&mut self, length: usize) -> Option<u64> {
+        Some(self.bytes(length)?.iter().rfold(0, |sum, byte| (sum << 8) | u64::from(*byte)))
+    }
+
+    fn encoded_int(&mut self) -> Option<u64> {
+        match self.int(1)? {
+            0xfc => self.int(2),
+            0xfd => self.int(3),
+            0xfe => self.int(8),
+            small => Some(small),
+        }
+    }
+
+    fn encoded_bytes(&mut self) -> Option<&'a [u8]> {
+        let length = usize::try_from(self.encoded_int()?).ok()?;
+        self.bytes(length)
+    }
+
+    fn text_value(&mut self) -> Option<String> {
+        if self.0.first() == Some(&NULL) {
+            return self.bytes(1).map(|_| "NULL".to_owned());
+        }
+        self.encoded_bytes().map(literal)
+    }
+
+    fn binary_value(&mut self, column_type: u8) -> Option<String> {
+        let mut signed = |length: usize| {
+            let unused = 64 - 8 * length;
+            Some((((self.int(length)? << unused) as i64) >> unused).to_string())
+        };
+        match column_type {
+            1 => signed(1),
+            2 | 13 => signed(2),
+            3 | 9 => signed(4),
+            8 => signed(8),
+            4 => Some(f32::from_bits(self.int(4)? as u32).to_string()),
+            5 => Some(f64::from_bits(self.int(8)?).to_string()),
+            7 | 10..=12 => self.encoded_bytes().map(|_| "<time>".to_owned()),
+            _ => self.encoded_bytes().map(literal),
+        }
+    }
+
+    /// The values up to the first that is malformed. Bit `offset` of `nulls` is the first value's.
+    fn binary_values(&mut self, types: &[u8], nulls: &[u8], offset: usize) -> Vec<String> {
+        let values = types.iter().zip(offset..).map_while(|(column_type, bit)| {
+            let is_null = nulls.get(bit / 8)? & (1 << (bit % 8)) != 0;
+            if is_null { Some("NULL".to_owned()) } else { self.binary_value(*column_type) }
+        });
+        values.collect()
+    }
+}
+
+struct Prepared {
+    text: String,
+    parameters: usize,
+    /// Clients send these only when they change.
+    types: Vec<u8>,
+}
+
+/// Follows a client's prepared statements.
+#[derive(Default)]
+pub(crate) struct Requests(HashMap<u64, Prepared>);
+
+impl Requests {
+    /// The text and the values of the statement that a command executes, if any.
+    pub(crate) fn read(&mut self, command: &[u8]) -> Option<(String, Vec<String>)> {
+        let (kind, body) = command.split_first()?;
+        let mut fields = Fields(body);
+        match *kind {
+            QUERY => Some((String::from_utf8_lossy(body).into_owned(), Vec::new())),
+            EXECUTE => Some(match fields.int(4).and_then(|id| self.0.get_mut(&id)) {
+                Some(it) => (it.text.clone(), it.bind(&mut fields).unwrap_or_default()),
+                None => ("EXECUTE".to_owned(), Vec::new()),
+            }),
+            CLOSE => self.0.remove(&fields.int(4)?).and(None),
+            _ => None,
+        }
+    }
+
+    /// Remembers the statement that a command has prepared, if any.
+    pub(crate) fn record(&mut self, command: &[u8], responses: &Responses) {
+        if let Some((id, parameters)) = responses.prepared.filter(|_| self.0.len() < PREPARED_MAX) {
+            let text = String::from_utf8_lossy(command.get(1..).unwrap_or_default()).into_owned();
+            self.0.insert(id, Prepared { text, parameters, types: Vec::new() });
+        }
+    }
+}
+
+impl Prepared {
+    fn bind(&mut self, fields: &mut Fields<'_>) -> Option<Vec<String>> {
+        // The flags and the iteration count.
+        fields.bytes(5)?;
+        let nulls = fields.bytes(self.parameters.div_ceil(8))?;
+        if fields.int(1)? != 0 {
+            self.types = fields.bytes(2 * self.parameters)?.iter().step_by(2).copied().collect();
+        }
+        Some(fields.binary_values(&self.types, nulls, 0))
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Expected {
+    Result,
+    Columns,
+    Rows,
+    /// This many lists of definitions, after a statement was prepared.
+    Definitions(usize),
+    Nothing,
+}
+
+/// Finds the end of the packets that answer one command, and summarizes them.
+pub(crate) struct Responses {
+    pub reply: Reply,
+    /// The last status flags, and their offset in the payload that had them.
+    pub status: Option<(u8, usize)>,
+    command: u8,
+    expected: Expected,
+    /// The id of a new statement, and its number of parameters.
+    prepared: Option<(u64, usize)>,
+    types: Vec<u8>,
+    first_row: Option<Vec<String>>,
+    rows: usize,
+}
+
+impl Responses {
+    pub(crate) fn to(command: u8) -> Self {
+        let is_list = matches!(command, FIELD_LIST | FETCH);
+        Self {
+            reply: Reply::default(),
+            status: None,
+            command,
+            expected: if is_list { Expected::Rows } else { Expected::Result },
+            prepared: None,
+            types: Vec::new(),
+            first_row: None,
+            rows: 0,
+        }
+    }
+
+    /// Returns whether this payload is the last.
+    pub(crate) fn read(&mut self, payload: &[u8]) -> bool {
+        self.expected = self.advance(payload).unwrap_or(Expected::Nothing);
+        self.expected == Expected::Nothing
+    }
+
+    fn advance(&mut self, payload: &[u8]) -> Option<Expected> {
+        let (&first, body) = payload.split_first()?;
+        let mut fields = Fields(body);
+        let is_eof = first == EOF && payload.len() < 9;
+        Some(match self.expected {
+            _ if first == ERROR => {
+                let conflict = conflict(fields.int(2)?);
+                let message = String::from_utf8_lossy(fields.0.get(6..).unwrap_or_default());
+                self.reply = Reply::error(&message, conflict);
+                Expected::Nothing
+            }
+            Expected::Result if self.command == STATISTICS || is_eof => Expected::Nothing,
+            Expected::Result if self.command == PREPARE => {
+                let id = fields.int(4)?;
+                let columns = fields.int(2)?;
+                let parameters = fields.int(2)?;
+                self.prepared = Some((id, parameters as usize));
+                definitions(usize::from(columns > 0) + usize::from(parameters > 0))
+            }
+            Expected::Result if first == OK => {
+                let written = fields.encoded_int()?;
+                fields.encoded_int()?;
+                if self.reply.summary.is_empty() || written > 0 {
+                    self.reply = Reply::written(written);
+                }
+                self.end_result(payload, payload.len() - fields.0.len())?
+            }
+            Expected::Result => {
+                self.types.clear();
+                self.first_row = None;
+                self.rows = 0;
+                Expected::Columns
+            }
+            Expected::Columns if is_eof && payload.get(3)? & HAS_CURSOR != 0 => {
+                self.end_result(payload, 3)?
+            }
+            Expected::Columns if is_eof => Expected::Rows,
+            Expected::Columns => {
+                let mut fields = Fields(payload);
+                (0..6).try_for_each(|_| fields.encoded_bytes().map(drop))?;
+                self.types.push(*fields.0.get(7)?);
+                Expected::Columns
+            }
+            Expected::Rows if is_eof => {
+                self.reply = Reply::rows(self.first_row.as_deref(), self.rows);
+                self.end_result(payload, 3)?
+            }
+            Expected::Rows => {
+                self.rows += 1;
+                if self.first_row.is_none() {
+                    self.first_row = Some(self.row(payload).unwrap_or_default());
+                }
+                Expected::Rows
+            }
+            Expected::Definitions(lists) => definitions(lists - usize::from(is_eof)),
+            Expected::Nothing => Expected::Nothing,
+        })
+    }
+
+    fn end_result(&mut self, payload: &[u8], status_at: usize) -> Option<Expected> {
+        let status = *payload.get(status_at)?;
+        self.status = Some((status, status_at));
+        Some(if status & MORE_RESULTS == 0 { Expected::Nothing } else { Expected::Result })
+    }
+
+    fn row(&self, payload: &[u8]) -> Option<Vec<String>> {
+        let mut fields = Fields(payload);
+        if self.command == QUERY {
+            return self.types.iter().map(|_| fields.text_value()).collect();
+        }
+        fields.bytes(1)?;
+        let nulls = fields.bytes((self.types.len() + 2).div_ceil(8))?;
+        Some(fields.binary_values(&self.types, nulls, 2))
+    }
+}
+
+fn definitions(lists: usize) -> Expected {
+    if lists == 0 { Expected::Nothing } else { Expected::Definitions(lists) }
+}
+
+fn conflict(code: u64) -> Option<Conflict> {
+    match code {
+        1213 | 3058 => Some(Conflict::Deadlock),
+        1020 => Some(Conflict::Serialization),
+        1062 | 1451 | 1452 | 3819 | 4025 => Some(Conflict::Constraint),
+        1205 | 3572 => Some(Conflict::LockTimeout),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const END: &[u8] = b"\xfe\0\0\x02\0";
+    /// A column of type `INT`.
+    const COLUMN: &[u8] = b"\x03def\0\0\0\x01a\0\x0c\0\0\0\0\0\0\x03\0\0\0\0\0";
+
+    fn answer(command: u8, payloads: &[&[u8]]) -> Responses {
+        let mut responses = Responses::to(command);
+        let last = payloads.iter().position(|payload| responses.read(payload));
+        assert_eq!(last, Some(payloads.len() - 1), "{payloads:?}");
+        responses
+    }
+
+    #[test]
+    fn each_kind_of_reply_ends_at_its_last_packet() {
+        let cases: [(u8, &[&[u8]], &str); 6] = [
+            (QUERY, &[b"\0\x02\0\x03\0\0\0"], "2 rows"),
+            (QUERY, &[b"\x01", COLUMN, END, b"\x017", b"\xfb", END], "(7) and 1 more"),
+            (QUERY, &[b"\x01", COLUMN, END, b"\xfe\0\0\x0a\0", b"\0\0\0\x02\0\0\0"], "no rows"),
+            (QUERY, &[b"\x01", COLUMN, END, b"\xff\xbd\x04#40001Deadlock"], "ERROR Deadlock"),
+            (EXECUTE, &[b"\x01", COLUMN, END, b"\0\0\xfe\xff\xff\xff", END], "(-2)"),
+            (EXECUTE, &[b"\x01", COLUMN, b"\xfe\0\0\x42\0"], ""),
+        ];
+        for (command, payloads, summary) in cases {
+            assert_eq!(answer(command, payloads).reply.summary, summary);
+        }
+    }
+
+    #[test]
+    fn an_execute_keeps_the_types_of_an_earlier_one() {
+        let prepared = answer(PREPARE, &[b"\0\x05\0\0\0\0\0\x02\0\0\0\0", COLUMN, COLUMN, END]);
+        let mut requests = Requests::default();
+        requests.record(b"\x16DO ?, ?", &prepared);
+        for (bound, values) in [
+            (&b"\0\x01\x01\0\xfd\0\x07\x02hi"[..], ["7", "'hi'"]),
+            (b"\x01\0\x02ho", ["NULL", "'ho'"]),
+        ] {
+            let execute = [&b"\x17\x05\0\0\0\0\x01\0\0\0"[..], bound].concat();
+            let (text, actual) = requests.read(&execute).unwrap();
+            assert_eq!(text, "DO ?, ?");
+            assert_eq!(actual, values);
+        }
+    }
+
+    #[test]
+    fn a_full_packet_is_continued() {
+        let mut packet = vec![0xff; HEADER + CONTINUED];
+        assert_eq!(packet_length(&packet), None);
+        packet.extend([2, 0, 0, 1]);
+        assert_eq!(packet_length(&packet), Some(packet.len() + 2));
+    }
+}

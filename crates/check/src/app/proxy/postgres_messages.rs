@@ -1,0 +1,213 @@
+//! Parses the messages of PostgreSQL's protocol that tell what a statement is and what it did.
+
+use std::collections::HashMap;
+
+use super::PREPARED_MAX;
+use crate::app::statement::{Conflict, Reply, literal};
+
+/// The tag and the length.
+const HEADER: usize = 5;
+
+/// The length of a tagged message.
+pub(crate) fn message_length(buffer: &[u8]) -> Option<usize> {
+    startup_length(buffer.get(1..)?).map(|length| length + 1)
+}
+
+/// The length of a client's first message, which has no tag.
+pub(crate) fn startup_length(buffer: &[u8]) -> Option<usize> {
+    Some((u32::from_be_bytes(*buffer.first_chunk()?) as usize).max(4))
+}
+
+/// Whether a first message is `SSLRequest` or `GSSENCRequest`.
+pub(super) fn requests_encryption(message: &[u8]) -> bool {
+    matches!(message, [0, 0, 0, 8, 4, 210, 22, 47 | 48])
+}
+
+pub(super) fn message(tag: u8, body: &[u8]) -> Vec<u8> {
+    [&[tag][..], &(body.len() as u32 + 4).to_be_bytes(), body].concat()
+}
+
+/// The process id in `BackendKeyData`.
+pub(super) fn process_id(message: &[u8]) -> Option<u32> {
+    Fields::of(message).int32().map(|id| id as u32)
+}
+
+struct Fields<'a>(&'a [u8]);
+
+impl<'a> Fields<'a> {
+    fn of(message: &'a [u8]) -> Self {
+        Self(message.get(HEADER..).unwrap_or_default())
+    }
+
+    fn bytes(&mut self, length: usize) -> Option<&'a [u8]> {
+        self.0.split_off(..length)
+    }
+
+    fn int16(&mut self) -> Option<u16> {
+        Some(u16::from_be_bytes(self.bytes(2)?.try_into().ok()?))
+    }
+
+    fn int32(&mut self) -> Option<i32> {
+        Some(i32::from_be_bytes(self.bytes(4)?.try_into().ok()?))
+    }
+
+    fn string(&mut self) -> Option<String> {
+        let length = self.0.iter().position(|byte| *byte == 0)?;
+        Some(String::from_utf8_lossy(&self.bytes(length + 1)?[..length]).into_owned())
+    }
+
+    /// A counted list of values, as literals.
+    fn values(&mut self) -> Option<Vec<String>> {
+        let value = |fields: &mut Self| match usize::try_from(fields.int32()?) {
+            Ok(length) => fields.bytes(length).map(display),
+            Err(_) => Some("NULL".to_owned()),
+        };
+        (0..self.int16()?).map(|_| value(self)).collect()
+    }
+}
+
+/// Types are not tracked, so a binary value of an integer's size is displayed as one.
+fn display(bytes: &[u8]) -> String {
+    let is_binary = bytes.first().is_some_and(|byte| matches!(byte, 0..9 | 0xff));
+    if is_binary && [1, 2, 4, 8].contains(&bytes.len()) {
+        let sign = if bytes[0] == 0xff { -1 } else { 0 };
+        return bytes.iter().fold(sign, |sum: i64, byte| (sum << 8) | i64::from(*byte)).to_string();
+    }
+    literal(bytes)
+}
+
+/// Follows a client's prepared statements and portals.
+#[derive(Default)]
+pub(crate) struct Requests {
+    prepared: HashMap<String, String>,
+    portals: HashMap<String, (String, Vec<String>)>,
+}
+
+impl Requests {
+    /// The text and the values of the statement that a message executes, if any.
+    pub(crate) fn read(&mut self, message: &[u8]) -> Option<(String, Vec<String>)> {
+        let mut fields = Fields::of(message);
+        let unknown = || "EXECUTE".to_owned();
+        match message.first()? {
+            b'Q' => return Some((fields.string()?, Vec::new())),
+            b'E' => {
+                let portal = fields.string().and_then(|name| self.portals.get(&name).cloned());
+                return Some(portal.unwrap_or_else(|| (unknown(), Vec::new())));
+            }
+            b'P' if self.prepared.len() < PREPARED_MAX => {
+                self.prepared.insert(fields.string()?, fields.string()?);
+            }
+            b'B' => {
+                let portal = fields.string()?;
+                let text = self.prepared.get(&fields.string()?).cloned().unwrap_or_else(unknown);
+                let formats = usize::from(fields.int16()?);
+                fields.bytes(2 * formats)?;
+                if self.portals.len() == PREPARED_MAX {
+                    self.portals.clear();
+                }
+                self.portals.insert(portal, (text, fields.values().unwrap_or_default()));
+            }
+            b'C' if fields.bytes(1)? == b"S" => drop(self.prepared.remove(&fields.string()?)),
+            _ => {}
+        }
+        None
+    }
+}
+
+/// Summarizes the messages that answer one request.
+#[derive(Default)]
+pub(crate) struct Responses {
+    pub reply: Reply,
+    /// How many `Execute` messages have been answered.
+    pub completed: usize,
+    first_row: Option<Vec<String>>,
+    rows: usize,
+}
+
+impl Responses {
+    pub(crate) fn read(&mut self, message: &[u8]) {
+        let mut fields = Fields::of(message);
+        match message.first() {
+            Some(b'D') => {
+                self.rows += 1;
+                self.first_row = self.first_row.take().or_else(|| fields.values());
+            }
+            Some(b'C' | b'I' | b's') => {
+                let tag = fields.string().unwrap_or_default();
+                let count = tag.rsplit(' ').next().and_then(|it| it.parse().ok());
+                match (tag.split(' ').next(), count) {
+                    (Some("INSERT" | "UPDATE" | "DELETE" | "MERGE"), Some(count)) => {
+                        self.reply = Reply::written(count);
+                    }
+                    (Some("SELECT"), _) => {
+                        self.reply = Reply::rows(self.first_row.as_deref(), self.rows);
+                    }
+                    _ => {}
+                }
+                self.completed += 1;
+                self.first_row = None;
+                self.rows = 0;
+            }
+            Some(b'E') => {
+                let all: Vec<String> = std::iter::from_fn(|| fields.string()).collect();
+                let field =
+                    |code| all.iter().find_map(|it| it.strip_prefix(code)).unwrap_or_default();
+                self.reply = Reply::error(field('M'), conflict(field('C')));
+            }
+            _ => {}
+        }
+    }
+}
+
+fn conflict(sqlstate: &str) -> Option<Conflict> {
+    match sqlstate {
+        "40P01" => Some(Conflict::Deadlock),
+        "40001" => Some(Conflict::Serialization),
+        "55P03" => Some(Conflict::LockTimeout),
+        _ => sqlstate.starts_with("23").then_some(Conflict::Constraint),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn conversation() -> [Vec<u8>; 3] {
+        let values =
+            b"p\0s\0\0\x01\0\x01\0\x03\0\0\0\x04\0\0\x01\0\xff\xff\xff\xff\0\0\0\x02hi\0\0";
+        [message(b'P', b"s\0SELECT $1\0\0\0"), message(b'B', values), message(b'E', b"p\0\0\0\0\0")]
+    }
+
+    #[test]
+    fn an_execute_has_the_text_and_values_of_its_portal() {
+        let mut requests = Requests::default();
+        let read: Vec<_> = conversation().iter().filter_map(|it| requests.read(it)).collect();
+        let values = ["256", "NULL", "'hi'"].map(str::to_owned).to_vec();
+        assert_eq!(read, [("SELECT $1".to_owned(), values)]);
+    }
+
+    #[test]
+    fn a_truncated_execute_is_still_a_statement() {
+        for length in 1..conversation()[1].len() {
+            let mut requests = Requests::default();
+            let cut = conversation().map(|it| it[..length.min(it.len())].to_vec());
+            assert_eq!(cut.iter().filter_map(|it| requests.read(it)).count(), 1, "{length}");
+        }
+    }
+
+    #[test]
+    fn replies_are_summarized() {
+        let row = message(b'D', b"\0\x01\0\0\0\x017");
+        for (messages, summary) in [
+            (vec![row.clone(), row.clone(), message(b'C', b"SELECT 2\0")], "(7) and 1 more"),
+            (vec![row, message(b'C', b"INSERT 0 1\0"), message(b'C', b"COMMIT\0")], "1 row"),
+            (vec![message(b'E', b"C40P01\0Mdeadlock detected\0\0")], "ERROR deadlock detected"),
+        ] {
+            let mut responses = Responses::default();
+            for message in &messages {
+                responses.read(message);
+            }
+            assert_eq!(responses.reply.summary, summary);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! Relays a Redis connection. Each command that reads or writes keys is a step.
+
+use redis::Value;
+use tokio::net::TcpStream;
+
+use crate::{
+    app::{
+        gate::{Session, SessionId},
+        statement::{Reply, Statement},
+    },
+    redis_command::Command,
+    redis_link::{self, Link},
+    resp::{self, Closed},
+};
+
+pub(super) async fn relay(
+    client: TcpStream,
+    server: TcpStream,
+    session: &mut Session,
+) -> Result<(), Closed> {
+    session.identify(SessionId::Redis(server.local_addr().map_err(|_| Closed::Disconnected)?));
+    let mut link = Link::new(client, server);
+    loop {
+        let frame = tokio::select! {
+            push = link.server.next(resp::reply) => {
+                link.client.send(&push?.bytes).await;
+                continue;
+            }
+            frame = link.client.next(resp::command) => frame?,
+        };
+        // Redis does not answer an empty command.
+        let Some(command) = Command::parse(&frame.value) else { continue };
+        command.check_supported()?;
+        if command.name.ends_with("SUBSCRIBE") {
+            link.subscribe(&frame.bytes).await;
+            continue;
+        }
+        let is_blocking = redis_link::is_blocking(&command.name);
+        session.hold(link.step(command).map(|it| Statement::redis(&it))).await;
+        let response = link.exchange(&frame.bytes, is_blocking).await?;
+        let reply = Reply {
+            summary: resp::words(&response.value).join(" "),
+            is_error: matches!(response.value, Value::ServerError(_)),
+            ..Reply::default()
+        };
+        session.finish(reply, false).await;
+        link.client.send(&response.bytes).await;
+    }
+}

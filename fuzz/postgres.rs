@@ -1,0 +1,6 @@
+//! The PostgreSQL wire protocol, as the proxy of `check-app` reads it.
+#![no_main]
+
+use libfuzzer_sys::fuzz_target;
+
+fuzz_target!(|bytes: &[u8]| locklab_check::app::fuzzing::postgres(bytes));
