@@ -25,7 +25,7 @@ use crate::{
 };
 use locklab_cli::{Cli, Command, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat};
 use locklab_lab::http_client;
-use locklab_scenarios::{ScenarioError, check, run_anomalies};
+use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies};
 use locklab_shop::measure::revision;
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
@@ -38,14 +38,15 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 pub fn run() -> ExitCode {
     revision::tell(env!("LOCKLAB_REVISION"));
     locklab_report::html::set_manual(docs::standalone);
-    // Workers of `check` inherit the environment, and may need variables such as PGHOST.
-    let is_check = env::args_os().nth(1).is_some_and(|arg| arg == check::NAME);
+    // The programs under test inherit the environment, and may need variables such as PGHOST.
+    let is_check =
+        env::args_os().nth(1).is_some_and(|arg| arg == check::NAME || arg == check_app::NAME);
     let reexec = if is_check { Ok(()) } else { locklab_cli::reexec_with_clean_env() };
     if let Err(error) = locklab_cli::check_threads() {
         writeln!(io::stderr(), "locklab: {error}").ok();
         return EXIT_USAGE.into();
     }
-    let (cli, matches) = match Cli::read_with(&[check::command()]) {
+    let (cli, matches) = match Cli::read_with(&[check::command(), check_app::command()]) {
         Ok(parsed) => parsed,
         Err(clap_error) => {
             clap_error.print().ok();
@@ -69,7 +70,7 @@ pub fn run() -> ExitCode {
 /// The definition of the command line, with every subcommand.
 #[must_use]
 pub fn command_line() -> clap::Command {
-    Cli::command_line_with(&[check::command()])
+    Cli::command_line_with(&[check::command(), check_app::command()])
 }
 
 /// The minimum number of threads: runtime workers, and blocking threads for file I/O.
@@ -120,11 +121,12 @@ async fn run_command(cli: Cli, matches: &ArgMatches) -> ExitCode {
     let config = cli.config;
     let command = cli.command.unwrap_or(Command::Serve);
     let result = match command {
-        Command::Serve => match matches.subcommand_matches(check::NAME) {
-            Some(args) => {
-                run_scenario(&config, async |config| check::run(config, args).await).await
+        Command::Serve => match matches.subcommand() {
+            Some((name @ (check::NAME | check_app::NAME), args)) => {
+                let run = if name == check::NAME { check::run } else { check_app::run };
+                run_scenario(&config, async |config| run(config, args).await).await
             }
-            None => server_exit(server::run(&config, None).await),
+            _ => server_exit(server::run(&config, None).await),
         },
         Command::Member(args) => server_exit(server::run(&config, Some(&args)).await),
         Command::Completions(args) => command_exit(print(&args.script(&command_line()))),

@@ -3,7 +3,7 @@
 use clap::Command;
 
 /// The commands that most users need, in display order.
-const MAIN: [&str; 5] = ["serve", "advise", "check", "compare", "choose-ttl"];
+const MAIN: [&str; 6] = ["serve", "advise", "check", "check-app", "compare", "choose-ttl"];
 
 /// The demonstrations. Related ones share a line.
 const DEMONSTRATIONS: [(&[&str], &str); 5] = [

@@ -17,7 +17,7 @@ use super::{
 };
 
 /// The scenarios that inject faults, and so never use the user's servers.
-const FAULT_INJECTING: [&str; 4] = ["check", "failover", "nemesis", "partition"];
+const FAULT_INJECTING: [&str; 5] = ["check", "check-app", "failover", "nemesis", "partition"];
 
 /// The scenarios that start whole Locklab servers, which send traces.
 const TRACED: [&str; 2] = ["nemesis", "partition"];

@@ -5,6 +5,7 @@ mod advise;
 mod anomaly;
 mod charge;
 pub mod check;
+pub mod check_app;
 mod choose_ttl;
 mod compare;
 mod crash;
