@@ -180,7 +180,7 @@ test-exhaustive: install-test-all install-examples ## run the daily tests: more 
 test-nemesis: install-backends test-build ## run two minutes of nemesis, with the build of the tests
 	target/debug/locklab nemesis --duration 120s --rate 100 --seed 1
 
-test-current: install-current ## run the version-dependent tests on current MySQL, PostgreSQL, Valkey and etcd
+test-current: install-current install-check install-examples ## run the version-dependent tests on current MySQL, PostgreSQL, Valkey and etcd
 	@scripts/test-current
 
 # .ci/run sets this to `--deny warnings`.

@@ -3,6 +3,7 @@
 #![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, missing_docs)]
 
 mod check;
+mod check_app;
 mod compat;
 mod etcd;
 mod http;

@@ -4,6 +4,7 @@ pub mod backends;
 pub mod binary;
 pub mod browser;
 pub mod certificates;
+pub mod check_app_command;
 pub mod check_command;
 pub mod contract_checks;
 pub mod cpu_budget;

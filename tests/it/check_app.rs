@@ -1,0 +1,91 @@
+//! `locklab check-app`, run on the programs in `tests/check-app/`.
+
+mod cases;
+mod examples;
+mod safety;
+
+use std::fs;
+
+use crate::support::{
+    binary::{self, text, usage_error},
+    check_app_command::{check_app, report, run, verdict},
+};
+
+const NODE: &str = "--setup ./schema.sh --serve 'node node/shop.js serve' -- ./buy.sh";
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_race_is_reported_with_its_evidence_and_replays() {
+    let (code, output) = run(check_app(&format!("{NODE} plain"))).await;
+    assert_eq!(code, 1, "{output}");
+    for part in [
+        "Found a race. At the same time: A succeeds, B succeeds. One after the other: A succeeds, B fails.",
+        "Likely fix: Put the condition in the `UPDATE`",
+        "-- paused",
+        "Opens after SELECT",
+        "Closes with",
+        "orders extra row: product_id=1, buyer=2",
+        "payments, email, queues",
+    ] {
+        assert!(output.contains(part), "{part}: {output}");
+    }
+    let (_, rest) = output.split_once("--replay ").unwrap();
+    let replay = rest.split(' ').next().unwrap();
+    let (code, report) = report(check_app(&format!("--json --replay {replay} {NODE} plain"))).await;
+    assert_eq!((code, verdict(&report)), (1, "race"), "{report:#}");
+    assert!(report.to_string().contains("1 with one pause, 0 with two"), "{report:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_pass_says_what_was_left_out() {
+    let arguments = format!("--budget 2 --replay A:00000000.1 {NODE} advisory");
+    let (code, output) = run(check_app(&arguments)).await;
+    assert_eq!(code, 0, "{output}");
+    for part in
+        ["No race in 2 schedules, but", "raise --budget", "statements have changed", "orders.id"]
+    {
+        assert!(output.contains(part), "{part}: {output}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_users_sql_and_data_stay_text_in_the_page() {
+    let folder = tempfile::tempdir().unwrap();
+    let page = folder.path().join("report.html");
+    let insert = "INSERT INTO redemptions (code) SELECT '<i>x</i>' WHERE NOT EXISTS (SELECT FROM redemptions)";
+    let arguments =
+        format!("--html {} --setup ./schema.sh -- psql -Xc \"{insert}\"", page.display());
+    let (code, output) = run(check_app(&arguments)).await;
+    assert_eq!(code, 1, "{output}");
+    let page = fs::read_to_string(page).unwrap();
+    assert!(page.contains("code=&lt;i&gt;x&lt;/i&gt;") && !page.contains("<i>x"), "{page}");
+    assert!(page.contains("<b>Likely fix:</b>"), "{page}");
+}
+
+#[test]
+fn invalid_flags_name_what_is_valid() {
+    for (flags, valid) in [
+        (&["check-app", "--", "true"][..], "--setup"),
+        (&["check-app", "--setup", "true", "./buy"], "put -- before your program"),
+        (&["check-app", "--example", "spring"], "django, rails, laravel, node"),
+        (
+            &["check-app", "--setup", "true", "--replay", "A", "--", "true"],
+            "a schedule from a report",
+        ),
+    ] {
+        let error = usage_error(flags).split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(error.contains(valid), "{flags:?}: {error}");
+    }
+}
+
+#[test]
+fn help_lists_the_command_and_warns_of_the_real_database() {
+    assert!(text(&binary::run(&["--help"]).stdout).contains("\n  check-app "));
+    let help = text(&binary::run(&["check-app", "--help"]).stdout);
+    assert!(
+        help.split_whitespace().collect::<Vec<_>>().join(" ").contains("your real database"),
+        "{help}"
+    );
+}

@@ -1,0 +1,53 @@
+//! Runs `locklab check-app` on the programs in `tests/check-app/`.
+
+use std::{env, process::Command};
+
+use serde_json::Value;
+
+use crate::support::{
+    binary::{self, list, text},
+    check_command::ROOT,
+    cpu_budget::{Share, reserve},
+    report_ids::assert_ids,
+};
+
+/// A shell that finds `locklab` and the test programs' interpreters.
+pub fn shell(script: &str) -> Command {
+    let mut command = binary::command_of("sh", &["-c", script]);
+    let binary = env!("CARGO_BIN_EXE_locklab").trim_end_matches("/locklab");
+    command.env("PATH", format!("{binary}:{ROOT}/.venv/bin:{}", env::var("PATH").unwrap()));
+    command.env("NODE_PATH", format!("{ROOT}/.venv/node/node_modules"));
+    command.env("PYTHONDONTWRITEBYTECODE", "1").current_dir(format!("{ROOT}/tests/check-app"));
+    command
+}
+
+/// `arguments` are quoted as in a shell.
+pub fn check_app(arguments: &str) -> Command {
+    shell(&format!("exec locklab check-app {arguments}"))
+}
+
+/// The exit code, and both outputs on one line.
+pub async fn run(command: Command) -> (i32, String) {
+    let _cpu = reserve(Share::HalfCore).await;
+    let output = binary::output(command).await;
+    let all = text(&[output.stdout, output.stderr].concat());
+    (output.status.code().unwrap(), all.split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+/// The exit code and the report of a command with `--json`.
+pub async fn report(command: Command) -> (i32, Value) {
+    let _cpu = reserve(Share::HalfCore).await;
+    let (code, report) = binary::read(&binary::output(command).await);
+    assert_ids(&report);
+    (code, report)
+}
+
+/// The id of the worst failed check, or else `ok` or `inconclusive`.
+pub fn verdict(report: &Value) -> &str {
+    let check = &list(&report["parts"][0], "checks")[0];
+    match check["met"].as_str().unwrap() {
+        "yes" => "ok",
+        "no" => check["id"].as_str().unwrap(),
+        _ => "inconclusive",
+    }
+}
