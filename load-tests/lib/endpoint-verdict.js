@@ -146,7 +146,7 @@ export function notesOf(race) {
       'Run several processes, as in production. To widen the race window, add 20 ms of latency',
       'before your database or Redis, or sleep between reading and writing the stock.'],
     [!isOversold,
-      'This shows only what this run happened to hit.'],
+      'This shows only what this run happened to hit. `locklab check-app` explores the orders of statements.'],
   ];
   return notes.filter(([applies]) => applies).flatMap(([, ...lines]) => lines);
 }

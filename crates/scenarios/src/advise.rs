@@ -209,6 +209,7 @@ fn recommendation(decision: &Decision) -> Part {
         ("Run ID", advice.run_id.map(str::to_owned)),
         ("Note", advice.note.map(str::to_owned)),
         ("Main risk", Some(format!("{} See docs/{}", advice.risk, advice.risk_page))),
+        ("Your app", advice.app_check.map(str::to_owned)),
         ("More", Some(format!("docs/{}", advice.guide_page))),
     ];
     let notes = notes.into_iter().filter_map(|(label, text)| Some(vec![label.to_owned(), text?]));

@@ -78,6 +78,7 @@ topics! {
         "libraries.md": "The guarantee and the pitfalls of each language's lock libraries.",
     }
     "Check your code" {
+        "check-app.md": "Find the race in your own checkout, with its SQL statements.",
         "check.md": "Inject faults into your own Redis lock code, in any language.",
         "load-tests.md": "k6 scripts for Locklab and for your own endpoint."
             = include_str!("../../../load-tests/README.md"),

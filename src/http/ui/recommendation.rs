@@ -143,6 +143,7 @@ fn card(app: &App, decision: &Decision) -> Markup {
                         ". A plain read and a write still race inside one."
                     }
                 }
+                @if let Some(check) = advice.app_check { dt { "Your app" } dd { (prose(check)) " " a href="/docs/check-app.md" { "Check your application" } "." } }
             }
             div.next {
                 a.button.main href={ "/docs/" (advice.guide_page) } { "Read the guide" }

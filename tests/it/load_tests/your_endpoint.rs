@@ -38,6 +38,7 @@ async fn race(shop: &Shop, variables: &[&str], verdict: &str) -> Run {
     let code = if verdict.starts_with("PASS") { 0 } else { THRESHOLD_CROSSED };
     let run = run(shop, variables).await.assert_verdict(verdict).assert_exit_code(code);
     assert_eq!(shop.purchases().len(), CLIENTS, "{}", run.text);
+    assert_eq!(run.text.contains("`locklab check-app`"), !verdict.starts_with("FAIL"));
     run
 }
 

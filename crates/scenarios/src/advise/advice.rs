@@ -19,6 +19,8 @@ pub const ONCE: &str = "No lock prevents a duplicate call, because a process can
     call and the sale. Save the pending call atomically with the sale. Make the call afterwards, \
     with an idempotency key.";
 
+const APP_CHECK: &str = "`locklab check-app` finds races in your own application code.";
+
 /// How every job names a run. `docs/run-once.md` has the same sentences.
 const RUN_ID: &str = "Use the job's name and scheduled time. In a Kubernetes CronJob, the Job's \
     name has both. Neither `concurrencyPolicy: Forbid` nor Laravel's `onOneServer()` guarantees \
@@ -60,6 +62,8 @@ pub struct Advice {
     /// The strategy that sells as the code does. Only its test results and throughput describe the
     /// code: a reservation, an outbox or a job does other work than any strategy.
     pub measured_as: Option<StrategyId>,
+    /// How to test the user's own version of the code, if `locklab check-app` can.
+    pub app_check: Option<&'static str>,
     /// Whether the code replaces a read and a write that a SQL transaction alone does not protect.
     pub is_check_then_write: bool,
 }
@@ -161,10 +165,12 @@ impl Advice {
             pattern,
             Pattern::AtomicUpdate | Pattern::ReadModifyWrite | Pattern::DurableStore
         );
+        // `check-app` judges by the rows in a SQL database.
         let writes_rows = advice.language == "sql";
         Self {
             measured_as: advice.strategy.filter(|_| is_plain_sale),
             run_id: (case.is_job() && case.holders.is_none()).then_some(RUN_ID),
+            app_check: writes_rows.then_some(APP_CHECK),
             is_check_then_write: writes_rows && !case.is_job(),
             ..advice
         }
@@ -272,6 +278,7 @@ fn advice(
         risk_page,
         guide_page,
         measured_as: None,
+        app_check: None,
         is_check_then_write: false,
     }
 }

@@ -33,6 +33,7 @@ pub fn render(decision: &Decision, tested: Option<&str>, width: usize) -> String
     lines.extend(advice.note.map(|note| labelled("Note:", note)));
     lines.push(labelled("Main risk:", &format!("{} See docs/{}", advice.risk, advice.risk_page)));
     lines.extend(tested.map(|tested| labelled("Test:", tested)));
+    lines.extend(advice.app_check.map(|check| labelled("Your app:", check)));
     let answers: Vec<&str> = decision.steps.iter().map(|(_, answer)| answer.label).collect();
     lines.push(labelled("Your case:", &answers.join(" > ")));
     let more = format!("docs/{}, or add --details or --html FILE", advice.guide_page);

@@ -36,6 +36,7 @@ pub async fn page(app: &App) -> Page {
             div.ways {
                 (start.button(Lesson::NoLock, "main", "See how locks fail"))
                 a.button href="/which" { "Choose a lock" }
+                a.button href="/docs/check-app.md" { "Check your application" }
                 a.button href="/docs/check.md" { "Check your own lock" }
             }
         }

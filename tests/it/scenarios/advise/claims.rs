@@ -31,6 +31,20 @@ async fn only_measured_code_has_a_test_result_and_a_throughput() {
 }
 
 #[tokio::test]
+async fn advice_that_writes_rows_points_to_check_app() {
+    let server = Server::start(&[]);
+    for decision in cases::all() {
+        let code = &decision.advice.code;
+        let writes_rows = code.contains("UPDATE ") || code.contains("INSERT ");
+        let page = without_tags(&server.get(&cases::path(&decision)).await.text);
+        let printed = text(&cases::advise(&decision.command()).await.stdout);
+        for shown in [page, printed] {
+            assert_eq!(shown.contains("locklab check-app"), writes_rows, "{shown}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn advice_on_stock_and_bookings_in_sql_links_to_the_transactions_guide() {
     let server = Server::start(&[]);
     for decision in cases::all() {
