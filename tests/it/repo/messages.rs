@@ -23,6 +23,12 @@ const FOREIGN: &[(&str, &str)] = &[
     // Scripts that run other programs.
     ("crates/embedded/", "--"),
     ("crates/scenarios/src/harness/faults/netns.rs", "--net"),
+    // What `check-app` passes to an application, and flags of Bundler, curl and MariaDB.
+    ("crates/check/src/app/environment.rs", "MYSQL_"),
+    ("crates/check/src/app/environment.rs", "POSTGRES_"),
+    ("crates/check/src/app/example.rs", "--local"),
+    ("crates/check/src/app/failure_probe.rs", "--fail"),
+    ("crates/check/src/app/commands.rs", "--skip-ssl"),
     // CSS, a unit, and parts of paths.
     ("crates/report/src/html/style.rs", "--strategy:"),
     ("src/http/ui/assets.rs", "/images.rs"),
@@ -208,6 +214,8 @@ fn messages_name_only_what_exists() {
     for (place, message) in &messages {
         // A scenario's messages may advise only its own flags.
         let module = place.strip_prefix("crates/scenarios/src/").or(place.strip_prefix("crates/"));
+        let module =
+            if place.starts_with("crates/check/src/app") { Some("check_app") } else { module };
         let module = module.map(|it| name(it, "_").replace('_', "-"));
         let command = module.filter(|it| interface.line.find_subcommand(it).is_some());
         // `run-all` has the command lines of other scenarios.

@@ -18,11 +18,16 @@ fn sources() -> Vec<(String, String)> {
     files("src", "rs").into_iter().chain(packages).collect()
 }
 
-/// Beside clap, which reads a variable for each flag, and what passes some on to private servers.
+/// Beside clap, which reads a variable for each flag, and what passes some on to private servers or
+/// to the application under test.
 #[test]
 fn only_allowed_files_read_the_environment() {
     for (name, text) in sources() {
-        let readers = ["crates/cli/src/environment.rs", "crates/embedded/src/clean_env.rs"];
+        let readers = [
+            "crates/cli/src/environment.rs",
+            "crates/embedded/src/clean_env.rs",
+            "crates/check/src/app/environment.rs",
+        ];
         let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
         let reads = code.into_iter().any(|line| line.contains("env::var"));
         assert_eq!(reads, readers.contains(&&*name), "{name} reads the environment");
