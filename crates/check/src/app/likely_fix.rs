@@ -30,7 +30,12 @@ pub(crate) fn of(verdict: Verdict, run: &Run, opener: Option<&Step>) -> &'static
 }
 
 fn of_race(run: &Run, opener: &Step) -> &'static str {
-    let any = |matches: &dyn Fn(&Step) -> bool| run.steps.iter().any(matches);
+    // A lock on another table does not explain this race.
+    let is_related = |step: &&Step| {
+        let tables = [&step.statement.tables, &opener.statement.tables];
+        tables.iter().any(|it| it.is_empty()) || !tables[0].is_disjoint(tables[1])
+    };
+    let any = |matches: &dyn Fn(&Step) -> bool| run.steps.iter().filter(is_related).any(matches);
     let paused = run.plan.pauses.first().and_then(|pause| run.step_at(*pause));
     let updates_row = |step: &Step| {
         step.statement.normalized.starts_with("update ")
