@@ -50,7 +50,7 @@ mod tests {
         atomic::{AtomicUsize, Ordering},
     };
 
-    use futures_util::future::join_all;
+    use futures_util::{FutureExt, future::join_all};
 
     use super::*;
 
@@ -62,12 +62,14 @@ mod tests {
             let rendered = Arc::clone(&rendered);
             shared.text(move || rendered.fetch_add(1, Ordering::Relaxed).to_string())
         };
-        let texts = join_all((0..50).map(|_| request())).await;
-        // The first text may have been begun before the other requests came. These share the
-        // second.
-        assert!(rendered.load(Ordering::Relaxed) <= 2, "{rendered:?} texts for 50");
-        assert_eq!(texts.len(), 50);
-        let before = rendered.load(Ordering::Relaxed);
-        assert_eq!(request().await.unwrap(), before.to_string(), "who asks later gets a new one");
+        // All requests arrive while an earlier rendering holds the mutex.
+        let earlier = shared.0.lock().await;
+        let mut requests: Vec<_> = (0..50).map(|_| Box::pin(request())).collect();
+        assert!(requests.iter_mut().all(|request| request.now_or_never().is_none()));
+        drop(earlier);
+        for text in join_all(requests).await {
+            assert_eq!(text.unwrap(), "0");
+        }
+        assert_eq!(request().await.unwrap(), "1", "a later request gets a new text");
     }
 }
