@@ -12,7 +12,7 @@ CREATE TABLE products (
 );
 CREATE TABLE orders (
   id $id, product_id int, buyer int,
-  created_at timestamp(6) NULL DEFAULT now(), updated_at timestamp(6) NULL
+  created_at timestamp(6) NULL DEFAULT CURRENT_TIMESTAMP(6), updated_at timestamp(6) NULL
 );
 CREATE TABLE bookings (id $id, room int, first_day int, last_day int, buyer int);
 CREATE TABLE redemptions (id $id, code varchar(20), buyer int);
