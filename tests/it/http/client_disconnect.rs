@@ -70,7 +70,7 @@ async fn disconnect_at_any_step_leaks_no_lock() {
 }
 
 /// Between two tries: that another client was faster at the first is no answer to a client that
-/// asks again with the same key.
+/// retries with the same key.
 #[tokio::test]
 async fn disconnect_between_retries_stores_no_result() {
     let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", HOLD_TIMEOUT]).await;

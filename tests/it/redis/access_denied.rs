@@ -258,7 +258,7 @@ async fn denied_exec_is_a_definite_failure() {
 }
 
 /// Who may not be told that he is served looks himself; and where no client can be served, that is
-/// no busy lock, and no answer that a client that asks again would get.
+/// no busy lock, and no answer that a client that retries would get.
 #[tokio::test]
 #[ignore = "slow"]
 async fn queue_polls_without_pubsub_permission() {

@@ -219,7 +219,7 @@ impl Connect for FailingConnector {
     }
 }
 
-/// While Redis is away, no client has to wait for a connection to find that out but the first few,
+/// While Redis is down, no client has to wait for a connection to find that out but the first few,
 /// also if all want one to themselves.
 #[tokio::test(start_paused = true)]
 async fn dedicated_connections_fail_fast_during_an_outage() {

@@ -55,7 +55,7 @@ async fn expire_claims(redis: &Redis) {
     }
 }
 
-/// A client that hangs up while waiting, and asks again with the same key, may buy: that another
+/// A client that hangs up while waiting, and retries with the same key, may buy: that another
 /// client was faster before is no answer any more.
 #[tokio::test]
 async fn retry_after_a_disconnect_may_buy() {
@@ -105,7 +105,7 @@ async fn same_key_replays_the_same_result() {
     assert_eq!(server.metric(series).await, 3.0 * STRATEGIES.len() as f64);
 }
 
-/// The reply to the sale is lost: the buyer asks again and learns that it was sold, once.
+/// The reply to the sale is lost: the buyer retries and learns that it was sold, once.
 #[tokio::test]
 async fn retry_after_a_lost_reply_gets_the_stored_result() {
     let server = Server::full(&[]).await;
@@ -315,7 +315,7 @@ async fn cart_has_one_stored_result() {
     }
 }
 
-/// While a client keeps the answer locked, a client that asks again is told nothing else: a
+/// While a client keeps the answer locked, a client that retries is told nothing else: a
 /// purchase that was sold is never said to have come to nothing.
 #[tokio::test]
 #[ignore = "slow"]
