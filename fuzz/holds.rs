@@ -2,11 +2,13 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
+use locklab_hold_times::{HoldTimes, Options};
 
 fuzz_target!(|file: &[u8]| {
     for decimal_mark in [None, Some('.'), Some(',')] {
-        if let Ok(holds) = locklab::scenario::read_holds(file, decimal_mark) {
-            assert!(!holds.is_empty() && holds.iter().all(|ms| *ms > 0.0 && *ms <= 86_400_000.0));
+        let options = Options { decimal_mark, ..Options::default() };
+        if let Ok(HoldTimes { millis, .. }) = locklab_hold_times::parse(file, options) {
+            assert!(!millis.is_empty() && millis.iter().all(|ms| *ms > 0.0 && *ms <= 86_400_000.0));
         }
     }
 });

@@ -11,8 +11,6 @@ use crate::{
 };
 use locklab_cli::Config;
 use locklab_report::Report;
-#[cfg(fuzzing)]
-pub use locklab_scenarios::read_holds;
 pub use locklab_scenarios::{ScenarioError, run};
 
 /// Runs requested races one at a time, until `stop` is cancelled. Rejects all of them if the

@@ -4,8 +4,6 @@
 mod checks;
 mod confidence_intervals;
 mod hold_times;
-pub(super) mod input;
-mod radix_sort;
 mod workloads;
 
 use std::io;
@@ -16,11 +14,11 @@ use tokio::{task, time::Duration};
 use self::{
     checks::{Samples, WORK_CAP, ttl},
     hold_times::Work,
-    input::{HoldTimes, Options},
     workloads::millis,
 };
 use crate::{Harness, Progress, ScenarioError};
 use locklab_cli::{ChooseTtlArgs, Config};
+use locklab_hold_times::{HoldTimes, Options};
 use locklab_report::{Part, Report, counted, summary::short};
 use locklab_shop::measure::sample;
 

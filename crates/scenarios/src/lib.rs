@@ -21,16 +21,6 @@ mod pause;
 mod retry_comparison;
 mod run_all;
 
-/// Reads hold times from the contents of a file, as `choose-ttl --holds` does.
-///
-/// # Errors
-/// The file is invalid or ambiguous.
-#[cfg(fuzzing)]
-pub fn read_holds(file: &[u8], decimal_mark: Option<char>) -> Result<Vec<f64>, String> {
-    let options = choose_ttl::input::Options { decimal_mark, ..Default::default() };
-    choose_ttl::input::parse(file, options).map(|holds| holds.millis)
-}
-
 pub use self::{
     advise::{ONCE, choose, decision},
     error::ScenarioError,

@@ -10,8 +10,8 @@ use rand::{rngs::SmallRng, seq::IndexedRandom};
 use rand_distr::{Distribution, LogNormal};
 use tokio::time::Duration;
 
-use super::input::{self, BYTES_MAX, HoldTimes, Options};
 use crate::ScenarioError;
+use locklab_hold_times::{BYTES_MAX, HoldTimes, Options};
 
 /// The 99th percentile of the standard normal distribution.
 const Z_99: f64 = 2.326_347_874;
@@ -33,7 +33,7 @@ pub fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioErro
     read.map_err(|error| {
         usage_error(format!("{error}. Specify a readable file, or pass `-` to read standard input"))
     })?;
-    input::parse(&bytes, options).map_err(usage_error)
+    locklab_hold_times::parse(&bytes, options).map_err(usage_error)
 }
 
 /// Work whose duration has a log-normal distribution.

@@ -26,7 +26,7 @@ pub(super) struct Row<'a> {
 impl<'a> Row<'a> {
     /// Missing cells are empty.
     pub fn cell(&self, index: usize) -> &'a str {
-        if index < self.cells.len() { self.cells[index] } else { "" }
+        self.cells.get(index).copied().unwrap_or_default()
     }
 
     pub fn filled(&self) -> impl Iterator<Item = &str> {
@@ -46,8 +46,7 @@ impl<'a> Row<'a> {
     }
 }
 
-/// Visits the rows of RFC 4180 text until `visit` returns false. This is a plain loop over bytes,
-/// because it must be fast in a build without optimization.
+/// Visits the rows of RFC 4180 text until `visit` returns false.
 pub(super) fn for_each<'a>(
     text: &'a str,
     delimiter: u8,

@@ -13,8 +13,11 @@ use super::{
 
 const FIX_WIDTH: &str = "Use the same delimiter between all columns. Put quotes around cells that \
                          contain the delimiter, and not around whole rows";
-/// The length of the longest word that labels a summary row.
-const LABEL_BYTES_MAX: usize = b"gesamtergebnis".len();
+const TOTALS: &[&str] = &["total", "totals", "subtotal", "summe", "gesamt", "gesamtergebnis"];
+const STATISTICS: &[&str] = &[
+    "sum", "average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "count",
+    "stddev", "p90", "p95", "p99",
+];
 
 pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let delimiter = rows::delimiter(text, options)?;
@@ -79,25 +82,14 @@ enum Label {
 }
 
 impl Label {
-    /// Runs for every row, so it uses plain loops: they are fast without optimization too.
-    fn of(word: &[u8]) -> Self {
-        let mut lowercase = [0; LABEL_BYTES_MAX];
-        let length = word.len();
-        if length > LABEL_BYTES_MAX {
-            return Self::Sample;
-        }
-        let mut at = 0;
-        while at < length {
-            lowercase[at] = if let upper @ b'A'..=b'Z' = word[at] { upper + 32 } else { word[at] };
-            at += 1;
-        }
-        match &lowercase[..length] {
-            b"total" | b"totals" | b"subtotal" | b"summe" | b"gesamt" | b"gesamtergebnis" => {
-                Self::Total
-            }
-            b"sum" | b"average" | b"avg" | b"mean" | b"median" | b"min" | b"minimum" | b"max"
-            | b"maximum" | b"count" | b"stddev" | b"p90" | b"p95" | b"p99" => Self::Statistic,
-            _ => Self::Sample,
+    fn of(word: &str) -> Self {
+        let is_among = |words: &[&str]| words.iter().any(|it| word.eq_ignore_ascii_case(it));
+        if is_among(TOTALS) {
+            Self::Total
+        } else if is_among(STATISTICS) {
+            Self::Statistic
+        } else {
+            Self::Sample
         }
     }
 }
@@ -219,25 +211,11 @@ impl<'a> Layout<'a> {
 
     /// Classifies a row by the first and the last word of its first text.
     fn label(&self, row: &Row<'_>) -> Label {
-        let mut cells = &row.cells[..];
-        while let [cell, rest @ ..] = cells
-            && !matches!(cell.as_bytes(), [b'A'..=b'Z' | b'a'..=b'z', ..])
-        {
-            cells = rest;
-        }
-        let [text, ..] = cells else { return Label::Sample };
-        let ([text @ .., b':'] | text) = text.as_bytes();
-        let mut rest = text;
-        while let [byte, tail @ ..] = rest
-            && !matches!(byte, b' ' | b':')
-        {
-            rest = tail;
-        }
-        let first = Label::of(&text[..text.len() - rest.len()]);
-        if rest.is_empty() {
-            return first;
-        }
-        let last = rest.rsplit(|byte| matches!(byte, b' ' | b':')).next().unwrap_or_default();
+        let is_text = |cell: &&&str| cell.as_bytes().first().is_some_and(u8::is_ascii_alphabetic);
+        let Some(text) = row.cells.iter().find(is_text) else { return Label::Sample };
+        let mut words = text.strip_suffix(':').unwrap_or(text).split([' ', ':']);
+        let first = words.next().map_or(Label::Sample, Label::of);
+        let Some(last) = words.next_back() else { return first };
         match if let Label::Sample = first { Label::of(last) } else { first } {
             // A complete row with a label such as `Get total` may be a sample.
             Label::Total if row.filled().count() >= self.width.max(3) => Label::Statistic,

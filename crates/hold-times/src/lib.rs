@@ -1,5 +1,7 @@
 //! Reads hold times from a list, a table or JSON lines. Ambiguous input is rejected with its line
 //! and a fix: a misread file would give a plausible, wrong TTL.
+//!
+//! This is a package of its own so that `make run` optimizes it, unlike the command that uses it.
 
 mod column;
 mod encoding;
@@ -14,6 +16,7 @@ mod unit;
 
 use std::collections::BTreeMap;
 
+/// The size of the largest file that is read.
 pub const BYTES_MAX: usize = 32 << 20;
 const LINES_MAX: usize = 2_000_000;
 const SHRINK: &str = "Keep only the heading and a random sample of the rows. To shrink k6 output, \
@@ -60,6 +63,7 @@ impl Skipped {
     }
 
     /// For example, `3 (no value: 2, summary: 1)`.
+    #[must_use]
     pub fn describe(&self) -> String {
         let reasons: Vec<_> =
             self.0.iter().map(|(reason, count)| format!("{reason}: {count}")).collect();

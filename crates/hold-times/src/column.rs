@@ -11,7 +11,6 @@ use super::{
     rows::NO_DELIMITER,
     unit::Unit,
 };
-use crate::choose_ttl::radix_sort;
 
 /// The metric that k6 records for every request.
 const K6_DEFAULT: &str = "http_req_duration";
@@ -107,7 +106,8 @@ impl Column {
             let skipped = self.skipped.describe();
             return Err(format!("the file contains no hold times. Rows skipped: {skipped}"));
         };
-        let sorted = radix_sort::sorted(&millis);
+        let mut sorted = millis.clone();
+        sorted.sort_unstable_by(f64::total_cmp);
         let median = sorted[others.len() / 2].midpoint(sorted[sorted.len() / 2]);
         if source == ASSUMED && !(1.0..=Unit::H.to_millis(1.0)).contains(&median) {
             let size = if median < 1.0 { "below 1 ms" } else { "above an hour" };
