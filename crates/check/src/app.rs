@@ -34,7 +34,7 @@ mod statement;
 mod testbed;
 mod transcript;
 
-use futures_util::future::LocalBoxFuture;
+use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use tokio_util::sync::CancellationToken;
 
 #[doc(hidden)]
@@ -45,7 +45,7 @@ pub use self::{
 };
 use self::{baseline::Baseline, run::Runner, search::Search, testbed::Testbed};
 use crate::{
-    process_group::Reaper,
+    process_group::reap_after,
     trial::{Inconclusive, Measured},
 };
 use locklab_report::Report;
@@ -63,12 +63,7 @@ pub fn run<'a>(
     stop: &'a CancellationToken,
     progress: &'a dyn Fn(String),
 ) -> LocalBoxFuture<'a, Result<Report, String>> {
-    Box::pin(async move {
-        let reaper = Reaper::start();
-        let report = check(args, stop, progress).await;
-        reaper.finish().await;
-        report.map_err(|Inconclusive(reason)| reason)
-    })
+    Box::pin(reap_after(check(args, stop, progress)).map_err(|Inconclusive(reason)| reason))
 }
 
 async fn check(

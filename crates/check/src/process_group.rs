@@ -179,34 +179,27 @@ async fn keep_tail(mut pipe: pipe::Receiver, output: Arc<Mutex<VecDeque<u8>>>) {
     }
 }
 
-/// On Linux, adopts the daemons that workers leave behind, so that they can be killed.
-pub(crate) struct Reaper {
-    /// Children that are none of ours, such as the `tee` of a shell's process substitution.
-    inherited: Vec<Pid>,
-}
-
-impl Reaper {
-    pub(crate) fn start() -> Self {
-        #[cfg(target_os = "linux")]
-        nix::sys::prctl::set_child_subreaper(true).ok();
-        Self { inherited: proc::children(Pid::this()) }
-    }
-
-    /// Stops the private servers, and kills every remaining child. Each round adopts the children
-    /// of the processes that the last one killed.
-    pub(crate) async fn finish(self) {
-        locklab_embedded::end_all().await;
-        for _ in 0..200 {
-            let mut orphans = proc::children(Pid::this());
-            orphans.retain(|child| !self.inherited.contains(child));
-            if orphans.is_empty() {
-                return;
-            }
-            for orphan in orphans {
-                kill(orphan, Signal::SIGKILL).ok();
-                waitpid(orphan, Some(WaitPidFlag::WNOHANG)).ok();
-            }
-            time::sleep(Duration::from_millis(10)).await;
+/// Runs `work`, then stops the private servers and kills every child process that is left. On Linux,
+/// that includes the daemons that the user's programs started.
+pub(crate) async fn reap_after<T>(work: impl Future<Output = T>) -> T {
+    #[cfg(target_os = "linux")]
+    nix::sys::prctl::set_child_subreaper(true).ok();
+    // Not ours to kill, such as the `tee` of a shell's process substitution.
+    let inherited = proc::children(Pid::this());
+    let output = work.await;
+    locklab_embedded::end_all().await;
+    // Each round adopts the children of the processes that the last one killed.
+    for _ in 0..200 {
+        let mut orphans = proc::children(Pid::this());
+        orphans.retain(|child| !inherited.contains(child));
+        if orphans.is_empty() {
+            break;
         }
+        for orphan in orphans {
+            kill(orphan, Signal::SIGKILL).ok();
+            waitpid(orphan, Some(WaitPidFlag::WNOHANG)).ok();
+        }
+        time::sleep(Duration::from_millis(10)).await;
     }
+    output
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use futures_util::{
-    StreamExt,
+    StreamExt, TryFutureExt,
     future::{LocalBoxFuture, join, join_all},
     stream::FuturesUnordered,
 };
@@ -14,7 +14,7 @@ use crate::{
     args::CheckArgs,
     evidence::Outcome,
     limit_trials,
-    process_group::Reaper,
+    process_group::reap_after,
     profiling_run,
     progress_probe::FreeStates,
     report_card::ReportCard,
@@ -42,12 +42,7 @@ pub fn run<'a>(
     stop: &'a CancellationToken,
     progress: &'a dyn Fn(String),
 ) -> LocalBoxFuture<'a, Result<Report, String>> {
-    Box::pin(async move {
-        let reaper = Reaper::start();
-        let report = check(args, stop, progress).await;
-        reaper.finish().await;
-        report.map_err(|Inconclusive(reason)| reason)
-    })
+    Box::pin(reap_after(check(args, stop, progress)).map_err(|Inconclusive(reason)| reason))
 }
 
 async fn check(

@@ -2,15 +2,13 @@
 //!
 //! It is not a variant of `Scenario`, because that public enum is exhaustive.
 
-use std::io::{self, Write};
-
-use clap::{ArgMatches, Args, Command, FromArgMatches};
+use clap::{ArgMatches, Command};
 use futures_util::future::LocalBoxFuture;
 
-use crate::{Progress, ScenarioError, print_report};
+use crate::{Progress, ScenarioError, check_command, print_report};
 use locklab_check::CheckArgs;
 pub use locklab_check::{EXAMPLES, SEMAPHORE_EXAMPLES};
-use locklab_cli::{Config, OutputArgs};
+use locklab_cli::Config;
 
 /// The name of the subcommand.
 pub const NAME: &str = "check";
@@ -18,11 +16,7 @@ pub const NAME: &str = "check";
 /// The definition of the subcommand.
 #[must_use]
 pub fn command() -> Command {
-    let output = OutputArgs::augment_args(Command::new(NAME));
-    CheckArgs::augment_args(Command::new(NAME))
-        .args(output.get_arguments().cloned())
-        .mut_arg("quiet", |flag| flag.help("Print only the results that affect the exit code"))
-        .display_order(1)
+    check_command::command::<CheckArgs>(NAME, "Print only the results that affect the exit code")
 }
 
 /// Runs the subcommand, shows its report, and returns the exit code.
@@ -34,25 +28,22 @@ pub fn run<'a>(
     matches: &'a ArgMatches,
 ) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
     Box::pin(async move {
-        let usage = |error: clap::Error| ScenarioError::Usage(error.to_string());
-        let args = CheckArgs::from_arg_matches(matches).map_err(usage)?;
-        let output = OutputArgs::from_arg_matches(matches).map_err(usage)?;
-        if let Some(source) = args.example_source() {
-            io::stdout().write_all(source.map_err(ScenarioError::Usage)?.as_bytes())?;
-            return Ok(0);
+        let (args, output) = check_command::parse::<CheckArgs>(matches)?;
+        if let Some(text) = args.example_source() {
+            return check_command::print_example(text);
         }
         let report = async {
             let progress = Progress::spinner("Starting Redis");
             let report =
                 locklab_check::run(&args, &config.stop, &|it| progress.set_message(it)).await;
+            drop(progress);
             report.or_else(|reason| {
                 let message = format!("cannot check the lock: {reason}");
-                if !output.json && output.html.is_none() {
-                    return Err(ScenarioError::NotMeasured(message));
-                }
-                drop(progress);
-                writeln!(io::stderr(), "locklab: {message}").ok();
-                Ok(locklab_check::unchecked_report(&args, &reason))
+                check_command::unchecked(
+                    &output,
+                    message,
+                    locklab_check::unchecked_report(&args, &reason),
+                )
             })
         };
         print_report(config, &output, report).await

@@ -4,12 +4,12 @@
 
 use std::io::{self, Write};
 
-use clap::{ArgMatches, Args, Command, FromArgMatches};
+use clap::{ArgMatches, Command};
 use futures_util::future::LocalBoxFuture;
 
-use crate::{Progress, ScenarioError, print_report};
+use crate::{Progress, ScenarioError, check_command, print_report};
 use locklab_check::app::{self, CheckAppArgs};
-use locklab_cli::{Config, OutputArgs};
+use locklab_cli::Config;
 
 /// The name of the subcommand.
 pub const NAME: &str = "check-app";
@@ -17,11 +17,7 @@ pub const NAME: &str = "check-app";
 /// The definition of the subcommand.
 #[must_use]
 pub fn command() -> Command {
-    let output = OutputArgs::augment_args(Command::new(NAME));
-    CheckAppArgs::augment_args(Command::new(NAME))
-        .args(output.get_arguments().cloned())
-        .mut_arg("quiet", |flag| flag.help("Print only the verdict"))
-        .display_order(1)
+    check_command::command::<CheckAppArgs>(NAME, "Print only the verdict")
 }
 
 /// Runs the subcommand, shows its report, and returns the exit code.
@@ -33,12 +29,9 @@ pub fn run<'a>(
     matches: &'a ArgMatches,
 ) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
     Box::pin(async move {
-        let usage = |error: clap::Error| ScenarioError::Usage(error.to_string());
-        let args = CheckAppArgs::from_arg_matches(matches).map_err(usage)?;
-        let output = OutputArgs::from_arg_matches(matches).map_err(usage)?;
-        if let Some(instructions) = app::write_example(&args) {
-            io::stdout().write_all(instructions.map_err(ScenarioError::Usage)?.as_bytes())?;
-            return Ok(0);
+        let (args, output) = check_command::parse::<CheckAppArgs>(matches)?;
+        if let Some(text) = app::write_example(&args) {
+            return check_command::print_example(text);
         }
         if let Some(warning) = app::dotenv_warning() {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
@@ -46,14 +39,10 @@ pub fn run<'a>(
         let report = async {
             let progress = Progress::spinner("Starting the database and Redis");
             let report = app::run(&args, &config.stop, &|it| progress.set_message(it)).await;
+            drop(progress);
             report.or_else(|reason| {
                 let message = format!("cannot check the application: {reason}");
-                if !output.json && output.html.is_none() {
-                    return Err(ScenarioError::NotMeasured(message));
-                }
-                drop(progress);
-                writeln!(io::stderr(), "locklab: {message}").ok();
-                Ok(app::unchecked_report(&args, &reason))
+                check_command::unchecked(&output, message, app::unchecked_report(&args, &reason))
             })
         };
         print_report(config, &output, report).await

@@ -6,6 +6,7 @@ mod anomaly;
 mod charge;
 pub mod check;
 pub mod check_app;
+mod check_command;
 mod choose_ttl;
 mod compare;
 mod crash;
