@@ -7,7 +7,10 @@ import json
 import subprocess
 import sys
 import time
+from pathlib import Path
 
+# On Debian, the psql in PATH is a Perl script that takes longer to start than psql itself.
+PSQL = str(max(Path("/usr/lib/postgresql").glob("*/bin/psql"), default="psql"))
 SIZES = (10, 10_000, 100_000)
 BUDGETS = (1, 150)
 SEED = """CREATE TABLE products (id int PRIMARY KEY, stock int, sold int);
@@ -31,9 +34,9 @@ STATEMENTS = (
 
 def check(locklab: str, rows: int, budget: int) -> tuple[float, int]:
     """Returns the seconds until the verdict, and the number of schedules."""
-    setup = f'psql -Xq -c "{SEED.format(rows=rows)}"'
+    setup = f'{PSQL} -Xq -c "{SEED.format(rows=rows)}"'
     flags = ["--json", f"--budget={budget}", "--setup", setup]
-    operation = ["psql", "-Xq", *(f"--command={statement}" for statement in STATEMENTS)]
+    operation = [PSQL, "-Xq", *(f"--command={statement}" for statement in STATEMENTS)]
     started = time.monotonic()
     output = subprocess.check_output([locklab, "check-app", *flags, "--", *operation])
     schedules = json.loads(output)["parts"][0]["checks"][0]["seen"]
