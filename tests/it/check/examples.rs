@@ -4,7 +4,9 @@ use std::{fs, path::Path, process::Command};
 
 use crate::support::{
     binary::{self, text},
-    check_command::{ROOT, assert_no_mistakes, assert_no_mistakes_with, example, example_with},
+    check_command::{
+        ROOT, SHORT_SEARCH, assert_no_mistakes, assert_no_mistakes_with, example, example_with,
+    },
 };
 
 fn source(language: &str) -> String {
@@ -38,8 +40,15 @@ macro_rules! scripts {
 scripts! {
     the_shell_example_passes: "sh",
     the_php_example_passes: "php",
-    the_python_example_passes: "python",
+    exhaustive_the_python_example_passes: "python",
     exhaustive_the_node_example_passes: "node",
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_python_example_passes_a_short_search() {
+    let folder = tempfile::tempdir().unwrap();
+    assert_no_mistakes_with(&[SHORT_SEARCH], &example("python", &folder)).await;
 }
 
 macro_rules! semaphores {

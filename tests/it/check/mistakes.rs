@@ -4,8 +4,8 @@
 use crate::support::{
     binary::list,
     check_command::{
-        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, report,
-        results, with_verdicts,
+        LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, SHORT_SEARCH, assert_no_mistakes,
+        assert_no_mistakes_with, by_trial, handwritten, report, results, with_verdicts,
     },
 };
 
@@ -22,13 +22,14 @@ async fn assert_fails(flags: &[&str], worker: &[String], trial: &str, fix: &str)
     assert!(failed["seen"].as_str().unwrap().contains(fix), "{fix}: {failed}");
 }
 
-/// The search of all trials finds the mistake.
+/// The search of all trials finds the mistake. Further ways to make one mistake run daily.
 macro_rules! planted {
     ($($lock:ident: $trial:literal, $fix:literal;)*) => {$(
         #[tokio::test]
         #[ignore = "slow"]
         async fn $lock() {
-            let worker = handwritten(stringify!($lock), LONG_TTL_MS);
+            let lock = stringify!($lock).trim_start_matches("exhaustive_");
+            let worker = handwritten(lock, LONG_TTL_MS);
             assert_fails(&["--only", MISTAKES, SHORT_PATIENCE], &worker, $trial, $fix).await;
         }
     )*};
@@ -37,22 +38,22 @@ macro_rules! planted {
 planted! {
     releases_wrong_key: "release", "Release the key that you acquired";
     result_ignored: "held", "only if the acquire succeeded";
-    no_key: "held", "only if the acquire succeeded";
+    exhaustive_no_key: "held", "only if the acquire succeeded";
     reads_before_acquire: "held", "before the read";
     loser_releases: "held", "only if you acquired it";
     loser_overwrites: "held", "a failed attempt changes nothing";
-    ranks_by_own_clock: "race", "Acquire in one command";
+    exhaustive_ranks_by_own_clock: "race", "Acquire in one command";
     exists_then_set: "race", "Acquire in one command";
     fails_open: "down", "as a failed acquire";
     fails_open_on_error_reply: "down", "Treat an error reply";
     setnx_then_expire: "crash", "Set the TTL in the command";
     loser_extends: "crash", "and nowhere else";
-    hash_never_expires: "crash", "Set the TTL in the command";
+    exhaustive_hash_never_expires: "crash", "Set the TTL in the command";
     del_without_owner: "late-release", "compare and delete";
     get_then_del: "late-release", "compare and delete";
     shared_owner: "late-release", "random token";
     waiter_never_locks: "handover", "After waiting, acquire";
-    waiter_skips_nx: "handover", "After waiting, acquire";
+    exhaustive_waiter_skips_nx: "handover", "After waiting, acquire";
     deletes_keys_without_ttl: "handover", "only if you acquired it";
     releases_before_write: "early-release", "only after the write";
 }
@@ -100,13 +101,13 @@ macro_rules! correct {
 }
 
 correct! {
-    waiting_for_a_message_passes: "waits_for_message 3",
+    exhaustive_waiting_for_a_message_passes: "waits_for_message 3",
     refusing_by_error_passes: "refuses_by_error",
     exhaustive_a_presence_key_passes: "presence_key",
     probing_for_cluster_and_sentinel_passes: "probes_deployment",
     exhaustive_a_longer_second_acquire_passes: "longer_second_acquire",
     exhaustive_repairing_a_missing_ttl_passes: "waiters_repair_ttl",
-    renewing_by_token_passes: "renews",
+    exhaustive_renewing_by_token_passes: "renews",
     exhaustive_reconnecting_forever_passes: "reconnects_forever",
     exhaustive_waiting_for_a_resp2_message_passes: "waits_for_message 2",
     exhaustive_pinging_while_waiting_passes: "pings_while_subscribed",
@@ -114,6 +115,19 @@ correct! {
     exhaustive_spinning_passes: "spins",
     exhaustive_a_transactional_release_passes: "watch_multi",
     exhaustive_repairing_a_ttl_when_giving_up_passes: "repairs_ttl_when_giving_up",
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn waiting_for_a_message_passes_a_short_search() {
+    assert_no_mistakes_with(&[SHORT_SEARCH], &handwritten("waits_for_message 3", LONG_TTL_MS))
+        .await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn renewing_by_token_passes_a_short_search() {
+    assert_no_mistakes_with(&[SHORT_SEARCH], &handwritten("renews", LONG_TTL_MS)).await;
 }
 
 #[tokio::test]

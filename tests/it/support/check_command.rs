@@ -26,6 +26,9 @@ pub const LONG_TTL_MS: u32 = 30_000;
 /// Several schedules wait this long for a worker that never gives up.
 pub const SHORT_PATIENCE: &str = "--patience=2s";
 
+/// For a worker whose whole search, which runs daily, takes long.
+pub const SHORT_SEARCH: &str = "--budget=25";
+
 /// The command line of a lock in `handwritten.py`, with the lease that it takes.
 pub fn handwritten(name: &str, ttl_ms: u32) -> Vec<String> {
     let ttl = format!("TTL_MS={ttl_ms}");
