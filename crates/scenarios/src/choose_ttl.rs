@@ -173,10 +173,12 @@ async fn measured(
     let title = format!("Hold time of `{name}` over {count} (seed {})", args.seed);
     let mut part = Part::new(title);
     checks::undisturbed(&mut part, &purchases, planned);
-    let works: Vec<f64> = works.into_iter().take(planned).map(millis).collect();
+    let mut works: Vec<f64> = works.into_iter().take(planned).map(millis).collect();
     part.measure("simulated work", "ms", works.clone());
-    let holds: Vec<f64> = purchases.iter().map(|purchase| purchase.held_ms).collect();
+    let mut holds: Vec<f64> = purchases.iter().map(|purchase| purchase.held_ms).collect();
     part.measure("hold time", "ms", holds.clone());
+    holds.sort_by(f64::total_cmp);
+    works.sort_by(f64::total_cmp);
     Ok((Samples::new(args, holds, works), part))
 }
 

@@ -45,10 +45,8 @@ pub struct Samples {
 }
 
 impl Samples {
-    /// Sorts hold times and work. Both are in ms, and in any order.
-    pub fn new(args: &ChooseTtlArgs, mut holds: Vec<f64>, mut works: Vec<f64>) -> Self {
-        holds.sort_by(f64::total_cmp);
-        works.sort_by(f64::total_cmp);
+    /// Hold times and work are in ms, the shortest first.
+    pub fn new(args: &ChooseTtlArgs, holds: Vec<f64>, works: Vec<f64>) -> Self {
         Self { lock: args.lock, holds, works, are_given: args.holds.is_some(), risk: args.risk }
     }
 
