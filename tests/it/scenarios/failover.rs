@@ -10,7 +10,7 @@ use crate::support::{
 
 /// Runs one part, and returns it. It must have this many checks, all as expected.
 async fn run_part(name: &str, flags: &[&str], checks: usize) -> Value {
-    let _cpu = reserve(Share::Core).await;
+    let _cpu = reserve(Share::HalfCore).await;
     let failover = command(&[&["failover", "--json", "--part", name], flags].concat());
     let part = expect_report(failover).await["parts"][0].take();
     assert_eq!(list(&part, "checks").len(), checks, "{part:#}");

@@ -44,7 +44,7 @@ fn events<'a>(part: &'a Value, kind: &'a str) -> impl Iterator<Item = (&'a str, 
 #[tokio::test]
 #[ignore = "slow"]
 async fn leaders_are_elected_under_faults() {
-    let _cpu = reserve(Share::Core).await;
+    let _cpu = reserve(Share::HalfCore).await;
     let flags = ["--ttl", "1s", "--work", "400ms", "--zookeeper-session-timeout", "2s"];
     let (code, report) = leader(&flags, &["etcd", "zookeeper"]).await;
     assert_eq!(code, 0, "{report:#}");

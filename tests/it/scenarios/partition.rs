@@ -19,7 +19,7 @@ fn partition(flags: &[&str]) -> Command {
 
 /// What was found out about a part that is as expected.
 async fn expected_report(flags: &[&str]) -> Value {
-    let _cpu = reserve(Share::Core).await;
+    let _cpu = reserve(Share::HalfCore).await;
     expect_report(partition(flags)).await["parts"][0].clone()
 }
 

@@ -11,7 +11,7 @@ static BUDGET: LazyLock<Semaphore> = LazyLock::new(|| Semaphore::new(2 * cores()
 /// The part of the budget that a test needs.
 #[derive(Clone, Copy)]
 pub enum Share {
-    /// For `locklab check`, which waits for its workers half of the time.
+    /// For `locklab check` and the fault scenarios, which wait half of the time.
     HalfCore,
     /// For k6, a browser, or a scenario with several processes.
     Core,
