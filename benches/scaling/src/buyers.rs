@@ -1,6 +1,6 @@
 //! The load generator: clients that send purchases in a loop, each on its own connection.
 
-use std::{cell::RefCell, net::SocketAddr, slice};
+use std::{cell::RefCell, net::SocketAddr, ops::Range, slice};
 
 use futures_util::future::try_join_all;
 use hyper::{Request, Response, Uri, body::Bytes, header};
@@ -22,6 +22,8 @@ struct Buyer {
     sent: usize,
     /// The latencies of its last run, in seconds.
     latencies: Vec<f64>,
+    /// When each sale of its last run was confirmed.
+    sales: Vec<Instant>,
 }
 
 /// The totals of one load run.
@@ -82,6 +84,11 @@ impl ClientGroup {
         self.0.iter().flat_map(|buyer| buyer.latencies.iter().copied())
     }
 
+    /// How many sales of the last closed-loop run were confirmed in this period.
+    pub fn sales_in(&self, period: &Range<Instant>) -> usize {
+        self.0.iter().flat_map(|buyer| &buyer.sales).filter(|at| period.contains(at)).count()
+    }
+
     /// Sends a burst from all clients every `interval`, until dropped. Records each latency in
     /// seconds; an error counts as infinite.
     pub async fn run_paced(
@@ -100,7 +107,7 @@ impl Buyer {
         let request = Request::builder().header(header::HOST, at.to_string()).body(Bytes::new())?;
         let paths = paths.iter().map(|path| path.parse()).collect::<Result<_, _>>()?;
         let connection = Connection::open(at).await?;
-        Ok(Self { connection, request, paths, sent: 0, latencies: Vec::new() })
+        Ok(Self { connection, request, paths, sent: 0, latencies: Vec::new(), sales: Vec::new() })
     }
 
     async fn send(&mut self) -> Result<Response<Bytes>, Cause> {
@@ -130,6 +137,7 @@ impl Buyer {
     async fn run_for(&mut self, until: Instant) -> Result<RunStats, Cause> {
         let mut stats = RunStats::default();
         self.latencies.clear();
+        self.sales.clear();
         loop {
             let sent = Instant::now();
             let response = self.send().await?;
@@ -138,6 +146,7 @@ impl Buyer {
             stats.responses += 1.0;
             if str::from_utf8(response.body()).is_ok_and(|body| body.contains(SOLD)) {
                 stats.sold += 1.0;
+                self.sales.push(received);
             }
             if received >= until {
                 return Ok(stats);

@@ -1,4 +1,4 @@
-//! Formats results: two significant digits, the range of the rounds, and ranks that show ties.
+//! Formats results: two significant digits, and the range of the rounds.
 
 use locklab_shop::measure::sample::{median, quantile};
 
@@ -23,24 +23,10 @@ fn rounded(number: f64) -> f64 {
     format!("{number:.1e}").parse().unwrap_or(number)
 }
 
-/// The least and the greatest sample, rounded as they are printed.
-fn range(samples: &[f64]) -> [f64; 2] {
-    [0.0, 1.0].map(|part| rounded(quantile(samples, part)))
-}
-
 /// Formats the median with its range, such as `590 (570–620)`.
 pub fn spread(samples: &[f64]) -> String {
-    let [min, max] = range(samples).map(figure);
+    let [min, max] = [0.0, 1.0].map(|part| figure(quantile(samples, part)));
     format!("{} ({min}–{max})", figure(median(samples)))
-}
-
-/// The places that `own` may take among `all`, which include it. The greatest is first, and
-/// samples whose printed ranges overlap are tied.
-pub fn rank(own: &[f64], all: &[&[f64]]) -> String {
-    let [min, max] = range(own);
-    let best = 1 + all.iter().filter(|other| range(other)[0] > max).count();
-    let worst = all.len() - all.iter().filter(|other| range(other)[1] < min).count();
-    if best == worst { best.to_string() } else { format!("{best}–{worst}") }
 }
 
 /// A Markdown table.
@@ -76,19 +62,5 @@ mod tests {
             assert_eq!(figure(number), printed);
         }
         assert_eq!(spread(&[615.0, 566.0, 590.0, 621.0, 580.0]), "590 (570–620)");
-    }
-
-    #[test]
-    fn overlapping_ranges_are_tied() {
-        // The last two differ only in digits that are not printed.
-        let all: [&[f64]; 6] = [
-            &[900.0, 990.0],
-            &[700.0, 800.0],
-            &[600.0, 750.0],
-            &[500.0, 650.0],
-            &[101.0, 102.0],
-            &[103.0, 104.0],
-        ];
-        assert_eq!(all.map(|own| rank(own, &all)), ["1", "2–3", "2–4", "3–4", "5–6", "5–6"]);
     }
 }

@@ -14,6 +14,7 @@ mod k6;
 mod measured;
 mod model;
 mod page;
+mod ranking;
 mod relay;
 mod round_trips;
 mod servers;

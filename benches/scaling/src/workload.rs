@@ -28,6 +28,8 @@ const DRAIN: Duration = Duration::from_secs(60);
 const SALES_MIN: f64 = 0.95;
 /// How often a sample is attempted before the benchmark fails.
 const ATTEMPTS: u32 = 3;
+/// A short sample is extended until it has about this many requests of each client.
+const REQUESTS_MIN: f64 = 6.0;
 
 /// The shape of a workload. Requests do no simulated work.
 #[derive(Debug, Clone, Copy)]
@@ -50,6 +52,17 @@ pub struct Workload {
     pub cpu: Vec<f64>,
     /// The latencies of all rounds, in seconds.
     latencies: Vec<f64>,
+    /// How long the clients need for [`REQUESTS_MIN`] requests each.
+    shortest_sample: Duration,
+}
+
+/// One run of a workload.
+struct Sample {
+    began: Instant,
+    stats: RunStats,
+    /// The server's CPU time.
+    cpu: Duration,
+    clients: ClientGroup,
 }
 
 impl Workload {
@@ -71,7 +84,7 @@ impl Workload {
         let paths = (0..load.clients).map(|client| {
             products.iter().skip(client % load.products).step_by(load.clients).map(path).collect()
         });
-        let workload = Self {
+        let mut workload = Self {
             name,
             address,
             server,
@@ -79,39 +92,45 @@ impl Workload {
             throughput: Vec::new(),
             cpu: Vec::new(),
             latencies: Vec::new(),
+            shortest_sample: Duration::ZERO,
         };
         let deadline = Instant::now() + STARTUP;
         loop {
             let warmed_up = async {
                 let resets = stream::iter(&products).map(|product| reset(address, row, product));
                 resets.buffer_unordered(8).try_collect::<()>().await?;
-                workload.run(WARM_UP).await.map(drop)
+                workload.run(WARM_UP, Duration::ZERO).await
             };
             match warmed_up.await {
-                Ok(()) => break,
+                Ok(Sample { stats, .. }) => {
+                    let latency = load.clients as f64 * stats.seconds / stats.responses;
+                    workload.shortest_sample = Duration::from_secs_f64(REQUESTS_MIN * latency);
+                    return Ok(workload);
+                }
                 Err(error) if Instant::now() >= deadline => {
                     return Err(format!("{}: {error}", workload.name).into());
                 }
                 Err(_) => time::sleep(WARM_UP).await,
             }
         }
-        Ok(workload)
     }
 
     /// Measures one round.
     pub async fn sample(&mut self, duration: Duration) -> Result<(), Cause> {
-        for _ in 0..ATTEMPTS {
-            match self.run(duration).await {
-                Ok((stats, cpu, client_group)) => {
-                    self.throughput.push(stats.sold / stats.seconds);
-                    self.cpu.push(cpu.as_secs_f64() * 1e6 / stats.sold);
-                    self.latencies.extend(client_group.latencies());
-                    return Ok(());
-                }
-                Err(error) => eprintln!("{}: sample discarded: {error}", self.name),
-            }
-        }
-        Err(format!("{}: {ATTEMPTS} samples in a row were discarded", self.name).into())
+        let Sample { stats, cpu, clients, .. } = self.valid_run(duration, COOL_DOWN).await?;
+        self.throughput.push(stats.sold / stats.seconds);
+        self.cpu.push(cpu.as_secs_f64() * 1e6 / stats.sold);
+        self.latencies.extend(clients.latencies());
+        Ok(())
+    }
+
+    /// Measures sales per second in a short sample. It leaves out the ramp-up and the wait for the
+    /// last responses, which would distort it. The server must have no history to write afterwards.
+    pub async fn steady_throughput(&self, duration: Duration) -> Result<f64, Cause> {
+        let duration = duration.max(self.shortest_sample);
+        let Sample { began, clients, .. } = self.valid_run(duration, Duration::ZERO).await?;
+        let steady = began + duration / 5..began + duration;
+        Ok(clients.sales_in(&steady) as f64 / (steady.end - steady.start).as_secs_f64())
     }
 
     /// A quantile of the latency over all rounds, in ms.
@@ -119,20 +138,30 @@ impl Workload {
         quantile(&self.latencies, part) * 1e3
     }
 
-    /// Applies the load. Returns its totals, the server's CPU time, and the clients.
-    async fn run(&self, duration: Duration) -> Result<(RunStats, Duration, ClientGroup), Cause> {
+    async fn valid_run(&self, duration: Duration, cool_down: Duration) -> Result<Sample, Cause> {
+        for _ in 0..ATTEMPTS {
+            match self.run(duration, cool_down).await {
+                Ok(sample) => return Ok(sample),
+                Err(error) => eprintln!("{}: sample discarded: {error}", self.name),
+            }
+        }
+        Err(format!("{}: {ATTEMPTS} samples in a row were discarded", self.name).into())
+    }
+
+    async fn run(&self, duration: Duration, cool_down: Duration) -> Result<Sample, Cause> {
         let cpu = || proc::cpu(self.server).ok_or("the server's CPU time is unknown");
         let run = async {
-            let mut client_group = ClientGroup::cycling(self.address, &self.paths).await?;
+            let mut clients = ClientGroup::cycling(self.address, &self.paths).await?;
             let before = cpu()?;
-            let stats = client_group.run_for(duration).await?;
-            time::sleep(COOL_DOWN).await;
+            let began = Instant::now();
+            let stats = clients.run_for(duration).await?;
+            time::sleep(cool_down).await;
             if stats.sold < SALES_MIN * stats.responses {
                 return Err(
                     format!("only {} of {} requests sold", stats.sold, stats.responses).into()
                 );
             }
-            Ok::<_, Cause>((stats, cpu()?.saturating_sub(before), client_group))
+            Ok::<_, Cause>(Sample { began, stats, cpu: cpu()?.saturating_sub(before), clients })
         };
         time::timeout(duration + DRAIN, run).await.map_err(|_| "a request timed out")?
     }
@@ -166,6 +195,7 @@ impl Workload {
             throughput: throughput.to_vec(),
             cpu: Vec::new(),
             latencies: latencies.to_vec(),
+            shortest_sample: Duration::ZERO,
         }
     }
 }

@@ -123,7 +123,8 @@ fn strategies(page: &str) -> Option<String> {
             svg += &text(row.printed, (left + PANEL - 32.0, y), ink, "text-anchor=\"end\"");
         }
     }
-    let legend = "Logarithmic scale. Dots are medians, and lines span min–max. † Unsafe by design.";
+    let legend = "Logarithmic scale. Dots are medians, and lines are 95% confidence intervals. \
+                  † Unsafe by design.";
     svg += &text(legend, (16.0, bottom + 40.0), FAINT, "font-size=\"12\"");
     Some(svg + "</svg>")
 }

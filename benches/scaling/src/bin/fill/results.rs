@@ -12,7 +12,7 @@ pub struct Row<'a> {
     pub parameter: Option<f64>,
     /// The median throughput, as the table prints it.
     pub printed: &'a str,
-    /// The median, minimum and maximum throughput.
+    /// The median throughput, and the bounds of its range.
     pub throughput: [f64; 3],
 }
 
