@@ -1,4 +1,4 @@
-//! Parses the replies of the write and take scripts: an outcome tag, followed by its values.
+//! Parses the replies of the write and take scripts.
 
 use std::vec;
 
@@ -10,16 +10,22 @@ use crate::stock::{
 };
 
 /// The reply of a script.
-pub struct Reply {
-    status: String,
-    rest: vec::IntoIter<Value>,
+pub enum Reply {
+    /// The generation and four numbers of each item, separated by spaces. redis-rs parses one
+    /// string in a fraction of the time that it needs for an array.
+    Sold(String),
+    /// An array: a status, followed by its values.
+    Other { status: String, values: vec::IntoIter<Value> },
 }
 
 impl FromRedisValue for Reply {
     fn from_redis_value(value: Value) -> Result<Self, ParsingError> {
-        let mut rest = Vec::<Value>::from_redis_value(value)?.into_iter();
-        let status = String::from_redis_value(rest.next().unwrap_or(Value::Nil))?;
-        Ok(Self { status, rest })
+        let Value::Array(values) = value else {
+            return String::from_redis_value(value).map(Self::Sold);
+        };
+        let mut values = values.into_iter();
+        let status = String::from_redis_value(values.next().unwrap_or(Value::Nil))?;
+        Ok(Self::Other { status, values })
     }
 }
 
@@ -28,19 +34,26 @@ fn item(number: usize) -> usize {
     number.saturating_sub(1)
 }
 
-/// Parses a sold item: its generation and four numbers, separated by spaces. As one string, it
-/// takes a fraction of the time that redis-rs needs for five values.
-fn parse_sale(sale: &str) -> Option<(Generation, [i64; 4])> {
-    let mut words = sale.split(' ');
-    let generation = Generation(words.next()?.to_owned());
-    let mut number = || words.next()?.parse().ok();
-    Some((generation, [number()?, number()?, number()?, number()?]))
+/// Parses [`Reply::Sold`].
+fn parse_sales(sales: &str, items: impl Iterator<Item = (u32, Option<i64>)>) -> Option<Vec<Sold>> {
+    let mut words = sales.split_ascii_whitespace();
+    let parse_sale = |(quantity, read): (u32, Option<i64>)| {
+        let generation = Generation(words.next()?.to_owned());
+        let mut number = || words.next()?.parse().ok();
+        let [found, stock, sold, initial] = [number()?, number()?, number()?, number()?];
+        let read = read.unwrap_or(found);
+        Some(Sold { generation, quantity, read, found, stock, sold, initial })
+    };
+    items.map(parse_sale).collect()
 }
 
 impl Reply {
     /// Whether the reply reports a sale: this one, or an earlier one with the same key.
     pub fn is_sale(&self) -> bool {
-        ["sold", "repeated"].contains(&self.status.as_str())
+        match self {
+            Self::Sold(_) => true,
+            Self::Other { status, .. } => status == "repeated",
+        }
     }
 
     /// Parses the reply. `items` has the requested units of each item, and the stock that the
@@ -49,22 +62,18 @@ impl Reply {
     /// # Errors
     /// The reply cannot be parsed.
     pub fn into_outcome(
-        mut self,
+        self,
         items: impl Iterator<Item = (u32, Option<i64>)>,
     ) -> Result<WriteOutcome, ParsingError> {
-        let mut next = || self.rest.next().unwrap_or(Value::Nil);
-        Ok(match self.status.as_str() {
-            "sold" => {
-                let mut sales = Vec::new();
-                for (quantity, read) in items {
-                    let sale = String::from_redis_value(next())?;
-                    let (generation, [found, stock, sold, initial]) =
-                        parse_sale(&sale).ok_or_else(|| format!("unexpected sale {sale:?}"))?;
-                    let read = read.unwrap_or(found);
-                    sales.push(Sold { generation, quantity, read, found, stock, sold, initial });
-                }
-                WriteOutcome::Sold(sales)
+        let (status, mut values) = match self {
+            Self::Sold(sales) => {
+                let outcome = parse_sales(&sales, items).map(WriteOutcome::Sold);
+                return outcome.ok_or_else(|| format!("unexpected sale {sales:?}").into());
             }
+            Self::Other { status, values } => (status, values),
+        };
+        let mut next = || values.next().unwrap_or(Value::Nil);
+        Ok(match status.as_str() {
             "sold_out" => WriteOutcome::SoldOut {
                 item: item(usize::from_redis_value(next())?),
                 stock: i64::from_redis_value(next())?,

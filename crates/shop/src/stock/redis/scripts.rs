@@ -58,7 +58,7 @@ pub static WRITE: LazyLock<Script> = LazyLock::new(|| {
             end
             if kept then redis.pcall('DEL', kept) end
         end
-        local reply = {'sold'}
+        local sales = {}
         for i = 1, items do
             local ledger, arg = KEYS[2 * i], 4 * i - 3
             local stock, token = ARGV[arg + 1], ARGV[arg + 3]
@@ -76,7 +76,7 @@ pub static WRITE: LazyLock<Script> = LazyLock::new(|| {
                 return sold or written
             end
             local initial = was.initial or ''
-            reply[i + 1] = string.format('%s %s %s %.0f %s', ARGV[arg], found, stock, sold, initial)
+            sales[i] = string.format('%s %s %s %.0f %s', ARGV[arg], found, stock, sold, initial)
         end
         for i = 1, items do
             local lost = before[i][3]
@@ -85,7 +85,7 @@ pub static WRITE: LazyLock<Script> = LazyLock::new(|| {
                 redis.pcall('HINCRBY', KEYS[2 * i], 'lost:' .. strategy, lost)
             end
         end
-        return reply
+        return table.concat(sales, ' ')
         ",
     )
 });
@@ -144,7 +144,7 @@ pub static TAKE: LazyLock<Script> = LazyLock::new(|| {
             local generation = redis.call('HGET', ledger, 'generation')
             if generation ~= ARGV[items + 4] then return {'reset'} end
         end
-        local reply, before, lines = {'sold'}, {}, {}
+        local sales, before, lines = {}, {}, {}
         for i = 1, items do
             local found = redis.call('GET', KEYS[2 * i - 1])
             local ledger = redis.call('HMGET', KEYS[2 * i], 'generation', 'initial')
@@ -182,10 +182,10 @@ pub static TAKE: LazyLock<Script> = LazyLock::new(|| {
                 undo(i, is_taken)
                 return sold or stock
             end
-            reply[i + 1] =
+            sales[i] =
                 string.format('%s %s %.0f %.0f %s', generation, found, stock, sold, initial or '')
         end
-        return reply
+        return table.concat(sales, ' ')
         ",
     )
 });
