@@ -43,7 +43,7 @@ type Page =
 
 /// The answer to records: nothing, or the histories that there are too many of, and the generations
 /// of products that have no place for one.
-type Added = Vec<Vec<String>>;
+type Added = Option<(Vec<String>, String)>;
 
 /// Records of one product, and whether there may be a place for them.
 type Batch<'a> = (&'a [PendingRecord], bool);
@@ -130,13 +130,14 @@ impl RedisStock {
             pipe.add_command(self.call(batches));
         }
         let mut added: Vec<Added> = self.redis.pipeline(Op::Record, &pipe).await?;
-        for without_history_slot in added.iter_mut().filter_map(|parts| parts.get_mut(1)) {
-            let found =
-                without_history_slot.drain(..).map(|generation| (generation, Instant::now()));
+        let now = Instant::now();
+        for (_, generations) in added.iter().flatten() {
+            let found = generations.split_ascii_whitespace().map(|it| (it.to_owned(), now));
             self.without_history_slot.lock().extend(found);
         }
         // The last call knows best.
-        for history in added.pop().into_iter().flatten().next().unwrap_or_default() {
+        let (surplus, _) = added.pop().flatten().unwrap_or_default();
+        for history in surplus {
             let mut evict = ScriptCall::of(&scripts::EVICT_HISTORY, 2);
             evict.arg(self.histories()).arg(history).arg(HISTORIES_MAX).arg(HISTORY_IDLE_S);
             // If this fails, the next record leads to another try.

@@ -309,8 +309,9 @@ pub static EXTEND_EXPIRY: LazyLock<Script> = LazyLock::new(|| {
 /// product gets none: otherwise products would keep deleting each other's history. After the clock
 /// was set back, histories seem to have been used later than now. They are noted as used now, or
 /// they would be in use until it has caught up. The second part of the answer has the generations
-/// of products without a place: for a while, only how many records they have needs to be sent. In a
-/// cluster, [`ADMIT`] has said so before. If both parts are empty, so is the answer.
+/// of products without a place, separated by spaces: for a while, only how many records they have
+/// needs to be sent. In a cluster, [`ADMIT`] has said so before. If both parts are empty, the
+/// answer is nil.
 pub const RECORD_CODE: &str = r"
         local products = math.floor(#KEYS / 3)
         local histories, now = KEYS[3 * products + 1], tonumber(redis.call('TIME')[1])
@@ -368,8 +369,9 @@ pub const RECORD_CODE: &str = r"
         -- If it were raised, Redis would put another code before its own.
         if failure then return {err = failure} end
         local surplus = histories and redis.call('ZCARD', histories) - histories_max or 0
-        if surplus <= 0 and #placeless == 0 then return {} end
-        return {surplus > 0 and redis.call('ZRANGE', histories, 0, surplus - 1) or {}, placeless}
+        if surplus <= 0 and #placeless == 0 then return nil end
+        local oldest = surplus > 0 and redis.call('ZRANGE', histories, 0, surplus - 1) or {}
+        return {oldest, table.concat(placeless, ' ')}
         ";
 
 /// The script of [`RECORD_CODE`].
