@@ -234,6 +234,11 @@ impl AnyParameter {
         [self.name].into_iter().chain(self.alias)
     }
 
+    /// Whether this is the name or the alias of the parameter.
+    pub fn is_named(&self, name: &str) -> bool {
+        self.name == name || self.alias == Some(name)
+    }
+
     /// The type, the default and the meaning of the parameter, for the API description.
     fn describe(&self) -> Schema {
         let default = self.default.map(|text| match self.types {

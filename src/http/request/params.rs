@@ -130,7 +130,7 @@ impl<'a> Fields<'a> {
     /// A parameter is not valid. The problem names the valid values.
     pub fn query(query: Option<&'a str>, known: Parameters) -> Result<Self, Problem> {
         let mut fields = Self::default();
-        for (name, value) in form_urlencoded::parse(query.unwrap_or_default().as_bytes()) {
+        for (name, value) in query.unwrap_or_default().split('&').filter_map(decode_pair) {
             insert(&mut fields.query, known, &name, Field::Text(value))?;
         }
         Ok(fields)
@@ -197,6 +197,15 @@ impl<'a> Fields<'a> {
     }
 }
 
+/// Decodes one `name=value` of a query. Most have no escapes, and skip the slower decoder.
+fn decode_pair(pair: &str) -> Option<(Cow<'_, str>, Cow<'_, str>)> {
+    let has_escapes = pair.bytes().any(|byte| matches!(byte, b'%' | b'+'));
+    match pair.split_once('=') {
+        Some((name, value)) if !has_escapes => Some((name.into(), value.into())),
+        _ => form_urlencoded::parse(pair.as_bytes()).next(),
+    }
+}
+
 /// Adds a parameter, unless it is `null`. Rejects unknown and repeated parameters.
 fn insert<'a>(
     fields: &mut FieldList<'a>,
@@ -204,7 +213,7 @@ fn insert<'a>(
     name: &str,
     field: Field<'a>,
 ) -> Result<(), Problem> {
-    let Some(parameter) = known.iter().find(|it| it.names().any(|it| it == name)) else {
+    let Some(parameter) = known.iter().find(|it| it.is_named(name)) else {
         let name = shorten(name);
         let names =
             Valid::OneOf(known.iter().flat_map(|it| it.names()).map(str::to_owned).collect());

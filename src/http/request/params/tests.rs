@@ -65,3 +65,12 @@ async fn assumed_unit_is_reported_for_the_query_value() {
     assert_eq!(fields.bare(DELAY.name).as_deref(), Some("5"));
     assert_eq!(fields.take(&DELAY).unwrap().unwrap().0, Duration::from_micros(5));
 }
+
+#[test]
+fn pairs_are_decoded_like_a_form() {
+    for pair in
+        ["", "=", "a", "a=", "=b", "a=b", "a=b=c", "a+b=c+d", "%61=%3D", "a=%", "a=%ff", "é=ü"]
+    {
+        assert_eq!(decode_pair(pair), form_urlencoded::parse(pair.as_bytes()).next(), "{pair:?}");
+    }
+}
