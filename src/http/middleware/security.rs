@@ -24,7 +24,7 @@ const ANY_HOST_ROUTES: [&str; 3] = ["/livez", "/metrics", "/readyz"];
 const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
 /// Headers that mark a prefetch. Browsers prefetch while the user is still typing a URL.
-const PURPOSE_HEADERS: [HeaderName; 4] = [
+static PURPOSE_HEADERS: [HeaderName; 4] = [
     HeaderName::from_static("sec-purpose"),
     // Pre-standard headers, which Safari still sends.
     HeaderName::from_static("purpose"),
@@ -166,11 +166,11 @@ fn is_cross_site(headers: &HeaderMap, host: Option<&Authority>) -> bool {
 
 /// Whether the request is a prefetch. If it is rejected, the browser repeats it on navigation.
 fn is_prefetch(headers: &HeaderMap) -> bool {
-    let purposes = PURPOSE_HEADERS.into_iter().flat_map(|name| headers.get_all(name));
-    let purposes = purposes.map(|purpose| purpose.as_bytes().to_ascii_lowercase());
+    // Most requests have few headers, so one pass costs less than four lookups.
+    let purposes = headers.iter().filter(|(name, _)| PURPOSE_HEADERS.contains(name));
     purposes
-        .into_iter()
-        .any(|it| [&b"prefetch"[..], b"preview"].iter().any(|of| it.starts_with(of)))
+        .map(|(_, purpose)| purpose.as_bytes().to_ascii_lowercase())
+        .any(|it| it.starts_with(b"prefetch") || it.starts_with(b"preview"))
 }
 
 /// Checks that an admin sent the request.
