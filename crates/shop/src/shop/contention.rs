@@ -3,7 +3,7 @@
 
 use enum_map::EnumMap;
 use std::{
-    collections::{BTreeSet, HashMap},
+    collections::{BTreeSet, HashMap, hash_map::Entry},
     sync::atomic::{AtomicU32, Ordering},
 };
 
@@ -140,10 +140,11 @@ impl StrategyContention {
         update: impl FnOnce(&mut ProductContention) -> T,
     ) -> Option<T> {
         let mut by_product = self.by_product.lock();
-        let counts = by_product.get_mut(product)?;
+        let Entry::Occupied(mut entry) = by_product.entry(product.clone()) else { return None };
+        let counts = entry.get_mut();
         let result = update(counts);
         if counts.waiting == 0 && counts.inside == 0 {
-            by_product.remove(product);
+            entry.remove();
         }
         Some(result)
     }
