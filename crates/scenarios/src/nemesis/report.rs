@@ -109,13 +109,22 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     let claim = "no lock is leaked";
     match (&stuck[..], *purchases) {
         ([], 0) => part.unknown(claim, NOT_AUDITED),
-        ([], _) => part.check(
-            claim,
-            "the test found no lock that stayed held after its purchases ended",
-            true,
-        ),
+        ([], _) => {
+            let observed = "the test found no lock that stayed held after its purchases ended";
+            part.check(claim, with_exemptions(observed, records), true);
+        }
         _ => part.check(claim, first(&stuck), false),
     }
+}
+
+/// Appends the strategies that the leak and recovery checks skip, so that a pass does not vouch
+/// for them.
+fn with_exemptions(observed: &str, records: &[Record]) -> String {
+    let exempt = records.iter().map(|record| record.lock.row()).filter(|row| may_stick(row));
+    let notes = exempt.map(|row| {
+        format!(". `{}` was not checked, because it is known to leak its lock", row.name)
+    });
+    iter::once(observed.to_owned()).chain(notes).collect()
 }
 
 /// The evidence for each violation of this kind.
@@ -152,7 +161,8 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
         ([], _) => part.unknown(claim, "no fault was injected. Increase --duration"),
         (_, []) => {
             let faults = counted(phases.len() as u64, "fault", "faults");
-            part.check(claim, format!("the test injected {faults}"), true);
+            let observed = format!("the test injected {faults}");
+            part.check(claim, with_exemptions(&observed, records), true);
         }
         _ => part.check(claim, first(&unrecovered), false),
     }
@@ -260,6 +270,8 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
             let of_name = phases.iter().filter(|phase| phase.scheduled.name == name);
             let longest = of_name.map(|phase| phase.recoveries[number].unwrap_or(Duration::MAX));
             match longest.max() {
+                // The test does not wait for such a strategy.
+                None | Some(Duration::MAX) if may_stick(lock) => "unknown".to_owned(),
                 None | Some(Duration::MAX) => "never".to_owned(),
                 Some(longest) => format!("{:.1}", longest.as_secs_f64()),
             }
@@ -314,6 +326,29 @@ mod tests {
             "{:?}",
             part.checks
         );
+    }
+
+    #[test]
+    fn a_pass_names_the_strategies_that_it_skipped() {
+        let report = |lock, recovery| {
+            let records = [Record { lock, ..Record::default() }];
+            let name = FaultName::RedisKill;
+            let phases = [Phase {
+                scheduled: ScheduledFault { name, victim: 0, length: Duration::ZERO },
+                span: Span { from_ns: 0, until_ns: 0, shade: Shade::Overlap },
+                recoveries: vec![recovery],
+                is_healthy: true,
+            }];
+            let mut part = Part::new("a run");
+            check_all(&mut part, &records, &Count { all: 1, ..Count::default() });
+            check_recoveries(&mut part, &records, &phases);
+            let passes = part.checks.iter().filter(|check| check.met == CheckResult::Yes);
+            let exemptions = passes.filter(|check| check.seen.contains("was not checked")).count();
+            (exemptions, recoveries(&records, &phases).unwrap().rows[0][1].clone())
+        };
+        assert_eq!(report(StrategyId::Naive, None), (2, "unknown".to_owned()));
+        assert_eq!(report(StrategyId::Safe, None), (0, "never".to_owned()));
+        assert_eq!(report(StrategyId::Safe, Some(Duration::from_secs(1))), (0, "1.0".to_owned()));
     }
 
     #[test]
