@@ -4,11 +4,13 @@ use std::{
     fs,
     io::{BufRead, BufReader, Read, Write},
     net::TcpStream,
+    path::Path,
     process::{Child, Command, Stdio},
 };
 
 use base64::{Engine, prelude::BASE64_STANDARD};
 use serde_json::{Value, json};
+use tempfile::TempDir;
 use thirtyfour::{
     BrowserLogEntry, ChromiumLikeCapabilities, DesiredCapabilities, Key, LoggingPrefsLogLevel,
     WebDriver, error::WebDriverResult,
@@ -45,6 +47,8 @@ pub struct Browser {
     pub driver: WebDriver,
     process: Child,
     port: Port,
+    /// Chromium leaves folders behind in its temporary directory.
+    _temp_dir: TempDir,
     _cpu: SemaphorePermit<'static>,
 }
 
@@ -67,8 +71,9 @@ impl Drop for Browser {
 
 /// Starts chromedriver, and waits until it listens. With port 0, it would choose a port that is
 /// free for IPv6, and exit if that is taken for IPv4.
-fn driver(port: &Port) -> Child {
+fn driver(port: &Port, temp_dir: &Path) -> Child {
     let mut command = Command::new("chromedriver");
+    command.env("TMPDIR", temp_dir);
     command.arg(format!("--port={}", port.number())).stdout(Stdio::piped()).stderr(Stdio::null());
     let mut process = command.spawn().expect("make test installs chromium-driver");
     let mut lines = BufReader::new(process.stdout.take().unwrap()).lines().map_while(Result::ok);
@@ -82,7 +87,8 @@ impl Browser {
     pub async fn start() -> Self {
         let cpu = reserve(Share::Core).await;
         let port = Port::take();
-        let process = driver(&port);
+        let temp_dir = tempfile::tempdir().unwrap();
+        let process = driver(&port, temp_dir.path());
         let mut capabilities = DesiredCapabilities::chrome();
         for argument in
             ["--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"]
@@ -93,7 +99,8 @@ impl Browser {
             capabilities.set_logging_prefs(log, LoggingPrefsLogLevel::All).unwrap();
         }
         let url = format!("http://127.0.0.1:{}", port.number());
-        Self { driver: WebDriver::new(&url, capabilities).await.unwrap(), process, port, _cpu: cpu }
+        let driver = WebDriver::new(&url, capabilities).await.unwrap();
+        Self { driver, process, port, _temp_dir: temp_dir, _cpu: cpu }
     }
 
     /// Opens a page, and waits until it has loaded. ChromeDriver's own command may return as soon
