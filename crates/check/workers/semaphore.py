@@ -6,7 +6,7 @@ from urllib.request import urlopen
 import redis
 
 PERMITS = 3
-TTL_MS = 2000  # longer than your slowest call
+TTL_MS = 10000  # longer than your slowest call
 
 # A sorted set of holders, scored by their deadlines on the clock of Redis.
 ACQUIRE = """
