@@ -100,8 +100,7 @@ impl<'a> Record<'a> {
             || sections.iter().find_map(|holder| self.interference(&sections, holder));
         match unlocked().or_else(interference) {
             None if is_doubtful => inconclusive(
-                "two workers entered, but the first lease may have expired by then. Use a longer \
-                 TTL",
+                "too many workers entered, but a lease may have expired by then. Use a longer TTL",
             ),
             violation => Ok(violation),
         }
