@@ -8,7 +8,7 @@ import { sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
-import { isKept, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { seconds, serverDuration, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
@@ -38,6 +38,8 @@ const AGAIN_S = 0.1;
 const gone = new Counter('sales_gone');
 /** How often a buyer could buy again after a server had been away. */
 const outages = new Counter('outages_survived');
+/** 1 if the store lost the product itself, as a primary does that restarts empty. */
+const productsLost = new Counter('products_lost');
 
 export const options = {
   ...runOptions(1),
@@ -76,6 +78,7 @@ function buyOn(product) {
     const key = `${exec.vu.idInTest}-${purchases}`;
     const receipt = purchase(ORDER, product, key);
     countPurchase(ORDER, receipt);
+    if (receipt.is_product_lost) break;
     if (receipt.outcome === 'sold') {
       orders.set(key, receipt.order_id);
       if (wasAway) outages.add(1);
@@ -101,23 +104,29 @@ export default guarded(function buyAndAsk({ product }) {
 });
 
 export function teardown({ product }) {
-  countLedger(readLedgers([product], LOCK)[0], ORDER.tags);
+  if (isProductLost(product, LOCK)) productsLost.add(1);
+  else countLedger(readLedgers([product], LOCK)[0], ORDER.tags);
 }
 
 export function handleSummary(data) {
   const count = (name) => statistic(data.metrics, name, {}, 'count');
   const facts = { sales_gone: count('sales_gone'), outages_survived: count('outages_survived') };
+  const isLost = count('products_lost') > 0;
+  const hasFailedOver = isLost || facts.outages_survived > 0;
   return summaryOfOne(data, {
     experiment: `failover-test: ${counted(VUS, 'client')} for ${DURATION_S} s`,
     lock: LOCK,
     product: data.setup_data?.product,
     facts,
     passed: () => `no confirmed sale was lost in the failover; ${salesOf(data.metrics)}`,
+    failed: (reasons) => (
+      isLost ? `the store lost the product and ${counted(facts.sales_gone, 'confirmed sale')}` : reasons
+    ),
     more: [
       [],
       ['sales lost', facts.sales_gone, 'confirmed to a client, but missing afterwards'],
       ['recoveries', facts.outages_survived, 'times that a client bought again after an outage'],
     ],
-    notes: facts.outages_survived > 0 ? [] : ['No failover occurred. Run scripts/fail-over during the test.'],
+    notes: hasFailedOver ? [] : ['No failover occurred. Run scripts/fail-over during the test.'],
   });
 }

@@ -128,7 +128,8 @@ export function patience({ waitMs, baseMs, capMs }) {
 /**
  * Buys, and returns what the server said: `outcome`, and what `decided` reads if it was decided.
  * `latency_ms` is k6's own. The outcome is null if k6 broke the purchase off, for the run was over.
- * With a `key`, which is the name of this purchase alone, a sale has an `order_id`, for `isKept`.
+ * With a `key`, which is the name of this purchase alone, a sale has an `order_id`, for `isKept`,
+ * and an unknown product sets `is_product_lost` instead of ending the run.
  */
 export function purchase(order, product, key) {
   // In the first purchase of this VU, because only then is the run's id known.
@@ -136,7 +137,9 @@ export function purchase(order, product, key) {
   const response = send(order, product, key ? named(order.params, key) : order.params);
   const receipt = response.status === 200 ? decided(response) : refusal(response);
   if (key && receipt.outcome === 'sold') receipt.order_id = response.json('order_id');
-  if (response.status >= 400 && response.status < 500 && !TRANSIENT.includes(response.status)) {
+  if (key && isUnknownProduct(response)) {
+    receipt.is_product_lost = true;
+  } else if (response.status >= 400 && response.status < 500 && !TRANSIENT.includes(response.status)) {
     required(response); // every other purchase would be refused for the same reason
   }
   receipt.latency_ms = response.timings.duration;
@@ -156,7 +159,17 @@ export function isKept(order, product, key, orderId) {
   const response = send(order, product, named(params('again', order.tags), key));
   const { status } = response;
   if (status === 0 || status >= 500 || TRANSIENT.includes(status)) return null;
+  if (isUnknownProduct(response)) return false;
   return typeof orderId === 'string' && required(response).json('order_id') === orderId;
+}
+
+/** Whether the store of `lock` reports that it does not have the product. */
+export function isProductLost(product, lock) {
+  return isUnknownProduct(http.get(`${BASE_URL}/stock${productPath(product, lock)}`, params('stock')));
+}
+
+function isUnknownProduct(response) {
+  return response.status === 404 && problemOf(response).kind === 'unknown-product';
 }
 
 /** Buys with an order whose fault is a crash, and ends the run unless that is what happened. */

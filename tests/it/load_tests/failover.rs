@@ -15,6 +15,7 @@ use crate::{
         k6::{Run, Running, answer, k6},
         locklab_server::{Server, until},
         proxy::Proxy,
+        redis_server::Redis,
         timeouts::SHORT_REDIS_TIMEOUT,
     },
 };
@@ -72,6 +73,24 @@ async fn run_without_a_failover_fails() {
     let run = k6(&server.url, "failover-test.js", &short).await;
     let run = run.assert_crossed_only(&["outages_survived"]);
     assert!(run.report["outcomes"]["sold"].as_u64() > Some(0), "{}", run.text);
+}
+
+/// The worst failover: the new primary is empty.
+#[tokio::test]
+#[ignore = "slow"]
+async fn losing_the_product_loses_every_sale() {
+    let _cpu = reserve(Share::Core).await;
+    let (redis, server) = Redis::with_server(&[]).await;
+    let run =
+        Running::start(&server.url, "failover-test.js", &["VUS=2", "DURATION=10m", "TTL=60s"]);
+    let sold = r#"locklab_purchases_total{lock="safe",outcome="sold"}"#;
+    let run = run.reaches(until("it sells", async || server.metric(sold).await >= 3.0)).await;
+    redis.send::<()>(&["FLUSHALL"]).await;
+    let run = run.wait().await.assert_crossed("sales_gone");
+    let sold = &run.report["outcomes"]["sold"];
+    let verdict = format!("FAIL: the store lost the product and {sold} confirmed sales");
+    let run = run.assert_verdict(&verdict);
+    assert!(!run.text.contains("No failover occurred"), "{}", run.text);
 }
 
 /// A server that returns another order for a repeated key has lost the sale.
