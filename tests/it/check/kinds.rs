@@ -48,8 +48,9 @@ async fn exhaustive_locklabs_own_semaphore() {
     let binary = env::current_exe().unwrap().display().to_string();
     let test = format!("{module}::exhaustive_locklabs_own_semaphore");
     let worker = ["env", "IS_WORKER=1", &binary, "--ignored", "--exact", &test].map(str::to_owned);
+    // The permit is renewed after 3 s, which `late-renewal` must see.
     let (code, result) =
-        report(&["--only", MISTAKES, SHORT_PATIENCE, "--holders=3"], &worker).await;
+        report(&["--only", MISTAKES, "--patience=6s", "--holders=3"], &worker).await;
     let passed = with_verdicts(&by_trial(&result), &["pass"]);
     assert_eq!((code, passed.len()), (0, MISTAKES.split(',').count()), "{result:#}");
     let (code, result) = report(&["--only=held", "--holders=2"], &worker).await;
