@@ -56,6 +56,7 @@ pub fn render(markdown: &str) -> Document {
             }
             // Escapes quotes too, so that `route="/purchase"` is not rewritten as a link.
             Event::Code(code) => events.push(raw(html! { code { (&*code) } }.into_string())),
+            Event::Text(text) if text.contains('–') => events.push(raw(unbroken_ranges(&text))),
             Event::Start(Tag::Table(_)) => {
                 events.extend([raw("<div class=\"wide\">".to_owned()), event]);
             }
@@ -76,6 +77,17 @@ pub fn render(markdown: &str) -> Document {
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
     Document { html, sections }
+}
+
+/// The text as HTML, with each range such as `10–11` on one line. Browsers break after a dash.
+fn unbroken_ranges(text: &str) -> String {
+    let html = html! {
+        @for (index, word) in text.split(' ').enumerate() {
+            @if index > 0 { " " }
+            @if word.contains('–') { span.range { (word) } } @else { (word) }
+        }
+    };
+    html.into_string()
 }
 
 /// The text of these events, without markup.
@@ -119,6 +131,12 @@ mod tests {
         let expected = "<p>a <a href=\"http.md\">b</a> <a href=\"http.md\">c</a> \
                         <a href=\"load-tests.md#x\">d</a></p>\n";
         assert_eq!(render(links).html, expected);
+    }
+
+    #[test]
+    fn ranges_are_not_broken() {
+        let expected = "<p>a &lt; 5 <span class=\"range\">(4–6)</span> ms</p>\n";
+        assert_eq!(render("a < 5 (4–6) ms").html, expected);
     }
 
     #[test]
