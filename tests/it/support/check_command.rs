@@ -46,7 +46,9 @@ pub fn check(flags: &[&str], worker: &[String]) -> Command {
 
 /// Runs a check within the CPU budget.
 pub async fn run(flags: &[&str], worker: &[String]) -> Output {
-    let _cpu = reserve(Share::HalfCore).await;
+    // Each schedule of a semaphore starts several more workers.
+    let is_semaphore = flags.iter().any(|flag| flag.starts_with("--holders"));
+    let _cpu = reserve(if is_semaphore { Share::Core } else { Share::HalfCore }).await;
     binary::output(check(flags, worker)).await
 }
 
