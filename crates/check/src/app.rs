@@ -44,9 +44,9 @@ pub use self::{
     report::unchecked_report,
 };
 use self::{baseline::Baseline, run::Runner, search::Search, testbed::Testbed};
-use crate::{
+use crate::engine::{
+    inconclusive::{Inconclusive, Measured},
     process_group::reap_after,
-    trial::{Inconclusive, Measured},
 };
 use locklab_report::Report;
 

@@ -1,56 +1,11 @@
-//! `locklab check`: tests the Redis lock of any program by fault injection.
+//! Locklab's checkers, which run the user's own code under schedules that they choose.
 //!
-//! The program under test, the *worker*, acquires its lock once, calls `GET $LOCKLAB/read` and
-//! `GET $LOCKLAB/write`, releases the lock and exits. It is in its critical section from the first
-//! call, whose reply Locklab delays, to the second. It reaches a private Redis through a relay that
-//! can hold each command, so every interleaving is forced and none is left to chance.
-//!
-//! The *search* runs *schedules*, each with its own Redis and workers, and discovers the worker's
-//! steps as it goes. Three properties judge every run: exclusion, ownership and progress. A *trial*
-//! is the label of a kind of mistake, or a *limit*: a fault that a correct lock may not withstand.
-//!
-//! [`app`] uses the same scheduler to check a whole application against its database.
-//!
-//! # Invariants
-//!
-//! - A verdict rests on recorded events, never on silence. Anything else is "not measured".
-//! - A schedule that the workers did not follow has not passed, and a finding is replayed.
-//! - Workers are untrusted: every wait has a deadline, every buffer a limit, and no process
-//!   outlives the run.
+//! [`run`] is `locklab check`, which tests a Redis lock by fault injection. [`app`] is `locklab
+//! check-app`, which finds races in a whole application. Both are built on one engine, and neither
+//! imports the other.
 
 pub mod app;
-mod args;
-mod deviations;
-mod evidence;
-mod examples;
-mod keyspace_observer;
-mod limit_trials;
-mod lock_profile;
-mod process_group;
-mod profiling_run;
-mod progress_probe;
-mod properties;
-mod redis_command;
-mod redis_link;
-mod redis_proxy;
-mod report_card;
-mod resp;
-mod runner;
-mod schedule_run;
-mod scheduled_workers;
-mod scheduler;
-mod search;
-mod search_results;
-mod timestamps;
-mod trial;
-mod trial_run;
-mod worker;
-mod worker_endpoint;
-mod worker_history;
+mod engine;
+mod lock;
 
-pub use self::{
-    args::CheckArgs,
-    examples::{EXAMPLES, SEMAPHORE_EXAMPLES},
-    report_card::unchecked_report,
-    runner::run,
-};
+pub use self::lock::{CheckArgs, EXAMPLES, SEMAPHORE_EXAMPLES, run, unchecked_report};

@@ -7,7 +7,7 @@ use tokio::time::Duration;
 
 use crate::{
     app::plan::Plan,
-    args::{between, shell_words},
+    engine::flags::{between, shell_words},
 };
 use locklab_shop::number;
 

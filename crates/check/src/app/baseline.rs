@@ -13,7 +13,7 @@ use crate::{
         run::{Run, Runner},
         statement::{Conflict, Kind},
     },
-    trial::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
 
 const ORDERS: [&[Buyer]; 4] = [&Buyer::BOTH, &[Buyer::B, Buyer::A], &[Buyer::A], &[Buyer::B]];

@@ -13,9 +13,12 @@ use crate::{
         plan::{Buyer, Plan},
         testbed::Testbed,
     },
-    process_group::Process,
-    scheduler::{Actor, State, System},
-    trial::{Inconclusive, Measured, seconds},
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured},
+        process_group::Process,
+        scheduler::{Actor, State, System},
+    },
 };
 
 /// A buyer that sends a statement this much more often than in any serial run polls for a lock.

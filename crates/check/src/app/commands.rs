@@ -17,8 +17,11 @@ use crate::{
         gate::Gate,
         plan::Buyer,
     },
-    process_group::Process,
-    trial::{Inconclusive, Measured, inconclusive, seconds},
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        process_group::Process,
+    },
 };
 
 const SETUP_TIMEOUT: Duration = Duration::from_secs(600);

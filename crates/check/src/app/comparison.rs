@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     app::database::{Change, Table},
-    resp::shorten,
-    trial::{Measured, inconclusive},
+    engine::{
+        inconclusive::{Measured, inconclusive},
+        resp::shorten,
+    },
 };
 
 /// The most characters of a value that are displayed.

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use self::connection::{Connection, ROWS_MAX};
 use crate::{
     app::{args::Dialect, statement::Catalog},
-    trial::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
 use locklab_embedded::Embedded;
 

@@ -4,7 +4,7 @@ use std::{env, fs, io, path::Path};
 
 use crate::{
     app::args::{CheckAppArgs, Dialect, Framework},
-    args::shell_words,
+    engine::flags::shell_words,
 };
 
 struct Shop {

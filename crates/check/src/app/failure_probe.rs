@@ -10,7 +10,7 @@ use tokio::{
 
 use crate::{
     app::{commands::Commands, environment::Addresses, plan::Buyer},
-    trial::Measured,
+    engine::inconclusive::Measured,
 };
 
 /// A command that retries for this long is not hiding its failure.

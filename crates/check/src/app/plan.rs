@@ -4,7 +4,7 @@ use std::{convert::Infallible, fmt, str::FromStr};
 
 use serde::Serialize;
 
-use crate::scheduler::{Change, Deviation, Schedule, StepId};
+use crate::engine::scheduler::{Change, Deviation, Schedule, StepId};
 
 /// One of the two copies of the operation.
 #[derive(

@@ -21,8 +21,7 @@ use crate::{
         gate::{Gate, Session},
         plan::Buyer,
     },
-    resp::Closed,
-    trial::Measured,
+    engine::{inconclusive::Measured, resp::Closed},
 };
 
 const CONNECTIONS_MAX: usize = 150;

@@ -4,9 +4,9 @@ use std::net::SocketAddr;
 
 use redis::{AsyncConnectionConfig, InfoDict, aio::MultiplexedConnection, cmd};
 
-use crate::{
+use crate::engine::{
+    inconclusive::{Measured, inconclusive},
     redis_link::REPLY_TIMEOUT,
-    trial::{Measured, inconclusive},
 };
 use locklab_embedded::Embedded;
 

@@ -18,8 +18,7 @@ use crate::{
         statement::Kind,
         transcript,
     },
-    resp::shorten,
-    trial::Inconclusive,
+    engine::{inconclusive::Inconclusive, resp::shorten},
 };
 use locklab_report::{Part, Report, counted};
 

@@ -15,8 +15,10 @@ use crate::{
         statement::Conflict,
         testbed::Testbed,
     },
-    scheduler,
-    trial::{Inconclusive, Measured},
+    engine::{
+        inconclusive::{Inconclusive, Measured},
+        scheduler,
+    },
 };
 
 /// The most rows of an invariant's result that are kept.

@@ -10,8 +10,10 @@ use crate::{
         run::{Run, Runner},
         statement::Conflict,
     },
-    scheduler::frontier::{Candidate, Frontier},
-    trial::{Inconclusive, Measured},
+    engine::{
+        inconclusive::{Inconclusive, Measured},
+        scheduler::frontier::{Candidate, Frontier},
+    },
 };
 
 const RANK_A_PAUSED: u8 = 0;

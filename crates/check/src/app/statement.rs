@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::{
     app::{args::Dialect, sql_text::Sql},
-    redis_command::Command,
-    resp::shorten,
+    engine::{redis_command::Command, resp::shorten},
 };
 
 /// Statements that neither read nor write rows.

@@ -19,8 +19,10 @@ use crate::{
         proxy::{self, Protocol},
         redis_seed::RedisSeed,
     },
-    process_group::Process,
-    trial::{Inconclusive, Measured, inconclusive},
+    engine::{
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        process_group::Process,
+    },
 };
 use locklab_embedded::Embedded;
 use locklab_shop::backends::version::ServerVersion;

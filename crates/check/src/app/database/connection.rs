@@ -10,7 +10,10 @@ use tokio::time::{self, Duration};
 
 use crate::{
     app::args::Dialect,
-    trial::{Inconclusive, Measured, inconclusive, seconds},
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured, inconclusive},
+    },
 };
 
 /// Further rows of a result are dropped.

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Change, Column, Connection, LOG, Row, Table, insert_lists, key_condition};
-use crate::trial::Measured;
+use crate::engine::inconclusive::Measured;
 
 pub(super) const SETTINGS: [&str; 5] = [
     "--character-set-server=utf8mb4",

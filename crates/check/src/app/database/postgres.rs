@@ -3,7 +3,7 @@
 use std::mem;
 
 use super::{Change, Column, Connection, Row, Table, insert_lists, key_condition};
-use crate::trial::Measured;
+use crate::engine::inconclusive::Measured;
 
 pub(super) const SETTINGS: [&str; 6] = [
     "fsync=off",

@@ -16,7 +16,7 @@ use crate::{
         gate::{Session, SessionId},
         statement::{Conflict, Kind, Reply, Statement},
     },
-    resp::Closed,
+    engine::resp::Closed,
 };
 
 struct Relay<'a> {

@@ -14,7 +14,7 @@ use crate::{
         gate::{Session, SessionId},
         statement::{Reply, Statement},
     },
-    resp::{Closed, TLS_HANDSHAKE},
+    engine::resp::{Closed, TLS_HANDSHAKE},
 };
 
 /// The message that ends an exchange.

@@ -8,9 +8,11 @@ use crate::{
         gate::{Session, SessionId},
         statement::{Reply, Statement},
     },
-    redis_command::Command,
-    redis_link::{self, Link},
-    resp::{self, Closed},
+    engine::{
+        redis_command::Command,
+        redis_link::{self, Link},
+        resp::{self, Closed},
+    },
 };
 
 pub(super) async fn relay(

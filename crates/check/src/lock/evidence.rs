@@ -3,9 +3,12 @@
 use tokio::time::Instant;
 
 use crate::{
-    keyspace_observer::{Effect, KeyId},
-    trial::Finding,
-    worker_history::{History, Step},
+    engine::redis_command::KeyId,
+    lock::{
+        keyspace_observer::Effect,
+        trial::Finding,
+        worker_history::{History, Step},
+    },
 };
 use locklab_report::{
     Timeline,

@@ -5,12 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use tokio::time::Duration;
 
 use crate::{
-    args::CheckArgs,
-    deviations::{Action, Plan},
-    evidence::Outcome,
-    lock_profile::Profile,
-    schedule_run::Run,
-    trial::{Finding, Inconclusive, Measured, Trial, Verdict, seconds},
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured},
+    },
+    lock::{
+        args::CheckArgs,
+        deviations::{Action, Plan},
+        evidence::Outcome,
+        lock_profile::Profile,
+        schedule_run::Run,
+        trial::{Finding, Trial, Verdict},
+    },
 };
 use locklab_report::counted;
 

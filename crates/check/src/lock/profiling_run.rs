@@ -5,15 +5,21 @@ use std::{collections::BTreeMap, fmt::Write};
 use tokio::time::{self, Duration, Instant};
 
 use crate::{
-    args::CheckArgs,
-    evidence,
-    keyspace_observer::{Effect, Key, KeyId},
-    lock_profile::{Profile, TTL_MAX, TTL_MIN, TTL_PLAUSIBLE},
-    timestamps::{self, Timestamp},
-    trial::{Inconclusive, Measured, inconclusive, seconds},
-    trial_run::{Case, Context},
-    worker::Worker,
-    worker_history::{Fault, History, Phase},
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        redis_command::KeyId,
+    },
+    lock::{
+        args::CheckArgs,
+        evidence,
+        keyspace_observer::{Effect, Key},
+        lock_profile::{Profile, TTL_MAX, TTL_MIN, TTL_PLAUSIBLE},
+        timestamps::{self, Timestamp},
+        trial_run::{Case, Context},
+        worker::Worker,
+        worker_history::{Fault, History, Phase},
+    },
 };
 use locklab_embedded::redis::ask;
 use locklab_shop::backends::version::ServerVersion;

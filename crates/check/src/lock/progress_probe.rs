@@ -6,12 +6,19 @@ use std::{cell::RefCell, collections::BTreeSet, rc::Rc};
 use tokio::time::{self, Duration, Instant};
 
 use crate::{
-    keyspace_observer::{Effect, KeyId, PINNED},
-    properties::Violation,
-    trial::{Measured, Trial, inconclusive, seconds},
-    trial_run::Case,
-    worker::{Attempt, Worker},
-    worker_history::{Fault, History, Phase, Step},
+    engine::{
+        flags::seconds,
+        inconclusive::{Measured, inconclusive},
+        redis_command::KeyId,
+    },
+    lock::{
+        keyspace_observer::{Effect, PINNED},
+        properties::Violation,
+        trial::Trial,
+        trial_run::Case,
+        worker::{Attempt, Worker},
+        worker_history::{Fault, History, Phase, Step},
+    },
 };
 
 /// How often contenders may give a key a TTL, which Locklab then expires.

@@ -6,9 +6,11 @@
 //! repeats these deviations on each longer path to a step.
 
 use crate::{
-    scheduler::{self, Actor, Change, Deviation, StepId, Trace, frontier},
-    trial::Trial,
-    worker_history::{Delivery, Phase, ReplyKind},
+    engine::scheduler::{self, Actor, Change, Deviation, StepId, Trace, frontier},
+    lock::{
+        trial::Trial,
+        worker_history::{Delivery, Phase, ReplyKind},
+    },
 };
 
 pub(crate) type Schedule = scheduler::Schedule<Label, Action>;

@@ -11,14 +11,18 @@ use tokio::{
 };
 
 use crate::{
-    args::CheckArgs,
-    keyspace_observer::{Effect, Keyspace},
-    lock_profile::Profile,
-    process_group::Process,
-    redis_proxy,
-    trial::{Inconclusive, Measured, inconclusive, seconds},
-    worker_endpoint,
-    worker_history::{Fault, History, Phase, SharedHistory, Step},
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        process_group::Process,
+    },
+    lock::{
+        args::CheckArgs,
+        keyspace_observer::{Effect, Keyspace},
+        lock_profile::Profile,
+        redis_proxy, worker_endpoint,
+        worker_history::{Fault, History, Phase, SharedHistory, Step},
+    },
 };
 use locklab_embedded::redis::RedisSpec;
 use locklab_locks::token::OwnerToken;

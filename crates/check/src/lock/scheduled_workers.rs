@@ -10,13 +10,17 @@ use nix::sys::signal::Signal;
 use tokio::time::{Duration, Instant};
 
 use crate::{
-    deviations::{Action, Label, Schedule, StepFacts},
-    keyspace_observer::Effect,
-    scheduler::{Actor, State, System},
-    trial::{Inconclusive, Measured, inconclusive},
-    trial_run::Case,
-    worker::{SAMPLE_INTERVAL, Worker},
-    worker_history::{Delivery, Fault, History, Phase, ReplyKind, Step},
+    engine::{
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        scheduler::{Actor, State, System},
+    },
+    lock::{
+        deviations::{Action, Label, Schedule, StepFacts},
+        keyspace_observer::Effect,
+        trial_run::Case,
+        worker::{SAMPLE_INTERVAL, Worker},
+        worker_history::{Delivery, Fault, History, Phase, ReplyKind, Step},
+    },
 };
 
 /// A refused worker that sleeps for this long is waiting for the lock.

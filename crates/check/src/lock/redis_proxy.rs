@@ -15,12 +15,16 @@ use tokio::{
 };
 
 use crate::{
-    keyspace_observer::Keyspace,
-    redis_command::Command,
-    redis_link::{self, Link, REPLY_TIMEOUT},
-    resp::{self, Closed, Frame},
-    trial::Inconclusive,
-    worker_history::{Delivery, Fault, History, Phase, Reply, SharedHistory, Step},
+    engine::{
+        inconclusive::Inconclusive,
+        redis_command::Command,
+        redis_link::{self, Link, REPLY_TIMEOUT},
+        resp::{self, Closed, Frame},
+    },
+    lock::{
+        keyspace_observer::Keyspace,
+        worker_history::{Delivery, Fault, History, Phase, Reply, SharedHistory, Step},
+    },
 };
 
 const LOADING: &str = "LOADING Redis is loading the dataset in memory";

@@ -2,26 +2,26 @@
 
 /// Correct workers: the name of each language, and the source code.
 pub const EXAMPLES: [(&str, &str); 4] = [
-    ("php", include_str!("../workers/worker.php")),
-    ("python", include_str!("../workers/worker.py")),
-    ("node", include_str!("../workers/worker.js")),
-    ("sh", include_str!("../workers/worker.sh")),
+    ("php", include_str!("../../workers/worker.php")),
+    ("python", include_str!("../../workers/worker.py")),
+    ("node", include_str!("../../workers/worker.js")),
+    ("sh", include_str!("../../workers/worker.sh")),
 ];
 
 /// Further examples, which have no place in the public array.
 const MORE_EXAMPLES: [(&str, &str); 4] = [
-    ("laravel", include_str!("../workers/laravel.php")),
-    ("ruby", include_str!("../workers/worker.rb")),
-    ("go", include_str!("../workers/worker.go")),
-    ("java", include_str!("../workers/Worker.java")),
+    ("laravel", include_str!("../../workers/laravel.php")),
+    ("ruby", include_str!("../../workers/worker.rb")),
+    ("go", include_str!("../../workers/worker.go")),
+    ("java", include_str!("../../workers/Worker.java")),
 ];
 
 /// Correct semaphores with three permits: the name of each language, and the source code.
 pub const SEMAPHORE_EXAMPLES: &[(&str, &str)] = &[
-    ("php", include_str!("../workers/semaphore.php")),
-    ("python", include_str!("../workers/semaphore.py")),
-    ("node", include_str!("../workers/semaphore.js")),
-    ("sh", include_str!("../workers/semaphore.sh")),
+    ("php", include_str!("../../workers/semaphore.php")),
+    ("python", include_str!("../../workers/semaphore.py")),
+    ("node", include_str!("../../workers/semaphore.js")),
+    ("sh", include_str!("../../workers/semaphore.sh")),
 ];
 
 /// The lock in each language.

@@ -6,14 +6,16 @@ use clap::ValueEnum;
 use serde_json::json;
 
 use crate::{
-    args::CheckArgs,
-    deviations::Action,
-    evidence::{self, Outcome},
-    lock_profile::Profile,
-    resp::shorten,
-    search_results::SearchResults,
-    trial::{Finding, Trial, Verdict, seconds},
-    worker_history::Phase,
+    engine::{flags::seconds, resp::shorten},
+    lock::{
+        args::CheckArgs,
+        deviations::Action,
+        evidence::{self, Outcome},
+        lock_profile::Profile,
+        search_results::SearchResults,
+        trial::{Finding, Trial, Verdict},
+        worker_history::Phase,
+    },
 };
 use locklab_report::{Part, Picture, Report, counted};
 

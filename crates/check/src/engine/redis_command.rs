@@ -4,13 +4,13 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use redis::Value;
 
-use crate::{
-    keyspace_observer::KeyId,
-    resp::{self, Closed},
-};
+use crate::engine::resp::{self, Closed};
 
 /// How many queued commands describe a transaction.
 const QUEUED_MAX: usize = 8;
+
+/// A key's database and name.
+pub(crate) type KeyId = (u8, Vec<u8>);
 
 pub(crate) struct Command {
     /// In upper case.

@@ -7,7 +7,7 @@ use tokio::{
     time::{self, Duration},
 };
 
-use crate::{
+use crate::engine::{
     redis_command::Command,
     resp::{self, BUFFER_MAX, Closed, Connection, Frame},
 };

@@ -3,7 +3,7 @@
 
 use tokio::{sync::watch, time::Instant};
 
-use crate::keyspace_observer::{Effect, KeyId};
+use crate::{engine::redis_command::KeyId, lock::keyspace_observer::Effect};
 
 pub(crate) type SharedHistory = watch::Sender<History>;
 

@@ -10,12 +10,15 @@ use tokio::{
 };
 
 use crate::{
-    args::CheckArgs,
-    keyspace_observer::{Key, Keyspace},
-    lock_profile::Profile,
-    trial::{Inconclusive, Measured, Trial, inconclusive},
-    worker::Worker,
-    worker_history::{Fault, History, Step},
+    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    lock::{
+        args::CheckArgs,
+        keyspace_observer::{Key, Keyspace},
+        lock_profile::Profile,
+        trial::Trial,
+        worker::Worker,
+        worker_history::{Fault, History, Step},
+    },
 };
 use locklab_embedded::{
     Embedded,

@@ -10,14 +10,16 @@ use futures_util::{
 use tokio::sync::Notify;
 
 use crate::{
-    args::HOLDERS_MAX,
-    deviations::{self, Candidate, Goal, Plan, RANK_NEW_PATH, RANK_NEW_STEP, RANK_START},
-    progress_probe::FreeStates,
-    schedule_run::{self, Run},
-    scheduler::frontier::Frontier,
-    search_results::SearchResults,
-    trial::{Measured, Trial},
-    trial_run::{Case, Context},
+    engine::{inconclusive::Measured, scheduler::frontier::Frontier},
+    lock::{
+        args::HOLDERS_MAX,
+        deviations::{self, Candidate, Goal, Plan, RANK_NEW_PATH, RANK_NEW_STEP, RANK_START},
+        progress_probe::FreeStates,
+        schedule_run::{self, Run},
+        search_results::SearchResults,
+        trial::Trial,
+        trial_run::{Case, Context},
+    },
 };
 
 /// How many of a trial's findings are replayed, shortest first, before giving up.

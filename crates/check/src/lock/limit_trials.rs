@@ -10,11 +10,17 @@ use nix::sys::signal::Signal;
 use tokio::time::{self, Duration, Instant};
 
 use crate::{
-    lock_profile::Profile,
-    trial::{Finding, Measured, Trial, Verdict, inconclusive, seconds},
-    trial_run::{Case, Deployment},
-    worker::{Attempt, Worker},
-    worker_history::{Fault, History, Phase},
+    engine::{
+        flags::seconds,
+        inconclusive::{Measured, inconclusive},
+    },
+    lock::{
+        lock_profile::Profile,
+        trial::{Finding, Trial, Verdict},
+        trial_run::{Case, Deployment},
+        worker::{Attempt, Worker},
+        worker_history::{Fault, History, Phase},
+    },
 };
 
 /// For how many TTLs a lock must exclude contenders to hold.

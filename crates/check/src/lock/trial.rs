@@ -1,7 +1,5 @@
 //! The trials and their verdicts.
 
-use std::error::Error;
-
 use clap::ValueEnum;
 use serde::Serialize;
 use tokio::time::Duration;
@@ -172,29 +170,5 @@ pub(crate) struct Finding {
 impl Verdict {
     pub(crate) fn because(self, detail: impl Into<String>) -> Finding {
         Finding { verdict: self, detail: detail.into(), blocks_for: None, fix: None }
-    }
-}
-
-/// Why a case has no verdict.
-#[derive(Debug)]
-pub(crate) struct Inconclusive(pub String);
-
-pub(crate) type Measured<T> = Result<T, Inconclusive>;
-
-impl<E: Error> From<E> for Inconclusive {
-    fn from(error: E) -> Self {
-        Self(error.to_string())
-    }
-}
-
-pub(crate) fn inconclusive<T>(reason: impl Into<String>) -> Measured<T> {
-    Err(Inconclusive(reason.into()))
-}
-
-/// Formats a duration for the card: `30 ms`, `2 s`, `2.5 s`.
-pub(crate) fn seconds(duration: Duration) -> String {
-    match duration.as_millis() {
-        millis @ ..1_000 => format!("{millis} ms"),
-        millis => format!("{} s", (millis as f64 / 100.0).round() / 10.0),
     }
 }

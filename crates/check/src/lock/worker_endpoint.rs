@@ -9,8 +9,8 @@ use hyper_util::rt::TokioIo;
 use tokio::{net::TcpListener, task::JoinSet, time::Instant};
 
 use crate::{
-    resp::shorten,
-    worker_history::{Fault, History, SharedHistory},
+    engine::resp::shorten,
+    lock::worker_history::{Fault, History, SharedHistory},
 };
 
 const CONNECTIONS_MAX: usize = 8;

@@ -3,15 +3,21 @@
 use tokio::time::{self, Duration};
 
 use crate::{
-    deviations::{self, Action, Candidate, Plan},
-    lock_profile::{TTL_MAX, TTL_MIN},
-    progress_probe::{self, FreeStates, Progress},
-    properties::{Record, Violation},
-    scheduled_workers::ScheduledWorkers,
-    scheduler,
-    trial::{Measured, Trial, inconclusive, seconds},
-    trial_run::{Case, Context},
-    worker_history::{History, Phase},
+    engine::{
+        flags::seconds,
+        inconclusive::{Measured, inconclusive},
+        scheduler,
+    },
+    lock::{
+        deviations::{self, Action, Candidate, Plan},
+        lock_profile::{TTL_MAX, TTL_MIN},
+        progress_probe::{self, FreeStates, Progress},
+        properties::{Record, Violation},
+        scheduled_workers::ScheduledWorkers,
+        trial::Trial,
+        trial_run::{Case, Context},
+        worker_history::{History, Phase},
+    },
 };
 
 /// How many of the longest waits a run may take.

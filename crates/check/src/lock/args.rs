@@ -9,11 +9,13 @@ use clap::{
 use tokio::time::Duration;
 
 use crate::{
-    examples,
-    lock_profile::{TTL_MAX, TTL_MIN},
-    trial::{Trial, seconds},
+    engine::flags::{between, shell_words},
+    lock::{
+        examples,
+        lock_profile::{TTL_MAX, TTL_MIN},
+        trial::Trial,
+    },
 };
-use locklab_locks::duration;
 use locklab_shop::number;
 
 /// Each permit adds a worker to every schedule.
@@ -140,20 +142,6 @@ impl CheckArgs {
     }
 }
 
-/// A command line, quoted for a shell.
-pub(crate) fn shell_words(command: &[OsString]) -> String {
-    let quoted = |word: &OsString| {
-        let word = word.to_string_lossy().replace(char::is_control, " ");
-        let is_plain = |it: char| it.is_alphanumeric() || "%+,-./:=@_".contains(it);
-        if !word.is_empty() && word.chars().all(is_plain) {
-            word
-        } else {
-            format!("'{}'", word.replace('\'', r"'\''"))
-        }
-    };
-    command.iter().map(quoted).collect::<Vec<_>>().join(" ")
-}
-
 fn missing_separator(program: &str) -> Result<String, String> {
     Err(format!("put -- before your program: locklab check -- {program} …"))
 }
@@ -162,18 +150,4 @@ fn limit() -> impl TypedValueParser<Value = Trial> {
     let limits = Trial::value_variants().iter().filter(|trial| trial.is_limit());
     PossibleValuesParser::new(limits.filter_map(Trial::to_possible_value))
         .try_map(|name| Trial::from_str(&name, false))
-}
-
-pub(crate) fn between(
-    min: Duration,
-    max: Duration,
-) -> impl Fn(&str) -> Result<Duration, String> + Clone {
-    move |text| match duration::parse_flag(text) {
-        Ok(duration) if (min..=max).contains(&duration) => Ok(duration),
-        _ => Err(format!(
-            "expected a duration from {} to {}, such as 5s",
-            seconds(min),
-            seconds(max)
-        )),
-    }
 }

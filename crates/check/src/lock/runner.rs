@@ -11,19 +11,23 @@ use tokio::{sync::Notify, time::Instant};
 use tokio_util::sync::CancellationToken;
 
 use crate::{
-    args::CheckArgs,
-    evidence::Outcome,
-    limit_trials,
-    process_group::reap_after,
-    profiling_run,
-    progress_probe::FreeStates,
-    report_card::ReportCard,
-    schedule_run::Run,
-    search::Search,
-    search_results::SearchResults,
-    trial::{Finding, Inconclusive, Measured, Trial, Verdict, inconclusive},
-    trial_run::{Case, Context},
-    worker_history::Fault,
+    engine::{
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        process_group::reap_after,
+    },
+    lock::{
+        args::CheckArgs,
+        evidence::Outcome,
+        limit_trials, profiling_run,
+        progress_probe::FreeStates,
+        report_card::ReportCard,
+        schedule_run::Run,
+        search::Search,
+        search_results::SearchResults,
+        trial::{Finding, Trial, Verdict},
+        trial_run::{Case, Context},
+        worker_history::Fault,
+    },
 };
 use locklab_report::Report;
 

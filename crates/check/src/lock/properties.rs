@@ -8,12 +8,18 @@ use std::slice::from_ref;
 use tokio::time::Instant;
 
 use crate::{
-    deviations::{Action, Plan},
-    keyspace_observer::{Effect, KeyId},
-    lock_profile::Profile,
-    timestamps,
-    trial::{Measured, Trial, inconclusive},
-    worker_history::{Delivery, History, Phase, ReplyKind, Step},
+    engine::{
+        inconclusive::{Measured, inconclusive},
+        redis_command::KeyId,
+    },
+    lock::{
+        deviations::{Action, Plan},
+        keyspace_observer::Effect,
+        lock_profile::Profile,
+        timestamps,
+        trial::Trial,
+        worker_history::{Delivery, History, Phase, ReplyKind, Step},
+    },
 };
 
 /// A mistake that one run shows.

@@ -11,8 +11,11 @@ use redis::{AsyncConnectionConfig, Script, aio::MultiplexedConnection};
 use tokio::time::{Duration, Instant};
 
 use crate::{
-    timestamps,
-    trial::{Measured, inconclusive},
+    engine::{
+        inconclusive::{Measured, inconclusive},
+        redis_command::KeyId,
+    },
+    lock::timestamps,
 };
 use locklab_embedded::Embedded;
 
@@ -26,8 +29,6 @@ const STALL: f64 = 0.9;
 /// The range of TTLs that are pinned, as in `keyspace.lua`.
 pub(crate) const PINNED: Range<Duration> = Duration::from_millis(100)..Duration::from_secs(1_800);
 
-/// A key's database and name.
-pub(crate) type KeyId = (u8, Vec<u8>);
 type Row = (u8, Vec<u8>, String, String, Vec<u8>, i64, i64, i64);
 
 #[derive(Debug, Clone)]

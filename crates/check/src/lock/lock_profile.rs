@@ -3,9 +3,15 @@
 use tokio::time::Duration;
 
 use crate::{
-    keyspace_observer::{Effect, KeyId},
-    trial::{Measured, inconclusive, seconds},
-    worker_history::{History, Phase, Step},
+    engine::{
+        flags::seconds,
+        inconclusive::{Measured, inconclusive},
+        redis_command::KeyId,
+    },
+    lock::{
+        keyspace_observer::Effect,
+        worker_history::{History, Phase, Step},
+    },
 };
 
 /// A shorter lease may expire before a contender has even started.

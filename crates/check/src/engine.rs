@@ -1,0 +1,10 @@
+//! What both checkers run on: the scheduler, the user's processes, and the Redis protocol. It knows
+//! nothing about locks or databases.
+
+pub(crate) mod flags;
+pub(crate) mod inconclusive;
+pub(crate) mod process_group;
+pub(crate) mod redis_command;
+pub(crate) mod redis_link;
+pub(crate) mod resp;
+pub(crate) mod scheduler;
