@@ -45,7 +45,7 @@ pub use self::{
 };
 use self::{baseline::Baseline, run::Runner, search::Search, testbed::Testbed};
 use crate::engine::{
-    inconclusive::{Inconclusive, Measured},
+    inconclusive::{Inconclusive, Measured, unless_stopped},
     process_group::reap_after,
 };
 use locklab_report::Report;
@@ -72,16 +72,14 @@ async fn check(
     progress: &dyn Fn(String),
 ) -> Measured<Report> {
     let mut report = Report::new(report::NAME);
-    let prepared = stop.run_until_cancelled(Box::pin(async {
+    let prepared = Box::pin(async {
         let mut runner = Runner::new(Testbed::start(args, progress).await?)?;
         let baseline = Baseline::measure(&mut runner, progress).await?;
-        Measured::Ok((runner, baseline))
-    }));
-    let interrupted = || Inconclusive("interrupted".to_owned());
-    let (runner, baseline) = prepared.await.ok_or_else(interrupted)??;
+        Ok((runner, baseline))
+    });
+    let (runner, baseline) = unless_stopped(stop, prepared).await?;
     let mut search = Search::new(runner, baseline, progress);
-    let ended = stop.run_until_cancelled(Box::pin(search.run())).await;
-    search.results.aborted = ended.unwrap_or_else(|| Err(interrupted())).err();
+    search.results.aborted = unless_stopped(stop, Box::pin(search.run())).await.err();
     report::fill(&mut report, &search);
     Ok(report)
 }

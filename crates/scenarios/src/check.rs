@@ -5,7 +5,7 @@
 use clap::{ArgMatches, Command};
 use futures_util::future::LocalBoxFuture;
 
-use crate::{Progress, ScenarioError, check_command, print_report};
+use crate::{ScenarioError, check_command, print_report};
 use locklab_check::CheckArgs;
 pub use locklab_check::{EXAMPLES, SEMAPHORE_EXAMPLES};
 use locklab_cli::Config;
@@ -32,20 +32,13 @@ pub fn run<'a>(
         if let Some(text) = args.example_source() {
             return check_command::print_example(text);
         }
-        let report = async {
-            let progress = Progress::spinner("Starting Redis");
-            let report =
-                locklab_check::run(&args, &config.stop, &|it| progress.set_message(it)).await;
-            drop(progress);
-            report.or_else(|reason| {
-                let message = format!("cannot check the lock: {reason}");
-                check_command::unchecked(
-                    &output,
-                    message,
-                    locklab_check::unchecked_report(&args, &reason),
-                )
-            })
-        };
+        let report = check_command::run(
+            &output,
+            "the lock",
+            "Starting Redis",
+            async |progress| locklab_check::run(&args, &config.stop, progress).await,
+            |reason| locklab_check::unchecked_report(&args, reason),
+        );
         print_report(config, &output, report).await
     })
 }

@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use clap::{ArgMatches, Command};
 use futures_util::future::LocalBoxFuture;
 
-use crate::{Progress, ScenarioError, check_command, print_report};
+use crate::{ScenarioError, check_command, print_report};
 use locklab_check::app::{self, CheckAppArgs};
 use locklab_cli::Config;
 
@@ -36,15 +36,13 @@ pub fn run<'a>(
         if let Some(warning) = app::dotenv_warning() {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
         }
-        let report = async {
-            let progress = Progress::spinner("Starting the database and Redis");
-            let report = app::run(&args, &config.stop, &|it| progress.set_message(it)).await;
-            drop(progress);
-            report.or_else(|reason| {
-                let message = format!("cannot check the application: {reason}");
-                check_command::unchecked(&output, message, app::unchecked_report(&args, &reason))
-            })
-        };
+        let report = check_command::run(
+            &output,
+            "the application",
+            "Starting the database and Redis",
+            async |progress| app::run(&args, &config.stop, progress).await,
+            |reason| app::unchecked_report(&args, reason),
+        );
         print_report(config, &output, report).await
     })
 }

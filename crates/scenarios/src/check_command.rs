@@ -4,9 +4,8 @@ use std::io::{self, Write};
 
 use clap::{ArgMatches, Args, Command, FromArgMatches};
 
-use crate::ScenarioError;
+use crate::{Progress, ScenarioError};
 use locklab_cli::OutputArgs;
-use locklab_report::Report;
 
 /// A subcommand with the flags of `A`, and the output flags.
 pub fn command<A: Args>(name: &'static str, quiet_help: &'static str) -> Command {
@@ -29,15 +28,24 @@ pub fn print_example(text: Result<impl AsRef<str>, String>) -> Result<u8, Scenar
     Ok(0)
 }
 
-/// The outcome of a check that could not run. With `--json` or `--html`, a script expects `report`.
-pub fn unchecked(
+/// Runs a check behind a spinner that begins with `first_step`. If `subject`, such as "the lock",
+/// cannot be checked, a script that asked for `--json` or `--html` still gets the `unchecked` report.
+pub async fn run<R>(
     output: &OutputArgs,
-    message: String,
-    report: Report,
-) -> Result<Report, ScenarioError> {
-    if !output.json && output.html.is_none() {
-        return Err(ScenarioError::NotMeasured(message));
-    }
-    writeln!(io::stderr(), "locklab: {message}").ok();
-    Ok(report)
+    subject: &str,
+    first_step: &str,
+    check: impl AsyncFnOnce(&dyn Fn(String)) -> Result<R, String>,
+    unchecked: impl FnOnce(&str) -> R,
+) -> Result<R, ScenarioError> {
+    let progress = Progress::spinner(first_step);
+    let report = check(&|step| progress.set_message(step)).await;
+    drop(progress);
+    report.or_else(|reason| {
+        let message = format!("cannot check {subject}: {reason}");
+        if !output.json && output.html.is_none() {
+            return Err(ScenarioError::NotMeasured(message));
+        }
+        writeln!(io::stderr(), "locklab: {message}").ok();
+        Ok(unchecked(&reason))
+    })
 }

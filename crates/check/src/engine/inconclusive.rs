@@ -2,6 +2,8 @@
 
 use std::error::Error;
 
+use tokio_util::sync::CancellationToken;
+
 /// Why a case has no verdict.
 #[derive(Debug)]
 pub(crate) struct Inconclusive(pub String);
@@ -16,4 +18,12 @@ impl<E: Error> From<E> for Inconclusive {
 
 pub(crate) fn inconclusive<T>(reason: impl Into<String>) -> Measured<T> {
     Err(Inconclusive(reason.into()))
+}
+
+/// Runs `work`, unless the user interrupts it.
+pub(crate) async fn unless_stopped<T>(
+    stop: &CancellationToken,
+    work: impl Future<Output = Measured<T>>,
+) -> Measured<T> {
+    stop.run_until_cancelled(work).await.unwrap_or_else(|| inconclusive("interrupted"))
 }

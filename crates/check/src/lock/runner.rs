@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     engine::{
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Inconclusive, Measured, inconclusive, unless_stopped},
         process_group::reap_after,
     },
     lock::{
@@ -56,8 +56,7 @@ async fn check(
 ) -> Measured<Report> {
     let mut report = Report::new("check");
     progress("Running the worker alone".to_owned());
-    let baseline = stop.run_until_cancelled(profiling_run::measure(args, progress)).await;
-    let (profile, version) = baseline.ok_or_else(|| Inconclusive("interrupted".to_owned()))??;
+    let (profile, version) = unless_stopped(stop, profiling_run::measure(args, progress)).await?;
     let context = Context::new(args, &profile, progress);
     let free = FreeStates::default();
     let mut search = Search::new(&context, &free);
