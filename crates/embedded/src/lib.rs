@@ -17,6 +17,7 @@ mod programs;
 mod reaper;
 pub mod redis;
 pub mod sentinel;
+pub mod snapshot;
 #[cfg(feature = "zookeeper")]
 pub mod zookeeper;
 

@@ -5,7 +5,7 @@
 //! through a socket in a folder that is closed to others. The settings for durability are the
 //! defaults, so that measurements show what durability costs.
 
-use std::io;
+use std::{io, path::Path};
 
 use locklab_locks::token::OwnerToken;
 use sqlx::{AssertSqlSafe, Connection, Executor, MySqlConnection};
@@ -15,6 +15,7 @@ use super::{
     account::Account,
     folder, free_address, on_free_ports,
     programs::{self, Program},
+    snapshot,
 };
 
 const MARIADB: &str = "mariadbd";
@@ -65,6 +66,18 @@ eval "$fill" '--datadir="./${0##*/}"' &
 wait $! && exec "$@"
 "#;
 
+/// Like [`START`], for a data folder that exists.
+const RESUME: &str =
+    r#"cd "${0%/*}" && mkdir files && export TMPDIR=. && : >init.sql && shift && exec "$@""#;
+
+/// Where the data of a server comes from.
+#[derive(Clone, Copy)]
+enum Origin<'a> {
+    /// A new database, with privileges on these databases.
+    Grant(&'a str),
+    Snapshot(&'a Path),
+}
+
 /// Settings that keep an embedded server small and separate. MySQL and MariaDB ignore settings that
 /// begin with `loose` if they do not know them.
 const SETTINGS: [&str; 9] = [
@@ -99,7 +112,7 @@ pub async fn start() -> Result<Embedded, EmbeddedError> {
 /// # Errors
 /// No such server is installed, a part of it is missing, or it did not start.
 pub async fn start_with(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
-    start_with_grant("locklab", settings).await
+    launch(Origin::Grant("locklab"), settings).await
 }
 
 /// Like [`start_with`], with a user who has every privilege, as migrations that create databases
@@ -108,10 +121,24 @@ pub async fn start_with(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
 /// # Errors
 /// No such server is installed, a part of it is missing, or it did not start.
 pub async fn start_with_superuser(settings: &[&str]) -> Result<Embedded, EmbeddedError> {
-    start_with_grant("*", settings).await
+    launch(Origin::Grant("*"), settings).await
 }
 
-async fn start_with_grant(databases: &str, settings: &[&str]) -> Result<Embedded, EmbeddedError> {
+/// Starts a MySQL or MariaDB on a copy of the data that [`snapshot::save`] has saved.
+///
+/// # Errors
+/// No such server is installed, the snapshot cannot be read, or the server did not start.
+pub async fn start_from(snapshot: &Path, settings: &[&str]) -> Result<Embedded, EmbeddedError> {
+    launch(Origin::Snapshot(snapshot), settings).await
+}
+
+/// The product and version of the server that would be started.
+#[must_use]
+pub fn installed_version() -> Option<String> {
+    programs::version(&installed()?.path)
+}
+
+fn installed() -> Option<Program> {
     // MariaDB also installs itself as `mysqld`, but is initialized in another way.
     let is_alias = |server: &Program| {
         server.name == MYSQL
@@ -119,21 +146,24 @@ async fn start_with_grant(databases: &str, settings: &[&str]) -> Result<Embedded
     };
     let found = programs::search(&[MARIADB, MYSQL], vec![programs::SBIN.into()]);
     let account = Account::instead_of_root(SYSTEM_USER).unwrap_or(Account::Current);
-    let server = programs::first_executable(found.filter(|server| !is_alias(server)), &account);
+    programs::first_executable(found.filter(|server| !is_alias(server)), &account)
+}
+
+async fn launch(origin: Origin<'_>, settings: &[&str]) -> Result<Embedded, EmbeddedError> {
     let Program { name: program, path: server } =
-        server.ok_or(EmbeddedError::NotInstalled(MISSING))?;
+        installed().ok_or(EmbeddedError::NotInstalled(MISSING))?;
     let init = if program == MARIADB { MARIADB_INIT } else { MYSQL_INIT };
     if program == MARIADB && !programs::is_installed(MARIADB_HELPER) {
         return Err(EmbeddedError::NotInstalled(NO_HELPER));
     }
-    on_free_ports(|| start_once(program, &server, init, databases, settings)).await
+    on_free_ports(|| start_once(program, &server, init, origin, settings)).await
 }
 
 async fn start_once(
     program: &'static str,
     server: &str,
     init: &str,
-    databases: &str,
+    origin: Origin<'_>,
     settings: &[&str],
 ) -> Result<Embedded, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program, source };
@@ -144,13 +174,20 @@ async fn start_once(
     let as_root = if account.is_none() { vec!["--user=root".to_owned()] } else { Vec::new() };
     let account = account.unwrap_or(Account::Current);
     let home = account.folder(folder.path()).map_err(failed)?;
+    let (script, password, databases) = match origin {
+        Origin::Grant(databases) => (START, OwnerToken::random().as_str().to_owned(), databases),
+        Origin::Snapshot(snapshot) => {
+            snapshot::restore(snapshot, &home, &account).await.map_err(failed)?;
+            (RESUME, snapshot::password(snapshot).map_err(failed)?, "")
+        }
+    };
     let path = |name: &str| home.join(name).display().to_string();
     // With a longer path, the server does not start. A name without a path is in its data folder.
     let socket = Some(path("socket")).filter(|path| path.len() <= SOCKET_PATH_MAX);
     let socket = socket.unwrap_or_else(|| "socket".to_owned());
     let init = [&[init.to_owned()], as_root.as_slice()].concat().join(" ");
     let mut command = account.through();
-    command.extend(["sh", "-c", START, &path("data"), &init, server].map(str::to_owned));
+    command.extend(["sh", "-c", script, &path("data"), &init, server].map(str::to_owned));
     command.push("--no-defaults".to_owned());
     command.extend([
         format!("--datadir={}", path("data")),
@@ -163,7 +200,6 @@ async fn start_once(
     ]);
     command.extend(SETTINGS.iter().chain(settings).map(|it| (*it).to_owned()));
     command.extend(as_root);
-    let password = OwnerToken::random().as_str().to_owned();
     let url = format!("mysql://locklab:{password}@{address}/locklab");
     let variables = [("PASSWORD", password), ("DATABASES", databases.to_owned())];
     let version = programs::version(server);

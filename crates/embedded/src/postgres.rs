@@ -23,6 +23,7 @@ use super::{
     account::Account,
     clean_env, folder, free_address, on_free_ports,
     programs::{self, Program},
+    snapshot,
 };
 use locklab_proc as proc;
 
@@ -67,6 +68,9 @@ CREATE DATABASE locklab OWNER locklab
 SQL
 wait $! && unset ACCESS PASSWORD RIGHTS && exec "$@"
 "#;
+
+/// Like [`START`], for a data folder that exists.
+const RESUME: &str = r#"cd "${0%/*}" && shift && exec "$@""#;
 
 /// Who may connect, as a line of `pg_hba.conf`.
 const ACCESS: &str = "host locklab locklab 127.0.0.1/32 scram-sha-256";
@@ -141,6 +145,8 @@ struct Origin<'a> {
     password: &'a str,
     /// Settings beside [`SETTINGS`].
     settings: &'a [&'a str],
+    /// Is copied to the data folder before the script runs.
+    snapshot: Option<&'a Path>,
 }
 
 /// Starts a PostgreSQL with additional settings, which lets in whom `access` names, in lines of
@@ -170,7 +176,32 @@ async fn start_with_rights(
     let password = password.as_str();
     let variables = [("ACCESS", access), ("PASSWORD", password), ("RIGHTS", rights)];
     let variables = variables.map(|(name, value)| (name, value.to_owned())).to_vec();
-    launch(&Origin { script: START, creator: INITDB, variables, password, settings }).await
+    let snapshot = None;
+    launch(&Origin { script: START, creator: INITDB, variables, password, settings, snapshot })
+        .await
+}
+
+/// Starts a PostgreSQL on a copy of the data that [`snapshot::save`] has saved.
+///
+/// # Errors
+/// PostgreSQL is not installed, the snapshot cannot be read, or the server did not start.
+pub async fn start_from(snapshot: &Path, settings: &[&str]) -> Result<Embedded, EmbeddedError> {
+    let failed = |source| EmbeddedError::Start { program: PROGRAM, source };
+    launch(&Origin {
+        script: RESUME,
+        creator: INITDB,
+        variables: Vec::new(),
+        password: &snapshot::password(snapshot).map_err(failed)?,
+        settings,
+        snapshot: Some(snapshot),
+    })
+    .await
+}
+
+/// The product and version of the server that would be started.
+#[must_use]
+pub fn installed_version() -> Option<String> {
+    programs::version(&path(&installed().ok()?.0, PROGRAM))
 }
 
 async fn launch(origin: &Origin<'_>) -> Result<Embedded, EmbeddedError> {
@@ -194,7 +225,11 @@ async fn launch_once(
     let failed = |source| EmbeddedError::Start { program: PROGRAM, source };
     let address = free_address(PROGRAM)?;
     let folder = folder(PROGRAM)?;
-    let data = account.folder(folder.path()).map_err(failed)?.join(DATA);
+    let home = account.folder(folder.path()).map_err(failed)?;
+    if let Some(snapshot) = origin.snapshot {
+        snapshot::restore(snapshot, &home, account).await.map_err(failed)?;
+    }
+    let data = home.join(DATA);
     let lock_file = data.join("postmaster.pid");
     let data = data.display().to_string();
     let port = format!("port={}", address.port());

@@ -82,6 +82,12 @@ pub(super) fn program() -> Result<&'static str, EmbeddedError> {
     program.ok_or(EmbeddedError::NotInstalled(MISSING))
 }
 
+/// The product and version of the server that would be started.
+#[must_use]
+pub fn installed_version() -> Option<String> {
+    programs::version(program().ok()?)
+}
+
 /// The major version of a program, if it tells one. A Redis does not start with a setting that it
 /// does not know yet.
 pub(super) fn major_version(program: &str) -> Option<u32> {

@@ -48,8 +48,15 @@ pub async fn follow(primary: &Embedded, address: SocketAddr) -> Result<Embedded,
         ("PGUSER", "locklab".to_owned()),
         ("PGPASSWORD", password.to_owned()),
     ];
-    launch(&Origin { script: FOLLOW, creator: BASEBACKUP, variables, password, settings: &[] })
-        .await
+    launch(&Origin {
+        script: FOLLOW,
+        creator: BASEBACKUP,
+        variables,
+        password,
+        settings: &[],
+        snapshot: None,
+    })
+    .await
 }
 
 /// Whether a standby has everything that its primary has written until now.
