@@ -16,12 +16,12 @@ mod verdict;
 
 pub use self::{
     checks::checks,
-    file::page,
+    file::{page, page_with},
     guides::set_manual,
     highlight::highlight,
     parts::section,
     style::{ICON, STYLE, stylesheet},
-    text::prose,
+    text::{linked, prose},
 };
 
 use maud::{Markup, html};

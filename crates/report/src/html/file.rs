@@ -1,6 +1,7 @@
 //! The frame of a report file: its head, the site's header, the environment and the raw data.
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
+use serde::Serialize;
 
 use super::{ICON, checks::tally, guides::Guides, parts::fold, result, stylesheet};
 use crate::{Host, Report, sentence::capitalized};
@@ -8,9 +9,25 @@ use crate::{Host, Report, sentence::capitalized};
 /// The HTML page of a report.
 #[must_use]
 pub fn page(report: &Report) -> String {
+    // The checks of `advise` test strategies, not the recommended code.
+    let summary = (report.scenario != "advise").then(|| tally(report));
+    frame(report, summary, &result(report, false), report)
+}
+
+/// The page of a report with another body, and with `data` as its JSON.
+#[must_use]
+pub fn page_with(report: &Report, body: &Markup, data: &impl Serialize) -> String {
+    frame(report, None, body, data)
+}
+
+fn frame(
+    report: &Report,
+    summary: Option<Markup>,
+    result: &Markup,
+    data: &impl Serialize,
+) -> String {
     let icon = format!("data:image/svg+xml,{}", ICON.trim_end().replace('#', "%23"));
-    let result = result(report, false);
-    let guides = Guides::linked_from(&result);
+    let guides = Guides::linked_from(result);
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -30,12 +47,11 @@ pub fn page(report: &Report) -> String {
                 main {
                     div.report-head {
                         h1 { "locklab " (report.scenario) }
-                        // The checks of `advise` test strategies, not the recommended code.
-                        @if report.scenario != "advise" { (tally(report)) }
+                        @if let Some(summary) = summary { (summary) }
                     }
-                    (guides.relink(&result))
+                    (guides.relink(result))
                     (fold("Environment", &environment(report)))
-                    (fold("Raw data", &raw(report)))
+                    (fold("Raw data", &raw(data)))
                     (guides.render())
                 }
                 footer { span { "Locklab " (report.version) } }
@@ -79,7 +95,7 @@ fn environment(report: &Report) -> Markup {
 
 /// The whole report as JSON, in a script element that is not run. A `<` in its texts could end that
 /// element, so each is written as an escape.
-fn raw(report: &Report) -> Markup {
+fn raw(report: &impl Serialize) -> Markup {
     let json = serde_json::to_string(report).map(|json| json.replace('<', "\\u003c"));
     html! {
         @match json {

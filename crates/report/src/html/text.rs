@@ -8,7 +8,7 @@ pub fn prose(text: &str) -> Markup {
 }
 
 /// Like [`prose`]. In addition, flags are code, and pages of the manual are links.
-pub(super) fn linked(text: &str) -> Markup {
+pub fn linked(text: &str) -> Markup {
     with_code(
         text,
         |plain| html! { @for word in plain.split_inclusive(' ') { (render_word(word)) } },
