@@ -33,8 +33,10 @@ use locklab_shop::measure::proc;
 const GUARD: &str = r#"trap "" HUP INT TERM; read -r _; kill -KILL 0"#;
 /// With these, an HTTP client would send its requests for `$LOCKLAB` to a proxy.
 const PROXY_VARIABLES: [&str; 4] = ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"];
-/// How many bytes of a worker's output are kept.
+/// How many bytes of a program's output are displayed.
 const OUTPUT_MAX: usize = 1_500;
+/// How many are kept, to be searched for a stack trace.
+const KEPT_MAX: usize = 256 << 10;
 const DESCENDANTS_MAX: usize = 1_000;
 
 /// A process group. Dropping it kills its processes.
@@ -42,8 +44,39 @@ pub(crate) struct Process {
     leader: Pid,
     guard: Child,
     status: Arc<Mutex<Option<ExitStatus>>>,
-    output: Arc<Mutex<VecDeque<u8>>>,
+    output: Arc<Mutex<Output>>,
     _tasks: JoinSet<()>,
+}
+
+/// The end of a stream.
+#[derive(Default)]
+struct Tail {
+    bytes: VecDeque<u8>,
+    /// The length of the whole stream.
+    length: usize,
+}
+
+impl Tail {
+    fn append(&mut self, bytes: &[u8]) {
+        self.bytes.extend(bytes);
+        self.bytes.drain(..self.bytes.len().saturating_sub(KEPT_MAX));
+        self.length += bytes.len();
+    }
+
+    fn since(&self, offset: usize) -> String {
+        let skipped = self.bytes.len().saturating_sub(self.length.saturating_sub(offset));
+        let bytes: Vec<u8> = self.bytes.range(skipped..).copied().collect();
+        String::from_utf8_lossy(&bytes).into_owned()
+    }
+}
+
+#[derive(Default)]
+struct Output {
+    /// Both streams, in the order in which they were read.
+    merged: Tail,
+    stdout: Tail,
+    stderr: Tail,
+    closed_streams: usize,
 }
 
 impl Process {
@@ -64,14 +97,14 @@ impl Process {
         on_exit: impl FnOnce() + Send + 'static,
     ) -> io::Result<Self> {
         let (program, arguments) = command.split_first().ok_or(io::ErrorKind::InvalidInput)?;
-        let (reader, writer) = io::pipe()?;
-        let reader = pipe::Receiver::from_owned_fd(OwnedFd::from(reader))?;
+        let (stdout, stdout_writer) = io::pipe()?;
+        let (stderr, stderr_writer) = io::pipe()?;
         let mut worker = Command::new(program);
         for name in PROXY_VARIABLES.iter().chain(removed) {
             worker.env_remove(name);
         }
         worker.args(arguments).envs(variables.iter().map(|(name, value)| (name, value)));
-        worker.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer);
+        worker.stdin(Stdio::null()).stdout(stdout_writer).stderr(stderr_writer);
         let mut child = worker.process_group(0).kill_on_drop(true).spawn()?;
         let leader = pid(&child).ok_or(io::ErrorKind::NotFound)?;
         let guard = Command::from(clean_env::command("/bin/sh"))
@@ -86,7 +119,10 @@ impl Process {
         let output = Arc::default();
         let mut tasks = JoinSet::new();
         let exit_status = Arc::clone(&status);
-        tasks.spawn(keep_tail(reader, Arc::clone(&output)));
+        for (reader, is_stdout) in [(stdout, true), (stderr, false)] {
+            let reader = pipe::Receiver::from_owned_fd(OwnedFd::from(reader))?;
+            tasks.spawn(keep_tail(reader, is_stdout, Arc::clone(&output)));
+        }
         tasks.spawn(async move {
             let status = child.wait().await.ok();
             *exit_status.lock() = status;
@@ -149,9 +185,30 @@ impl Process {
 
     /// The end of its stdout and stderr, without control characters.
     pub(crate) fn output(&self) -> String {
-        let bytes: Vec<u8> = self.output.lock().iter().copied().collect();
-        let text = String::from_utf8_lossy(&bytes);
+        let text = self.output_since(self.output_length().saturating_sub(OUTPUT_MAX));
         text.replace(|it: char| it.is_control() && it != '\n', " ").trim().to_owned()
+    }
+
+    /// How many bytes it has written to stdout and stderr.
+    pub(crate) fn output_length(&self) -> usize {
+        self.output.lock().merged.length
+    }
+
+    /// What it has written after an earlier [`Self::output_length`].
+    pub(crate) fn output_since(&self, offset: usize) -> String {
+        self.output.lock().merged.since(offset)
+    }
+
+    /// Its stdout and its stderr, once it has exited. A daemon of its own may keep them open.
+    pub(crate) async fn streams(&self) -> [String; 2] {
+        let closed = async {
+            while self.output.lock().closed_streams < 2 {
+                time::sleep(Duration::from_millis(1)).await;
+            }
+        };
+        time::timeout(Duration::from_millis(500), closed).await.ok();
+        let output = self.output.lock();
+        [output.stdout.since(0), output.stderr.since(0)]
     }
 }
 
@@ -165,18 +222,19 @@ fn pid(child: &Child) -> Option<Pid> {
     child.id().and_then(|id| i32::try_from(id).ok()).map(Pid::from_raw)
 }
 
-async fn keep_tail(mut pipe: pipe::Receiver, output: Arc<Mutex<VecDeque<u8>>>) {
+async fn keep_tail(mut pipe: pipe::Receiver, is_stdout: bool, output: Arc<Mutex<Output>>) {
     let mut buffer = vec![0; 1 << 16];
     while let Ok(length @ 1..) = pipe.read(&mut buffer).await {
         {
             let mut output = output.lock();
-            output.extend(&buffer[length.saturating_sub(OUTPUT_MAX)..length]);
-            let excess = output.len().saturating_sub(OUTPUT_MAX);
-            output.drain(..excess);
+            output.merged.append(&buffer[..length]);
+            let stream = if is_stdout { &mut output.stdout } else { &mut output.stderr };
+            stream.append(&buffer[..length]);
         }
         // Backpressure for a worker that prints without end.
         time::sleep(Duration::from_millis(2)).await;
     }
+    output.lock().closed_streams += 1;
 }
 
 /// Runs `work`, then stops the private servers and kills every child process that is left. On Linux,

@@ -8,6 +8,7 @@ use crate::engine::resp::{self, Closed};
 
 /// How many queued commands describe a transaction.
 const QUEUED_MAX: usize = 8;
+const KEYS_MAX: usize = 100;
 
 /// A key's database and name.
 pub(crate) type KeyId = (u8, Vec<u8>);
@@ -19,6 +20,8 @@ pub(crate) struct Command {
     pub text: String,
     /// The first arguments, cut as key names are.
     pub arguments: Vec<Vec<u8>>,
+    /// Its name and its first key, or those of each command in its transaction.
+    pub keys: Vec<(String, Vec<u8>)>,
     /// Identifies its script, or the commands of its transaction.
     parts: Vec<String>,
 }
@@ -34,11 +37,16 @@ impl Command {
             ("EVALSHA" | "FCALL", _) => words.get(1).cloned(),
             _ => None,
         };
-        Some(Self { name, text: words.join(" "), arguments, parts: Vec::from_iter(script) })
+        let key = arguments.get(if script.is_some() { 2 } else { 0 }).cloned().unwrap_or_default();
+        let keys = Vec::from_iter((name != "MULTI").then(|| (name.clone(), key)));
+        Some(Self { name, text: words.join(" "), arguments, keys, parts: Vec::from_iter(script) })
     }
 
     /// Adds a command to this `MULTI`.
     pub(crate) fn queue(&mut self, command: Self) {
+        if self.keys.len() < KEYS_MAX {
+            self.keys.extend(command.keys);
+        }
         if self.parts.len() < QUEUED_MAX {
             self.text += &format!("; {}", command.text);
             self.arguments.extend(command.arguments);

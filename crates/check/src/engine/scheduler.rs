@@ -9,13 +9,15 @@ pub(crate) mod frontier;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Ends a run whose actors never stop taking steps.
 const STEPS_MAX: usize = 20_000;
 
 /// Actors are numbered from 0.
 pub(crate) type Actor = usize;
+/// Names an actor in a schedule. Interchangeable actors have the same role.
+pub(crate) type Role = usize;
 
 pub(crate) enum State<Label> {
     /// The actor's next step is held, until [`System::perform`].
@@ -33,8 +35,15 @@ pub(crate) trait System {
     type Action;
     type Error;
 
+    fn role(&self, actor: Actor) -> Role {
+        actor
+    }
+
     /// Waits until the actor's state is known.
     async fn state(&mut self, actor: Actor) -> Result<State<Self::Label>, Self::Error>;
+
+    /// The actor whose step [`Self::state`] has just returned lets the others run first.
+    fn on_yield(&mut self) {}
 
     /// Lets the actor take the step that [`Self::state`] has just returned.
     async fn perform(&mut self, actor: Actor) -> Result<(), Self::Error>;
@@ -48,11 +57,11 @@ pub(crate) trait System {
 }
 
 /// Identifies a step by its label and not its position, which other steps would shift.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct StepId<Label> {
-    pub actor: Actor,
+    pub actor: Role,
     pub label: Label,
-    /// How many steps with this label the actor has taken before.
+    /// How many steps with this label the role has taken before.
     pub occurrence: usize,
 }
 
@@ -64,6 +73,8 @@ pub(crate) enum Change<Label, Action> {
         to: Actor,
         until: Option<Label>,
     },
+    /// Runs all other actors until they end, wait or yield too. The first to yield continues first.
+    Yield,
     Inject(Action),
 }
 
@@ -86,6 +97,8 @@ pub(crate) struct Schedule<Label, Action> {
 pub(crate) struct Trace<Label> {
     /// Each step, with the number of deviations that preceded it.
     pub steps: Vec<(StepId<Label>, usize)>,
+    /// How many deviations occurred.
+    pub applied: usize,
     /// Whether every deviation occurred, and the run came to its end.
     pub is_complete: bool,
 }
@@ -95,7 +108,7 @@ impl<Label: Clone, Action: Clone> Schedule<Label, Action> {
     pub(crate) fn all_actors(&self) -> usize {
         let targets = self.deviations.iter().map(|deviation| match deviation.change {
             Change::Switch { to, .. } => to + 1,
-            Change::Inject(_) => 0,
+            Change::Yield | Change::Inject(_) => 0,
         });
         targets.fold(self.actors, usize::max)
     }
@@ -103,7 +116,7 @@ impl<Label: Clone, Action: Clone> Schedule<Label, Action> {
     pub(crate) fn actions(&self) -> impl Iterator<Item = &Action> {
         self.deviations.iter().filter_map(|deviation| match &deviation.change {
             Change::Inject(action) => Some(action),
-            Change::Switch { .. } => None,
+            Change::Switch { .. } | Change::Yield => None,
         })
     }
 
@@ -145,8 +158,9 @@ pub(crate) async fn run<S: System>(
 ) -> Result<Trace<S::Label>, S::Error> {
     let mut steps = Vec::new();
     let mut live: BTreeSet<Actor> = (0..schedule.actors).collect();
-    let mut occurrences: BTreeMap<(Actor, S::Label), usize> = BTreeMap::new();
+    let mut occurrences: BTreeMap<(Role, S::Label), usize> = BTreeMap::new();
     let mut preemptions: Vec<Preemption<S::Label>> = Vec::new();
+    let mut yielded: VecDeque<Actor> = VecDeque::new();
     let mut applied = 0;
     let mut actor = 0;
     while steps.len() < STEPS_MAX {
@@ -157,13 +171,11 @@ pub(crate) async fn run<S: System>(
         let State::Ready(label) = state else {
             actor = match preemptions.pop() {
                 Some(preemption) => preemption.interrupted,
-                None => match next_actor(system, &mut live).await? {
+                None => match next_actor(system, &mut live, &mut yielded).await? {
                     Some(next) => next,
                     None => {
-                        return Ok(Trace {
-                            steps,
-                            is_complete: applied == schedule.deviations.len(),
-                        });
+                        let is_complete = applied == schedule.deviations.len();
+                        return Ok(Trace { steps, applied, is_complete });
                     }
                 },
             };
@@ -173,8 +185,9 @@ pub(crate) async fn run<S: System>(
             actor = preemption.interrupted;
             continue;
         }
-        let occurrence = occurrences.entry((actor, label.clone())).or_default();
-        let step = StepId { actor, label, occurrence: *occurrence };
+        let role = system.role(actor);
+        let occurrence = occurrences.entry((role, label.clone())).or_default();
+        let step = StepId { actor: role, label, occurrence: *occurrence };
         match schedule.deviations.get(applied).filter(|deviation| deviation.before == step) {
             Some(deviation) => {
                 applied += 1;
@@ -185,6 +198,12 @@ pub(crate) async fn run<S: System>(
                         live.insert(*to);
                         actor = *to;
                     }
+                    Change::Yield => {
+                        system.on_yield();
+                        live.remove(&actor);
+                        yielded.push_back(actor);
+                        actor = next_actor(system, &mut live, &mut yielded).await?.unwrap_or(actor);
+                    }
                 }
             }
             None => {
@@ -194,13 +213,14 @@ pub(crate) async fn run<S: System>(
             }
         }
     }
-    Ok(Trace { steps, is_complete: false })
+    Ok(Trace { steps, applied, is_complete: false })
 }
 
-/// The first actor that is ready, or else one that the system wakes.
+/// The first actor that is ready, or else one that has yielded, or else one that the system wakes.
 async fn next_actor<S: System>(
     system: &mut S,
     live: &mut BTreeSet<Actor>,
+    yielded: &mut VecDeque<Actor>,
 ) -> Result<Option<Actor>, S::Error> {
     let mut waiting = Vec::new();
     for actor in live.clone() {
@@ -209,6 +229,10 @@ async fn next_actor<S: System>(
             State::Waiting => waiting.push(actor),
             State::Ended => drop(live.remove(&actor)),
         }
+    }
+    if let Some(actor) = yielded.pop_front() {
+        live.insert(actor);
+        return Ok(Some(actor));
     }
     if waiting.is_empty() { Ok(None) } else { system.wake(&waiting).await }
 }
