@@ -1,60 +1,94 @@
 //! `locklab check-app`: finds races in an unchanged application.
 //!
-//! Two *buyers* run the user's operation. They reach a private database and a private Redis through
-//! proxies that hold each statement, so the scheduler decides their order. The *baseline* runs them
-//! one after the other. The *search* then pauses them at up to two statements, and reports a run
-//! whose successes and rows match no serial run.
+//! An *actor* runs one of the user's *operations*, or is a queue's *worker*. Actors reach a temporary
+//! database, Redis and stub through proxies that hold each *step*, so the scheduler decides their
+//! order. The *baseline* runs two operations one after the other. The *search* then pauses the actors
+//! before up to two steps, and the *judge* reports a run whose *outcome* matches no serial run.
 //!
 //! # Invariants
 //!
 //! - A wait for a lock is read from the server. A timeout can reduce coverage, but never decides a
 //!   verdict.
-//! - A finding is replayed before it is reported.
-//! - The operation runs only after the setup has used the private database.
+//! - Before a finding is reported, the serial runs are repeated, and the finding is replayed.
+//! - A fix is called verified only after a search with it.
+//! - No operation runs until the setup has used the temporary database.
 
-mod args;
+mod actors;
+mod background;
 mod baseline;
-mod buyers;
-mod commands;
+mod cast;
 mod comparison;
+mod confirmation;
+mod context;
 mod database;
-mod environment;
-mod example;
-mod failure_probe;
-mod gate;
-mod likely_fix;
-mod plan;
+mod diagnosis;
+mod dialect;
+mod judge;
+mod observation;
+mod outcome;
+mod pairs;
+mod project;
 mod proxy;
-mod redis_seed;
+mod repeatability;
+mod replay;
 mod report;
+mod results;
 mod run;
+mod runner;
 mod search;
-mod sql_text;
-mod statement;
+mod stack_trace;
 mod testbed;
-mod transcript;
+mod traffic;
+mod verdict;
 
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use tokio_util::sync::CancellationToken;
 
 #[doc(hidden)]
 pub use self::proxy::fuzzing;
+use self::{context::Context, pairs::Check};
 pub use self::{
-    args::CheckAppArgs, environment::dotenv_warning, example::write_example,
-    report::unchecked_report,
+    project::{
+        args::CheckAppArgs, example::write_example, init::write_project_file, settings::Project,
+    },
+    report::document::AppReport,
+    testbed::environment::dotenv_warning,
 };
-use self::{baseline::Baseline, run::Runner, search::Search, testbed::Testbed};
 use crate::engine::{
     inconclusive::{Inconclusive, Measured, unless_stopped},
     process_group::reap_after,
 };
 use locklab_report::Report;
 
-/// Checks the application that `args` names, and reports each step of the way to `progress`. If
-/// `stop` is cancelled, the report covers the schedules that were finished.
+/// Receives what a check has to say before its report.
+pub struct Listener<'a> {
+    /// The current step.
+    pub progress: &'a dyn Fn(String),
+    /// A line that should stay on the screen.
+    pub notice: &'a dyn Fn(&str),
+    /// The report so far, before each fix is tried. Its text is the start of the final text.
+    pub preview: &'a dyn Fn(&AppReport),
+}
+
+/// Checks a project. If `stop` is cancelled, the report covers the schedules that were finished.
 ///
 /// This is meant to be all that its process does: at the end, it kills every child process that
 /// was started in the meantime.
+///
+/// # Errors
+/// The application cannot be checked. The text says why, for the user.
+pub fn check<'a>(
+    project: &'a Project,
+    stop: &'a CancellationToken,
+    listener: &'a Listener<'a>,
+) -> LocalBoxFuture<'a, Result<AppReport, String>> {
+    Box::pin(
+        reap_after(attempt_until_done(project, stop, listener))
+            .map_err(|Inconclusive(reason)| reason),
+    )
+}
+
+/// Like [`check`], from the flags to a plain report.
 ///
 /// # Errors
 /// The application cannot be checked. The text says why, for the user.
@@ -63,23 +97,56 @@ pub fn run<'a>(
     stop: &'a CancellationToken,
     progress: &'a dyn Fn(String),
 ) -> LocalBoxFuture<'a, Result<Report, String>> {
-    Box::pin(reap_after(check(args, stop, progress)).map_err(|Inconclusive(reason)| reason))
+    Box::pin(async move {
+        let listener = Listener { progress, notice: &|_| {}, preview: &|_| {} };
+        check(&Project::load(args)?, stop, &listener).await.map(Report::from)
+    })
 }
 
-async fn check(
-    args: &CheckAppArgs,
+/// The plain report on an application that cannot be checked.
+#[must_use]
+pub fn unchecked_report(args: &CheckAppArgs, reason: &str) -> Report {
+    report::document::unchecked(Project::load(args).ok().as_ref(), reason).into()
+}
+
+/// Starts over, once, if the undo log turns out not to suffice.
+async fn attempt_until_done(
+    project: &Project,
     stop: &CancellationToken,
-    progress: &dyn Fn(String),
-) -> Measured<Report> {
-    let mut report = Report::new(report::NAME);
-    let prepared = Box::pin(async {
-        let mut runner = Runner::new(Testbed::start(args, progress).await?)?;
-        let baseline = Baseline::measure(&mut runner, progress).await?;
-        Ok((runner, baseline))
-    });
-    let (runner, baseline) = unless_stopped(stop, prepared).await?;
-    let mut search = Search::new(runner, baseline, progress);
-    search.results.aborted = unless_stopped(stop, Box::pin(search.run())).await.err();
-    report::fill(&mut report, &search);
-    Ok(report)
+    listener: &Listener<'_>,
+) -> Measured<AppReport> {
+    let context = Context::new(project, listener.progress, listener.notice);
+    let report = attempt(&context, stop, listener).await;
+    let Some(reason) = context.copy_reason() else { return report };
+    context.notify(&format!(
+        "Starting over, with a fresh copy of the database for each run: {reason}."
+    ));
+    attempt(&context, stop, listener).await
+}
+
+async fn attempt(
+    context: &Context<'_>,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+) -> Measured<AppReport> {
+    let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
+    let had_undo_log = context.copy_reason().is_none();
+    let searched = unless_stopped(stop, Box::pin(check.search())).await;
+    if had_undo_log && context.copy_reason().is_some() || check.pairs.is_empty() {
+        return Err(searched
+            .err()
+            .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
+    }
+    check.aborted = searched.err();
+    if check.aborted.is_none() {
+        let preview = |check: &Check<'_>| (listener.preview)(&AppReport::of(check));
+        // The verdict stands, even if the user does not wait for its diagnosis.
+        if let Err(Inconclusive(reason)) =
+            unless_stopped(stop, Box::pin(check.diagnose(&preview))).await
+        {
+            context.notify(&format!("The search for source lines and fixes ended early: {reason}"));
+        }
+        check.abandon_fixes();
+    }
+    Ok(AppReport::of(&check))
 }

@@ -36,7 +36,9 @@ pub fn run<'a>(
             &output,
             "the lock",
             "Starting Redis",
-            async |progress| locklab_check::run(&args, &config.stop, progress).await,
+            async |progress| {
+                locklab_check::run(&args, &config.stop, &|it| progress.set_message(it)).await
+            },
             |reason| locklab_check::unchecked_report(&args, reason),
         );
         print_report(config, &output, report).await

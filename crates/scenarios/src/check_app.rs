@@ -2,14 +2,21 @@
 //!
 //! It is not a variant of `Scenario`, because that public enum is exhaustive.
 
-use std::io::{self, Write};
+use std::{
+    cell::RefCell,
+    io::{self, Write},
+};
 
 use clap::{ArgMatches, Command};
 use futures_util::future::LocalBoxFuture;
 
-use crate::{ScenarioError, check_command, print_report};
-use locklab_check::app::{self, CheckAppArgs};
-use locklab_cli::Config;
+use crate::{
+    Progress, ScenarioError, check_command,
+    harness::output::{Document, print_report_with, print_text},
+};
+use locklab_check::app::{self, AppReport, CheckAppArgs, Listener, Project};
+use locklab_cli::{Config, OutputArgs};
+use locklab_report::Report;
 
 /// The name of the subcommand.
 pub const NAME: &str = "check-app";
@@ -30,19 +37,70 @@ pub fn run<'a>(
 ) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
     Box::pin(async move {
         let (args, output) = check_command::parse::<CheckAppArgs>(matches)?;
-        if let Some(text) = app::write_example(&args) {
+        if let Some(text) = app::write_example(&args).or_else(|| app::write_project_file(&args)) {
             return check_command::print_example(text);
         }
+        let project = Project::load(&args).map_err(ScenarioError::Usage)?;
         if let Some(warning) = app::dotenv_warning() {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
         }
+        let printer = Printer { output: &output, printed: RefCell::default() };
+        let check = async |progress: &Progress| {
+            let listener = Listener {
+                progress: &|step| progress.set_message(step),
+                notice: &|text| progress.suspend(|| printer.notice(text)),
+                preview: &|report| progress.suspend(|| printer.preview(report)),
+            };
+            app::check(&project, &config.stop, &listener).await
+        };
+        let unchecked = |reason: &str| AppReport::unchecked(&project, reason);
         let report = check_command::run(
             &output,
             "the application",
-            "Starting the database and Redis",
-            async |progress| app::run(&args, &config.stop, progress).await,
-            |reason| app::unchecked_report(&args, reason),
+            "Starting the database",
+            check,
+            unchecked,
         );
-        print_report(config, &output, report).await
+        let render = |report: AppReport, width| printer.unprinted(&report, width);
+        print_report_with(config, &output, report, render, Report::met).await
     })
+}
+
+/// Prints a finding as soon as it is known, and the rest of the report after it.
+struct Printer<'a> {
+    output: &'a OutputArgs,
+    printed: RefCell<String>,
+}
+
+impl Printer<'_> {
+    fn notice(&self, text: &str) {
+        if !self.output.quiet {
+            writeln!(io::stderr(), "locklab: {text}").ok();
+        }
+    }
+
+    fn preview(&self, report: &AppReport) {
+        if !self.output.json {
+            print_text(|width| self.unprinted(report, width)).ok();
+        }
+    }
+
+    fn unprinted(&self, report: &AppReport, width: usize) -> String {
+        let text = report.text(width, self.output.quiet);
+        let printed = self.printed.replace(text.clone());
+        text.strip_prefix(&printed).map_or_else(|| format!("\n{text}"), str::to_owned)
+    }
+}
+
+impl Document for AppReport {
+    fn report(&self) -> &Report {
+        self.as_ref()
+    }
+
+    fn page(&self) -> String {
+        self.html()
+    }
+
+    /// The report already says so.
+    fn mark_stopped(&mut self) {}
 }

@@ -34,11 +34,11 @@ pub async fn run<R>(
     output: &OutputArgs,
     subject: &str,
     first_step: &str,
-    check: impl AsyncFnOnce(&dyn Fn(String)) -> Result<R, String>,
+    check: impl AsyncFnOnce(&Progress) -> Result<R, String>,
     unchecked: impl FnOnce(&str) -> R,
 ) -> Result<R, ScenarioError> {
     let progress = Progress::spinner(first_step);
-    let report = check(&|step| progress.set_message(step)).await;
+    let report = check(&progress).await;
     drop(progress);
     report.or_else(|reason| {
         let message = format!("cannot check {subject}: {reason}");

@@ -1,224 +1,256 @@
-//! The serial runs, which define the correct outcomes, and the verdict on any other run.
+//! Runs two operations one after the other, to learn their correct outcomes.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use tokio::time::{self, Duration, Instant};
+use std::collections::BTreeSet;
 
 use crate::{
     app::{
-        comparison::Comparison,
-        failure_probe,
-        gate::Step,
-        plan::{Buyer, Plan},
-        run::{Run, Runner},
-        statement::{Conflict, Kind},
+        actors::Conditions,
+        background::Background,
+        cast::Cast,
+        judge::{Harm, Judge},
+        repeatability::{self, are_alike},
+        replay::{A, B},
+        run::Run,
+        runner::Runner,
+        testbed::failure_probe,
+        verdict::Verdict,
     },
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::{
+        explorer::Plan,
+        inconclusive::{Inconclusive, Measured},
+        scheduler::Role,
+    },
 };
 
-const ORDERS: [&[Buyer]; 4] = [&Buyer::BOTH, &[Buyer::B, Buyer::A], &[Buyer::A], &[Buyer::B]];
-/// Between two runs that are compared, so that timestamps in whole seconds differ too.
-const IDLE: Duration = Duration::from_millis(1_100);
-const LINGER_MARGIN: Duration = Duration::from_millis(200);
-
-/// What is wrong with a run, the worst first.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::Display, strum::VariantArray,
-)]
-#[strum(serialize_all = "kebab-case")]
-pub(crate) enum Verdict {
-    Race,
-    Invariant,
-    LeaseExpired,
-    Leftover,
-    Deadlock,
-}
-
-pub(crate) struct Baseline {
-    /// One run for each of [`ORDERS`].
+pub(crate) struct Baseline<'a> {
+    pub cast: Cast<'a>,
+    /// The first run of each order: A first, B first, A alone, B alone, and any others.
     pub serial: Vec<Run>,
-    /// The tables that an operation writes or locks, as words of a statement.
-    pub written: BTreeSet<String>,
+    pub judge: Judge,
+    /// Whether the schedules in which B starts mirror those in which A does.
+    pub is_symmetric: bool,
+    /// Whether one schedule can pass in one run and fail in the next.
+    pub order_varies: bool,
+    /// The orders that were repeated at other paces, to see what a clock or chance can do.
+    pub varied: BTreeSet<Plan>,
+    /// Whether the orders of whole requests are among the references.
+    pub has_request_orders: bool,
 }
 
-/// The serial runs, or how they failed to repeat.
-type Repeated = Result<Vec<Run>, Inconclusive>;
+/// The serial runs, or the one in which an operation ended as it should not, with that operation.
+type Repeated = Result<Vec<Run>, (Box<Run>, Role)>;
 
-impl Baseline {
-    pub(crate) async fn measure(
-        runner: &mut Runner<'_>,
-        progress: &dyn Fn(String),
-    ) -> Measured<Self> {
-        if let Some(violation) = runner.violation().await? {
-            return inconclusive(format!(
-                "`{}` returns rows before any operation has run. A query of --invariant must select \
-                 what is wrong, such as a negative stock",
-                violation.query
-            ));
+impl<'a> Baseline<'a> {
+    pub(crate) async fn measure(runner: &mut Runner<'_>, cast: Cast<'a>) -> Measured<Self> {
+        let warm_up = warm_up(runner, &cast).await?;
+        let must_succeed = runner.project().operations.len() == 1;
+        if must_succeed && !warm_up.outcome.succeeded.contains(&A) {
+            let reason = "the command failed without concurrency. It must succeed on the seed data";
+            return Err(runner.explain(reason, &warm_up, A).await);
         }
-        progress("Running the operation without concurrency".to_owned());
-        let warm_up = warm_up(runner).await?;
-        let mut serial = serial_runs(runner, warm_up).await?;
-        if serial.is_err() && runner.args().serve.is_some() {
-            progress("Restarting the application for each run".to_owned());
-            runner.restarts_apps = true;
-            serial = serial_runs(runner, None).await?;
+        let first = first_sample(runner, &cast, &warm_up).await?;
+        let mut serial = serial_runs(runner, &cast, first, must_succeed).await?;
+        if let Err((run, _)) = &serial
+            && restart_from_now(runner, &warm_up, run)
+        {
+            let first = runner.run(&cast, &warm_up.plan).await?;
+            serial = serial_runs(runner, &cast, first, must_succeed).await?;
         }
-        let serial = serial?;
-        if serial[0].succeeded.len() == 2 {
-            failure_probe::require_failure(&runner.testbed.commands).await?;
-            if runner.comparison.rows(&serial[0].changes).is_empty()
-                && runner.args().invariant.is_empty()
-            {
-                let reason = "the command always succeeds and changes no row that is compared, so a \
-                    race would not show. Check that it performs the operation, and that --ignore \
-                    leaves its tables in";
-                return Err(runner.explain(reason, &serial[0], Buyer::A).await);
-            }
-        }
-        let mut written = BTreeSet::new();
+        let mut serial = match serial {
+            Ok(serial) => serial,
+            Err((run, role)) => return Err(explain_unrepeatable(runner, &cast, &run, role).await),
+        };
+        let mut judge = Judge::default();
         for run in &serial {
-            let timing = &mut runner.timing;
-            timing.longest_sleep = timing.longest_sleep.max(run.longest_sleep);
-            for (performed, step) in run.performed() {
-                let count = timing.occurrences.entry(performed.pause.label).or_default();
-                *count = (performed.pause.occurrence + 1).max(*count);
-                if step.statement.kind == Kind::Write {
-                    written.extend(step.statement.tables.iter().cloned());
-                }
-            }
-            written.extend(run.changes.iter().map(|it| runner.comparison.tables[it.table].word()));
+            judge.add(&run.plan, &run.outcome);
+            learn_timing(runner, run);
         }
-        Ok(Self { serial, written })
-    }
-
-    /// False if a pause before this step has the same effect as one after it.
-    pub(crate) fn matters(&self, step: &Step) -> bool {
-        let statement = &step.statement;
-        statement.kind != Kind::Read
-            || statement.is_opaque
-            || statement.tables.is_empty()
-            || !statement.tables.is_disjoint(&self.written)
-            || step.in_transaction && step.may_take_snapshot
-    }
-
-    /// The serial runs with one buyer allow the other one to abort, as in optimistic locking.
-    pub(crate) fn judge(&self, run: &Run, comparison: &Comparison) -> Option<Verdict> {
-        let matches = |serial: &Run| {
-            serial.succeeded == run.succeeded
-                && comparison.difference(&run.changes, &serial.changes).is_empty()
-        };
-        let is_seed = run.succeeded.is_empty() && comparison.rows(&run.changes).is_empty();
-        let is_serial = is_seed || self.serial.iter().any(matches);
-        if !is_serial && run.has_expired_key {
-            Some(Verdict::LeaseExpired)
-        } else if !is_serial && run.succeeded.len() == 2 {
-            Some(Verdict::Race)
-        } else if run.violation.is_some() {
-            Some(Verdict::Invariant)
-        } else if !is_serial {
-            Some(Verdict::Leftover)
-        } else {
-            run.conflicts().contains(&Conflict::Deadlock).then_some(Verdict::Deadlock)
+        let order_varies =
+            repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
+        let repeat = serial.pop();
+        let is_symmetric = cast.has_one_operation()
+            && repeat.is_some_and(|it| repeatability::is_symmetric(&serial[A], &it, &serial[B]));
+        if let Some(operation) =
+            cast.actors[A].operation.filter(|_| cast.has_one_operation() && !cast.is_retry)
+            && serial[A].outcome.succeeded.len() == 2
+        {
+            failure_probe::require_failure(&runner.testbed.commands, &operation.action).await?;
         }
+        Ok(Self {
+            cast,
+            serial,
+            judge,
+            is_symmetric,
+            order_varies,
+            varied: BTreeSet::new(),
+            has_request_orders: false,
+        })
     }
 
-    /// The index of the serial run that is most like `run`.
-    pub(crate) fn nearest(&self, run: &Run, comparison: &Comparison) -> usize {
-        let distance = |serial: &Run| {
-            let is_other = serial.succeeded != run.succeeded;
-            let rows = comparison.difference(&run.changes, &serial.changes).len();
-            (is_other && serial.plan.order.len() == 1, is_other, rows)
+    pub(crate) fn alone(&self, role: Role) -> &Run {
+        &self.serial[2 + role]
+    }
+
+    /// Runs a serial order once more. Returns whether its outcome is of a new kind.
+    pub(crate) async fn sample(
+        &mut self,
+        runner: &mut Runner<'_>,
+        plan: &Plan,
+        conditions: &Conditions,
+    ) -> Measured<bool> {
+        let run = runner.run_under(&self.cast, plan, conditions).await?;
+        Ok(run.is_complete() && self.judge.add(plan, &run.outcome))
+    }
+
+    /// What is wrong with a run, as far as the serial runs so far can tell.
+    pub(crate) fn harms(&self, run: &Run) -> Vec<Harm> {
+        if !self.cast.is_retry || !run.plan.pauses.is_empty() {
+            return self.judge.judge(&run.outcome);
+        }
+        let invariant = || {
+            self.judge.judge(&run.outcome).into_iter().find(|it| it.verdict == Verdict::Invariant)
         };
-        (0..self.serial.len()).min_by_key(|it| distance(&self.serial[*it])).unwrap_or_default()
+        self.judge
+            .judge_retry(&run.outcome, run.fault.is_some())
+            .or_else(invariant)
+            .into_iter()
+            .collect()
+    }
+
+    /// Whether a race could leave a trace.
+    pub(crate) fn has_effects(&self) -> bool {
+        let outcomes = || self.serial[..2].iter().map(|it| &it.outcome);
+        outcomes().any(|it| it.effects().next().is_some() || !it.keys.is_empty())
     }
 }
 
-/// Fills pools and caches, and learns what the application sends on its own. Returns the run,
-/// unless it ended before the application's last write.
-async fn warm_up(runner: &mut Runner<'_>) -> Measured<Option<Run>> {
-    let run = runner.run(&Plan::serial(ORDERS[0])).await?;
-    if run.steps.iter().all(|step| step.statement.kind == Kind::Redis) {
-        let outcome = if run.succeeded.contains(&Buyer::A) { "" } else { "failed, and " };
-        let reason = format!(
-            "the command {outcome}sent no SQL statement to the temporary database. If it used \
-             another database, it may have changed that one. Make it use DATABASE_URL, or with \
-             --serve, send its request to $APP_URL, in single quotes"
-        );
-        return Err(runner.explain(&reason, &run, Buyer::A).await);
-    }
-    if !run.succeeded.contains(&Buyer::A) {
-        let reason = "the command failed without concurrency. It must exit with 0 on the seed data";
-        return Err(runner.explain(reason, &run, Buyer::A).await);
-    }
-    runner.testbed.database.check_schema().await?;
-    let halfway = Instant::now() + IDLE / 2;
-    time::sleep(IDLE).await;
-    let mut linger = None;
-    runner.testbed.gate().send_modify(|traffic| {
-        let mut counts: BTreeMap<(Buyer, u32), usize> = BTreeMap::new();
-        for (buyer, statement, at) in &traffic.idle {
-            let count = counts.entry((*buyer, statement.label())).or_default();
-            *count += 1;
-            if *count > 1 && *at > halfway {
-                traffic.background.insert(statement.label());
-            }
-        }
-        let late = traffic.idle.iter().filter(|(_, statement, _)| {
-            statement.kind == Kind::Write && !traffic.background.contains(&statement.label())
-        });
-        let delays = late.filter_map(|(buyer, _, at)| {
-            at.checked_duration_since(run.operations[*buyer as usize].ended?)
-        });
-        linger = delays.max();
-    });
-    runner.timing.linger = linger.map_or(Duration::ZERO, |it| it.min(IDLE) + LINGER_MARGIN);
-    Ok(linger.is_none().then_some(run))
+/// Fills pools and caches, and learns what the user's processes do on their own.
+async fn warm_up(runner: &mut Runner<'_>, cast: &Cast<'_>) -> Measured<Run> {
+    let plan = cast.starting_with(A);
+    // Only the relay passes the cookies of `prepare` on.
+    let has_prepare = cast.operations().any(|(_, it)| it.prepare.is_some());
+    runner.calibration.is_relayed = has_prepare && runner.project().serve.is_some();
+    Background::forget(&runner.testbed);
+    let job_gap = runner.calibration.timing.job_gap;
+    let conditions = Conditions { is_watched: true, is_warm_up: true, ..Conditions::default() };
+    let run = runner.run_under(cast, &plan, &conditions).await?;
+    learn_timing(runner, &run);
+    let calibration = &mut runner.calibration;
+    let linger = calibration.background.learn(&runner.testbed, &runner.ignored, &run)?;
+    // The operations of that run may have overlapped.
+    let has_slowed = linger > calibration.timing.linger || calibration.timing.job_gap > job_gap;
+    calibration.timing.linger = calibration.timing.linger.max(linger);
+    if has_slowed { runner.run(cast, &plan).await } else { Ok(run) }
 }
 
-/// Runs each order. The first one also learns the volatile columns from an earlier run of itself.
-async fn serial_runs(runner: &mut Runner<'_>, warm_up: Option<Run>) -> Measured<Repeated> {
-    let mut runs = Vec::new();
-    for order in ORDERS {
-        let mut run = runner.run(&Plan::serial(order)).await?;
-        if !run.succeeded.contains(&order[0]) {
-            let reason = format!(
-                "the command failed with BUYER={}, although it ran first on the restored seed data. \
-                 Check that the seed suits both buyers, and that the operation keeps no state in \
-                 files or other servers",
-                order[0] as usize + 1
-            );
-            return Ok(Err(runner.explain(&reason, &run, order[0]).await));
+fn learn_timing(runner: &mut Runner<'_>, run: &Run) {
+    let timing = &mut runner.calibration.timing;
+    timing.longest_sleep = timing.longest_sleep.max(run.longest_sleep);
+    for (step, _) in run.performed() {
+        let count = timing.occurrences.entry(step.id.label).or_default();
+        *count = (step.id.occurrence + 1).max(*count);
+    }
+}
+
+/// Repeats the warm-up through the relay. If it differs, finds out whether the relay or a cache in
+/// the application is the cause.
+async fn first_sample(runner: &mut Runner<'_>, cast: &Cast<'_>, warm_up: &Run) -> Measured<Run> {
+    let plan = &warm_up.plan;
+    let tries_relay = runner.project().serve.is_some() && !runner.calibration.is_relayed;
+    runner.calibration.is_relayed |= tries_relay;
+    let mut run = runner.run(cast, plan).await?;
+    if tries_relay
+        && !are_alike(warm_up, &run)
+        && !run.exchanges.is_empty()
+        && warm_up.exchanges.is_empty()
+    {
+        runner.calibration.is_relayed = false;
+        let direct = runner.run(cast, plan).await?;
+        // With the same statements, the difference is chance.
+        let is_chance = direct.outcome.succeeded == run.outcome.succeeded
+            && repeatability::skipped_steps(&direct, &run).next().is_none();
+        if are_alike(warm_up, &direct) && !is_chance {
+            return Ok(direct);
         }
-        // A warm-up may differ from later runs, so it gets a second comparison.
-        if runs.is_empty() && warm_up.as_ref().is_none_or(|it| learn(runner, it, &run).is_err()) {
-            time::sleep(IDLE).await;
-            let earlier = run;
-            run = runner.run(&earlier.plan).await?;
-            if let Err(reason) = learn(runner, &earlier, &run) {
-                return Ok(Err(runner.explain(&reason, &run, Buyer::B).await));
+        runner.calibration.is_relayed = true;
+    }
+    let has_other_steps = repeatability::skipped_steps(warm_up, &run).next().is_some();
+    let has_state = warm_up.outcome.succeeded != run.outcome.succeeded
+        || has_other_steps && !are_alike(warm_up, &run)
+        || repeatability::cached_read(warm_up, &run).is_some();
+    if has_state && restart_from_now(runner, warm_up, &run) {
+        run = runner.run(cast, plan).await?;
+    }
+    Ok(run)
+}
+
+/// Returns false if restarts cannot help.
+fn restart_from_now(runner: &mut Runner<'_>, first: &Run, later: &Run) -> bool {
+    let project = runner.project();
+    let can_help = (project.serve.is_some() || project.worker.is_some())
+        && runner.testbed.has_undo_log
+        && runner.calibration.restart_reason.is_none();
+    if can_help {
+        let reason = repeatability::restart_reason(first, later);
+        runner
+            .testbed
+            .context
+            .notify(&format!("The application is restarted for each run: {reason}."));
+        runner.calibration.restart_reason = Some(reason);
+    }
+    can_help
+}
+
+/// Runs each other order, and then the first one again.
+async fn serial_runs(
+    runner: &mut Runner<'_>,
+    cast: &Cast<'_>,
+    first: Run,
+    must_succeed: bool,
+) -> Measured<Repeated> {
+    let mut plans = vec![cast.starting_with(B), cast.order(&[A], 1), cast.order(&[B], 1)];
+    if cast.has_workers() {
+        plans.extend([cast.order(&[A, B], 2), cast.order(&[B, A], 2)]);
+    }
+    if cast.operations().any(|(_, it)| it.prepare.is_some()) {
+        plans.push(Plan::serial(&[]));
+    }
+    plans.push(first.plan.clone());
+    let mut plans = plans.into_iter();
+    let mut runs: Vec<Run> = Vec::new();
+    let mut run = first;
+    loop {
+        if let Some(&role) = run.plan.order.first() {
+            let succeeds = |run: &Run| run.outcome.succeeded.contains(&role);
+            let mut earlier = runs.iter().filter(|it| it.plan.order.first() == Some(&role));
+            if must_succeed && !succeeds(&run) || earlier.any(|it| succeeds(it) != succeeds(&run)) {
+                return Ok(Err((Box::new(run), role)));
             }
         }
         runs.push(run);
+        let Some(plan) = plans.next() else { return Ok(Ok(runs)) };
+        run = runner.run(cast, &plan).await?;
     }
-    Ok(Ok(runs))
 }
 
-/// Learns the volatile columns from two runs of one order, or says how else they differ.
-pub(crate) fn learn(runner: &mut Runner<'_>, earlier: &Run, later: &Run) -> Result<(), String> {
-    if earlier.succeeded != later.succeeded {
-        return Err(format!(
-            "two identical runs without concurrency differ: first {}, then {}. Check that the \
-             operation makes no random choice, and keeps no state in files or other servers",
-            earlier.successes(),
-            later.successes()
-        ));
-    }
-    runner.comparison.learn(&earlier.changes, &later.changes).map_err(|table| {
-        format!(
-            "two identical runs without concurrency change different rows of {table}. If a random \
-             choice or a background job causes that, pass --ignore {table}, and test that table \
-             with --invariant"
-        )
-    })
+async fn explain_unrepeatable(
+    runner: &Runner<'_>,
+    cast: &Cast<'_>,
+    run: &Run,
+    role: Role,
+) -> Inconclusive {
+    let buyer = cast.actors[role].buyer;
+    let reason = match runner.project().operations.len() {
+        1 => format!(
+            "the command failed with BUYER={buyer}, although it ran first on the restored seed data. \
+             Check that the seed suits both buyers, and that the operation keeps no state in files \
+             or other servers"
+        ),
+        _ => format!(
+            "{} succeeds in one run on the restored seed data, and fails in another. Check that it \
+             keeps no state in files or other servers",
+            cast.title(role)
+        ),
+    };
+    runner.explain(&reason, run, role).await
 }

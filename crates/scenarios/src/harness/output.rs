@@ -10,6 +10,7 @@ use std::{
 };
 
 use dialoguer::console::Term;
+use serde::Serialize;
 use tempfile::NamedTempFile;
 
 use super::{progress, teardown};
@@ -23,6 +24,32 @@ use locklab_report::{CheckResult, Part, Report, Run, html, text::Text};
 /// The margin of a run as a whole: about the shortest of the leases and timeouts in its setup.
 const SETUP_MARGIN: Duration = Duration::from_secs(1);
 
+/// A report, perhaps with more content of its own. It serializes to what `--json` prints.
+pub trait Document: Serialize {
+    fn report(&self) -> &Report;
+
+    fn page(&self) -> String;
+
+    /// The user has interrupted the scenario.
+    fn mark_stopped(&mut self);
+}
+
+impl Document for Report {
+    fn report(&self) -> &Report {
+        self
+    }
+
+    fn page(&self) -> String {
+        html::page(self)
+    }
+
+    fn mark_stopped(&mut self) {
+        let answer = self.answer.take().unwrap_or_default();
+        let notice = format!("Stopped early, so the results are partial. {answer}");
+        self.answer = Some(notice.trim_end().to_owned());
+    }
+}
+
 /// Runs a scenario, shows its report, and returns the exit code.
 pub async fn print_report(
     config: &Config,
@@ -35,21 +62,21 @@ pub async fn print_report(
 
 /// Like [`print_report`], with the text that `render` returns for a terminal width, and the exit
 /// code for the result that `met` returns.
-pub async fn print_report_with(
+pub async fn print_report_with<D: Document>(
     config: &Config,
     output: &OutputArgs,
-    scenario: impl Future<Output = Result<Report, ScenarioError>>,
-    render: impl FnOnce(Report, usize) -> String,
+    scenario: impl Future<Output = Result<D, ScenarioError>>,
+    render: impl FnOnce(D, usize) -> String,
     met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
     teardown::scope(&config.stop, run_and_print(config, output, scenario, render, met)).await
 }
 
-async fn run_and_print(
+async fn run_and_print<D: Document>(
     config: &Config,
     output: &OutputArgs,
-    scenario: impl Future<Output = Result<Report, ScenarioError>>,
-    render: impl FnOnce(Report, usize) -> String,
+    scenario: impl Future<Output = Result<D, ScenarioError>>,
+    render: impl FnOnce(D, usize) -> String,
     met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
     check(output)?;
@@ -59,7 +86,7 @@ async fn run_and_print(
     let monitor = StallMonitor::start();
     let report = scenario.await;
     let is_unmeasured = match &report {
-        Ok(report) => met(report) == CheckResult::Unknown,
+        Ok(report) => met(report.report()) == CheckResult::Unknown,
         Err(error) => error.exit() == EXIT_NOT_MEASURED,
     };
     // A stall can also end an experiment before its checks, with a timeout or an expired lease.
@@ -71,11 +98,9 @@ async fn run_and_print(
     }
     let mut report = report?;
     if config.stop.is_cancelled() {
-        let answer = report.answer.take().unwrap_or_default();
-        let notice = format!("Stopped early, so the results are partial. {answer}");
-        report.answer = Some(notice.trim_end().to_owned());
+        report.mark_stopped();
     }
-    Ok(emit(met(&report), report, output, render))
+    Ok(emit(met(report.report()), report, output, render))
 }
 
 /// The standard text of a report.
@@ -104,14 +129,15 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 /// Prints a report, writes its page, and returns the exit code.
-fn emit(
+fn emit<D: Document>(
     met: CheckResult,
-    report: Report,
+    report: D,
     output: &OutputArgs,
-    render: impl FnOnce(Report, usize) -> String,
+    render: impl FnOnce(D, usize) -> String,
 ) -> u8 {
     let html_result = output.html.as_ref().map_or(Ok(()), |path| {
-        write_page(&report, path).map_err(|error| format!("--html {}: {error}", path.display()))
+        write_file(&report.page(), path)
+            .map_err(|error| format!("--html {}: {error}", path.display()))
     });
     let mut code = match met {
         CheckResult::Yes => 0,
@@ -132,10 +158,10 @@ fn emit(
     code
 }
 
-fn print(
-    report: Report,
+fn print<D: Document>(
+    report: D,
     output: &OutputArgs,
-    render: impl FnOnce(Report, usize) -> String,
+    render: impl FnOnce(D, usize) -> String,
 ) -> io::Result<()> {
     if output.json {
         let mut out = BufWriter::new(io::stdout().lock());
@@ -143,16 +169,21 @@ fn print(
         writeln!(out)?;
         out.flush()
     } else {
-        let mut out = anstream::stdout();
-        let (_, columns) = Term::stdout().size();
-        let text = render(report, usize::from(columns));
-        if wants_ascii() {
-            write!(out, "{}", in_ascii(&text))?;
-        } else {
-            write!(out, "{text}")?;
-        }
-        out.flush()
+        print_text(|width| render(report, width))
     }
+}
+
+/// Prints the text that `render` returns for the terminal's width.
+pub fn print_text(render: impl FnOnce(usize) -> String) -> io::Result<()> {
+    let mut out = anstream::stdout();
+    let (_, columns) = Term::stdout().size();
+    let text = render(usize::from(columns));
+    if wants_ascii() {
+        write!(out, "{}", in_ascii(&text))?;
+    } else {
+        write!(out, "{text}")?;
+    }
+    out.flush()
 }
 
 /// Replaces each non-ASCII character with its closest ASCII equivalent.
@@ -175,10 +206,10 @@ fn in_ascii(text: &str) -> String {
     plain
 }
 
-/// Writes the page atomically, through a temporary file and a rename.
-fn write_page(report: &Report, path: &Path) -> io::Result<()> {
+/// Writes a file atomically, through a temporary file and a rename.
+fn write_file(text: &str, path: &Path) -> io::Result<()> {
     let mut file = temp_file_beside(path)?;
-    file.write_all(html::page(report).as_bytes())?;
+    file.write_all(text.as_bytes())?;
     file.persist(path)?;
     Ok(())
 }

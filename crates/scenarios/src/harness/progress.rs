@@ -96,6 +96,11 @@ impl Progress {
         }
     }
 
+    /// Hides the spinner while `print` runs.
+    pub(crate) fn suspend(&self, print: impl FnOnce()) {
+        self.bar.suspend(print);
+    }
+
     /// Counts one more step as done.
     pub fn tick(&self) {
         self.bar.inc(1);

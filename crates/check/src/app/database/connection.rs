@@ -1,6 +1,6 @@
 //! A connection to either database that returns every value as text.
 
-use futures_util::{StreamExt, TryStreamExt};
+use futures_util::{StreamExt, TryStreamExt, future};
 use sqlx::{
     AssertSqlSafe, ConnectOptions, Executor, MySqlConnection, PgConnection, Row as _,
     mysql::{MySqlConnectOptions, MySqlRow, MySqlSslMode},
@@ -8,8 +8,9 @@ use sqlx::{
 };
 use tokio::time::{self, Duration};
 
+use crate::engine::resp::shorten;
 use crate::{
-    app::args::Dialect,
+    app::{database::table::Row, dialect::Dialect},
     engine::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},
@@ -18,9 +19,9 @@ use crate::{
 
 /// Further rows of a result are dropped.
 pub(super) const ROWS_MAX: usize = 200_000;
+/// A longer result is an error.
+const BYTES_MAX: usize = 128 << 20;
 const QUERY_TIMEOUT: Duration = Duration::from_secs(120);
-
-pub(crate) type Row = Vec<Option<String>>;
 
 pub(super) enum Connection {
     Postgres(Box<PgConnection>),
@@ -50,8 +51,17 @@ impl Connection {
             }
             Self::Mysql(connection) => connection.fetch(sql).map(|it| mysql_row(&it?)).boxed(),
         };
-        match time::timeout(QUERY_TIMEOUT, rows.take(ROWS_MAX).try_collect()).await {
-            Ok(Err(sqlx::Error::Database(error))) => inconclusive(error.message()),
+        let mut size = 0;
+        let rows = rows.take(ROWS_MAX).try_take_while(|row| {
+            size += row.iter().flatten().map(String::len).sum::<usize>();
+            future::ok(size <= BYTES_MAX)
+        });
+        match time::timeout(QUERY_TIMEOUT, rows.try_collect()).await {
+            // The message may quote a value.
+            Ok(Err(sqlx::Error::Database(error))) => inconclusive(shorten(error.message(), 500)),
+            Ok(_) if size > BYTES_MAX => inconclusive(
+                "there are more than 128 MiB of rows to compare. Use a smaller seed or operation",
+            ),
             Ok(rows) => Ok(rows?),
             Err(_) => {
                 inconclusive(format!("the database did not answer in {}", seconds(QUERY_TIMEOUT)))

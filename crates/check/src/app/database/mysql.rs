@@ -1,13 +1,26 @@
 //! The undo log and the lock waits of MySQL and MariaDB. A row's image is a list of its values in
 //! hexadecimal.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    iter,
+    sync::Arc,
+};
 
-use super::{Change, Column, Connection, LOG, Row, Table, insert_lists, key_condition};
-use crate::engine::inconclusive::Measured;
+use async_trait::async_trait;
 
-pub(super) const SETTINGS: [&str; 5] = [
+use super::{
+    connection::Connection,
+    driver::{Database, LOG, Queries, transaction},
+    table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
+};
+use crate::{app::dialect::Dialect, engine::inconclusive::Measured};
+
+pub(super) const SETTINGS: [&str; 7] = [
     "--character-set-server=utf8mb4",
+    // As in MySQL, and in MariaDB before 11.6.2. With it, a lost update is an error instead.
+    "--loose-innodb-snapshot-isolation=OFF",
+    "--local-infile=1",
     "--innodb-flush-log-at-trx-commit=0",
     "--loose-innodb-doublewrite=0",
     "--loose-innodb-use-native-aio=0",
@@ -15,27 +28,80 @@ pub(super) const SETTINGS: [&str; 5] = [
 ];
 
 const SQL_MODE: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO'";
-pub(super) const SESSION: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO', foreign_key_checks = 0, \
-    time_zone = '+00:00', lock_wait_timeout = 20, innodb_lock_wait_timeout = 20; \
+const SESSION: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO', foreign_key_checks = 0, \
+    time_zone = '+00:00', lock_wait_timeout = 5, innodb_lock_wait_timeout = 20 \
+    /*!80000 , information_schema_stats_expiry = 0 */; \
     SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
-pub(super) const COLUMNS: &str = "
-SELECT IF(table_schema = DATABASE(), table_name, CONCAT(table_schema, '.', table_name)),
-       CONCAT('`', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '`'),
-       column_name, LOWER(data_type), column_key = 'PRI',
-       extra LIKE '%VIRTUAL GENERATED%' OR extra LIKE '%STORED GENERATED%'
-FROM information_schema.columns
-WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'locklab_undo')
-  AND (table_schema, table_name) IN (
-    SELECT table_schema, table_name FROM information_schema.tables
-    WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED'))
-ORDER BY CAST(table_schema AS BINARY), CAST(table_name AS BINARY), ordinal_position";
+macro_rules! not_system {
+    () => {
+        " NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'locklab_undo') "
+    };
+}
+macro_rules! quoted_table {
+    () => {
+        "CONCAT('`', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '`')"
+    };
+}
 
-/// Each name, and whether it may write.
-pub(super) const INDIRECT: &str = "
-SELECT table_name, 0 FROM information_schema.views WHERE table_schema NOT IN ('mysql', 'sys')
-UNION ALL
-SELECT routine_name, 1 FROM information_schema.routines WHERE routine_schema NOT IN ('mysql', 'sys')";
+const QUERIES: Queries = Queries {
+    columns: concat!(
+        "SELECT IF(table_schema = DATABASE(), table_name, CONCAT(table_schema, '.', table_name)), ",
+        quoted_table!(),
+        ", 0, column_name, LOWER(data_type), column_key = 'PRI',
+           extra LIKE '%VIRTUAL GENERATED%' OR extra LIKE '%STORED GENERATED%'
+         FROM information_schema.columns WHERE table_schema",
+        not_system!(),
+        "AND (table_schema, table_name) IN (
+           SELECT table_schema, table_name FROM information_schema.tables
+           WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED'))
+         ORDER BY CAST(table_schema AS BINARY), CAST(table_name AS BINARY), ordinal_position"
+    ),
+    catalog: concat!(
+        "SELECT 'indirect', table_name, '' FROM information_schema.views WHERE table_schema",
+        not_system!(),
+        "; SELECT property, routine_name, '' FROM information_schema.routines,
+           (SELECT 'indirect' AS property UNION SELECT 'routine') AS properties WHERE routine_schema",
+        not_system!(),
+        "; SELECT 'committing', routine_name, '' FROM information_schema.routines
+         WHERE LOWER(routine_definition) REGEXP 'insert|update|delete|replace|call|execute'
+           AND routine_schema",
+        not_system!(),
+        "; SELECT 'triggered', event_object_table, '' FROM information_schema.triggers
+         WHERE trigger_name NOT LIKE 'locklab_undo%';
+         SELECT 'neighbour', referenced_table_name, table_name
+         FROM information_schema.referential_constraints;
+         SELECT 'cascading', referenced_table_name, '' FROM information_schema.referential_constraints
+         WHERE delete_rule NOT IN ('RESTRICT', 'NO ACTION') OR update_rule NOT IN ('RESTRICT', 'NO ACTION')"
+    ),
+    schema: concat!(
+        "SELECT CONCAT('column ', table_schema, '.', table_name, '.', column_name),
+           CONCAT(column_type, IF(is_nullable = 'NO', ' NOT NULL', ''))
+         FROM information_schema.columns WHERE table_schema",
+        not_system!(),
+        "; SELECT CONCAT('index ', table_schema, '.', table_name, '.', index_name, '.', seq_in_index),
+           CONCAT(IF(non_unique, '', 'UNIQUE '), IFNULL(column_name, ''))
+         FROM information_schema.statistics WHERE table_schema",
+        not_system!(),
+        "; SELECT CONCAT('routine ', routine_schema, '.', routine_name), routine_definition
+         FROM information_schema.routines WHERE routine_schema",
+        not_system!()
+    ),
+    large_objects: None,
+    defeats_undo_log: concat!(
+        "SELECT 1 FROM information_schema.routines
+         WHERE LOWER(routine_definition) LIKE '%truncate %' AND routine_schema",
+        not_system!()
+    ),
+    sequences: concat!(
+        "SELECT ",
+        quoted_table!(),
+        ", IFNULL(auto_increment, 1) FROM information_schema.tables WHERE table_schema",
+        not_system!()
+    ),
+    sessions: "SELECT id FROM information_schema.processlist",
+    log_id: "id",
+};
 
 /// The child table, the parent table, and a referenced column.
 const CASCADES: &str = "
@@ -64,9 +130,77 @@ const NUMBER_TYPES: [&str; 9] =
 const BINARY_TYPES: [&str; 9] =
     ["binary", "blob", "bit", "vector", "geometry", "point", "linestring", "polygon", "collection"];
 
+/// One connection covers every database of the server.
+pub(super) struct Mysql {
+    connection: Connection,
+    schema: Schema,
+}
+
+pub(super) async fn open(url: &str) -> Measured<Mysql> {
+    let mut connection = Connection::open(url, Dialect::Mysql).await?;
+    connection.query(SESSION).await?;
+    Ok(Mysql { connection, schema: Schema::default() })
+}
+
+#[async_trait(?Send)]
+impl Database for Mysql {
+    fn connection(&mut self) -> &mut Connection {
+        &mut self.connection
+    }
+
+    fn queries(&self) -> &'static Queries {
+        &QUERIES
+    }
+
+    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+        self.schema = track(&mut self.connection, tables).await?;
+        Ok(())
+    }
+
+    async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+        self.schema.log_untriggered_changes(&mut self.connection, tables).await
+    }
+
+    fn undo(&self, entries: &[LogEntry]) -> Vec<String> {
+        let repeated =
+            |it: &LogEntry| iter::repeat_n(undo(it), it.change.count.unsigned_abs() as usize);
+        let statements: Vec<String> = entries.iter().flat_map(repeated).collect();
+        let (before, after) = self.schema.suspend(&entries.iter().map(|it| it.relation).collect());
+        [before, transaction(&statements), after].concat()
+    }
+
+    fn select_images(&self, table: &Table) -> String {
+        format!("SELECT {} FROM {} t", image(table, "t"), table.quoted)
+    }
+
+    fn parse_image(&self, table: &Table, image: &str) -> Row {
+        parse_image(table, image)
+    }
+
+    fn advance_sequence(&self, tables: &[Arc<Table>], name: &str, position: i64) -> Option<String> {
+        let table = tables.iter().find(|table| table.quoted == name)?;
+        let is_wide = |it: &Column| it.is_key && ["int", "bigint"].contains(&it.data_type.as_str());
+        let statement = format!("ALTER TABLE {name} AUTO_INCREMENT = {position}");
+        table.columns.iter().any(is_wide).then_some(statement)
+    }
+
+    fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2] {
+        let name = &table.quoted;
+        let columns = columns.iter().map(|it| identifier(it)).collect::<Vec<_>>().join(", ");
+        [
+            format!("CREATE UNIQUE INDEX locklab_fix ON {name} ({columns})"),
+            format!("DROP INDEX locklab_fix ON {name}"),
+        ]
+    }
+
+    async fn is_waiting(&mut self, session: u32) -> Measured<bool> {
+        is_waiting(&mut self.connection, session).await
+    }
+}
+
 /// What the triggers of the undo log cannot handle alone.
 #[derive(Default)]
-pub(super) struct Schema {
+struct Schema {
     /// A cascading foreign key changes these tables without firing their triggers.
     children: BTreeSet<usize>,
     /// A rollback does not undo changes to these tables, but it removes their log entries.
@@ -83,7 +217,7 @@ struct Trigger {
     definition: String,
 }
 
-pub(super) async fn track(connection: &mut Connection, tables: &[Table]) -> Measured<Schema> {
+async fn track(connection: &mut Connection, tables: &[Arc<Table>]) -> Measured<Schema> {
     let find = |database: &str, table: &str| {
         let quoted = format!("{}.{}", identifier(database), identifier(table));
         tables.iter().position(|it| it.quoted == quoted)
@@ -153,10 +287,10 @@ fn log_triggers(index: usize, table: &Table, referenced: Option<&BTreeSet<String
 impl Schema {
     /// Compares the tables whose triggers may have missed a change with their copy of the seed,
     /// and replaces their log entries.
-    pub(super) async fn log_untriggered_changes(
+    async fn log_untriggered_changes(
         &self,
         connection: &mut Connection,
-        tables: &[Table],
+        tables: &[Arc<Table>],
     ) -> Measured<()> {
         let marks = format!("FROM {LOG} WHERE relation = {CASCADE_MARK}");
         let mut scanned = self.not_transactional.clone();
@@ -184,7 +318,7 @@ impl Schema {
 
     /// The statements that drop the application's triggers on these tables, and those that create
     /// them again. MySQL cannot disable a trigger.
-    pub(super) fn suspend(&self, tables: &BTreeSet<usize>) -> (Vec<String>, Vec<String>) {
+    fn suspend(&self, tables: &BTreeSet<usize>) -> (Vec<String>, Vec<String>) {
         let mut drops = Vec::new();
         let mut creates = Vec::new();
         for trigger in self.triggers.iter().filter(|it| tables.contains(&it.table)) {
@@ -198,7 +332,7 @@ impl Schema {
     }
 }
 
-pub(super) async fn is_waiting(connection: &mut Connection, session: u32) -> Measured<bool> {
+async fn is_waiting(connection: &mut Connection, session: u32) -> Measured<bool> {
     let state = format!("SELECT state FROM information_schema.processlist WHERE id = {session}");
     let is_lock = |state: &str| {
         state == "User lock" || state.starts_with("Waiting for") && state.ends_with(" lock")
@@ -239,7 +373,7 @@ fn image(table: &Table, row: &str) -> String {
     format!("CONCAT_WS(',', {})", table.columns.iter().map(field).collect::<Vec<_>>().join(", "))
 }
 
-pub(super) fn parse_image(table: &Table, image: &str) -> Row {
+fn parse_image(table: &Table, image: &str) -> Row {
     let value = |(column, digits): (&Column, &str)| match digits {
         "N" => None,
         _ if is_binary(column) => Some(format!("0x{digits}")),
@@ -253,7 +387,8 @@ pub(super) fn parse_image(table: &Table, image: &str) -> Row {
 }
 
 /// The statement that undoes a change once.
-pub(super) fn undo(table: &Table, change: &Change, row_image: &str) -> String {
+fn undo(LogEntry { change, image: row_image, .. }: &LogEntry) -> String {
+    let table = &change.table;
     let name = &table.quoted;
     if change.count < 0 {
         let (columns, values) = insert_lists(table, &change.row, identifier, literal);
@@ -270,7 +405,7 @@ fn is_binary(column: &Column) -> bool {
     BINARY_TYPES.iter().any(|it| column.data_type.ends_with(it))
 }
 
-fn identifier(name: &str) -> String {
+pub(super) fn identifier(name: &str) -> String {
     format!("`{}`", name.replace('`', "``"))
 }
 

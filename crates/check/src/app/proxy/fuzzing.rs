@@ -3,9 +3,9 @@
 use std::{hint::black_box, iter};
 
 use crate::app::{
-    args::Dialect,
-    proxy::{Framing, mysql_packets, postgres_messages},
-    statement::{Catalog, Statement},
+    dialect::Dialect,
+    proxy::{mysql_packets, peer::Framing, postgres_messages},
+    traffic::{catalog::Catalog, statement::Statement},
 };
 
 /// Parses each message both as a client's and as a server's.

@@ -1,23 +1,35 @@
-//! Relays a MySQL or MariaDB connection. Each query, and each execution of a prepared statement,
-//! is a step.
+//! Relays a MySQL or MariaDB connection. Each statement is a step, also if several arrive at once.
 
 use std::mem;
 
 use super::{
-    Peer,
     mysql_packets::{
-        self as packets, AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, HEADER, IN_TRANSACTION, OK, QUERY,
-        QUIT, Requests, Responses, SEND_LONG_DATA, packet_length,
+        self as packets, AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, HEADER, IN_TRANSACTION,
+        MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses, SEND_LONG_DATA,
+        packet_length,
     },
+    peer::{Peer, SPLIT_MAX},
 };
 use crate::{
     app::{
-        args::Dialect,
-        gate::{Session, SessionId},
-        statement::{Conflict, Kind, Reply, Statement},
+        dialect::Dialect,
+        traffic::{
+            gate::{REJECTION, Rewrite, SessionId, Tampering},
+            reply::{Conflict, Reply},
+            session::Session,
+            sql_text::Sql,
+            statement::{Interior, Kind, Statement},
+        },
     },
     engine::resp::Closed,
 };
+
+/// How the status flags of a reply are changed for the client.
+#[derive(Clone, Copy, Default)]
+struct Flags {
+    set: u8,
+    cleared: u8,
+}
 
 struct Relay<'a> {
     client: Peer,
@@ -26,14 +38,27 @@ struct Relay<'a> {
     requests: Requests,
     /// The low byte of the server's status flags.
     status: u8,
+    capabilities: u32,
+    /// Whether `LOCK TABLES` is in force, which a transaction would end.
+    has_table_locks: bool,
+    /// The sequence number of the next packet for the client.
+    sequence: u8,
     /// The reply that the client has not seen yet.
     held: Vec<u8>,
 }
 
 pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> Result<(), Closed> {
-    let requests = Requests::default();
-    let mut relay =
-        Relay { client, server, session, requests, status: AUTOCOMMIT, held: Vec::new() };
+    let mut relay = Relay {
+        client,
+        server,
+        session,
+        requests: Requests::default(),
+        status: AUTOCOMMIT,
+        capabilities: 0,
+        has_table_locks: false,
+        sequence: 0,
+        held: Vec::new(),
+    };
     relay.log_in().await?;
     loop {
         let request = tokio::select! {
@@ -53,9 +78,9 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
             CHANGE_USER => {
                 relay.authenticate(&request).await?;
                 relay.status = AUTOCOMMIT;
-                relay.session.finish(Reply::default(), false).await;
+                relay.session.finish(Reply::default(), false).await?;
             }
-            command => relay.forward(command, &request).await?,
+            command => relay.forward(command, request).await?,
         }
     }
 }
@@ -67,10 +92,11 @@ impl Relay<'_> {
         self.client.send(&greeting).await;
         self.session.identify(SessionId::Sql(id.ok_or(Closed::Disconnected)?));
         let mut login = self.client.next(packet_length).await.unwrap_or_default();
-        if packets::edit_login(&mut login).is_none() {
+        let Some(capabilities) = packets::edit_login(&mut login) else {
             self.session.record_refused_plaintext();
             return Err(Closed::Disconnected);
-        }
+        };
+        self.capabilities = capabilities;
         self.authenticate(&login).await
     }
 
@@ -95,72 +121,145 @@ impl Relay<'_> {
         Ok(())
     }
 
-    async fn forward(&mut self, command: u8, request: &[u8]) -> Result<(), Closed> {
-        let batch = Vec::from_iter(self.requests.read(&request[HEADER..]));
-        let statement = self.session.parse(&batch, Dialect::Mysql);
-        let is = |test: fn(&Statement) -> bool| statement.as_ref().is_some_and(test);
-        let is_autocommit = self.status & (AUTOCOMMIT | IN_TRANSACTION) == AUTOCOMMIT;
-        let is_split = is_autocommit && is(|it| it.can_race_itself);
-        let has_row_count = is(|it| it.kind != Kind::End);
-        let is_truncate = is(|it| it.normalized.starts_with("truncate ") && !it.tables.is_empty());
-        let is_step = self.session.hold(statement).await;
-        if is_step && is_truncate {
-            let description = "ran TRUNCATE, which Locklab cannot undo in MySQL. Use DELETE";
-            return Err(Closed::Unsupported(description.to_owned()));
+    async fn forward(&mut self, command: u8, mut request: Vec<u8>) -> Result<(), Closed> {
+        let rewrite = |text| self.session.rewritten(text, Dialect::Mysql);
+        if let Some(text) = packets::text(&request).and_then(rewrite) {
+            request = packets::command(command, &text);
         }
-        let reply = if is_step && is_split {
-            self.exchange_and_commit(command, request).await?
-        } else {
-            self.exchange(command, request, false).await?
+        self.sequence = 0;
+        packets::renumber(&mut request, &mut self.sequence);
+        let batch = Vec::from_iter(self.requests.read(&request[HEADER..]));
+        let mut statement = self.session.parse(&batch, Dialect::Mysql);
+        let is_script = statement.as_ref().is_some_and(|it| it.interior == Interior::Closed)
+            && command == QUERY
+            && self.capabilities & MULTI_STATEMENTS != 0
+            && self.session.is_scheduled();
+        let script = packets::text(&request).filter(|_| is_script).and_then(|text| {
+            let parts = Sql::parse(str::from_utf8(text).ok()?, Dialect::Mysql).statements()?;
+            (2..=SPLIT_MAX).contains(&parts.len()).then_some(parts)
+        });
+        let Some(parts) = script else {
+            self.forward_step(&request, statement, Flags::default()).await?;
+            self.client.send(&mem::take(&mut self.held)).await;
+            return Ok(());
         };
-        let reply = if has_row_count || reply.is_error { reply } else { Reply::default() };
-        self.session.finish(reply, self.status & IN_TRANSACTION != 0).await;
+        for (index, text) in parts.iter().enumerate() {
+            let part = self.session.parse(&[((*text).to_owned(), Vec::new())], Dialect::Mysql);
+            let part = part.map(|it| it.in_batch(&mut statement));
+            let set = if index + 1 < parts.len() { MORE_RESULTS } else { 0 };
+            let request = packets::command(QUERY, text);
+            if !self.forward_step(&request, part, Flags { set, cleared: 0 }).await? {
+                break;
+            }
+        }
         self.client.send(&mem::take(&mut self.held)).await;
         Ok(())
     }
 
-    /// Runs a statement in a transaction that the client does not see, whose commit is a step.
-    async fn exchange_and_commit(&mut self, command: u8, request: &[u8]) -> Result<Reply, Closed> {
-        self.exchange(QUERY, &packets::query("BEGIN"), false).await?;
-        self.held.clear();
-        let reply = self.exchange(command, request, true).await?;
-        let held = mem::take(&mut self.held);
-        self.session.finish(reply, true).await;
-        self.session.hold(Some(Statement::implicit_commit())).await;
-        let commit = self.exchange(QUERY, &packets::query("COMMIT"), false).await?;
-        if commit.is_error {
-            return Ok(commit);
+    /// Forwards one step, and returns whether it succeeded. If it can race itself outside a
+    /// transaction, its commit is another.
+    async fn forward_step(
+        &mut self,
+        request: &[u8],
+        statement: Option<Statement>,
+        flags: Flags,
+    ) -> Result<bool, Closed> {
+        let kind = statement.as_ref().map_or(Kind::Incidental, |it| it.kind);
+        let interior = statement.as_ref().map_or(Interior::Atomic, |it| it.interior);
+        if let Some(statement) = &statement {
+            let starts = |word: &str| statement.normalized.starts_with(word);
+            let unlocks = starts("unlock ") || statement.opens_transaction();
+            self.has_table_locks = starts("lock ") || self.has_table_locks && !unlocks;
         }
+        let can_race_itself = matches!(interior, Interior::CheckedWrite | Interior::HiddenCheck)
+            && self.status & (AUTOCOMMIT | IN_TRANSACTION) == AUTOCOMMIT
+            && !self.has_table_locks;
+        self.session.hold(statement).await?;
+        if self.session.rewrite() == Some(Rewrite::Serializable)
+            && kind >= Kind::Begin
+            && self.status & IN_TRANSACTION == 0
+        {
+            self.run_unseen("SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE").await?;
+        }
+        let reply = if self.session.must(Tampering::Reject) {
+            let signal = format!("SIGNAL SQLSTATE 'HY000' SET MESSAGE_TEXT = '{REJECTION}'");
+            self.exchange(&packets::command(QUERY, &signal), flags).await?
+        } else if can_race_itself && self.session.is_pausable() {
+            return self.exchange_and_commit(request, interior, flags).await;
+        } else {
+            self.exchange(request, flags).await?
+        };
+        let has_succeeded = !reply.is_error();
+        let reply = if kind == Kind::End && has_succeeded { Reply::Done } else { reply };
+        self.session.finish(reply, self.status & IN_TRANSACTION != 0).await?;
+        Ok(has_succeeded)
+    }
+
+    /// Runs a statement in a transaction that the client does not see, whose commit is a step.
+    async fn exchange_and_commit(
+        &mut self,
+        request: &[u8],
+        interior: Interior,
+        flags: Flags,
+    ) -> Result<bool, Closed> {
+        self.run_unseen("BEGIN").await?;
+        let reply = self.exchange(request, Flags { cleared: IN_TRANSACTION, ..flags }).await?;
+        let has_succeeded = !reply.is_error();
+        self.session.finish(reply, true).await?;
+        self.session.hold(Some(Statement::implicit_commit(interior))).await?;
+        // InnoDB defers no check to the commit, so only a broken server rejects it.
+        if self.run_unseen("COMMIT").await?.is_error() {
+            return Err(Closed::Disconnected);
+        }
+        self.session.finish(Reply::Done, false).await?;
+        Ok(has_succeeded)
+    }
+
+    async fn run_unseen(&mut self, statement: &str) -> Result<Reply, Closed> {
+        let held = mem::take(&mut self.held);
+        let sequence = self.sequence;
+        let reply = self.exchange(&packets::command(QUERY, statement), Flags::default()).await;
         self.held = held;
-        Ok(Reply::default())
+        self.sequence = sequence;
+        reply
     }
 
     /// Sends a command, and holds its responses.
-    async fn exchange(
-        &mut self,
-        command: u8,
-        request: &[u8],
-        hides_transaction: bool,
-    ) -> Result<Reply, Closed> {
+    async fn exchange(&mut self, request: &[u8], flags: Flags) -> Result<Reply, Closed> {
         self.server.send(request).await;
-        let mut responses = Responses::to(command);
+        let mut responses = Responses::to(request[HEADER]);
         let mut is_last = false;
         while !is_last {
             let mut response = self.server.next(packet_length).await?;
             is_last = responses.read(&response[HEADER..]);
             if let Some((status, at)) = responses.status.take() {
                 self.status = status;
-                if hides_transaction {
-                    response[HEADER + at] &= !IN_TRANSACTION;
-                }
+                response[HEADER + at] = status & !flags.cleared | flags.set;
             }
+            packets::renumber(&mut response, &mut self.sequence);
             self.client.append(&mut self.held, &response).await;
+            if mem::take(&mut responses.wants_file) {
+                self.forward_file().await?;
+            }
         }
         // An error has no status flags, and a deadlock rolls the transaction back.
-        if responses.reply.conflict == Some(Conflict::Deadlock) {
+        if responses.reply.conflict() == Some(Conflict::Deadlock) {
             self.status &= !IN_TRANSACTION;
         }
         self.requests.record(&request[HEADER..], &responses);
         Ok(responses.reply)
+    }
+
+    /// Forwards the file of `LOAD DATA LOCAL`, which ends with an empty packet.
+    async fn forward_file(&mut self) -> Result<(), Closed> {
+        self.client.send(&mem::take(&mut self.held)).await;
+        loop {
+            let mut packet = self.client.next(packet_length).await?;
+            packets::renumber(&mut packet, &mut self.sequence);
+            self.server.send(&packet).await;
+            if packet.len() == HEADER {
+                return Ok(());
+            }
+        }
     }
 }

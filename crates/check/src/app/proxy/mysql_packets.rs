@@ -1,9 +1,9 @@
 //! Parses the packets of MySQL's protocol that tell what a statement is and what it did.
 
-use std::collections::HashMap;
+use std::{collections::HashMap, mem};
 
-use super::PREPARED_MAX;
-use crate::app::statement::{Conflict, Reply, literal};
+use super::peer::PREPARED_MAX;
+use crate::app::traffic::reply::{Conflict, Reply, literal};
 
 /// The length and the sequence number.
 pub(super) const HEADER: usize = 4;
@@ -12,13 +12,16 @@ const CONTINUED: usize = 0xff_ffff;
 
 /// `CLIENT_SSL`.
 const TLS: u32 = 1 << 11;
-/// The capabilities that change the framing: compression, `LOCAL INFILE`, TLS, `DEPRECATE_EOF`,
-/// optional metadata, zstd and query attributes.
-const HIDDEN: u32 = (1 << 5) | (1 << 7) | TLS | (0xf << 24);
+/// The capabilities that change the framing: compression, TLS, `DEPRECATE_EOF`, optional metadata,
+/// zstd and query attributes.
+const HIDDEN: u32 = (1 << 5) | TLS | (0xf << 24);
+pub(super) const MULTI_STATEMENTS: u32 = 1 << 16;
+/// In MariaDB, the id of the statement that was prepared last.
+const LAST_PREPARED: u64 = 0xffff_ffff;
 
 pub(super) const IN_TRANSACTION: u8 = 0x01;
 pub(super) const AUTOCOMMIT: u8 = 0x02;
-const MORE_RESULTS: u8 = 0x08;
+pub(super) const MORE_RESULTS: u8 = 0x08;
 const HAS_CURSOR: u8 = 0x40;
 
 pub(super) const QUIT: u8 = 0x01;
@@ -34,6 +37,7 @@ const FETCH: u8 = 0x1c;
 
 pub(super) const OK: u8 = 0x00;
 const NULL: u8 = 0xfb;
+const LOCAL_INFILE: u8 = 0xfb;
 const EOF: u8 = 0xfe;
 pub(super) const ERROR: u8 = 0xff;
 
@@ -49,8 +53,23 @@ pub(crate) fn packet_length(buffer: &[u8]) -> Option<usize> {
     }
 }
 
-pub(super) fn query(text: &str) -> Vec<u8> {
-    [&(text.len() as u32 + 1).to_le_bytes()[..], &[QUERY], text.as_bytes()].concat()
+/// A command whose argument is a statement. It must fit into one packet.
+pub(super) fn command(kind: u8, text: &str) -> Vec<u8> {
+    [&(text.len() as u32 + 1).to_le_bytes()[..], &[kind], text.as_bytes()].concat()
+}
+
+/// The statement of a `COM_QUERY` or `COM_STMT_PREPARE` that leaves room in its one packet.
+pub(super) fn text(request: &[u8]) -> Option<&[u8]> {
+    let (kind, text) = request.get(HEADER..)?.split_first()?;
+    ([QUERY, PREPARE].contains(kind) && text.len() < CONTINUED / 2).then_some(text)
+}
+
+/// Gives a packet and its continuations the sequence numbers from `next` on.
+pub(super) fn renumber(packet: &mut [u8], next: &mut u8) {
+    for part in packet.chunks_mut(HEADER + CONTINUED) {
+        part[HEADER - 1] = *next;
+        *next = next.wrapping_add(1);
+    }
 }
 
 /// Removes the hidden capabilities from a server's greeting, and returns the connection's id.
@@ -66,13 +85,13 @@ pub(crate) fn edit_greeting(packet: &mut [u8]) -> Option<u32> {
 }
 
 /// Removes the hidden capabilities from a login, because some clients request what was not offered.
-/// `None` if it requests TLS.
-pub(crate) fn edit_login(packet: &mut [u8]) -> Option<()> {
+/// Returns the client's capabilities, or `None` if it requests TLS.
+pub(crate) fn edit_login(packet: &mut [u8]) -> Option<u32> {
     let fields = packet.get_mut(HEADER..)?.first_chunk_mut::<32>()?;
     let capabilities = Fields(&fields[..]).int(4)? as u32;
     fields[..4].copy_from_slice(&(capabilities & !HIDDEN).to_le_bytes());
     fields[28..].fill(0);
-    (capabilities & TLS == 0).then_some(())
+    (capabilities & TLS == 0).then_some(capabilities)
 }
 
 struct Fields<'a>(&'a [u8]);
@@ -134,6 +153,7 @@ impl<'a> Fields<'a> {
     }
 }
 
+#[derive(Clone)]
 struct Prepared {
     text: String,
     parameters: usize,
@@ -165,7 +185,9 @@ impl Requests {
     pub(crate) fn record(&mut self, command: &[u8], responses: &Responses) {
         if let Some((id, parameters)) = responses.prepared.filter(|_| self.0.len() < PREPARED_MAX) {
             let text = String::from_utf8_lossy(command.get(1..).unwrap_or_default()).into_owned();
-            self.0.insert(id, Prepared { text, parameters, types: Vec::new() });
+            let prepared = Prepared { text, parameters, types: Vec::new() };
+            self.0.insert(LAST_PREPARED, prepared.clone());
+            self.0.insert(id, prepared);
         }
     }
 }
@@ -197,10 +219,13 @@ pub(crate) struct Responses {
     pub reply: Reply,
     /// The last status flags, and their offset in the payload that had them.
     pub status: Option<(u8, usize)>,
+    /// Whether the server has just asked for the file of `LOAD DATA LOCAL`.
+    pub wants_file: bool,
     command: u8,
     expected: Expected,
     /// The id of a new statement, and its number of parameters.
     prepared: Option<(u64, usize)>,
+    columns: Vec<String>,
     types: Vec<u8>,
     first_row: Option<Vec<String>>,
     rows: usize,
@@ -212,9 +237,11 @@ impl Responses {
         Self {
             reply: Reply::default(),
             status: None,
+            wants_file: false,
             command,
             expected: if is_list { Expected::Rows } else { Expected::Result },
             prepared: None,
+            columns: Vec::new(),
             types: Vec::new(),
             first_row: None,
             rows: 0,
@@ -249,12 +276,17 @@ impl Responses {
             Expected::Result if first == OK => {
                 let written = fields.encoded_int()?;
                 fields.encoded_int()?;
-                if self.reply.summary.is_empty() || written > 0 {
-                    self.reply = Reply::written(written);
+                if self.reply == Reply::Done || written > 0 {
+                    self.reply = update_counts(fields.0).unwrap_or(Reply::written(written));
                 }
                 self.end_result(payload, payload.len() - fields.0.len())?
             }
+            Expected::Result if first == LOCAL_INFILE => {
+                self.wants_file = true;
+                Expected::Result
+            }
             Expected::Result => {
+                self.columns.clear();
                 self.types.clear();
                 self.first_row = None;
                 self.rows = 0;
@@ -266,12 +298,18 @@ impl Responses {
             Expected::Columns if is_eof => Expected::Rows,
             Expected::Columns => {
                 let mut fields = Fields(payload);
-                (0..6).try_for_each(|_| fields.encoded_bytes().map(drop))?;
+                let names: Vec<&[u8]> =
+                    (0..6).map(|_| fields.encoded_bytes()).collect::<Option<_>>()?;
+                self.columns.push(String::from_utf8_lossy(names[4]).into_owned());
                 self.types.push(*fields.0.get(7)?);
                 Expected::Columns
             }
             Expected::Rows if is_eof => {
-                self.reply = Reply::rows(self.first_row.as_deref(), self.rows);
+                self.reply = Reply::Rows {
+                    columns: mem::take(&mut self.columns),
+                    first: self.first_row.take().unwrap_or_default(),
+                    count: self.rows,
+                };
                 self.end_result(payload, 3)?
             }
             Expected::Rows => {
@@ -303,6 +341,13 @@ impl Responses {
     }
 }
 
+/// Reads "Rows matched: 1  Changed: 0", because the count of an `UPDATE` may be either number.
+fn update_counts(info: &[u8]) -> Option<Reply> {
+    let info = String::from_utf8_lossy(info);
+    let count = |name: &str| info.split_once(name)?.1.split(' ').next()?.parse().ok();
+    Some(Reply::Written { matched: count("Rows matched: ")?, changed: count("Changed: ")? })
+}
+
 fn definitions(lists: usize) -> Expected {
     if lists == 0 { Expected::Nothing } else { Expected::Definitions(lists) }
 }
@@ -312,7 +357,7 @@ fn conflict(code: u64) -> Option<Conflict> {
         1213 | 3058 => Some(Conflict::Deadlock),
         1020 => Some(Conflict::Serialization),
         1062 | 1451 | 1452 | 3819 | 4025 => Some(Conflict::Constraint),
-        1205 | 3572 => Some(Conflict::LockTimeout),
+        1205 | 1969 | 3024 | 3572 => Some(Conflict::LockTimeout),
         _ => None,
     }
 }
@@ -334,7 +379,8 @@ mod tests {
 
     #[test]
     fn each_kind_of_reply_ends_at_its_last_packet() {
-        let cases: [(u8, &[&[u8]], &str); 6] = [
+        let cases: [(u8, &[&[u8]], &str); 7] = [
+            (QUERY, &[b"\0\0\0\x03\0\0\0(Rows matched: 1  Changed: 0  W"], "1 row, unchanged"),
             (QUERY, &[b"\0\x02\0\x03\0\0\0"], "2 rows"),
             (QUERY, &[b"\x01", COLUMN, END, b"\x017", b"\xfb", END], "(7) and 1 more"),
             (QUERY, &[b"\x01", COLUMN, END, b"\xfe\0\0\x0a\0", b"\0\0\0\x02\0\0\0"], "no rows"),
@@ -343,7 +389,7 @@ mod tests {
             (EXECUTE, &[b"\x01", COLUMN, b"\xfe\0\0\x42\0"], ""),
         ];
         for (command, payloads, summary) in cases {
-            assert_eq!(answer(command, payloads).reply.summary, summary);
+            assert_eq!(answer(command, payloads).reply.summary(|_| false), summary);
         }
     }
 

@@ -1,21 +1,36 @@
-//! Relays a PostgreSQL connection. A step ends at `Query`, `Sync` or `Flush`.
+//! Relays a PostgreSQL connection. Each statement is a step, also if several arrive at once.
 
-use std::mem;
+use std::{mem, slice};
 
 use super::{
-    Framing, MESSAGE_MAX, Peer, oversized,
+    peer::{Framing, MESSAGE_MAX, Peer, SPLIT_MAX, oversized},
     postgres_messages::{
-        self as messages, Requests, Responses, message, message_length, startup_length,
+        self as messages, Requests, Responses, message, message_length, query, startup_length,
     },
 };
 use crate::{
     app::{
-        args::Dialect,
-        gate::{Session, SessionId},
-        statement::{Reply, Statement},
+        dialect::Dialect,
+        traffic::{
+            gate::{REJECTION, Rewrite, SessionId, Tampering},
+            reply::Reply,
+            session::Session,
+            sql_text::Sql,
+            statement::{Interior, Kind, Query, Statement},
+        },
     },
     engine::resp::{Closed, TLS_HANDSHAKE},
 };
+
+/// The messages of the extended protocol since the last `Sync` or `Flush`.
+#[derive(Default)]
+struct Pipeline {
+    bytes: Vec<u8>,
+    /// The statements that they execute.
+    batch: Vec<Query>,
+    /// The offset after each `Execute`.
+    ends: Vec<usize>,
+}
 
 /// The message that ends an exchange.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -35,6 +50,8 @@ struct Relay<'a> {
     /// After an error, the server discards messages until `Sync`.
     is_discarding: bool,
     in_transaction: bool,
+    /// The transaction status of the last `ReadyForQuery`.
+    status: u8,
     /// The reply that the client has not seen yet.
     held: Vec<u8>,
 }
@@ -46,12 +63,12 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         session,
         is_discarding: false,
         in_transaction: false,
+        status: b'I',
         held: Vec::new(),
     };
     relay.log_in().await?;
     let mut requests = Requests::default();
-    let mut pending = Vec::new();
-    let mut batch = Vec::new();
+    let mut pipeline = Pipeline::default();
     loop {
         let request = tokio::select! {
             request = relay.client.next(message_length) => request?,
@@ -62,16 +79,19 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
                 continue;
             }
         };
-        batch.extend(requests.read(&request));
+        let rewrite = |text: &[u8]| relay.session.rewritten(text, Dialect::Postgres);
+        let request = messages::with_text(&request, rewrite).unwrap_or(request);
+        pipeline.batch.extend(requests.read(&request));
         match request[0] {
-            b'Q' | b'F' | b'S' | b'H' => {
-                relay.forward(&mem::take(&mut pending), &request, &mem::take(&mut batch)).await?;
-            }
+            b'Q' | b'F' | b'S' | b'H' => relay.forward(&mem::take(&mut pipeline), &request).await?,
             b'X' => return Ok(()),
             // The rest of a `COPY` that has failed.
             b'd' | b'c' | b'f' => relay.server.send(&request).await,
-            _ if pending.len() > MESSAGE_MAX => return Err(oversized()),
-            _ => pending.extend(request),
+            _ if pipeline.bytes.len() > MESSAGE_MAX => return Err(oversized()),
+            tag => {
+                pipeline.bytes.extend(request);
+                pipeline.ends.extend((tag == b'E').then_some(pipeline.bytes.len()));
+            }
         }
     }
 }
@@ -110,25 +130,22 @@ impl Relay<'_> {
                 }
                 [b'Z', ..] => {
                     self.session.record_login();
-                    return Ok(());
+                    return self
+                        .raise_isolation("SET default_transaction_isolation = serializable")
+                        .await;
                 }
                 _ => {}
             }
         }
     }
 
-    /// Forwards the `pending` messages and the one that ends them. They execute `batch`.
-    async fn forward(
-        &mut self,
-        pending: &[u8],
-        last: &[u8],
-        batch: &[(String, Vec<String>)],
-    ) -> Result<(), Closed> {
-        let request = [pending, last].concat();
+    /// Forwards a pipeline and the message that ends it.
+    async fn forward(&mut self, pipeline: &Pipeline, last: &[u8]) -> Result<(), Closed> {
+        let Pipeline { bytes, batch, .. } = pipeline;
         let until = match last[0] {
             b'S' => Until::Sync,
             b'H' if batch.is_empty() || self.is_discarding => {
-                self.server.send(&request).await;
+                self.server.send(&[bytes, last].concat()).await;
                 return Ok(());
             }
             b'H' => Until::Executed(batch.len()),
@@ -137,36 +154,165 @@ impl Relay<'_> {
         let mut statement = self.session.parse(batch, Dialect::Postgres);
         // After a flushed statement outside a transaction, `Sync` commits.
         if batch.is_empty() && self.session.in_transaction() && !self.in_transaction {
-            statement = statement.map(|_| Statement::implicit_commit());
+            statement = statement.map(|_| Statement::implicit_commit(Interior::CheckedWrite));
         }
-        let is_split = statement.as_ref().is_some_and(|it| it.can_race_itself)
-            && !self.session.in_transaction()
-            && !self.is_discarding;
-        let is_step = self.session.hold(statement).await;
-        let reply = match until {
-            Until::Query if is_step && is_split => {
-                self.exchange(&message(b'Q', b"BEGIN\0"), until, b"CZ").await?;
-                let reply = self.exchange(&request, until, b"Z").await?;
-                self.hold_commit(reply).await;
-                self.exchange(&message(b'Q', b"COMMIT\0"), until, b"C").await?
+        let can_split = !self.is_discarding && self.session.is_scheduled();
+        let interior = statement.as_ref().filter(|_| can_split).map(|it| it.interior);
+        let is_begin = statement.as_ref().is_some_and(|it| it.kind == Kind::Begin);
+        let is_script = interior == Some(Interior::Closed) && bytes.is_empty() && last[0] == b'Q';
+        let script = is_script.then(|| str::from_utf8(last.get(5..last.len() - 1)?).ok()).flatten();
+        let script = script.and_then(|text| Sql::parse(text, Dialect::Postgres).statements());
+        match (interior, until, script) {
+            (_, _, Some(parts)) if (2..=SPLIT_MAX).contains(&parts.len()) => {
+                self.forward_script(&parts, statement).await?;
             }
-            Until::Sync if is_step && is_split => {
-                let flushed = [pending, &message(b'H', b"")].concat();
-                let reply = self.exchange(&flushed, Until::Executed(batch.len()), b"").await?;
-                self.hold_commit(reply).await;
-                self.exchange(last, until, b"").await?
+            (Some(Interior::Closed), Until::Sync, _) if (2..=SPLIT_MAX).contains(&batch.len()) => {
+                self.forward_pipeline(pipeline, statement).await?;
             }
-            _ => self.exchange(&request, until, b"").await?,
-        };
-        let is_open = self.in_transaction || matches!(until, Until::Executed(_));
-        self.session.finish(reply, is_open).await;
+            _ => self.forward_whole(pipeline, last, until, statement).await?,
+        }
+        if is_begin && self.in_transaction && !matches!(until, Until::Executed(_)) {
+            self.raise_isolation("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE").await?;
+        }
         self.client.send(&mem::take(&mut self.held)).await;
         Ok(())
     }
 
-    async fn hold_commit(&mut self, reply: Reply) {
-        self.session.finish(reply, true).await;
-        self.session.hold(Some(Statement::implicit_commit())).await;
+    /// Forwards one step. If it can race itself outside a transaction, its commit is another.
+    async fn forward_whole(
+        &mut self,
+        pipeline: &Pipeline,
+        last: &[u8],
+        until: Until,
+        statement: Option<Statement>,
+    ) -> Result<(), Closed> {
+        let interior = statement.as_ref().map_or(Interior::Atomic, |it| it.interior);
+        let can_race_itself = matches!(interior, Interior::CheckedWrite | Interior::HiddenCheck)
+            && !self.session.in_transaction()
+            && !self.is_discarding;
+        self.session.hold(statement).await?;
+        let is_split = can_race_itself && self.session.is_pausable();
+        let request = [&pipeline.bytes, last].concat();
+        let reply = match until {
+            Until::Query if is_split => {
+                self.exchange(&query("BEGIN"), until, b"CZ").await?;
+                let reply = self.exchange_step(&request, until, b"Z").await?;
+                self.hold_commit(reply, interior).await?;
+                self.exchange(&query("COMMIT"), until, b"C").await?
+            }
+            Until::Sync if is_split => {
+                let flushed = [pipeline.bytes.as_slice(), &message(b'H', b"")].concat();
+                let executed = Until::Executed(pipeline.batch.len());
+                let reply = self.exchange_step(&flushed, executed, b"").await?;
+                self.hold_commit(reply, interior).await?;
+                self.exchange(last, until, b"").await?
+            }
+            _ => self.exchange_step(&request, until, b"").await?,
+        };
+        let is_open = self.in_transaction || matches!(until, Until::Executed(_));
+        self.session.finish(reply, is_open).await
+    }
+
+    async fn hold_commit(&mut self, reply: Reply, interior: Interior) -> Result<(), Closed> {
+        self.session.finish(reply, true).await?;
+        self.session.hold(Some(Statement::implicit_commit(interior))).await.map(drop)
+    }
+
+    /// Sends the statements of one `Query` one by one, in the transaction that the server would
+    /// open for them.
+    async fn forward_script(
+        &mut self,
+        parts: &[&str],
+        mut whole: Option<Statement>,
+    ) -> Result<(), Closed> {
+        let mut is_implicit = false;
+        for part in parts {
+            let statement = self.part(&((*part).to_owned(), Vec::new()), &mut whole);
+            let is_control = statement.opens_transaction() || statement.ends_transaction();
+            self.session.hold(Some(statement)).await?;
+            if !self.in_transaction && !is_control {
+                self.exchange(&query("BEGIN"), Until::Query, b"CZ").await?;
+                is_implicit = true;
+            }
+            // `BEGIN` would warn of the transaction that the client has not opened.
+            let hidden: &[u8] = if is_implicit && is_control { b"NZ" } else { b"Z" };
+            is_implicit &= !is_control;
+            let reply = self.exchange_step(&query(part), Until::Query, hidden).await?;
+            let has_failed = reply.is_error();
+            self.session.finish(reply, self.in_transaction).await?;
+            if has_failed {
+                break;
+            }
+        }
+        if is_implicit {
+            self.session.hold(Some(Statement::implicit_commit(Interior::HiddenCheck))).await?;
+            let reply = self.exchange(&query("COMMIT"), Until::Query, b"CZ").await?;
+            self.session.finish(reply, false).await?;
+        }
+        self.held.extend(message(b'Z', &[self.status]));
+        Ok(())
+    }
+
+    /// Flushes after each `Execute`. As without that, only `Sync` commits.
+    async fn forward_pipeline(
+        &mut self,
+        pipeline: &Pipeline,
+        mut whole: Option<Statement>,
+    ) -> Result<(), Closed> {
+        let mut is_explicit = self.in_transaction;
+        let mut sent = 0;
+        for (part, end) in pipeline.batch.iter().zip(&pipeline.ends) {
+            let statement = self.part(part, &mut whole);
+            let is_open = !statement.ends_transaction();
+            is_explicit = is_open && (is_explicit || statement.opens_transaction());
+            self.session.hold(Some(statement)).await?;
+            let request = [&pipeline.bytes[sent..*end], &message(b'H', b"")].concat();
+            sent = *end;
+            let reply = self.exchange_step(&request, Until::Executed(1), b"").await?;
+            self.session.finish(reply, is_open).await?;
+            if self.is_discarding {
+                break;
+            }
+        }
+        if !is_explicit {
+            self.session.hold(Some(Statement::implicit_commit(Interior::HiddenCheck))).await?;
+        }
+        let rest = [&pipeline.bytes[sent..], &message(b'S', b"")].concat();
+        let reply = self.exchange(&rest, Until::Sync, b"").await?;
+        self.session.finish(reply, self.in_transaction).await
+    }
+
+    fn part(&self, part: &Query, whole: &mut Option<Statement>) -> Statement {
+        let statement = self.session.parse(slice::from_ref(part), Dialect::Postgres);
+        statement.unwrap_or_default().in_batch(whole)
+    }
+
+    /// Runs this statement unseen, while `SERIALIZABLE` is tried as a fix.
+    async fn raise_isolation(&mut self, statement: &str) -> Result<(), Closed> {
+        if self.session.rewrite() == Some(Rewrite::Serializable) {
+            self.exchange(&query(statement), Until::Query, b"CEZ").await?;
+        }
+        Ok(())
+    }
+
+    /// Like [`Self::exchange`], for the step that was just released.
+    async fn exchange_step(
+        &mut self,
+        request: &[u8],
+        until: Until,
+        hidden: &[u8],
+    ) -> Result<Reply, Closed> {
+        if !self.session.must(Tampering::Reject) {
+            return self.exchange(request, until, hidden).await;
+        }
+        // The server's own error leaves the connection in the state that the client expects.
+        let invalid = format!("SELECT {REJECTION}");
+        let request = match until {
+            Until::Query => query(&invalid),
+            Until::Sync => [messages::parse(&invalid), message(b'S', b"")].concat(),
+            Until::Executed(_) => [messages::parse(&invalid), message(b'H', b"")].concat(),
+        };
+        self.exchange(&request, until, hidden).await
     }
 
     /// Sends a request, and holds its responses, except those with a tag in `hidden`.
@@ -222,7 +368,8 @@ impl Relay<'_> {
             b'E' => self.is_discarding = true,
             b'Z' => {
                 self.is_discarding = false;
-                self.in_transaction = response.last() != Some(&b'I');
+                self.status = response.last().copied().unwrap_or_default();
+                self.in_transaction = self.status != b'I';
             }
             _ => {}
         }

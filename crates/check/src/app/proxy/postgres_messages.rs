@@ -1,9 +1,9 @@
 //! Parses the messages of PostgreSQL's protocol that tell what a statement is and what it did.
 
-use std::collections::HashMap;
+use std::{collections::HashMap, mem};
 
-use super::PREPARED_MAX;
-use crate::app::statement::{Conflict, Reply, literal};
+use super::peer::PREPARED_MAX;
+use crate::app::traffic::reply::{Conflict, Reply, literal};
 
 /// The tag and the length.
 const HEADER: usize = 5;
@@ -25,6 +25,32 @@ pub(super) fn requests_encryption(message: &[u8]) -> bool {
 
 pub(super) fn message(tag: u8, body: &[u8]) -> Vec<u8> {
     [&[tag][..], &(body.len() as u32 + 4).to_be_bytes(), body].concat()
+}
+
+pub(super) fn query(text: &str) -> Vec<u8> {
+    message(b'Q', &[text.as_bytes(), b"\0"].concat())
+}
+
+/// A `Parse` of the unnamed statement.
+pub(super) fn parse(text: &str) -> Vec<u8> {
+    message(b'P', &[b"\0", text.as_bytes(), b"\0\0\0"].concat())
+}
+
+/// A `Query` or `Parse` with the text that `rewrite` returns for its own.
+pub(super) fn with_text(
+    request: &[u8],
+    rewrite: impl FnOnce(&[u8]) -> Option<String>,
+) -> Option<Vec<u8>> {
+    let body = request.get(HEADER..)?;
+    let end_of = |start: usize| Some(start + body[start..].iter().position(|byte| *byte == 0)?);
+    let start = match request[0] {
+        b'Q' => 0,
+        b'P' => end_of(0)? + 1,
+        _ => return None,
+    };
+    let end = end_of(start)?;
+    let text = rewrite(&body[start..end])?;
+    Some(message(request[0], &[&body[..start], text.as_bytes(), &body[end..]].concat()))
 }
 
 /// The process id in `BackendKeyData`.
@@ -54,6 +80,12 @@ impl<'a> Fields<'a> {
     fn string(&mut self) -> Option<String> {
         let length = self.0.iter().position(|byte| *byte == 0)?;
         Some(String::from_utf8_lossy(&self.bytes(length + 1)?[..length]).into_owned())
+    }
+
+    /// The names in a `RowDescription`.
+    fn columns(&mut self) -> Option<Vec<String>> {
+        let column = |fields: &mut Self| fields.string().filter(|_| fields.bytes(18).is_some());
+        (0..self.int16()?).map(|_| column(self)).collect()
     }
 
     /// A counted list of values, as literals.
@@ -90,6 +122,8 @@ impl Requests {
         let unknown = || "EXECUTE".to_owned();
         match message.first()? {
             b'Q' => return Some((fields.string()?, Vec::new())),
+            // Only large objects still use function calls.
+            b'F' => return Some(("SELECT lo_open()".to_owned(), Vec::new())),
             b'E' => {
                 let portal = fields.string().and_then(|name| self.portals.get(&name).cloned());
                 return Some(portal.unwrap_or_else(|| (unknown(), Vec::new())));
@@ -120,6 +154,7 @@ pub(crate) struct Responses {
     pub reply: Reply,
     /// How many `Execute` messages have been answered.
     pub completed: usize,
+    columns: Vec<String>,
     first_row: Option<Vec<String>>,
     rows: usize,
 }
@@ -128,6 +163,7 @@ impl Responses {
     pub(crate) fn read(&mut self, message: &[u8]) {
         let mut fields = Fields::of(message);
         match message.first() {
+            Some(b'T') => self.columns = fields.columns().unwrap_or_default(),
             Some(b'D') => {
                 self.rows += 1;
                 self.first_row = self.first_row.take().or_else(|| fields.values());
@@ -140,7 +176,11 @@ impl Responses {
                         self.reply = Reply::written(count);
                     }
                     (Some("SELECT"), _) => {
-                        self.reply = Reply::rows(self.first_row.as_deref(), self.rows);
+                        self.reply = Reply::Rows {
+                            columns: mem::take(&mut self.columns),
+                            first: self.first_row.take().unwrap_or_default(),
+                            count: self.rows,
+                        };
                     }
                     _ => {}
                 }
@@ -163,7 +203,7 @@ fn conflict(sqlstate: &str) -> Option<Conflict> {
     match sqlstate {
         "40P01" => Some(Conflict::Deadlock),
         "40001" => Some(Conflict::Serialization),
-        "55P03" => Some(Conflict::LockTimeout),
+        "55P03" | "57014" => Some(Conflict::LockTimeout),
         _ => sqlstate.starts_with("23").then_some(Conflict::Constraint),
     }
 }
@@ -207,7 +247,7 @@ mod tests {
             for message in &messages {
                 responses.read(message);
             }
-            assert_eq!(responses.reply.summary, summary);
+            assert_eq!(responses.reply.summary(|_| false), summary);
         }
     }
 }

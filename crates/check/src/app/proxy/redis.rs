@@ -4,9 +4,11 @@ use redis::Value;
 use tokio::net::TcpStream;
 
 use crate::{
-    app::{
-        gate::{Session, SessionId},
-        statement::{Reply, Statement},
+    app::traffic::{
+        gate::{REJECTION, SessionId, Tampering},
+        reply::Reply,
+        session::Session,
+        statement::Statement,
     },
     engine::{
         redis_command::Command,
@@ -38,14 +40,25 @@ pub(super) async fn relay(
             continue;
         }
         let is_blocking = redis_link::is_blocking(&command.name);
-        session.hold(link.step(command).map(|it| Statement::redis(&it))).await;
+        if command.name == "SELECT" {
+            let number = command.arguments.first().and_then(|it| str::from_utf8(it).ok());
+            session.database = number.and_then(|it| it.parse().ok()).unwrap_or_default();
+        }
+        let is_exec = command.name == "EXEC";
+        session.hold(link.step(command).map(|it| Statement::redis(&it))).await?;
+        if session.must(Tampering::Reject) {
+            if is_exec {
+                link.exchange(b"DISCARD\r\n", false).await?;
+            }
+            session.finish(Reply::error(REJECTION, None), false).await?;
+            link.client.send(format!("-ERR {REJECTION}\r\n").as_bytes()).await;
+            continue;
+        }
         let response = link.exchange(&frame.bytes, is_blocking).await?;
-        let reply = Reply {
-            summary: resp::words(&response.value).join(" "),
-            is_error: matches!(response.value, Value::ServerError(_)),
-            ..Reply::default()
-        };
-        session.finish(reply, false).await;
+        let summary = resp::words(&response.value).join(" ");
+        let is_error = matches!(response.value, Value::ServerError(_));
+        let reply = if is_error { Reply::error(&summary, None) } else { Reply::Value(summary) };
+        session.finish(reply, false).await?;
         link.client.send(&response.bytes).await;
     }
 }

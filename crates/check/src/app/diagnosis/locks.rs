@@ -1,0 +1,230 @@
+//! Explains why a lock that the code takes did not prevent a race, and why two locks deadlock.
+
+use crate::app::{
+    actors::Event,
+    diagnosis::{
+        history::History,
+        stale_read::StaleRead,
+        vocabulary::{Anomaly, Explanation},
+    },
+    observation::is_refused_lock,
+    traffic::{
+        gate::Step,
+        reply::Conflict,
+        statement::{Kind, Statement},
+    },
+};
+
+fn is_unlock(statement: &Statement) -> bool {
+    ["advisory_unlock", "release_lock", "unlock tables"]
+        .iter()
+        .any(|it| statement.normalized.contains(it))
+}
+
+fn is_lock(step: &Step) -> bool {
+    step.statement.is_locking() && !is_unlock(&step.statement) || step.statement.is_redis_claim()
+}
+
+/// Whether two steps ask for the same lock. Tokens and timeouts may differ.
+fn is_same_lock(one: &Step, other: &Step) -> bool {
+    let [one, other] = [one, other].map(|it| &it.statement);
+    match one.kind {
+        Kind::Redis => one.commands == other.commands,
+        _ => one.label() == other.label() && one.clauses.values == other.clauses.values,
+    }
+}
+
+fn releases(release: &Step, lock: &Step) -> bool {
+    match lock.statement.kind {
+        Kind::Redis => {
+            let is_removal = release.statement.is_script()
+                || release
+                    .statement
+                    .commands
+                    .iter()
+                    .any(|(name, _)| name == "DEL" || name == "UNLINK");
+            is_removal && release.written_keys().any(|key| lock.written_keys().any(|it| it == key))
+        }
+        _ => is_unlock(&release.statement),
+    }
+}
+
+/// A try-lock that was refused, after which the operation did its work.
+pub(super) fn ignored_refusal(history: &History<'_>) -> Option<Explanation> {
+    history
+        .all()
+        .filter(|it| is_refused_lock(&history[*it]) && !history[*it].statement.has("skip locked"))
+        .find_map(|lock| {
+            let is_retry = |it: usize| is_same_lock(&history[lock], &history[it]);
+            let write = history.after(lock).find(|it| history.is_lasting_work(*it))?;
+            let cause = format!("{} did not get the lock, but went on.", history.actor(lock));
+            let advice = "Check the result of the lock call, and stop or retry if it failed.";
+            (!history.after(lock).any(is_retry)).then(|| {
+                Explanation::new(Anomaly::UncheckedResult, cause, advice)
+                    .at(&[lock, write])
+                    .beside(history.twin(lock))
+            })
+        })
+}
+
+pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explanation> {
+    let StaleRead { read, write, missed } = stale;
+    let is_relevant = |it: &usize| {
+        let tables = &history[*it].statement.tables;
+        let is_shared =
+            history.of_others(*it).any(|other| is_same_lock(&history[*it], &history[other]));
+        is_lock(&history[*it])
+            && is_shared
+            && (!tables.is_empty() || !history[*it].reply.is_error())
+    };
+    let mut locks = history.before(write).filter(is_relevant);
+    let explanation = locks
+        .clone()
+        .filter(|it| history.time(*it) <= history.time(read))
+        .find_map(|lock| held_before(history, stale, lock));
+    let explanation = explanation.or_else(|| {
+        let lock = locks.find(|it| {
+            history.time(*it) > history.time(read) && !is_released_at_once(&history[*it])
+        })?;
+        let tables = &history[lock].statement.tables;
+        let is_related = tables.is_empty()
+            || !tables.is_disjoint(&history[read].statement.tables)
+            || history.share_transaction(lock, write);
+        is_related.then(|| {
+            Explanation::new(
+                Anomaly::ReadBeforeLock,
+                format!(
+                    "{} took the lock, but acted on what it had read before.",
+                    history.actor(read)
+                ),
+                "Repeat the read and the check once you hold the lock, and use those values.",
+            )
+            .at(&[read, lock])
+        })
+    })?;
+    Some(explanation.beside([read, write, missed]).beside(history.twin(read)))
+}
+
+fn is_released_at_once(lock: &Step) -> bool {
+    let is_transactional =
+        !lock.statement.tables.is_empty() || lock.statement.normalized.contains("_xact_");
+    is_transactional
+        && lock.transaction.is_none()
+        && !lock.statement.normalized.starts_with("lock ")
+}
+
+/// The lock came before the read, or is the read.
+fn held_before(
+    history: &History<'_>,
+    StaleRead { read, write, missed }: StaleRead,
+    lock: usize,
+) -> Option<Explanation> {
+    let early =
+        |cause: String, advice: &str| Explanation::new(Anomaly::EarlyRelease, cause, advice);
+    if is_released_at_once(&history[lock]) && !history[lock].reply.is_empty() {
+        let cause = "Outside a transaction, this lock is released as soon as its statement ends."
+            .to_owned();
+        return Some(
+            early(cause, "Take the lock and do the write in one transaction.").at(&[lock, write]),
+        );
+    }
+    let mut between = history.after(lock).take_while(|it| history.time(*it) < history.time(write));
+    let is_end = |it: &usize| {
+        history[*it].statement.kind == Kind::End && history.share_transaction(lock, *it)
+    };
+    if let Some(end) = between
+        .find(is_end)
+        .filter(|_| is_released_at_once(&Step { transaction: None, ..history[lock].clone() }))
+    {
+        let (cause, advice) = match history[end].statement.ends_transaction() {
+            true => (
+                "The lock ended with its transaction, before the write.",
+                "Take the lock and do the write in one transaction.",
+            ),
+            false => (
+                "The rollback to a savepoint released the lock, which was taken after that savepoint.",
+                "Take the lock before the savepoint.",
+            ),
+        };
+        return Some(early(cause.to_owned(), advice).at(&[lock, write]).beside([end]));
+    }
+    for (lock, write) in [(history.twin(lock), missed), (Some(lock), write)] {
+        let Some(lock) = lock.filter(|it| history[*it].slot == history[write].slot) else {
+            continue;
+        };
+        let release = history.after(lock).find(|it| releases(&history[*it], &history[lock]));
+        if let Some(release) =
+            release.filter(|it| history.visible_at(write).is_some_and(|at| history.time(*it) < at))
+        {
+            let (moment, advice) = match history.time(write) < history.time(release) {
+                true => ("its commit", "Commit first, and then release the lock."),
+                false => ("its write", "Hold the lock until the write is committed."),
+            };
+            let cause = format!("{} released the lock before {moment}.", history.actor(lock));
+            return Some(
+                early(cause, advice)
+                    .at(&[release, write])
+                    .beside([lock])
+                    .beside(history.twin(lock)),
+            );
+        }
+    }
+    let was_visible = history.visible_at(missed).is_some_and(|at| at < history.time(read));
+    let snapshot = history
+        .before(read)
+        .find(|it| history.share_transaction(*it, read))
+        .filter(|_| was_visible)?;
+    Some(
+        Explanation::new(
+            Anomaly::ReadBeforeLock,
+            format!("{} read under the lock, but from a snapshot that its transaction took before it got the lock.", history.actor(read)),
+            "Run this transaction at `READ COMMITTED`, where each statement sees the latest commits.",
+        )
+        .at(&[snapshot, read])
+        .beside([lock])
+        .beside(history.twin(lock)),
+    )
+}
+
+/// Each of two actors waits for what the other one locked first.
+pub(super) fn lock_order(history: &History<'_>) -> Option<Explanation> {
+    let victim =
+        history.all().find(|it| history[*it].reply.conflict() == Some(Conflict::Deadlock))?;
+    let waits = history.run.events.iter().filter_map(|event| match *event {
+        Event::Waited(index) if history[index].slot != history[victim].slot => Some(index),
+        _ => None,
+    });
+    let next = history
+        .of_others(victim)
+        .filter(|it| history.time(*it).abs_diff(history.time(victim)) == 1);
+    let holder = |wanted: usize, waiter: usize| {
+        let wanted = &history[wanted].statement;
+        let is_same_row = |it: &usize| {
+            let held = &history[*it].statement;
+            let values = |it: &Statement| {
+                if it.clauses.filter_values.is_empty() {
+                    it.clauses.values.clone()
+                } else {
+                    it.clauses.filter_values.clone()
+                }
+            };
+            held.kind == Kind::Write
+                && !held.has("share")
+                && held.tables == wanted.tables
+                && values(held) == values(wanted)
+        };
+        history.before(waiter).find(is_same_row)
+    };
+    waits.chain(next).find_map(|waiter| {
+        let held = [holder(victim, waiter)?, holder(waiter, victim)?];
+        Some(
+            Explanation::new(
+                Anomaly::LockOrder,
+                "The two take the same locks in opposite orders, so each waits for the other.",
+                "Take them in one order everywhere, for example sorted by id. Also retry a transaction that fails with a deadlock.",
+            )
+            .at(&[held[1], victim])
+            .beside([held[0], waiter]),
+        )
+    })
+}

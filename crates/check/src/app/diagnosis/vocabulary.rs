@@ -1,0 +1,97 @@
+//! The anomalies that Locklab can name, and the fixes that it can try.
+
+use serde::Serialize;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Anomaly {
+    #[strum(to_string = "Lost update")]
+    LostUpdate,
+    #[strum(to_string = "Check-then-act")]
+    CheckThenAct,
+    #[strum(to_string = "Write skew")]
+    WriteSkew,
+    #[strum(to_string = "Check of a missing row")]
+    MissingRow,
+    #[strum(to_string = "Read before the lock")]
+    ReadBeforeLock,
+    #[strum(to_string = "Lock released too early")]
+    EarlyRelease,
+    #[strum(to_string = "Expired lock")]
+    ExpiredLock,
+    #[strum(to_string = "Unchecked result")]
+    UncheckedResult,
+    #[strum(to_string = "Read-back")]
+    ReadBack,
+    #[strum(to_string = "Job before the commit")]
+    JobBeforeCommit,
+    #[strum(to_string = "Stale cache")]
+    StaleCache,
+    #[strum(to_string = "Lock order")]
+    LockOrder,
+    #[strum(to_string = "Partial commit")]
+    PartialCommit,
+    #[strum(to_string = "Unrecognized repeat")]
+    UnrecognizedRepeat,
+}
+
+/// A fix that the proxies or the testbed can apply without changing the application.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Candidate {
+    /// To the read with this label.
+    ForUpdate(u32),
+    UniqueIndex {
+        table: String,
+        columns: Vec<String>,
+    },
+    Serializable,
+}
+
+/// An anomaly, as it shows in one run.
+#[derive(Debug, Clone)]
+pub(crate) struct Explanation {
+    pub anomaly: Anomaly,
+    pub cause: String,
+    pub advice: String,
+    /// The steps whose source lines matter, as indices into the run's steps.
+    pub culprits: Vec<usize>,
+    /// Further steps that a reader needs.
+    pub context: Vec<usize>,
+    /// In the order in which they are tried.
+    pub candidates: Vec<Candidate>,
+}
+
+impl Explanation {
+    pub(super) fn new(
+        anomaly: Anomaly,
+        cause: impl Into<String>,
+        advice: impl Into<String>,
+    ) -> Self {
+        let cause = cause.into();
+        let advice = advice.into();
+        Self {
+            anomaly,
+            cause,
+            advice,
+            culprits: Vec::new(),
+            context: Vec::new(),
+            candidates: Vec::new(),
+        }
+    }
+
+    pub(super) fn at(mut self, culprits: &[usize]) -> Self {
+        self.culprits = culprits.to_vec();
+        self.culprits.dedup();
+        self
+    }
+
+    pub(super) fn beside(mut self, steps: impl IntoIterator<Item = usize>) -> Self {
+        self.context.extend(steps);
+        self
+    }
+
+    pub(super) fn trying(mut self, candidates: impl IntoIterator<Item = Candidate>) -> Self {
+        self.candidates.extend(candidates);
+        self
+    }
+}

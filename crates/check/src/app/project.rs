@@ -1,0 +1,8 @@
+//! What the user asks for: the flags, `locklab.toml`, and the commands that write a first project.
+
+pub(crate) mod args;
+pub(crate) mod example;
+mod file;
+pub(crate) mod init;
+pub(crate) mod operation;
+pub(crate) mod settings;

@@ -1,0 +1,208 @@
+//! The flags of `locklab check-app`.
+
+use std::ffi::OsString;
+
+use clap::{ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource};
+use tokio::time::Duration;
+
+use crate::{
+    app::{dialect::Dialect, proxy::stub::StubReply, replay::Replay, verdict::Verdict},
+    engine::{explorer::Shard, flags::between},
+};
+use locklab_shop::number;
+
+pub(super) const JOBS_MAX: u8 = 32;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, strum::Display)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum Framework {
+    Django,
+    Rails,
+    Laravel,
+    Node,
+}
+
+/// Find the race in your own application, in any language
+///
+/// COMMAND performs one operation, such as a purchase, and exits with 0 only if it succeeded.
+/// Locklab starts a temporary database and a temporary Redis, runs COMMAND twice at once, and pauses
+/// the two copies between their SQL statements, Redis commands and outside calls. If the outcome is
+/// one that no serial order gives, that is a race. To try it, run `locklab check-app --example
+/// django`.
+///
+/// Without COMMAND, Locklab reads locklab.toml, and checks every pair of its operations. Flags
+/// override that file, and --init writes one.
+///
+/// Your commands must connect to the servers in DATABASE_URL and REDIS_URL, and send outside calls
+/// to STUB_URL and mail to STUB_SMTP_PORT. They also get PORT, APP_URL and BUYER (1 or 2). A COMMAND
+/// that ignores BUYER tests a double click. The same servers are in DB_URL, DB_CONNECTION, DB_HOST,
+/// DB_PORT, DB_DATABASE, DB_NAME, DB_USERNAME, DB_USER, DB_PASSWORD and DB_PASS; in the HOST, PORT,
+/// USER and PASSWORD variables that begin with DATABASE, POSTGRES and MYSQL; in DATABASE_NAME and
+/// the usual variables of libpq, the mysql client, their Docker images and Spring Boot; and in
+/// REDIS_HOST, REDIS_PORT and REDIS_PASSWORD. Any other variable with the URL of a database or of
+/// Redis is replaced too. To see them all, pass --setup env.
+///
+/// Warning: a command that ignores these variables connects to your real database. For example, a
+/// cached configuration can override them. Locklab can only stop after the command has run.
+#[derive(Debug, Clone, Args)]
+pub struct CheckAppArgs {
+    // First, because clap removes each value that it has read.
+    #[command(flatten)]
+    pub(crate) given: GivenFlags,
+
+    /// Write a small shop with a race into a new folder, and print the command that checks it
+    #[arg(long, value_name = "FRAMEWORK", conflicts_with_all = ["command", "setup", "serve"])]
+    pub(crate) example: Option<Framework>,
+
+    /// Write locklab.toml for the Django, Rails, Laravel or Node project in this folder
+    #[arg(long, conflicts_with_all = ["command", "example"])]
+    pub(crate) init: bool,
+
+    /// A shell command that creates the tables and the seed data, such as one unit of a product. It
+    /// may take 10 minutes
+    #[arg(long, value_name = "CMD")]
+    #[arg(value_hint = ValueHint::CommandString)]
+    pub(crate) setup: Option<OsString>,
+
+    /// A shell command that runs your application in the foreground, on 127.0.0.1:$PORT. Locklab
+    /// starts it twice, and COMMAND sends a request to $APP_URL
+    #[arg(long, value_name = "CMD", value_hint = ValueHint::CommandString)]
+    pub(crate) serve: Option<OsString>,
+
+    /// A shell command that runs your queue's worker in the foreground. Locklab starts it twice, and
+    /// pauses its jobs as it does operations
+    #[arg(long, value_name = "CMD", value_hint = ValueHint::CommandString)]
+    pub(crate) worker: Option<OsString>,
+
+    /// A shell command that runs before each operation, and is never paused: a login, for example.
+    /// The operation gets its cookies, and the last line of its output as $TOKEN
+    #[arg(long, value_name = "CMD", value_hint = ValueHint::CommandString)]
+    pub(crate) prepare: Option<OsString>,
+
+    /// Also check that running the operation twice equals running it once, even if the first run
+    /// crashes or loses a reply
+    #[arg(long)]
+    pub(crate) idempotent: bool,
+
+    /// Check only these operations of locklab.toml, separated by commas
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', conflicts_with = "command")]
+    pub(crate) only: Vec<String>,
+
+    /// The database to start. It must be installed
+    #[arg(long, value_name = "DATABASE", default_value = "postgres")]
+    pub(crate) db: Dialect,
+
+    /// Tables, columns or outside calls not to compare, separated by commas: an audit log, a view
+    /// counter, 'POST /metrics' or email
+    #[arg(long, value_name = "TABLE[.COLUMN]", value_delimiter = ',')]
+    pub(crate) ignore: Vec<String>,
+
+    /// A query that must return no rows after a run, such as 'SELECT * FROM products WHERE stock <
+    /// 0'. It also finds code that oversells without concurrency. You can repeat this flag
+    #[arg(long, value_name = "SQL")]
+    pub(crate) invariant: Vec<String>,
+
+    /// What STUB_URL answers to a request, such as 'GET /rates {"eur": 1.1}'. A status may come
+    /// before the JSON, and * stands for a segment of the path. You can repeat this flag
+    #[arg(long, value_name = "METHOD PATH JSON")]
+    pub(crate) stub_reply: Vec<StubReply>,
+
+    /// Fail on warnings and notes, and do not pass unless every single pause has run
+    #[arg(long)]
+    pub(crate) strict: bool,
+
+    /// Verdicts that are only warnings, separated by commas
+    #[arg(long, value_name = "VERDICTS", value_delimiter = ',')]
+    pub(crate) allow: Vec<Verdict>,
+
+    /// Also print each finding's whole schedule, and everything about the scope of the check
+    #[arg(long)]
+    pub(crate) details: bool,
+
+    /// Run only this schedule, from an earlier report. If your statements have changed so that it
+    /// no longer applies, Locklab searches all schedules
+    #[arg(long, value_name = "SCHEDULE")]
+    pub(crate) replay: Option<Replay>,
+
+    /// The most schedules to run for each pair of operations. Without this flag, every single pause
+    /// runs, even if there are more
+    #[arg(long, value_name = "N", default_value_t = 150)]
+    #[arg(value_parser = number::between::<u16>(1, 10_000))]
+    pub(crate) budget: u16,
+
+    /// Start no further schedule after this time, counted from the end of the setup
+    #[arg(long, value_name = "DURATION")]
+    #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(86_400)))]
+    pub(crate) time: Option<Duration>,
+
+    /// How many schedules run at once, each with its own servers and copies of your application.
+    /// Those copies share your files
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    #[arg(value_parser = number::between::<u8>(1, JOBS_MAX))]
+    pub(crate) jobs: u8,
+
+    /// Run one part of the schedules, such as 2/4. All parts together miss none
+    #[arg(long, value_name = "N/COUNT", value_parser = shard, conflicts_with = "replay")]
+    pub(crate) shard: Option<Shard>,
+
+    /// How long Locklab waits for your application to start, and for each run to end
+    #[arg(long, value_name = "DURATION", default_value = "60s")]
+    #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
+    pub(crate) patience: Duration,
+
+    #[arg(hide = true, value_name = "COMMAND", value_parser = missing_separator)]
+    _command_without_separator: Vec<String>,
+
+    /// The program that performs one operation, and its arguments
+    #[arg(last = true, requires = "setup", value_hint = ValueHint::CommandName)]
+    pub(crate) command: Vec<OsString>,
+}
+
+/// The flags on the command line. Unlike their defaults, these override `locklab.toml`.
+#[derive(Debug, Clone)]
+pub(crate) struct GivenFlags(Vec<String>);
+
+impl GivenFlags {
+    pub(crate) fn has(&self, id: &str) -> bool {
+        self.0.iter().any(|it| it == id)
+    }
+}
+
+impl FromArgMatches for GivenFlags {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
+        let is_given = |id: &&str| matches.value_source(id) == Some(ValueSource::CommandLine);
+        Ok(Self(matches.ids().map(|id| id.as_str()).filter(is_given).map(str::to_owned).collect()))
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
+        self.0.extend(Self::from_arg_matches(matches)?.0);
+        Ok(())
+    }
+}
+
+impl Args for GivenFlags {
+    fn augment_args(command: Command) -> Command {
+        command
+    }
+
+    fn augment_args_for_update(command: Command) -> Command {
+        command
+    }
+}
+
+fn shard(text: &str) -> Result<Shard, &'static str> {
+    let parts = text.split_once('/');
+    let shard = parts.and_then(|(number, count)| {
+        Some(Shard { number: number.trim().parse().ok()?, count: count.trim().parse().ok()? })
+    });
+    shard
+        .filter(|it| (1..=it.count).contains(&it.number))
+        .ok_or("expected a number from 1 to the count of shards, and that count, such as 2/4")
+}
+
+fn missing_separator(program: &str) -> Result<String, String> {
+    Err(format!(
+        "put -- before your program, and quotes around the commands of --setup and --serve: \
+         locklab check-app --setup 'CMD' -- {program} …"
+    ))
+}

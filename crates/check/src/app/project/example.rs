@@ -1,0 +1,89 @@
+//! `--example`: writes a small shop with a race.
+
+use std::{env, fs, io, path::Path};
+
+use crate::{
+    app::{
+        dialect::Dialect,
+        project::args::{CheckAppArgs, Framework},
+    },
+    engine::flags::shell_words,
+};
+
+struct Shop {
+    /// The name and the text of each file, the shop itself first.
+    files: [(&'static str, &'static str); 2],
+    install: &'static str,
+    interpreter: &'static str,
+}
+
+macro_rules! files {
+    ($folder:literal, $($name:literal),+) => {
+        [$(($name, include_str!(concat!("../../../shops/", $folder, "/", $name)))),+]
+    };
+}
+
+fn shop(framework: Framework, dialect: Dialect) -> Shop {
+    match framework {
+        Framework::Django => Shop {
+            files: files!("django", "shop.py", "requirements.txt"),
+            install: "python3 -m venv .venv && .venv/bin/pip install -q -r requirements.txt",
+            interpreter: ".venv/bin/python",
+        },
+        Framework::Rails => Shop {
+            files: files!("rails", "shop.rb", "Gemfile"),
+            install: match dialect {
+                Dialect::Postgres => "bundle install",
+                Dialect::Mysql => "bundle config set --local with mysql && bundle install",
+            },
+            interpreter: "bundle exec ruby",
+        },
+        Framework::Laravel => Shop {
+            files: files!("laravel", "shop.php", "composer.json"),
+            install: "composer install",
+            interpreter: "php",
+        },
+        Framework::Node => Shop {
+            files: files!("node", "shop.js", "package.json"),
+            install: "npm install",
+            interpreter: "node",
+        },
+    }
+}
+
+/// Writes the example that `args` asks for, if any, and returns the instructions for the user.
+///
+/// # Errors
+/// The folder exists or cannot be written. The text says which, for the user.
+#[must_use]
+pub fn write_example(args: &CheckAppArgs) -> Option<Result<String, String>> {
+    let framework = args.example?;
+    let Shop { files, install, interpreter } = shop(framework, args.db);
+    let folder = format!("{framework}-shop");
+    let written = fs::create_dir(&folder).and_then(|()| {
+        files.iter().try_for_each(|(name, text)| fs::write(Path::new(&folder).join(name), text))
+    });
+    let [(name, source), _] = files;
+    let line = source.lines().take_while(|line| !line.contains("FIX:")).count() + 1;
+    let db = if args.db == Dialect::Mysql { " --db mysql" } else { "" };
+    Some(match written {
+        Ok(()) => Ok(format!(
+            "Wrote {folder}/{name}, a shop that can sell its last unit twice. To find the race:\n\n  \
+             cd {folder} && {install} &&\n  \
+             {} check-app{db} --setup '{interpreter} {name} setup' -- {interpreter} {name} buy\n\n\
+             Then apply the FIX on line {line} of {name}, and check it again.\n",
+            program()
+        )),
+        Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Err(format!(
+            "{folder} already exists, and was left unchanged. Remove it, or run this in another folder"
+        )),
+        Err(error) => Err(format!("cannot write {folder}: {error}. Run this in a writable folder")),
+    })
+}
+
+/// This program, in a form that also works in the new folder.
+fn program() -> String {
+    let called = env::args_os().next().unwrap_or_else(|| "locklab".into());
+    let is_path = called.as_encoded_bytes().contains(&b'/');
+    shell_words(&[env::current_exe().ok().filter(|_| is_path).map_or(called, Into::into)])
+}

@@ -1,0 +1,44 @@
+//! What an actor does: a command, or an HTTP request.
+
+use std::ffi::OsString;
+
+use hyper::Method;
+use serde_json::Value;
+
+use crate::engine::flags::shell_words;
+
+#[derive(Debug, Clone)]
+pub(crate) struct Operation {
+    /// `None` for the command line's.
+    pub name: Option<String>,
+    pub action: Action,
+    pub prepare: Option<OsString>,
+    pub is_idempotent: bool,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) enum Action {
+    Program(Vec<OsString>),
+    Script(OsString),
+    Request(RequestTemplate),
+}
+
+/// Its texts may contain `$BUYER` and `$TOKEN`.
+#[derive(Debug, Clone)]
+pub(crate) struct RequestTemplate {
+    pub method: Method,
+    pub path: String,
+    pub headers: Vec<(String, String)>,
+    pub json: Option<Value>,
+    pub form: Vec<(String, String)>,
+}
+
+impl Action {
+    pub(crate) fn display(&self) -> String {
+        match self {
+            Self::Program(words) => shell_words(words),
+            Self::Script(script) => script.to_string_lossy().replace(char::is_control, " "),
+            Self::Request(request) => format!("{} {}", request.method, request.path),
+        }
+    }
+}

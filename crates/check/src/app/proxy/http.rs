@@ -1,0 +1,159 @@
+//! Relays an operation's HTTP requests to its application, to see their statuses and replies.
+
+use std::{error::Error, io, net::SocketAddr};
+
+use http_body_util::BodyExt;
+use hyper::{
+    HeaderMap, Request, Response,
+    body::{Body, Bytes, Frame},
+    client, header,
+    header::{HeaderName, HeaderValue},
+    server,
+    service::service_fn,
+};
+use hyper_util::rt::TokioIo;
+use tokio::net::TcpStream;
+
+use crate::{
+    app::traffic::{
+        exchange::Exchange,
+        gate::{Gate, STEPS_MAX},
+        session::Session,
+    },
+    engine::resp::{Closed, shorten},
+};
+
+/// How much of a response is kept. An error page with a stack trace is long.
+const BODY_MAX: usize = 512 << 10;
+const COOKIES_MAX: usize = 100;
+
+pub(super) async fn relay(
+    client: TcpStream,
+    app: SocketAddr,
+    session: &Session,
+) -> Result<(), Closed> {
+    let slot = session.slot.ok_or(Closed::Disconnected)?;
+    let own = client.local_addr().map_err(|_| Closed::Disconnected)?;
+    client.set_nodelay(true).ok();
+    let service = service_fn(|mut request: Request<_>| async move {
+        // The application knows only its own address, and checks the origin against it.
+        for name in [header::HOST, header::ORIGIN, header::REFERER] {
+            replace_address(request.headers_mut(), name, own, app);
+        }
+        let mut response = send(session.gate.clone(), slot, app, request).await?;
+        replace_address(response.headers_mut(), header::LOCATION, app, own);
+        io::Result::Ok(response)
+    });
+    let mut connection = server::conn::http1::Builder::new();
+    connection.preserve_header_case(true).half_close(true);
+    connection.serve_connection(TokioIo::new(client), service).await.ok();
+    Ok(())
+}
+
+fn replace_address(headers: &mut HeaderMap, name: HeaderName, old: SocketAddr, new: SocketAddr) {
+    let value = headers.get(&name).and_then(|it| it.to_str().ok());
+    let value =
+        value.map(|it| it.replace(&format!(":{}", old.port()), &format!(":{}", new.port())));
+    if let Some(value) = value.and_then(|it| HeaderValue::from_str(&it).ok()) {
+        headers.insert(name, value);
+    }
+}
+
+/// Sends a request to the application of a slot. The response is recorded as its body is read.
+pub(crate) async fn send<B>(
+    gate: Gate,
+    slot: usize,
+    app: SocketAddr,
+    mut request: Request<B>,
+) -> io::Result<Response<impl Body<Data = Bytes, Error = hyper::Error>>>
+where
+    B: Body<Data = Bytes, Error: Into<Box<dyn Error + Send + Sync>>> + Send + 'static,
+{
+    let headers = request.headers_mut();
+    // A compressed reply could not be compared.
+    headers.remove(header::ACCEPT_ENCODING);
+    headers.remove(header::EXPECT);
+    if let Some(cookies) = cookie_header(&gate, slot) {
+        headers.entry(header::COOKIE).or_insert(cookies);
+    }
+    let line = shorten(&format!("{} {}", request.method(), request.uri()), 200);
+    let record = Record::begin(gate, slot, line);
+    let response = async {
+        let stream = TcpStream::connect(app).await?;
+        stream.set_nodelay(true).ok();
+        let mut builder = client::conn::http1::Builder::new();
+        let handshake = builder.preserve_header_case(true).handshake(TokioIo::new(stream)).await;
+        let (mut sender, connection) = handshake.map_err(io::Error::other)?;
+        // It ends with the response's body.
+        tokio::spawn(connection);
+        sender.send_request(request).await.map_err(io::Error::other)
+    };
+    let response = response.await.inspect_err(|_| record.update(|it| it.is_dropped = true))?;
+    record.update(|it| it.status = Some(response.status().as_u16()));
+    record.keep_cookies(response.headers());
+    let keep = move |frame: Frame<Bytes>| {
+        let data = frame.data_ref().map_or(&[][..], |it| it);
+        record.update(|it| it.body.extend(data.iter().take(BODY_MAX - it.body.len())));
+        frame
+    };
+    Ok(response.map(|body| body.map_frame(keep)))
+}
+
+fn cookie_header(gate: &Gate, slot: usize) -> Option<HeaderValue> {
+    let traffic = gate.borrow();
+    let cookies = traffic.clients[slot].cookies.iter().map(|(name, it)| format!("{name}={it}"));
+    let text = cookies.collect::<Vec<_>>().join("; ");
+    HeaderValue::from_str(&text).ok().filter(|it| !it.is_empty())
+}
+
+/// Where a response is recorded.
+struct Record {
+    gate: Gate,
+    slot: usize,
+    run: usize,
+    /// `None` for a request of `prepare`.
+    index: Option<usize>,
+}
+
+impl Record {
+    fn begin(gate: Gate, slot: usize, request: String) -> Self {
+        let mut index = None;
+        gate.send_modify(|it| {
+            if !it.clients[slot].is_preparing && it.exchanges.len() < STEPS_MAX {
+                index = Some(it.exchanges.len());
+                let body = Vec::new();
+                it.exchanges.push(Exchange {
+                    slot,
+                    request,
+                    status: None,
+                    is_dropped: false,
+                    body,
+                });
+            }
+        });
+        let run = gate.borrow().run;
+        Self { gate, slot, run, index }
+    }
+
+    fn update(&self, update: impl FnOnce(&mut Exchange)) {
+        self.gate.send_if_modified(|it| {
+            let index = self.index.filter(|_| it.run == self.run);
+            index.and_then(|index| it.exchanges.get_mut(index)).map(update);
+            false
+        });
+    }
+
+    fn keep_cookies(&self, headers: &HeaderMap) {
+        let values = headers.get_all(header::SET_COOKIE).iter().filter_map(|it| it.to_str().ok());
+        let cookies = values.filter_map(|it| it.split(';').next()?.split_once('='));
+        self.gate.send_if_modified(|it| {
+            let client = &mut it.clients[self.slot];
+            if client.is_preparing && client.cookies.len() < COOKIES_MAX {
+                let owned =
+                    |(name, value): (&str, &str)| (name.trim().to_owned(), value.to_owned());
+                client.cookies.extend(cookies.map(owned));
+            }
+            false
+        });
+    }
+}

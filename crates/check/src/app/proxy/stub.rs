@@ -1,0 +1,209 @@
+//! The HTTP server at `STUB_URL`, which stands in for a payment provider or any other service.
+
+use std::{io, str::FromStr};
+
+use http_body_util::{BodyExt, Full, Limited};
+use hyper::{
+    Method, Request, Response,
+    body::{Bytes, Incoming},
+    header, server,
+    service::service_fn,
+};
+use hyper_util::rt::TokioIo;
+use serde_json::{Map, Value, json};
+use tokio::net::TcpStream;
+
+use crate::{
+    app::traffic::{
+        exchange::{Call, Channel},
+        gate::{REJECTION, STEPS_MAX, Tampering},
+        reply::Reply,
+        session::Session,
+        statement::Statement,
+    },
+    engine::resp::{Closed, shorten},
+};
+
+const BODY_MAX: usize = 1 << 20;
+const ID_PREFIX: &str = "stub_";
+const KEY_HEADERS: [&str; 3] = ["idempotency-key", "x-idempotency-key", "paypal-request-id"];
+
+/// What the stub answers to the requests that match.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct StubReply {
+    method: Method,
+    /// A segment `*` matches any.
+    path: String,
+    status: u16,
+    body: Value,
+}
+
+impl FromStr for StubReply {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let invalid = |cause: &str| {
+            format!(
+                r#"{cause}. Expected METHOD PATH [STATUS] JSON, such as 'GET /rates {{"eur": 1.1}}'"#
+            )
+        };
+        let (method, rest) = text.trim().split_once(' ').ok_or_else(|| invalid("no path"))?;
+        let (path, rest) = rest.trim().split_once(' ').ok_or_else(|| invalid("no reply"))?;
+        let status = rest.trim().split_once(' ').and_then(|(status, body)| {
+            Some((status.parse().ok().filter(|it| (200..600).contains(it))?, body))
+        });
+        let (status, body) = status.unwrap_or((200, rest));
+        if !path.starts_with('/') {
+            return Err(invalid("the path does not start with a slash"));
+        }
+        Ok(Self {
+            method: method.to_uppercase().parse().map_err(|_| invalid("invalid method"))?,
+            path: path.to_owned(),
+            status,
+            body: serde_json::from_str(body)
+                .map_err(|it| invalid(&format!("invalid JSON: {it}")))?,
+        })
+    }
+}
+
+impl StubReply {
+    fn matches(&self, method: &Method, path: &str) -> bool {
+        let [own, other] = [&self.path, path].map(|it| it.split('/'));
+        self.method == method
+            && own.clone().count() == other.clone().count()
+            && own.zip(other).all(|(own, other)| own == "*" || own == other)
+    }
+}
+
+pub(super) async fn serve(
+    client: TcpStream,
+    replies: &[StubReply],
+    session: &Session,
+) -> Result<(), Closed> {
+    client.set_nodelay(true).ok();
+    let service = service_fn(|request| async move {
+        let session = Session::open(session.gate.clone(), session.slot);
+        let (status, body) =
+            answer(request, replies, session).await.map_err(|_| io::ErrorKind::BrokenPipe)?;
+        let response = Response::builder().header(header::CONTENT_TYPE, "application/json");
+        response.status(status).body(Full::new(Bytes::from(body))).map_err(io::Error::other)
+    });
+    let mut connection = server::conn::http1::Builder::new();
+    connection.half_close(true).serve_connection(TokioIo::new(client), service).await.ok();
+    Ok(())
+}
+
+async fn answer(
+    request: Request<Incoming>,
+    replies: &[StubReply],
+    mut session: Session,
+) -> Result<(u16, String), Closed> {
+    let (head, body) = request.into_parts();
+    let Ok(body) = Limited::new(body, BODY_MAX).collect().await else {
+        return Ok(error(413, "invalid_request_error", "The stub accepts at most 1 MiB"));
+    };
+    let body = body.to_bytes();
+    let path = head.uri.path();
+    let name = format!("{} {}", head.method, generalized(path));
+    let text = format!("{} {} {}", head.method, head.uri, String::from_utf8_lossy(&body));
+    session.hold(Some(Statement::call(&name, shorten(&format!("stub: {text}"), 160)))).await?;
+
+    let header = |name: &str| head.headers.get(name).and_then(|it| it.to_str().ok());
+    let is_form = header("content-type").is_some_and(|it| it.contains("x-www-form-urlencoded"));
+    let mut content = match serde_json::from_slice(&body) {
+        Ok(Value::Object(members)) => members,
+        _ if is_form || body.is_empty() => form(&body),
+        _ => Map::from_iter([("body".to_owned(), json!(String::from_utf8_lossy(&body)))]),
+    };
+    content.extend(form(head.uri.query().unwrap_or_default().as_bytes()));
+    content.extend((generalized(path) != path).then(|| ("path".to_owned(), json!(path))));
+
+    let configured = replies.iter().find(|it| it.matches(&head.method, path));
+    let known = path.split('/').rfind(|it| it.starts_with(ID_PREFIX));
+    let is_lookup = head.method.is_safe() && (configured.is_some() || known.is_some());
+    let id = known.filter(|_| is_lookup).map_or_else(new_id, str::to_owned);
+    let (status, mut reply) = configured
+        .map_or((200, json!({ "status": "succeeded" })), |it| (it.status, it.body.clone()));
+    if let Some(members) = reply.as_object_mut().filter(|_| !is_lookup || known.is_some()) {
+        members.entry("id").or_insert(json!(id));
+    }
+    let call = Call {
+        channel: Channel::Http,
+        name,
+        content: Value::Object(content),
+        idempotency_key: KEY_HEADERS.into_iter().find_map(header).map(str::to_owned),
+        response: (status, reply.to_string()),
+    };
+    let (response, summary) = if session.must(Tampering::Reject) {
+        (error(400, "invalid_request_error", REJECTION), Reply::error(REJECTION, None))
+    } else if is_lookup {
+        (call.response, Reply::Done)
+    } else {
+        record(&session, call)
+    };
+    session.finish(summary, false).await?;
+    Ok(response)
+}
+
+/// Records a call, unless it repeats an idempotency key: that gets the first response again.
+pub(super) fn record(session: &Session, call: Call) -> ((u16, String), Reply) {
+    let mut result = (call.response.clone(), Reply::Value(call.response.0.to_string()));
+    session.gate.send_modify(|it| {
+        let key = call.idempotency_key.as_ref();
+        match it.calls.iter().find(|it| key.is_some() && it.idempotency_key.as_ref() == key) {
+            Some(first) if (&first.name, &first.content) == (&call.name, &call.content) => {
+                result = (first.response.clone(), Reply::Value("replayed".to_owned()));
+            }
+            Some(_) => {
+                let message = "This idempotency key was first used with other parameters";
+                result = (error(400, "idempotency_error", message), Reply::error(message, None));
+            }
+            None if it.calls.len() < STEPS_MAX => it.calls.push(call),
+            None => {}
+        }
+    });
+    result
+}
+
+fn error(status: u16, kind: &str, message: &str) -> (u16, String) {
+    (status, json!({ "error": { "type": kind, "message": message } }).to_string())
+}
+
+fn new_id() -> String {
+    format!("{ID_PREFIX}{:024x}", rand::random::<u128>() >> 32)
+}
+
+fn form(encoded: &[u8]) -> Map<String, Value> {
+    let mut members = Map::new();
+    for (name, value) in form_urlencoded::parse(encoded) {
+        let earlier = members.get(&*name).and_then(Value::as_str);
+        let value = earlier.map_or_else(|| value.to_string(), |it| format!("{it},{value}"));
+        members.insert(name.into_owned(), Value::String(value));
+    }
+    members
+}
+
+/// The path with `*` for each segment that may be an id.
+fn generalized(path: &str) -> String {
+    let is_version = |it: &str| it.len() <= 3 && it.starts_with('v');
+    let is_id = |it: &str| it.contains(|it: char| it.is_ascii_digit()) && !is_version(it);
+    path.split('/').map(|it| if is_id(it) { "*" } else { it }).collect::<Vec<_>>().join("/")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reply_has_an_optional_status_and_wildcards() {
+        let reply: StubReply = r#"post /v1/*/capture 402 {"a": 1}"#.parse().unwrap();
+        assert_eq!((reply.status, &reply.body), (402, &json!({ "a": 1 })));
+        assert!(reply.matches(&Method::POST, "/v1/ch_1/capture"));
+        assert!(!reply.matches(&Method::POST, "/v1/ch_1/capture/2"));
+        assert!(!reply.matches(&Method::GET, "/v1/ch_1/capture"));
+        assert_eq!(r#"GET /a {"a": 1}"#.parse::<StubReply>().unwrap().status, 200);
+        for text in ["GET", "GET /a", "GET a {}", "GET /a {a}"] {
+            assert!(text.parse::<StubReply>().unwrap_err().contains("METHOD PATH"), "{text}");
+        }
+    }
+}

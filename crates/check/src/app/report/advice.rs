@@ -1,0 +1,135 @@
+//! Puts a finding together: its harm, its steps, and what to do about it.
+
+use crate::app::{
+    cast::Cast,
+    comparison::record::Source,
+    diagnosis::{
+        fix_trial::{FixResult, Trial},
+        vocabulary::{Anomaly, Candidate, Explanation},
+    },
+    report::{
+        content::{FindingContent, Fix, FixStatus},
+        harm,
+        transcript::Transcript,
+    },
+    results::Finding,
+    verdict::Verdict,
+};
+use locklab_report::counted;
+
+const SOURCE_HINT: &str =
+    "For source lines, make the application print the stack trace of an unexpected database error.";
+
+pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
+    let Finding { harm, run, diagnosis, sources, .. } = finding;
+    let differences = harm::differences(finding);
+    let transcript = Transcript::new(finding);
+    let explanation = diagnosis.explanation.as_ref();
+    // No --ignore hides that other operations succeed than in any serial run.
+    let can_ignore = harm.serial_successes == run.outcome.succeeded
+        && harm.differences.iter().all(|it| !matches!(it.source, Source::Reply | Source::Redis));
+    let subjects = harm.subjects();
+    // A whole table includes its columns.
+    let is_needed =
+        |it: &&String| it.rsplit_once('.').is_none_or(|(table, _)| !subjects.contains(table));
+    let ignore = subjects.iter().filter(is_needed).cloned().collect::<Vec<_>>().join(",");
+    FindingContent {
+        id: harm.verdict,
+        severity: finding.severity,
+        operations: cast.names(),
+        title: harm::title(finding, cast, &differences),
+        differences,
+        excerpts: if harm.verdict == Verdict::Order {
+            Vec::new()
+        } else {
+            harm::evidence(run, cast)
+        },
+        actors: transcript.actors(cast),
+        conflict: if harm.verdict == Verdict::Order { Vec::new() } else { transcript.conflict() },
+        schedule: transcript.schedule(),
+        anomaly: explanation.map(|it| it.anomaly),
+        cause: explanation.map(|it| it.cause.clone()),
+        fix: explanation.map(|it| fix(finding, it)),
+        ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
+        replay: cast.replay(&run.plan, run.fault).map(|it| it.to_string()),
+        schedule_number: finding.schedule_number,
+        source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
+        guide: guide(harm.verdict, explanation.map(|it| it.anomaly)),
+        is_fix_pending: finding.fix == FixResult::Pending,
+    }
+}
+
+fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
+    let advice = &explanation.advice;
+    let FixResult::Tried(candidate, trial) = &finding.fix else {
+        return Fix { status: FixStatus::Likely, tried: None, text: advice.clone() };
+    };
+    let (tried, change) = match candidate {
+        Candidate::ForUpdate(label) => {
+            let line = finding.sources.of(*label).into_iter().next();
+            let read = finding.run.steps.iter().find(|it| it.statement.label() == *label);
+            let table = read
+                .and_then(|it| it.statement.tables.first())
+                .map(|it| format!(" of {it}"))
+                .unwrap_or_default();
+            let place = line.map_or(table, |it| format!(" at {}:{}", it.file, it.line));
+            ("for-update", format!("`FOR UPDATE` on the read{place}"))
+        }
+        Candidate::UniqueIndex { table, columns } => {
+            ("unique-index", format!("a unique index on {table} ({})", columns.join(", ")))
+        }
+        Candidate::Serializable => {
+            ("serializable", "the isolation level `SERIALIZABLE`".to_owned())
+        }
+    };
+    let count = |schedules: &usize| counted(*schedules as u64, "schedule", "schedules");
+    let (status, text) = match trial {
+        Trial::Verified { schedules, errors } => {
+            let mut text = format!("{change}. With it, none of {} fails.", count(schedules));
+            if *schedules == 1 {
+                text = format!("{change}. With it, the only schedule passes.");
+            }
+            if !errors.is_empty() {
+                let errors =
+                    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
+                let duty = if matches!(candidate, Candidate::UniqueIndex { .. }) {
+                    "handle"
+                } else {
+                    "retry"
+                };
+                text += &format!(" The loser then gets {errors}, which your code must {duty}.");
+            }
+            (FixStatus::Verified, text)
+        }
+        Trial::Unfinished { schedules } => (
+            FixStatus::Likely,
+            format!(
+                "{advice} With {change}, {} passed before the search was cut short.",
+                count(schedules)
+            ),
+        ),
+        Trial::Partial(verdict) => (
+            FixStatus::Likely,
+            format!("{advice} With only {change}, a schedule has the verdict `{verdict}`."),
+        ),
+        Trial::StillFails => {
+            (FixStatus::Refuted, format!("Locklab tried {change}, and the same harm remains."))
+        }
+        Trial::ChangesSerialRuns | Trial::Inapplicable => (
+            FixStatus::Refuted,
+            format!(
+                "Locklab tried {change}, but that changes the outcome even without concurrency."
+            ),
+        ),
+    };
+    Fix { status, tried: Some(tried), text }
+}
+
+/// The page of the manual that shows the fix as code.
+fn guide(verdict: Verdict, anomaly: Option<Anomaly>) -> Option<&'static str> {
+    Some(match (verdict, anomaly?) {
+        (_, Anomaly::LostUpdate | Anomaly::CheckThenAct) => "docs/transactions.md",
+        (_, Anomaly::MissingRow | Anomaly::WriteSkew) => "docs/bookings.md",
+        _ => return None,
+    })
+}

@@ -1,0 +1,196 @@
+//! What a report says. `--json` prints it as it is.
+
+use serde::Serialize;
+
+use crate::app::{
+    comparison::difference::Difference,
+    diagnosis::{source_lines::SourceLine, vocabulary::Anomaly},
+    verdict::{Severity, Verdict},
+};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
+pub(super) enum Conclusion {
+    Pass,
+    Fail,
+    Inconclusive,
+    Skipped,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Content {
+    pub result: Conclusion,
+    /// The first line.
+    #[serde(skip)]
+    pub headline: String,
+    /// Why there is no verdict, or none on some pairs.
+    pub reason: Option<String>,
+    /// Failures, then warnings, then notes.
+    pub findings: Vec<FindingContent>,
+    pub pairs: Vec<PairContent>,
+    #[serde(skip)]
+    pub facts: Vec<Fact>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct FindingContent {
+    pub id: Verdict,
+    pub severity: Severity,
+    /// The names of the operations, if they come from a file.
+    pub operations: Option<[String; 2]>,
+    /// The harm, in a sentence or two.
+    pub title: String,
+    pub differences: Vec<DifferenceContent>,
+    /// The rows of `--invariant`, or what an operation printed when it failed.
+    pub excerpts: Vec<Excerpt>,
+    /// The heading of each column of the steps.
+    pub actors: Vec<String>,
+    /// The steps of the conflict.
+    pub conflict: Vec<Line>,
+    pub schedule: Vec<Line>,
+    pub anomaly: Option<Anomaly>,
+    pub cause: Option<String>,
+    pub fix: Option<Fix>,
+    /// The value of `--ignore` that hides the differences.
+    pub ignore: Option<String>,
+    pub replay: Option<String>,
+    /// The number of the schedule that showed it.
+    pub schedule_number: usize,
+    /// How to get source lines, if there are none.
+    #[serde(skip)]
+    pub source_hint: Option<&'static str>,
+    #[serde(skip)]
+    pub guide: Option<&'static str>,
+    #[serde(skip)]
+    pub is_fix_pending: bool,
+}
+
+impl FindingContent {
+    /// The first line in the user's own files.
+    pub(super) fn location(&self) -> Option<&SourceLine> {
+        self.conflict.iter().flat_map(|it| &it.source).find(|it| !it.is_package)
+    }
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct DifferenceContent {
+    pub text: String,
+    #[serde(flatten)]
+    pub difference: Difference,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Excerpt {
+    pub title: String,
+    pub lines: Vec<String>,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub(super) struct Line {
+    /// An index into [`FindingContent::actors`].
+    pub actor: usize,
+    /// Locklab's own words, such as "paused", in place of a statement.
+    pub remark: Option<String>,
+    pub statement: Option<String>,
+    /// Without the columns that do not decide.
+    #[serde(skip)]
+    pub brief: String,
+    pub result: Option<String>,
+    pub request: Option<String>,
+    /// The line that sent it. After one in a package comes the user's line that leads there.
+    pub source: Vec<SourceLine>,
+    /// An SQL comment, in which sqlcommenter and Rails name the caller.
+    pub comment: Option<String>,
+}
+
+impl Line {
+    /// For example, "shop/views.py:41 in buy".
+    pub(super) fn origin(&self) -> Option<String> {
+        let text = |it: &SourceLine| {
+            let function = it.function.as_ref().map(|it| format!(" in {it}")).unwrap_or_default();
+            format!("{}:{}{function}", it.file, it.line)
+        };
+        let lines = self.source.iter().map(text).collect::<Vec<_>>().join(", from ");
+        Some(lines)
+            .filter(|it| !it.is_empty())
+            .or_else(|| Some(format!("/* {} */", self.comment.as_ref()?)))
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum FixStatus {
+    #[strum(to_string = "Verified fix")]
+    Verified,
+    #[strum(to_string = "Likely fix")]
+    Likely,
+    /// The obvious fix was tried, and does not help.
+    #[strum(to_string = "No fix found")]
+    Refuted,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Fix {
+    pub status: FixStatus,
+    /// `for-update`, `unique-index` or `serializable`, if one was tried.
+    pub tried: Option<&'static str>,
+    pub text: String,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct PairContent {
+    pub operations: Option<[String; 2]>,
+    /// Whether one operation is repeated and interrupted.
+    pub is_retry: bool,
+    pub result: Conclusion,
+    pub verdicts: Vec<Verdict>,
+    /// Why it was skipped or has no verdict.
+    pub reason: Option<String>,
+    pub single_pauses: Counts,
+    pub two_pauses: Counts,
+    pub faults: Counts,
+}
+
+impl PairContent {
+    pub(super) fn name(&self) -> String {
+        match (&self.operations, self.is_retry) {
+            (Some([name, _]), true) => format!("{name}, retried"),
+            (Some(names), false) => names.join(" + "),
+            (None, true) => "retried".to_owned(),
+            (None, false) => "twice at once".to_owned(),
+        }
+    }
+
+    /// For example, "pass", "race" or "pass, with reply".
+    pub(super) fn summary(&self) -> String {
+        let verdicts = self.verdicts.iter().map(Verdict::to_string).collect::<Vec<_>>().join(", ");
+        match (self.result, &self.reason) {
+            (Conclusion::Fail, _) => verdicts,
+            (Conclusion::Skipped, Some(reason)) => format!("skipped: {reason}"),
+            (result, _) if verdicts.is_empty() => result.to_string(),
+            (result, _) => format!("{result}, with {verdicts}"),
+        }
+    }
+
+    pub(super) fn schedules(&self) -> usize {
+        self.single_pauses.run + self.two_pauses.run + self.faults.run
+    }
+}
+
+#[derive(Debug, Clone, Copy, Default, Serialize)]
+pub(super) struct Counts {
+    pub run: usize,
+    /// Their pause was not reached.
+    pub missed: usize,
+    pub left_out: usize,
+}
+
+/// A line about the scope of the check.
+#[derive(Debug)]
+pub(super) struct Fact {
+    pub name: &'static str,
+    pub text: String,
+    /// Whether the text of a pass shows it without `--details`.
+    pub is_notable: bool,
+}

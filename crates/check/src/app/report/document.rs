@@ -1,0 +1,90 @@
+//! The finished report of `check-app`.
+
+use serde::Serialize;
+
+use crate::app::{
+    pairs::Check,
+    project::settings::Project,
+    report::{
+        content::{Conclusion, Content},
+        html, parts, scope, summary,
+        text::{self, Verbosity},
+    },
+};
+use locklab_report::Report;
+
+const NAME: &str = "check-app";
+
+/// The result of a check. It serializes to the members of a plain [`Report`], and to its findings.
+#[derive(Debug, Serialize)]
+pub struct AppReport {
+    #[serde(flatten)]
+    report: Report,
+    #[serde(flatten)]
+    content: Content,
+    #[serde(skip)]
+    shows_details: bool,
+}
+
+impl AppReport {
+    pub(crate) fn of(check: &Check<'_>) -> Self {
+        let content = summary::content(check);
+        let report = Report {
+            servers: check.runners[0].testbed.versions.clone(),
+            timestamp: check.timestamp.clone(),
+            answer: Some(content.headline.clone()),
+            parts: parts::of(check, &content),
+            ..Report::new(NAME)
+        };
+        Self { report, content, shows_details: check.context.project.shows_details }
+    }
+
+    /// The report on an application that cannot be checked.
+    #[must_use]
+    pub fn unchecked(project: &Project, reason: &str) -> Self {
+        unchecked(Some(project), reason)
+    }
+
+    /// The report for a terminal of this width, with ANSI colours.
+    #[must_use]
+    pub fn text(&self, width: usize, is_quiet: bool) -> String {
+        let verbosity = match (is_quiet, self.shows_details) {
+            (true, _) => Verbosity::Quiet,
+            (false, false) => Verbosity::Usual,
+            (false, true) => Verbosity::Details,
+        };
+        text::render(&self.content, &self.report, width, verbosity)
+    }
+
+    /// The report as a self-contained page.
+    #[must_use]
+    pub fn html(&self) -> String {
+        locklab_report::html::page_with(&self.report, &html::render(&self.content), self)
+    }
+}
+
+pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
+    let content = Content {
+        result: Conclusion::Inconclusive,
+        headline: "Inconclusive. The application cannot be checked.".to_owned(),
+        reason: Some(reason.to_owned()),
+        findings: Vec::new(),
+        pairs: Vec::new(),
+        facts: project.map(scope::commands).unwrap_or_default(),
+    };
+    let parts = parts::unchecked(project, reason, &content.facts);
+    let report = Report { answer: Some(content.headline.clone()), parts, ..Report::new(NAME) };
+    AppReport { report, content, shows_details: false }
+}
+
+impl AsRef<Report> for AppReport {
+    fn as_ref(&self) -> &Report {
+        &self.report
+    }
+}
+
+impl From<AppReport> for Report {
+    fn from(report: AppReport) -> Self {
+        report.report
+    }
+}

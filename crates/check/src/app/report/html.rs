@@ -1,0 +1,156 @@
+//! Renders the body of the report's page. Only Locklab's own sentences are searched for code and links.
+
+use std::{collections::BTreeSet, ffi::OsString};
+
+use maud::{Markup, PreEscaped, html};
+
+use crate::{
+    app::{
+        comparison::difference::DifferenceKind,
+        report::content::{Conclusion, Content, DifferenceContent, FindingContent, Line},
+        verdict::Severity,
+    },
+    engine::flags::shell_words,
+};
+use locklab_report::html::linked;
+
+pub(super) fn render(content: &Content) -> Markup {
+    let (first, rest) = content.headline.split_once(". ").unwrap_or((&content.headline, ""));
+    let (class, label) = match content.result {
+        Conclusion::Pass => ("pill right", "PASS"),
+        _ => ("pill not-passed", "INCONCLUSIVE"),
+    };
+    html! {
+        style { (PreEscaped(include_str!("report.css"))) }
+        @if content.result != Conclusion::Fail {
+            section.panel.answer-card aria-label="Result" {
+                p.kicker { "Result" span class=(class) { (label) } }
+                h2 { (linked(first)) }
+                @if !rest.is_empty() { p { (linked(rest)) } }
+                @if let Some(reason) = &content.reason { pre.output { (reason) } }
+            }
+        }
+        @for it in &content.findings { (finding(it)) }
+        @if let Some(reason) = content.reason.as_ref().filter(|_| content.result == Conclusion::Fail) {
+            section.part.panel { h2 { "Not everything was checked" } pre.output { (reason) } }
+        }
+        @if content.pairs.iter().any(|it| it.operations.is_some()) { (pairs(content)) }
+        details.fold open[content.result == Conclusion::Pass] {
+            summary { "Scope" }
+            dl.facts { @for fact in &content.facts { dt { (fact.name) } dd { (fact.text) } } }
+        }
+    }
+}
+
+fn finding(finding: &FindingContent) -> Markup {
+    let (class, label) = match finding.severity {
+        Severity::Failure => ("pill wrong", "FAIL"),
+        Severity::Warning => ("pill not-passed", "WARNING"),
+        Severity::Note => ("pill", "NOTE"),
+    };
+    html! {
+        section.panel.answer-card.finding id=(finding.id) {
+            p.kicker { code { (finding.id) } span class=(class) { (label) } }
+            h2 { (finding.title) }
+            @if finding.differences.len() > 1 {
+                ul.differences { @for it in &finding.differences[1..] { li { (it.text) "." } } }
+            }
+            @if !finding.conflict.is_empty() { (steps(finding, &finding.conflict, false)) }
+            @if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
+                p { b { (anomaly) ":" } " " (linked(cause)) }
+            }
+            @if let Some(fix) = &finding.fix {
+                p.fix {
+                    b { (fix.status) ":" } " " (linked(&fix.text))
+                    @if let Some(guide) = finding.guide { " " (linked(&format!("See {guide}."))) }
+                }
+            }
+            @if let Some(hint) = finding.source_hint { p.seen { (hint) } }
+            dl.facts {
+                @if let Some(ignore) = &finding.ignore {
+                    dt { "If harmless" } dd { code { "--ignore " (shell_words(&[OsString::from(ignore)])) } }
+                }
+                @if let Some(replay) = &finding.replay { dt { "Replay" } dd { code { "--replay " (replay) } } }
+            }
+            @for excerpt in &finding.excerpts {
+                details open { summary { (excerpt.title) } pre.output { (excerpt.lines.join("\n")) } }
+            }
+            @if !finding.differences.is_empty() {
+                details { summary { "Values that differ" } @for it in &finding.differences { (values(it)) } }
+            }
+            details { summary { "Whole schedule" } (steps(finding, &finding.schedule, true)) }
+        }
+    }
+}
+
+fn values(DifferenceContent { difference, .. }: &DifferenceContent) -> Markup {
+    let row = difference
+        .row
+        .iter()
+        .map(|(column, it)| format!("{column}={it}"))
+        .collect::<Vec<_>>()
+        .join(", ");
+    let kind = match difference.kind {
+        DifferenceKind::Extra { .. } => "extra",
+        DifferenceKind::Missing { .. } => "missing",
+        DifferenceKind::Deleted => "deleted",
+        DifferenceKind::Kept => "not deleted",
+        DifferenceKind::Changed { .. } => "changed",
+    };
+    html! {
+        pre.output {
+            (difference.name) ", " (kind) ": " (row)
+            @if let DifferenceKind::Changed { cells } = &difference.kind {
+                @for cell in cells {
+                    "\n" (cell.column) (cell.path) "\n  this run: " (cell.value) "\n  serial:   " (cell.serial_value)
+                }
+            }
+        }
+    }
+}
+
+fn steps(finding: &FindingContent, lines: &[Line], is_whole: bool) -> Markup {
+    let actors: Vec<usize> =
+        lines.iter().map(|it| it.actor).collect::<BTreeSet<_>>().into_iter().collect();
+    let column = |actor: usize| actors.iter().position(|it| *it == actor).unwrap_or_default();
+    let mut requests = vec![None; finding.actors.len()];
+    html! {
+        ol.steps style={ "--actors: " (actors.len()) } {
+            li.actors aria-hidden="true" { @for actor in &actors { span { (finding.actors[*actor]) } } }
+            @for line in lines {
+                @let is_new = line.request.is_some() && std::mem::replace(&mut requests[line.actor], line.request.as_ref()) != line.request.as_ref();
+                li class={ "actor-" (column(line.actor)) } style={ "--column: " (column(line.actor)) } {
+                    span.who { (finding.actors[line.actor]) }
+                    @if let Some(request) = line.request.as_ref().filter(|_| is_new) { span.request { (request) } }
+                    @if let Some(remark) = &line.remark { span.remark { "-- " (remark) } }
+                    @else if is_whole { (line.statement.as_deref().unwrap_or_default()) }
+                    @else { (line.brief) }
+                    @if let Some(result) = &line.result { " " b { "-> " (result) } }
+                    @if let Some(origin) = line.origin() { span.source { (origin) } }
+                }
+            }
+        }
+    }
+}
+
+fn pairs(content: &Content) -> Markup {
+    html! {
+        section.part.panel {
+            h2 { "Pairs" }
+            div.wide {
+                table {
+                    thead { tr { th scope="col" { "Pair" } th.number scope="col" { "Schedules" } th scope="col" { "Result" } } }
+                    tbody {
+                        @for pair in &content.pairs {
+                            tr {
+                                th scope="row" { (pair.name()) }
+                                td.number { (pair.schedules()) }
+                                td class=[(pair.result == Conclusion::Fail).then_some("wrong")] { (pair.summary()) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}

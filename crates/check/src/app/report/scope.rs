@@ -1,0 +1,261 @@
+//! What was explored and compared, and what was not.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    app::{
+        comparison::{ignore::list, pattern::Uncompared},
+        database::table,
+        pairs::Check,
+        project::settings::Project,
+        replay::{A, B},
+        report::{content::Fact, harm},
+        results::PairResult,
+        traffic::{reply::Reply, statement::Kind},
+    },
+    engine::explorer::Shard,
+};
+use locklab_report::counted;
+
+const NOT_COMPARED: &str = "files, memory, calls that bypass STUB_URL, and Redis keys that are only appended to, \
+    incremented or changed by scripts";
+
+pub(super) fn commands(project: &Project) -> Vec<Fact> {
+    let fact = |name, text: String| Fact {
+        name,
+        text: text.replace(char::is_control, " "),
+        is_notable: false,
+    };
+    let operations = project.operations.iter().map(|it| match &it.name {
+        Some(name) => fact("Operation", format!("{name}: {}", it.action.display())),
+        None => fact("Command", it.action.display()),
+    });
+    let scripts = [
+        ("Setup", Some(&project.setup)),
+        ("Application", project.serve.as_ref()),
+        ("Worker", project.worker.as_ref()),
+    ];
+    let scripts = scripts
+        .into_iter()
+        .filter_map(|(name, it)| Some(fact(name, it?.to_string_lossy().into_owned())));
+    operations.chain(scripts).collect()
+}
+
+/// The seeded cells that an operation reads and then overwrites with a value that cannot be compared.
+pub(super) fn blind_spots(check: &Check<'_>) -> BTreeSet<String> {
+    let cells = check.pairs.iter().flat_map(|pair| {
+        let is_read = |cell: &Uncompared| {
+            let steps = pair.baseline.serial[..2].iter().flat_map(|it| &it.steps);
+            let mut reads =
+                steps.filter(|it| it.statement.tables.contains(&table::word(&cell.table)));
+            reads.any(|step| match &step.reply {
+                Reply::Rows { columns, count: 1.., .. } if !columns.is_empty() => columns
+                    .iter()
+                    .any(|it| it.to_lowercase().ends_with(&cell.column.to_lowercase())),
+                Reply::Rows { count: 1.., .. } => {
+                    step.statement.has(&cell.column.to_lowercase()) || step.statement.has("*")
+                }
+                _ => false,
+            })
+        };
+        uncompared(pair).filter(move |it| it.row.is_some() && is_read(it))
+    });
+    cells.map(|it| cell_name(&it)).collect()
+}
+
+fn uncompared<'a>(pair: &'a PairResult<'_>) -> impl Iterator<Item = Uncompared> + use<'a> {
+    pair.baseline.judge.references.iter().flat_map(|it| it.pattern.uncompared())
+}
+
+fn cell_name(Uncompared { table, column, row }: &Uncompared) -> String {
+    match row {
+        Some(row) => format!("{table}.{column} ({row})"),
+        None => format!("{table}.{column} (new values)"),
+    }
+}
+
+pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
+    let project = check.context.project;
+    let runner = &check.runners[0];
+    let sum = |count: fn(&PairResult<'_>) -> usize| check.pairs.iter().map(count).sum::<usize>();
+    let mut facts = commands(project);
+    let mut add = |name, is_notable, text: Option<String>| {
+        facts.extend(text.filter(|it| !it.is_empty()).map(|text| Fact { name, text, is_notable }));
+    };
+    let steps = || check.pairs.iter().flat_map(|it| it.baseline.serial[A].steps_of(A));
+    if let Some(pair) = check.pairs.first().filter(|_| project.operations.len() == 1) {
+        let count = |is_counted: fn(Kind) -> bool| {
+            pair.baseline.serial[A].steps_of(A).filter(|it| is_counted(it.statement.kind)).count()
+                as u64
+        };
+        let text = format!(
+            "{}, {} and {}",
+            counted(count(|it| it < Kind::Redis), "SQL statement", "SQL statements"),
+            counted(count(|it| it == Kind::Redis), "Redis command", "Redis commands"),
+            counted(count(|it| it == Kind::Call), "outside call", "outside calls"),
+        );
+        add("One operation", false, Some(text));
+        let serial = pair.baseline.serial.iter().take(4).map(harm::successes);
+        add("Serial runs", false, Some(serial.collect::<Vec<_>>().join("; ")));
+    }
+    add("Schedules", true, Some(schedules(check)));
+    let Shard { number, count } = project.shard;
+    add(
+        "Shard",
+        true,
+        (count > 1)
+            .then(|| format!("{number} of {count}. The other shards have the other schedules")),
+    );
+    let is_symmetric = check.pairs.iter().any(|it| it.baseline.is_symmetric);
+    add(
+        "Symmetry",
+        false,
+        is_symmetric
+            .then(|| "both copies send the same values, so only one was paused first".to_owned()),
+    );
+    let has_searched = project.replay.is_some()
+        && check.pairs.iter().any(|it| !it.is_replay && it.schedules() > 0);
+    add(
+        "Replay",
+        true,
+        has_searched.then(|| {
+            "the statements have changed since that schedule, so Locklab searched all schedules"
+                .to_owned()
+        }),
+    );
+    let missed = sum(|it| it.coverage.missed.iter().sum());
+    add(
+        "Pause not reached",
+        true,
+        (missed > 0).then(|| {
+            format!("in {missed} more schedules, because the operation sent other statements")
+        }),
+    );
+    let stalled = sum(|it| it.stalled);
+    add("Other waits", true, (stalled > 0).then(|| format!("in {stalled} of the schedules, an actor waited outside the database, so another one went on")));
+    let conflicts: BTreeSet<String> =
+        check.pairs.iter().flat_map(|it| &it.conflicts).map(ToString::to_string).collect();
+    let conflicts = Vec::from_iter(conflicts).join(" or ");
+    add(
+        "Errors",
+        true,
+        (!conflicts.is_empty())
+            .then(|| format!("an operation failed with {conflicts}, and left the rows correct")),
+    );
+    let restarts = runner.calibration.restart_reason.as_ref();
+    add(
+        "Restarts",
+        true,
+        restarts.map(|it| format!("the application was restarted for each run: {it}")),
+    );
+    add(
+        "Restore",
+        false,
+        check.context.copy_reason().map(|it| {
+            format!("from a copy of the server, with the schema compared too, because {it}")
+        }),
+    );
+    let is_reused = runner.testbed.seed.as_ref().is_some_and(|it| it.is_reused);
+    add(
+        "Seed",
+        true,
+        is_reused.then(|| {
+            "reused from an earlier check, because `setup-inputs` have not changed".to_owned()
+        }),
+    );
+    let has_responses = check.pairs.iter().any(|it| !it.baseline.serial[A].exchanges.is_empty());
+    add("Responses", true, (project.serve.is_some() && !has_responses).then(|| "not seen, so a 500 counts as a refusal. Requests must go to $APP_URL, and work through a relay".to_owned()));
+    let background = runner.testbed.gate().borrow().background.len() as u64;
+    add(
+        "Never paused",
+        false,
+        (background > 0).then(|| {
+            format!(
+                "{} that the idle application repeats",
+                counted(background, "statement", "statements")
+            )
+        }),
+    );
+    let is_mariadb = runner.testbed.versions[0].version.starts_with("MariaDB");
+    add(
+        "Settings",
+        false,
+        is_mariadb.then(|| {
+            "innodb_snapshot_isolation is off, as in MySQL, unless the setup turns it on".to_owned()
+        }),
+    );
+    let generated: BTreeSet<String> = check
+        .pairs
+        .iter()
+        .flat_map(|it| &it.baseline.judge.references)
+        .flat_map(|it| it.pattern.generated())
+        .collect();
+    add(
+        "Differs in every run",
+        false,
+        Some(list(Vec::from_iter(generated))).filter(|it| !it.is_empty()).map(|it| {
+            format!("{it}. These are compared by renaming, or as offsets from the start")
+        }),
+    );
+    let cells: BTreeSet<String> =
+        check.pairs.iter().flat_map(uncompared).map(|it| cell_name(&it)).collect();
+    add("Any value matches", true, Some(list(Vec::from_iter(cells))));
+    add(
+        "Ignored",
+        true,
+        Some(
+            project
+                .ignore
+                .iter()
+                .chain(&runner.testbed.heartbeats)
+                .cloned()
+                .collect::<Vec<_>>()
+                .join(", "),
+        ),
+    );
+    add("Not compared", true, Some(NOT_COMPARED.to_owned()));
+    let mut unchecked = vec!["a third operation", "a third pause"];
+    unchecked.extend(
+        (!project.operations.iter().all(|it| it.is_idempotent))
+            .then_some("crashes (see --idempotent)"),
+    );
+    unchecked.extend(
+        steps()
+            .any(|it| it.statement.kind == Kind::Redis)
+            .then_some("a pause that outlasts a Redis TTL (see `locklab check`)"),
+    );
+    unchecked.push("your production settings");
+    add("Not checked", true, Some(unchecked.join(", ")));
+    facts
+}
+
+fn schedules(check: &Check<'_>) -> String {
+    let sum = |count: fn(&PairResult<'_>) -> usize| check.pairs.iter().map(count).sum::<usize>();
+    let mut text = format!(
+        "{} with one pause, {} with two",
+        sum(|it| it.coverage.run[0]),
+        sum(|it| it.coverage.run[1])
+    );
+    match sum(|it| it.faults) {
+        0 => {}
+        faults => text += &format!(", {faults} with a retry"),
+    }
+    let left_out = sum(|it| it.coverage.pending[1]);
+    if check.pairs.iter().any(|it| it.failures().next().is_some()) {
+        text += ". After a finding, only the suspicious pauses run";
+    } else if left_out > 0 {
+        let flag =
+            if check.pairs.iter().any(|it| it.is_out_of_time) { "--time" } else { "--budget" };
+        text += &format!(". {left_out} more with two pauses were left out (raise {flag})");
+    }
+    text
+}
+
+/// Whether both operations of the only pair succeed one after the other, so that a missing check
+/// would not show.
+pub(super) fn lacks_refusal(check: &Check<'_>) -> bool {
+    let succeeds = |pair: &PairResult<'_>| pair.baseline.serial[A].outcome.succeeded.contains(&B);
+    check.context.project.invariants.is_empty()
+        && check.pairs.len() == 1
+        && check.pairs.iter().all(succeeds)
+}

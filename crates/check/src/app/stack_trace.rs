@@ -1,0 +1,176 @@
+//! Reads the stack traces that Python, Node, Ruby, PHP, Java, Go and .NET print.
+
+const TRACEBACK: &str = "Traceback (most recent call last):";
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Frame {
+    pub file: String,
+    pub line: u32,
+    pub function: Option<String>,
+}
+
+/// The class of the exception that a program died of. A trace that it merely logged has none.
+pub(crate) fn uncaught_exception(stdout: &str, stderr: &str) -> Option<String> {
+    let lines: Vec<&str> = stderr.lines().filter(|it| !it.trim().is_empty()).collect();
+    let class = |text: &str| text.split([':', ' ']).next().unwrap_or_default().to_owned();
+    let after = |marker: &str| {
+        [stderr, stdout].into_iter().find_map(|it| Some(class(it.split_once(marker)?.1)))
+    };
+    if lines.last().is_some_and(|it| it.starts_with("Node.js v")) {
+        let named = stderr.split_once("  name: '").and_then(|(_, it)| it.split('\'').next());
+        let mut classes = lines.iter().map(|it| class(it));
+        let first = classes.find(|it| it.to_lowercase().ends_with("error"));
+        return Some(named.map(str::to_owned).or(first).unwrap_or_else(|| "exception".to_owned()));
+    }
+    let ruby = lines
+        .iter()
+        .position(|it| it.contains(":in ") && it.ends_with(')') && !it.starts_with('\t'));
+    let ruby = ruby
+        .filter(|at| *at + 1 == lines.len() || lines.last().is_some_and(|it| it.starts_with('\t')));
+    let has_panicked = stderr.contains("panicked at")
+        || stderr.contains("panic: ") && stderr.contains("\ngoroutine ");
+    python_exception(&lines)
+        .map(class)
+        .or_else(|| Some(lines[ruby?].rsplit_once('(')?.1.trim_end_matches(')').to_owned()))
+        .or_else(|| after("Fatal error:  Uncaught ").or_else(|| after("Fatal error: Uncaught ")))
+        .or_else(|| {
+            after("Exception in thread \"main\" ").or_else(|| after("Unhandled exception. "))
+        })
+        .or_else(|| has_panicked.then(|| "panic".to_owned()))
+}
+
+/// The line that names the exception, if the output ends with it and no log record introduces it.
+fn python_exception<'a>(lines: &[&'a str]) -> Option<&'a str> {
+    let last = lines.iter().rposition(|it| *it == TRACEBACK)?;
+    let mut rest = lines[last + 1..].iter().skip_while(|it| it.starts_with(' '));
+    let exception = rest.next()?;
+    let is_detail = |line: &&str| {
+        let details = [" ", "[", "(", "DETAIL:", "HINT:", "CONTEXT:", "LINE ", "QUERY:"];
+        details.iter().any(|it| line.starts_with(it))
+    };
+    let is_chained = |at: &usize| {
+        *at > 0 && lines[at - 1].ends_with(" exception:")
+            || *at > 0 && lines[at - 1].ends_with(" occurred:")
+    };
+    let first = (0..=last).rfind(|at| lines[*at] == TRACEBACK && !is_chained(at))?;
+    let is_logged = first > 0
+        && ["ERROR", "WARNING", "CRITICAL"].iter().any(|it| lines[first - 1].contains(it));
+    (rest.all(is_detail) && !is_logged).then_some(exception)
+}
+
+/// The frames of the trace whose error contains `marker`, the innermost first.
+pub(crate) fn frames(output: &str, marker: &str) -> Vec<Frame> {
+    // Error pages escape HTML, and JSON logs escape line breaks.
+    let replacements =
+        [("&quot;", "\""), ("\\n", "\n"), ("\\/", "/"), ("\\\"", "\""), ("&#x27;", "'")];
+    let output =
+        replacements.iter().fold(output.to_owned(), |text, (old, new)| text.replace(old, new));
+    if !output.contains(marker) {
+        return Vec::new();
+    }
+    let tracebacks: Vec<&str> = output.split(TRACEBACK).skip(1).collect();
+    if tracebacks.is_empty() {
+        return output.lines().filter_map(frame).collect();
+    }
+    let traces = tracebacks.into_iter().filter_map(|it| Some(it.split_once(marker)?.0));
+    let traces = traces.map(|it| it.lines().rev().filter_map(python_frame).collect::<Vec<_>>());
+    // In a chain, the trace of the cause stops where the exception was wrapped.
+    traces.max_by_key(Vec::len).unwrap_or_default()
+}
+
+fn python_frame(line: &str) -> Option<Frame> {
+    let (file, rest) = line.trim().strip_prefix("File \"")?.split_once("\", line ")?;
+    let (number, function) = rest.split_once(", in ")?;
+    Some(Frame {
+        file: file.to_owned(),
+        line: number.parse().ok()?,
+        function: Some(function.to_owned()),
+    })
+}
+
+fn frame(line: &str) -> Option<Frame> {
+    let line = line.trim();
+    let at = |location: &str, function: Option<&str>| {
+        let (file, number) = location.rsplit_once(':')?;
+        let file = file.trim_start_matches("file://").to_owned();
+        Some(Frame { file, line: number.parse().ok()?, function: function.map(str::to_owned) })
+    };
+    if let Some(rest) = line.strip_prefix("at ") {
+        let rest = rest.trim_start_matches("async ").trim_end_matches([' ', '{']);
+        if let Some((function, location)) = rest.split_once(" in ") {
+            return at(&location.replace(":line ", ":"), function.split('(').next());
+        }
+        if let Some((method, location)) = rest.split_once('(').filter(|(it, _)| !it.ends_with(' '))
+        {
+            // Java names only the file, so its package becomes the folder.
+            let (class, function) = method.rsplit_once('.')?;
+            let package = class.rsplit_once('.').map(|(it, _)| it.replace('.', "/") + "/");
+            return at(
+                &(package.unwrap_or_default() + location.split(')').next()?),
+                Some(function),
+            );
+        }
+        let (function, location) =
+            rest.split_once(" (").map_or((None, rest), |(it, at)| (Some(it), at));
+        return at(location.trim_end_matches(')').rsplit_once(':')?.0, function);
+    }
+    if let Some((location, function)) = line.trim_start_matches("from ").split_once(":in ") {
+        return at(location, function.split(['`', '\'']).nth(1));
+    }
+    if let Some((_, rest)) = line.strip_prefix('#').and_then(|it| it.split_once(' ')) {
+        // PHP names the function that this line calls, and not its own.
+        return at(&rest.split_once("): ")?.0.replace('(', ":"), None);
+    }
+    at(line.split(" +0x").next().filter(|it| it.contains(".go:") && !it.contains(' '))?, None)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PYTHON: &str = "Traceback (most recent call last):\n  File \"/v/db.py\", line 3, in run\n    x()\n\
+        db.Failed: MARK\n\nThe above exception was the direct cause of the following exception:\n\n\
+        Traceback (most recent call last):\n  File \"shop.py\", line 9, in buy\n    y()\n  \
+        File \"/v/db.py\", line 3, in run\n    x()\norm.IntegrityError: MARK\nDETAIL:  Key exists\n";
+    const NODE: &str = "/v/q.js:5\n    throw e;\n\nError\n    at Query.run (/v/q.js:5:9)\n    \
+        at async file:///app/shop.js:9:3 {\n  name: 'UniqueError',\n  sql: 'MARK'\n}\n\nNode.js v20.1.0\n";
+    const RUBY: &str = "/v/pg.rb:5:in `exec': MARK (PG::UniqueViolation)\nDETAIL: x\n\tfrom shop.rb:9:in 'Shop#buy'\n";
+    const PHP: &str = "PHP Fatal error:  Uncaught PDOException: MARK in /v/c.php:2\nStack trace:\n\
+        #0 /v/c.php(5): PDO->prepare('a(b): c')\n#1 [internal function]: f()\n#2 /app/shop.php(9): run()\n";
+    const JAVA: &str = "Exception in thread \"main\" java.sql.SQLException: MARK\n\tat org.pg.Query.run(Query.java:5)\n\tat Shop.buy(Shop.java:9)\n";
+    const GO: &str = "panic: MARK\n\ngoroutine 1 [running]:\nmain.run()\n\t/v/db.go:5 +0x1d\nmain.buy()\n\t/app/shop.go:9\n";
+
+    #[test]
+    fn each_language_names_its_exception_and_its_frames() {
+        for (output, class, expected) in [
+            (PYTHON, "orm.IntegrityError", "/v/db.py:3 run, shop.py:9 buy"),
+            (NODE, "UniqueError", "/v/q.js:5 Query.run, /app/shop.js:9 "),
+            (RUBY, "PG::UniqueViolation", "/v/pg.rb:5 exec, shop.rb:9 Shop#buy"),
+            (PHP, "PDOException", "/v/c.php:5 , /app/shop.php:9 "),
+            (JAVA, "java.sql.SQLException", "org/pg/Query.java:5 run, Shop.java:9 buy"),
+            (GO, "panic", "/v/db.go:5 , /app/shop.go:9 "),
+        ] {
+            assert_eq!(uncaught_exception("", output).as_deref(), Some(class));
+            let text =
+                |it: Frame| format!("{}:{} {}", it.file, it.line, it.function.unwrap_or_default());
+            assert_eq!(
+                frames(output, "MARK").into_iter().map(text).collect::<Vec<_>>().join(", "),
+                expected
+            );
+            assert_eq!(frames(output, "another error"), []);
+        }
+    }
+
+    #[test]
+    fn a_logged_trace_is_no_crash() {
+        for output in [
+            format!("{PYTHON}sold out\n"),
+            format!("ERROR:root:the sale failed\n{PYTHON}"),
+            NODE.replace("Node.js v20.1.0", ""),
+            format!("{RUBY}sold out\n"),
+            "sold out".to_owned(),
+        ] {
+            assert_eq!(uncaught_exception("", &output), None, "{output}");
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! Starts the user's commands: the setup, the application, the workers and the operations.
+
+use std::{
+    collections::BTreeSet,
+    ffi::{OsStr, OsString},
+    net::{Ipv4Addr, SocketAddr, TcpListener},
+};
+
+use parking_lot::Mutex;
+use tokio::{
+    net::TcpStream,
+    time::{self, Duration, Instant},
+};
+
+use crate::{
+    app::{
+        project::settings::Project,
+        testbed::environment::{Addresses, Environment, REMOVED},
+        traffic::gate::Gate,
+    },
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        process_group::Process,
+    },
+};
+
+const SETUP_TIMEOUT: Duration = Duration::from_secs(600);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// Below the ephemeral ports, which any connection may take while the application starts.
+const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
+
+/// What the variables of one command say.
+#[derive(Clone)]
+pub(crate) struct Identity {
+    pub at: Addresses,
+    pub buyer: u8,
+    /// The last line of the output of `prepare`.
+    pub token: Option<String>,
+}
+
+pub(crate) struct Commands<'a> {
+    pub project: &'a Project,
+    pub environment: Environment,
+    pub gate: Gate,
+}
+
+impl Commands<'_> {
+    pub(crate) fn spawn(&self, command: &[OsString], identity: &Identity) -> Measured<Process> {
+        let mut variables = self.environment.variables(identity.at, identity.buyer);
+        variables.extend(identity.token.clone().map(|token| ("TOKEN".to_owned(), token)));
+        let gate = self.gate.clone();
+        let on_exit = move || gate.send_modify(|_| {});
+        Process::spawn_without(command, &variables, &REMOVED, on_exit).map_err(|error| {
+            Inconclusive(format!(
+                "cannot start {}: {error}. Check its path, and that it is executable",
+                command[0].display()
+            ))
+        })
+    }
+
+    pub(crate) fn spawn_shell(&self, script: &OsStr, identity: &Identity) -> Measured<Process> {
+        self.spawn(&["/bin/sh".into(), "-c".into(), script.to_owned()], identity)
+    }
+
+    /// Runs the setup to its end. Nothing else may run unless it has used the temporary database.
+    pub(crate) async fn run_setup(&self, at: Addresses) -> Measured<()> {
+        let setup =
+            self.spawn_shell(&self.project.setup, &Identity { at, buyer: 1, token: None })?;
+        let has_exited = self.await_exit(&setup, SETUP_TIMEOUT).await;
+        let has_logged_in = self.gate.borrow().logins > 0;
+        let mut reason = match setup.status().filter(|_| has_exited) {
+            Some(status) if status.success() && has_logged_in => return Ok(()),
+            Some(status) if status.success() => {
+                "the setup command never connected to the temporary \
+                database, so Locklab ran nothing else. If it connected to another database, it may \
+                have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT"
+                    .to_owned()
+            }
+            Some(status) => format!("the setup command failed ({status})"),
+            None => format!(
+                "the setup command did not end in {}. Start servers with --serve",
+                seconds(SETUP_TIMEOUT)
+            ),
+        };
+        if setup.status().is_some_and(|it| !it.success()) && !has_logged_in {
+            reason += ", and never logged in to the temporary database. Check that it uses \
+                DATABASE_URL, and that --db names its database";
+        }
+        Err(self.explain(&reason, &[("setup", &setup)]).await)
+    }
+
+    pub(crate) async fn await_exit(&self, process: &Process, timeout: Duration) -> bool {
+        let mut changes = self.gate.subscribe();
+        time::timeout(timeout, changes.wait_for(|_| process.status().is_some())).await.is_ok()
+    }
+
+    /// Starts one instance of the application, and waits until it listens.
+    pub(crate) async fn start_app(&self, serve: &OsStr, identity: &Identity) -> Measured<Process> {
+        let app = self.spawn_shell(serve, identity)?;
+        let deadline = Instant::now() + self.project.patience;
+        while TcpStream::connect(identity.at.app).await.is_err() {
+            let reason = match app.status() {
+                Some(status) => format!(
+                    "the application exited before it listened ({status}). The command of --serve \
+                     must stay in the foreground, and listen on $PORT, because it runs twice"
+                ),
+                None if Instant::now() > deadline => format!(
+                    "the application did not listen on 127.0.0.1:$PORT in {}. Pass $PORT to it, \
+                     in single quotes, or raise --patience",
+                    seconds(self.project.patience)
+                ),
+                None => {
+                    time::sleep(POLL_INTERVAL).await;
+                    continue;
+                }
+            };
+            return Err(self.explain(&reason, &[("application", &app)]).await);
+        }
+        Ok(app)
+    }
+
+    /// Adds what the proxies saw, and the output of these programs, to the reason for a failure.
+    pub(crate) async fn explain(
+        &self,
+        reason: &str,
+        programs: &[(&str, &Process)],
+    ) -> Inconclusive {
+        // Their last output may still be in the pipe.
+        time::sleep(Duration::from_millis(100)).await;
+        let mut text = format!("{reason}.");
+        let traffic = self.gate.borrow();
+        if let Some(violation) = traffic.violation.as_ref().filter(|it| *it != reason) {
+            text += &format!("\nBefore that, {violation}.");
+        }
+        if traffic.has_refused_plaintext {
+            text += "\nA client seems to require TLS, which the temporary database does not offer. \
+                Turn TLS off for this check: for example, with sslmode=disable or --skip-ssl.";
+        }
+        for (name, process) in programs {
+            let output = process.output();
+            if !output.is_empty() {
+                text += &format!("\nOutput of the {name}:\n  {}", output.replace('\n', "\n  "));
+            }
+        }
+        Inconclusive(text)
+    }
+}
+
+/// A free port that no other process of this check has been given.
+pub(crate) fn reserve_port() -> Measured<SocketAddr> {
+    static GIVEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+    for _ in 0..1_000 {
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, rand::random_range(APP_PORTS)));
+        if TcpListener::bind(address).is_ok() && GIVEN.lock().insert(address.port()) {
+            return Ok(address);
+        }
+    }
+    inconclusive("there is no free port for the application")
+}

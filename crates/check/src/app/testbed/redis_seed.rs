@@ -1,0 +1,188 @@
+//! Locklab's own connection to the temporary Redis: restores and reads its keys, and sees what
+//! waits or expires.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::SocketAddr,
+};
+
+use futures_util::{FutureExt, StreamExt};
+use redis::{
+    AsyncConnectionConfig, InfoDict,
+    aio::{MultiplexedConnection, PubSubStream},
+    cmd,
+};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use tokio::time::{self, Duration};
+
+use crate::engine::{
+    inconclusive::{Measured, inconclusive},
+    redis_command::KeyId,
+    redis_link::REPLY_TIMEOUT,
+};
+use locklab_embedded::Embedded;
+
+const SEED_MAX: usize = 256 << 20;
+const DATABASES: u8 = 16;
+/// The most elements of a key that are compared.
+const ELEMENTS_MAX: usize = 1_000;
+/// How long Redis may take to announce a key that has expired.
+const NOTICE_TIMEOUT: Duration = Duration::from_millis(200);
+
+/// Each key, with its TTL in ms and its serialized value.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct RedisDump(Vec<(KeyId, i64, Vec<u8>)>);
+
+pub(crate) struct RedisSeed {
+    connection: MultiplexedConnection,
+    expirations: PubSubStream,
+    /// The commands that bring the seed back.
+    restore: redis::Pipeline,
+    /// The server's counts of writes and of expired keys, after the last restore.
+    counts: (u64, u64),
+}
+
+impl RedisSeed {
+    pub(crate) async fn connect(server: &Embedded) -> Measured<Self> {
+        let config = AsyncConnectionConfig::new()
+            .set_connection_timeout(Some(REPLY_TIMEOUT))
+            .set_response_timeout(Some(REPLY_TIMEOUT));
+        let client = redis::Client::open(server.url())?;
+        let mut connection = client.get_multiplexed_async_connection_with_config(&config).await?;
+        cmd("CONFIG")
+            .arg(&["SET", "notify-keyspace-events", "Ex"])
+            .exec_async(&mut connection)
+            .await?;
+        let mut subscriber = client.get_async_pubsub().await?;
+        subscriber.psubscribe("__keyevent@*__:expired").await?;
+        let expirations = subscriber.into_on_message();
+        Ok(Self { connection, expirations, restore: redis::pipe(), counts: (0, 0) })
+    }
+
+    pub(crate) async fn dump(&mut self) -> Measured<RedisDump> {
+        let mut dump = Vec::new();
+        let mut size = 0;
+        for database in 0..DATABASES {
+            self.select(database).await?;
+            let keys: Vec<Vec<u8>> = cmd("KEYS").arg("*").query_async(&mut self.connection).await?;
+            for key in keys {
+                let mut read = redis::pipe();
+                read.cmd("PTTL").arg(&key).cmd("DUMP").arg(&key);
+                let (ttl, value): (i64, Option<Vec<u8>>) =
+                    read.query_async(&mut self.connection).await?;
+                let Some(value) = value else { continue };
+                size += key.len() + value.len();
+                if size > SEED_MAX {
+                    return inconclusive("the setup stored more than 256 MiB in Redis. Store less");
+                }
+                dump.push(((database, key), ttl.max(0), value));
+            }
+        }
+        Ok(RedisDump(dump))
+    }
+
+    /// Makes these keys the seed, and the present contents.
+    pub(crate) async fn load(&mut self, dump: &RedisDump) -> Measured<()> {
+        self.remember(dump);
+        Ok(self.restore.exec_async(&mut self.connection).await?)
+    }
+
+    /// Makes the present keys the seed.
+    pub(crate) async fn save(&mut self) -> Measured<()> {
+        let dump = self.dump().await?;
+        self.remember(&dump);
+        self.counts = self.read_counts().await?;
+        Ok(())
+    }
+
+    fn remember(&mut self, dump: &RedisDump) {
+        self.restore.clear();
+        self.restore.cmd("FLUSHALL");
+        for ((database, key), ttl, value) in &dump.0 {
+            self.restore.cmd("SELECT").arg(database);
+            self.restore.cmd("RESTORE").arg(key).arg(ttl).arg(value).arg("REPLACE");
+        }
+    }
+
+    pub(crate) async fn restore(&mut self) -> Measured<()> {
+        if self.read_counts().await? != self.counts {
+            self.restore.exec_async(&mut self.connection).await?;
+            self.counts = self.read_counts().await?;
+        }
+        while self.expirations.next().now_or_never().flatten().is_some() {}
+        Ok(())
+    }
+
+    /// The names of the keys that have expired since the last restore.
+    pub(crate) async fn expired_keys(&mut self) -> Measured<BTreeSet<Vec<u8>>> {
+        let mut keys = BTreeSet::new();
+        for _ in self.counts.1..self.read_counts().await?.1 {
+            let Ok(Some(notice)) = time::timeout(NOTICE_TIMEOUT, self.expirations.next()).await
+            else {
+                break;
+            };
+            keys.insert(notice.get_payload_bytes().to_vec());
+        }
+        Ok(keys)
+    }
+
+    /// `None` if the key does not exist, or is of a type that is not compared.
+    pub(crate) async fn read(&mut self, (database, key): &KeyId) -> Measured<Option<Value>> {
+        self.select(*database).await?;
+        let kind: String = cmd("TYPE").arg(key).query_async(&mut self.connection).await?;
+        let last = ELEMENTS_MAX.to_string();
+        let (name, arguments): (_, &[&str]) = match kind.as_str() {
+            "string" => ("MGET", &[]),
+            "hash" => ("HGETALL", &[]),
+            "set" => ("SMEMBERS", &[]),
+            "list" => ("LRANGE", &["0", &last]),
+            "zset" => ("ZRANGE", &["0", &last, "WITHSCORES"]),
+            _ => return Ok(None),
+        };
+        let elements: Vec<Option<Vec<u8>>> =
+            cmd(name).arg(key).arg(arguments).query_async(&mut self.connection).await?;
+        let texts = elements.iter().flatten().map(|it| String::from_utf8_lossy(it).into_owned());
+        let mut texts: Vec<String> = texts.collect();
+        Ok(match kind.as_str() {
+            "string" => texts.pop().map(Value::String),
+            "hash" | "zset" => {
+                let pairs = texts.as_chunks().0.iter().map(|[name, value]| (name, value));
+                Some(json!(pairs.collect::<BTreeMap<_, _>>()))
+            }
+            "set" => Some(json!(BTreeSet::from_iter(texts))),
+            _ => Some(json!(texts)),
+        })
+    }
+
+    /// How long a key has left, if it exists and has a TTL.
+    pub(crate) async fn ttl(&mut self, (database, key): &KeyId) -> Measured<Option<Duration>> {
+        self.select(*database).await?;
+        let ttl: i64 = cmd("PTTL").arg(key).query_async(&mut self.connection).await?;
+        Ok(u64::try_from(ttl).ok().map(Duration::from_millis))
+    }
+
+    pub(crate) async fn delete(&mut self, (database, key): &KeyId) -> Measured<()> {
+        self.select(*database).await?;
+        Ok(cmd("DEL").arg(key).exec_async(&mut self.connection).await?)
+    }
+
+    async fn select(&mut self, database: u8) -> Measured<()> {
+        Ok(cmd("SELECT").arg(database.min(DATABASES - 1)).exec_async(&mut self.connection).await?)
+    }
+
+    async fn read_counts(&mut self) -> Measured<(u64, u64)> {
+        let info: InfoDict = cmd("INFO").query_async(&mut self.connection).await?;
+        let count = |name| info.get(name).unwrap_or_default();
+        Ok((count("rdb_changes_since_last_save"), count("expired_keys")))
+    }
+
+    /// Whether the server reports that this client is blocked, as in `BLPOP`.
+    pub(crate) async fn is_waiting(&mut self, client: SocketAddr) -> Measured<bool> {
+        let clients: String = cmd("CLIENT").arg("LIST").query_async(&mut self.connection).await?;
+        let address = format!(" addr={client} ");
+        let mut fields =
+            clients.lines().filter(|it| it.contains(&address)).flat_map(|it| it.split(' '));
+        Ok(fields.any(|field| field.strip_prefix("flags=").is_some_and(|it| it.contains('b'))))
+    }
+}

@@ -1,0 +1,176 @@
+//! A copy of what the setup stored, from which further testbeds start.
+
+use std::{
+    ffi::OsStr,
+    fs::{self, DirBuilder, File},
+    io::{self, BufReader, BufWriter, Read, Write},
+    os::unix::fs::DirBuilderExt,
+    path::{Path, PathBuf},
+};
+
+use sha2::{Digest, Sha256};
+use tempfile::TempDir;
+
+use crate::{
+    app::{
+        database::server::{self, Server},
+        project::settings::Project,
+        testbed::{
+            environment::{self, Environment},
+            redis_seed::RedisDump,
+        },
+    },
+    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+};
+
+const DATABASE: &str = "database";
+const REDIS: &str = "redis.json";
+
+pub(crate) struct Seed {
+    folder: PathBuf,
+    /// Whether an earlier check made it.
+    pub is_reused: bool,
+    _temporary: Option<TempDir>,
+}
+
+/// Where a project's seed is kept between checks.
+pub(crate) struct SeedCache {
+    /// The project's folder in the user's cache.
+    home: PathBuf,
+    /// The digest of everything that the seed depends on.
+    key: String,
+}
+
+impl Seed {
+    /// Stops the server, and saves the seed in the cache or else in a temporary folder.
+    pub(crate) async fn save(
+        server: Server,
+        redis: &RedisDump,
+        cache: Option<&SeedCache>,
+    ) -> Measured<Self> {
+        let mut builder = tempfile::Builder::new();
+        builder.prefix("locklab-");
+        // A cache that cannot be written only makes the next check slower.
+        let staged = cache.and_then(|cache| {
+            DirBuilder::new().recursive(true).mode(0o700).create(&cache.home).ok()?;
+            Some((builder.tempdir_in(&cache.home).ok()?, cache))
+        });
+        let (temporary, cache) = match staged {
+            Some((folder, cache)) => (folder, Some(cache)),
+            None => (builder.tempdir()?, None),
+        };
+        server.save(&temporary.path().join(DATABASE)).await?;
+        let mut file = BufWriter::new(File::create(temporary.path().join(REDIS))?);
+        serde_json::to_writer(&mut file, redis)?;
+        file.flush()?;
+        let folder = cache.and_then(|it| it.publish(temporary.path()).ok());
+        let folder = folder.unwrap_or_else(|| temporary.path().to_owned());
+        Ok(Self { folder, is_reused: false, _temporary: Some(temporary) })
+    }
+
+    pub(crate) fn database(&self) -> PathBuf {
+        self.folder.join(DATABASE)
+    }
+
+    pub(crate) fn redis(&self) -> Measured<RedisDump> {
+        Ok(serde_json::from_reader(BufReader::new(File::open(self.folder.join(REDIS))?))?)
+    }
+
+    /// Adds the way out of a damaged cache to the reason why a server did not start from it.
+    pub(crate) fn explain(&self, Inconclusive(reason): Inconclusive) -> Inconclusive {
+        match self.is_reused {
+            true => Inconclusive(format!(
+                "{reason}. To run the setup again, remove {}",
+                self.folder.display()
+            )),
+            false => Inconclusive(reason),
+        }
+    }
+}
+
+impl SeedCache {
+    /// `None` if the project has no `setup-inputs`, or the user no cache.
+    pub(crate) fn of(project: &Project) -> Measured<Option<Self>> {
+        let cache = environment::cache_folder().filter(|_| !project.setup_inputs.is_empty());
+        let Some((cache, version)) = cache.zip(server::installed_version(project.db)) else {
+            return Ok(None);
+        };
+        let mut key = Sha256::new();
+        let databases = Vec::from_iter(Environment::new(project.db).other_databases()).join(" ");
+        let texts = [env!("CARGO_PKG_VERSION"), &version, &databases].map(OsStr::new);
+        for text in texts.into_iter().chain([project.setup.as_os_str()]) {
+            key.update(Sha256::digest(text.as_encoded_bytes()));
+        }
+        // Redis rejects the dump of a newer version.
+        key.update(locklab_embedded::redis::installed_version().unwrap_or_default());
+        for pattern in &project.setup_inputs {
+            let files = files(pattern)?;
+            if files.is_empty() {
+                return inconclusive(format!(
+                    "`{pattern}` in `setup-inputs` matches no file, so a change would go unnoticed. \
+                     Correct it, or remove it"
+                ));
+            }
+            for file in files {
+                key.update(Sha256::digest(file.as_os_str().as_encoded_bytes()));
+                let unreadable = |it| Inconclusive(format!("cannot read {}: {it}", file.display()));
+                key.update(digest(&file).map_err(unreadable)?);
+            }
+        }
+        let name = Sha256::digest(fs::canonicalize(".")?.as_os_str().as_encoded_bytes());
+        Ok(Some(Self {
+            home: cache.join("locklab/seeds").join(hex(&name)),
+            key: hex(&key.finalize()),
+        }))
+    }
+
+    pub(crate) fn find(&self) -> Option<Seed> {
+        let folder = self.home.join(&self.key);
+        folder.is_dir().then_some(Seed { folder, is_reused: true, _temporary: None })
+    }
+
+    /// Moves a complete seed into place, and removes the project's outdated ones.
+    fn publish(&self, staged: &Path) -> io::Result<PathBuf> {
+        let folder = self.home.join(&self.key);
+        fs::rename(staged, &folder)?;
+        for entry in fs::read_dir(&self.home)?.flatten() {
+            // Another check may be writing a staged folder, whose name is no key.
+            if entry.file_name().len() == self.key.len() && entry.path() != folder {
+                fs::remove_dir_all(entry.path()).ok();
+            }
+        }
+        Ok(folder)
+    }
+}
+
+/// The files that match, and those in the folders that do.
+fn files(pattern: &glob::Pattern) -> Measured<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for path in glob::glob(pattern.as_str())? {
+        let path = path?;
+        if path.is_dir() {
+            let within = format!("{}/**/*", glob::Pattern::escape(&path.to_string_lossy()));
+            files.extend(glob::glob(&within)?.collect::<Result<Vec<_>, _>>()?);
+        }
+        files.push(path);
+    }
+    // Python writes its bytecode while the setup runs.
+    files.retain(|it| it.is_file() && it.extension().is_none_or(|it| it != "pyc"));
+    Ok(files)
+}
+
+fn digest(path: &Path) -> io::Result<impl AsRef<[u8]> + use<>> {
+    let mut file = File::open(path)?;
+    let mut digest = Sha256::new();
+    let mut buffer = vec![0; 1 << 16];
+    loop {
+        match file.read(&mut buffer)? {
+            0 => return Ok(digest.finalize()),
+            length => digest.update(&buffer[..length]),
+        }
+    }
+}
+
+fn hex(digest: &[u8]) -> String {
+    digest.iter().take(16).map(|byte| format!("{byte:02x}")).collect()
+}

@@ -1,0 +1,98 @@
+//! Starts the workers, and learns what they send while they have no job.
+
+use std::{collections::BTreeSet, ffi::OsStr};
+
+use tokio::time::{self, Duration, Instant};
+
+use crate::{
+    app::{
+        testbed::commands::{Commands, Identity},
+        traffic::{
+            gate::{OPERATION_SLOTS, Polls},
+            idle::{IdleLog, IdleStatement},
+        },
+    },
+    engine::{flags::seconds, inconclusive::Measured, process_group::Process},
+};
+
+const TICK: Duration = Duration::from_millis(50);
+/// How long the workers must send nothing new: at first, if they have not polled twice by then,
+/// and after a restart.
+const SETTLED: Duration = Duration::from_millis(2_500);
+const SETTLED_SLOW_POLL: Duration = Duration::from_secs(6);
+const SETTLED_AGAIN: Duration = Duration::from_millis(500);
+
+/// Starts a worker for each identity, and waits until all are idle.
+pub(super) async fn start(
+    commands: &Commands<'_>,
+    worker: &OsStr,
+    identities: &[Identity],
+) -> Measured<Vec<Process>> {
+    let spawn = |identity| commands.spawn_shell(worker, identity);
+    let workers = identities.iter().map(spawn).collect::<Measured<Vec<_>>>()?;
+    let is_known = !commands.gate.borrow().polls.labels.is_empty();
+    let deadline = Instant::now() + commands.project.patience;
+    let mut statements = 0;
+    let mut quiet = Duration::ZERO;
+    loop {
+        time::sleep(TICK).await;
+        if let Some((worker, status)) = workers.iter().find_map(|it| Some((it, it.status()?))) {
+            let reason = format!(
+                "the worker exited ({status}). The command of --worker must stay in the \
+                 foreground, and must be able to run twice"
+            );
+            return Err(commands.explain(&reason, &[("worker", worker)]).await);
+        }
+        let (is_connected, count, is_polling) = {
+            let traffic = commands.gate.borrow();
+            let clients = &traffic.clients[OPERATION_SLOTS..];
+            let is_blocked = clients.iter().all(|it| it.blocked > 0);
+            let log = &traffic.worker_idle.0;
+            let is_polling = is_blocked || log.values().any(IdleStatement::is_periodic);
+            (clients.iter().all(|it| it.accepted > 0), log.len(), is_polling)
+        };
+        if !is_connected || std::mem::replace(&mut statements, count) != count {
+            quiet = Duration::ZERO;
+        }
+        // A worker that is busy may still be starting.
+        quiet += if workers.iter().all(Process::is_asleep) { TICK } else { TICK / 10 };
+        let settled = match (is_known, is_polling) {
+            (true, _) => SETTLED_AGAIN,
+            (false, true) => SETTLED,
+            (false, false) => SETTLED_SLOW_POLL,
+        };
+        if quiet >= settled || is_connected && Instant::now() > deadline {
+            break;
+        }
+        if Instant::now() > deadline {
+            let reason = format!(
+                "the worker connected to neither the temporary database nor Redis in {}. Its queue \
+                 must be in one of them: make it use DATABASE_URL and REDIS_URL",
+                seconds(commands.project.patience)
+            );
+            return Err(commands.explain(&reason, &[("worker", &workers[0])]).await);
+        }
+    }
+    if !is_known {
+        commands.gate.send_modify(|it| it.polls = polls(&it.worker_idle));
+    }
+    Ok(workers)
+}
+
+fn polls(log: &IdleLog) -> Polls {
+    let labels = |is_selected: fn(&IdleStatement) -> bool| {
+        log.0.iter().filter(|(_, it)| is_selected(it)).map(|(label, _)| *label).collect()
+    };
+    Polls {
+        labels: labels(|_| true),
+        fetches: labels(|it| it.has_been_empty && (it.is_periodic() || it.statement.is_blocking())),
+        periodic: labels(IdleStatement::is_periodic),
+        period: log.0.values().filter_map(|it| it.period).max().unwrap_or_default(),
+    }
+}
+
+/// The tables that an idle worker keeps writing.
+pub(super) fn heartbeat_tables(log: &IdleLog) -> BTreeSet<String> {
+    let heartbeats = log.0.values().filter(|it| it.is_periodic() && !it.has_been_empty);
+    heartbeats.filter_map(|it| it.statement.target.clone()).collect()
+}

@@ -1,0 +1,42 @@
+//! What the schema says about the names in a statement. All names are in lower case.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Debug, Default)]
+pub(crate) struct Catalog {
+    pub tables: BTreeSet<String>,
+    /// Views, partitioned tables, tables with policies, and stored routines: their names hide the
+    /// tables that they use.
+    pub indirect: BTreeSet<String>,
+    /// The stored routines that may write.
+    pub routines: BTreeSet<String>,
+    /// The procedures that may commit. In MySQL, that is each one that writes outside a transaction.
+    pub committing: BTreeSet<String>,
+    /// The tables with a trigger or a rule.
+    pub triggered: BTreeSet<String>,
+    /// The tables whose changes a foreign key may cascade.
+    pub cascading: BTreeSet<String>,
+    /// The tables that a foreign key connects with each table, in either direction.
+    pub neighbours: BTreeMap<String, BTreeSet<String>>,
+    /// Whether operations may change the schema, so that catalog queries matter.
+    pub is_mutable: bool,
+}
+
+impl Catalog {
+    /// Adds a row of a database's catalog query.
+    pub(crate) fn add(&mut self, property: &str, name: &str, other: &str) {
+        let name = name.to_lowercase();
+        match property {
+            "indirect" => drop(self.indirect.insert(name)),
+            "routine" => drop(self.routines.insert(name)),
+            "committing" => drop(self.committing.insert(name)),
+            "triggered" => drop(self.triggered.insert(name)),
+            "cascading" => drop(self.cascading.insert(name)),
+            _ => {
+                let other = other.to_lowercase();
+                self.neighbours.entry(other.clone()).or_default().insert(name.clone());
+                self.neighbours.entry(name).or_default().insert(other);
+            }
+        }
+    }
+}
