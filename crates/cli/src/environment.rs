@@ -56,6 +56,33 @@ pub fn reexec_with_clean_env() -> io::Result<()> {
     Err(command.exec())
 }
 
+/// The GitHub Actions job in which this process runs.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct GithubActions {
+    /// The working directory, relative to the repository.
+    pub folder: PathBuf,
+    /// The Markdown file that the job's page shows.
+    pub step_summary: Option<PathBuf>,
+}
+
+impl GithubActions {
+    /// `None` outside of GitHub Actions.
+    #[must_use]
+    pub fn detect() -> Option<Self> {
+        env::var_os("GITHUB_ACTIONS").filter(|it| it == "true")?;
+        let path = |name| env::var_os(name).filter(|it| !it.is_empty()).map(PathBuf::from);
+        let folder = || {
+            let workspace = path("GITHUB_WORKSPACE")?.canonicalize().ok()?;
+            Some(env::current_dir().ok()?.strip_prefix(workspace).ok()?.to_owned())
+        };
+        Some(Self {
+            folder: folder().unwrap_or_default(),
+            step_summary: path("GITHUB_STEP_SUMMARY"),
+        })
+    }
+}
+
 /// The variables of flags that normalization changes, with their new values.
 fn normalized_variables() -> Vec<(OsString, String)> {
     let changed = |flag: &clap::Arg| {

@@ -43,7 +43,9 @@ pub use self::choose_ttl::{ChooseTtlArgs, HoldsFormat};
 pub use self::compare::CompareArgs;
 pub use self::config::{Config, LogFormat};
 pub use self::embed::Embed;
-pub use self::environment::{again, check_threads, reexec_with_clean_env, wants_ascii};
+pub use self::environment::{
+    GithubActions, again, check_threads, reexec_with_clean_env, wants_ascii,
+};
 pub use self::failover::{FailoverArgs, FailoverPart};
 pub use self::leader::LeaderArgs;
 pub use self::man_pages::{CompletionsArgs, ManArgs};

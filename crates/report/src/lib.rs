@@ -1,5 +1,6 @@
 //! Scenario reports, rendered as terminal text, JSON or HTML.
 
+pub mod ci;
 mod export;
 mod headline;
 pub mod html;
