@@ -23,6 +23,7 @@ mod context;
 mod database;
 mod diagnosis;
 mod dialect;
+mod isolation;
 mod judge;
 mod observation;
 mod outcome;
@@ -42,11 +43,17 @@ mod traffic;
 mod verdict;
 
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
+use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 #[doc(hidden)]
 pub use self::proxy::fuzzing;
-use self::{context::Context, pairs::Check};
+use self::{
+    context::Context,
+    database::external::ExternalServer,
+    isolation::{Isolation, failure::Failure},
+    pairs::Check,
+};
 pub use self::{
     project::{
         args::CheckAppArgs, example::write_example, init::write_project_file, settings::Project,
@@ -70,6 +77,26 @@ pub struct Listener<'a> {
     pub preview: &'a dyn Fn(&AppReport),
 }
 
+/// Isolates this process if the project asks for that. It must be called before [`check`], while
+/// the process has only one thread. Returns a warning if the check goes on without isolation.
+///
+/// # Errors
+/// Isolation is required, but unavailable. The text says why, for the user.
+pub fn isolate(project: &Project) -> Result<Option<String>, String> {
+    if project.isolation == Isolation::Off {
+        return Ok(None);
+    }
+    match isolation::enter() {
+        Ok(()) => Ok(None),
+        Err(Failure::Unavailable(cause)) if project.isolation == Isolation::Preferred => {
+            Ok(Some(format!("Your commands are not isolated, and can reach any server: {cause}.")))
+        }
+        Err(Failure::Unavailable(cause) | Failure::Incomplete(cause)) => Err(format!(
+            "cannot isolate your commands: {cause}. To run them without isolation, pass --no-isolate"
+        )),
+    }
+}
+
 /// Checks a project. If `stop` is cancelled, the report covers the schedules that were finished.
 ///
 /// This is meant to be all that its process does: at the end, it kills every child process that
@@ -82,10 +109,7 @@ pub fn check<'a>(
     stop: &'a CancellationToken,
     listener: &'a Listener<'a>,
 ) -> LocalBoxFuture<'a, Result<AppReport, String>> {
-    Box::pin(
-        reap_after(attempt_until_done(project, stop, listener))
-            .map_err(|Inconclusive(reason)| reason),
-    )
+    Box::pin(with_outside_servers(project, stop, listener).map_err(|Inconclusive(reason)| reason))
 }
 
 /// Like [`check`], from the flags to a plain report.
@@ -109,19 +133,41 @@ pub fn unchecked_report(args: &CheckAppArgs, reason: &str) -> Report {
     report::document::unchecked(Project::load(args).ok().as_ref(), reason).into()
 }
 
-/// Starts over, once, if the undo log turns out not to suffice.
-async fn attempt_until_done(
+/// Opens the way to the servers that the user has named, and cleans up on them afterwards.
+async fn with_outside_servers(
     project: &Project,
     stop: &CancellationToken,
     listener: &Listener<'_>,
 ) -> Measured<AppReport> {
-    let context = Context::new(project, listener.progress, listener.notice);
-    let report = attempt(&context, stop, listener).await;
+    let mut forwarders = JoinSet::new();
+    for &port in project.allowed_ports.iter().filter(|_| isolation::is_active()) {
+        isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
+    }
+    let mut context = Context::new(project, listener.progress, listener.notice);
+    if let Some(url) = &project.db_server {
+        context.external = Some(ExternalServer::connect(url).await?);
+    }
+    let report = reap_after(attempt_until_done(&context, stop, listener)).await;
+    if let Some(server) = &context.external
+        && let Err(Inconclusive(reason)) = server.drop_all().await
+    {
+        context.notify(&reason);
+    }
+    report
+}
+
+/// Starts over, once, if the undo log turns out not to suffice.
+async fn attempt_until_done(
+    context: &Context<'_>,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+) -> Measured<AppReport> {
+    let report = attempt(context, stop, listener).await;
     let Some(reason) = context.copy_reason() else { return report };
     context.notify(&format!(
         "Starting over, with a fresh copy of the database for each run: {reason}."
     ));
-    attempt(&context, stop, listener).await
+    attempt(context, stop, listener).await
 }
 
 async fn attempt(

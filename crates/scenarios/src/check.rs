@@ -3,12 +3,13 @@
 //! It is not a variant of `Scenario`, because that public enum is exhaustive.
 
 use clap::{ArgMatches, Command};
-use futures_util::future::LocalBoxFuture;
+use futures_util::{TryFutureExt, future::LocalBoxFuture};
 
-use crate::{ScenarioError, check_command, print_report};
+use crate::{ScenarioError, check_command, ci_output::CiOutput, print_report};
 use locklab_check::CheckArgs;
 pub use locklab_check::{EXAMPLES, SEMAPHORE_EXAMPLES};
 use locklab_cli::Config;
+use locklab_report::ci::Case;
 
 /// The name of the subcommand.
 pub const NAME: &str = "check";
@@ -32,6 +33,7 @@ pub fn run<'a>(
         if let Some(text) = args.example_source() {
             return check_command::print_example(text);
         }
+        let ci = CiOutput::start(NAME, matches)?;
         let report = check_command::run(
             &output,
             "the lock",
@@ -41,6 +43,7 @@ pub fn run<'a>(
             },
             |reason| locklab_check::unchecked_report(&args, reason),
         );
-        print_report(config, &output, report).await
+        let report = report.inspect_ok(|it| ci.record(Case::all_of(it)));
+        ci.finish(print_report(config, &output, report).await)
     })
 }

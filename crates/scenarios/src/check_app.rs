@@ -8,10 +8,11 @@ use std::{
 };
 
 use clap::{ArgMatches, Command};
-use futures_util::future::LocalBoxFuture;
+use futures_util::{TryFutureExt, future::LocalBoxFuture};
 
 use crate::{
     Progress, ScenarioError, check_command,
+    ci_output::CiOutput,
     harness::output::{Document, print_report_with, print_text},
 };
 use locklab_check::app::{self, AppReport, CheckAppArgs, Listener, Project};
@@ -25,6 +26,22 @@ pub const NAME: &str = "check-app";
 #[must_use]
 pub fn command() -> Command {
     check_command::command::<CheckAppArgs>(NAME, "Print only the verdict")
+}
+
+/// Isolates this process if the subcommand asks for that. It must have only one thread.
+///
+/// # Errors
+/// Isolation is required, but unavailable.
+pub fn isolate(matches: &ArgMatches) -> Result<(), ScenarioError> {
+    let (args, _) = check_command::parse::<CheckAppArgs>(matches)?;
+    let runs_commands = !matches.get_flag("init") && !matches.contains_id("example");
+    // `run` reports what is wrong with the project.
+    if let Some(project) = Project::load(&args).ok().filter(|_| runs_commands)
+        && let Some(warning) = app::isolate(&project).map_err(ScenarioError::NotMeasured)?
+    {
+        writeln!(io::stderr(), "locklab: warning: {warning}").ok();
+    }
+    Ok(())
 }
 
 /// Runs the subcommand, shows its report, and returns the exit code.
@@ -44,6 +61,7 @@ pub fn run<'a>(
         if let Some(warning) = app::dotenv_warning() {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
         }
+        let ci = CiOutput::start(NAME, matches)?;
         let printer = Printer { output: &output, printed: RefCell::default() };
         let check = async |progress: &Progress| {
             let listener = Listener {
@@ -62,7 +80,8 @@ pub fn run<'a>(
             unchecked,
         );
         let render = |report: AppReport, width| printer.unprinted(&report, width);
-        print_report_with(config, &output, report, render, Report::met).await
+        let report = report.inspect_ok(|it| ci.record(it.cases()));
+        ci.finish(print_report_with(config, &output, report, render, Report::met).await)
     })
 }
 

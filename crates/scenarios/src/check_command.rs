@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use clap::{ArgMatches, Args, Command, FromArgMatches};
 
-use crate::{Progress, ScenarioError};
+use crate::{Progress, ScenarioError, ci_output};
 use locklab_cli::OutputArgs;
 
 /// A subcommand with the flags of `A`, and the output flags.
@@ -12,6 +12,7 @@ pub fn command<A: Args>(name: &'static str, quiet_help: &'static str) -> Command
     let output = OutputArgs::augment_args(Command::new(name));
     A::augment_args(Command::new(name))
         .args(output.get_arguments().cloned())
+        .arg(ci_output::flag())
         .mut_arg("quiet", |flag| flag.help(quiet_help))
         .display_order(1)
 }

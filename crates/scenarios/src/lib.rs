@@ -8,6 +8,7 @@ pub mod check;
 pub mod check_app;
 mod check_command;
 mod choose_ttl;
+mod ci_output;
 mod compare;
 mod crash;
 mod deadlock;

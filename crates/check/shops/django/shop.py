@@ -1,4 +1,4 @@
-"""A shop that can sell its last unit twice. Usage: python shop.py setup|buy"""
+"""A shop that can sell its last unit twice. Usage: python shop.py setup|buy|restock"""
 
 import os
 import sys
@@ -62,8 +62,14 @@ def buy(buyer: int) -> bool:
     return True
 
 
+def restock() -> None:
+    Product.objects.filter(pk=1).update(stock=models.F("stock") + 10)
+
+
 if sys.argv[1:] == ["setup"]:
     setup()
+elif sys.argv[1:] == ["restock"]:
+    restock()
 elif sys.argv[1:] != ["buy"]:
     sys.exit(__doc__)
 elif not buy(int(os.environ["BUYER"])):

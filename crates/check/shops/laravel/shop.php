@@ -1,5 +1,5 @@
 <?php
-// A shop that can sell its last unit twice. Usage: php shop.php setup|buy
+// A shop that can sell its last unit twice. Usage: php shop.php setup|buy|restock
 
 declare(strict_types=1);
 
@@ -72,6 +72,7 @@ function fail(string $message): never
 
 match ($argv[1] ?? null) {
     'setup' => setup(),
+    'restock' => Product::whereKey(1)->increment('stock', 10),
     'buy' => buy((int) getenv('BUYER')) || fail('sold out'),
-    default => fail('Usage: php shop.php setup|buy'),
+    default => fail('Usage: php shop.php setup|buy|restock'),
 };

@@ -1,4 +1,4 @@
-// A shop that can sell its last unit twice. Usage: node shop.js setup|buy
+// A shop that can sell its last unit twice. Usage: node shop.js setup|buy|restock
 const { DataTypes, Sequelize } = require('sequelize');
 
 const db = new Sequelize(process.env.DATABASE_URL, {
@@ -38,7 +38,8 @@ function fail(message) {
 /** @param {string | undefined} command */
 async function main(command) {
   if (command === 'setup') await setup();
-  else if (command !== 'buy') fail('Usage: node shop.js setup|buy');
+  else if (command === 'restock') await Product.increment({ stock: 10 }, { where: { id: 1 } });
+  else if (command !== 'buy') fail('Usage: node shop.js setup|buy|restock');
   else if (!(await buy(Number(process.env.BUYER)))) fail('sold out');
 }
 

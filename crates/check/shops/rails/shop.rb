@@ -1,4 +1,4 @@
-# A shop that can sell its last unit twice. Usage: bundle exec ruby shop.rb setup|buy
+# A shop that can sell its last unit twice. Usage: bundle exec ruby shop.rb setup|buy|restock
 require "active_record"
 
 ActiveRecord::Base.establish_connection(
@@ -43,6 +43,7 @@ end
 
 case ARGV
 when ["setup"] then setup
+when ["restock"] then Product.update_counters(1, stock: 10)
 when ["buy"] then buy(Integer(ENV.fetch("BUYER"))) || abort("sold out")
-else abort "Usage: bundle exec ruby shop.rb setup|buy"
+else abort "Usage: bundle exec ruby shop.rb setup|buy|restock"
 end

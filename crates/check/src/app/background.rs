@@ -28,7 +28,7 @@ impl Background {
     /// Forgets what the applications sent so far, except for their polls.
     pub(crate) fn forget(testbed: &Testbed<'_>) {
         testbed.gate().send_modify(|it| {
-            it.application_idle.0.retain(|label, _| it.background.contains(label))
+            it.application_idle.0.retain(|label, _| it.background.contains(label));
         });
     }
 

@@ -3,12 +3,14 @@
 use std::cell::RefCell;
 
 use crate::{
-    app::project::settings::Project,
+    app::{database::external::ExternalServer, project::settings::Project},
     engine::inconclusive::{Measured, inconclusive},
 };
 
 pub(crate) struct Context<'a> {
     pub project: &'a Project,
+    /// The server of `--db-server`.
+    pub external: Option<ExternalServer>,
     progress: &'a dyn Fn(String),
     notice: &'a dyn Fn(&str),
     /// Why the seed is restored from a copy of the server, and not through the undo log.
@@ -21,7 +23,7 @@ impl<'a> Context<'a> {
         progress: &'a dyn Fn(String),
         notice: &'a dyn Fn(&str),
     ) -> Self {
-        Self { project, progress, notice, copy_reason: RefCell::default() }
+        Self { project, external: None, progress, notice, copy_reason: RefCell::default() }
     }
 
     /// Prints a line that stays, unlike the progress.

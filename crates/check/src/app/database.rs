@@ -3,6 +3,8 @@
 
 mod connection;
 mod driver;
+pub(crate) mod external;
+pub(crate) mod login;
 mod mysql;
 mod postgres;
 mod sequences;

@@ -5,4 +5,5 @@ pub(crate) mod example;
 mod file;
 pub(crate) mod init;
 pub(crate) mod operation;
+pub(crate) mod server_url;
 pub(crate) mod settings;

@@ -67,7 +67,7 @@ pub(crate) async fn start(
                     ));
                 }
                 Ok((client, _)) => {
-                    drop(connections.spawn(serve(client, protocol.clone(), session)))
+                    connections.spawn(serve(client, protocol.clone(), session));
                 }
                 Err(error) => return session.record_violation(&format!("cannot connect: {error}")),
             }

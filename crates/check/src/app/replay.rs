@@ -87,7 +87,7 @@ fn parse(text: &str) -> Option<Replay> {
                 fault = Some(Fault {
                     step: pause(step)?,
                     kind: kind.parse().ok().filter(|it| *it != FaultKind::Rejection)?,
-                })
+                });
             }
             None => pauses.push(pause(step)?),
         }

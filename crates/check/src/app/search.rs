@@ -168,7 +168,7 @@ impl Search<'_, '_> {
         for run in &baseline.serial[..if baseline.is_symmetric { 1 } else { 2 }] {
             explorer.branch_from(&run.plan, &pausable(run, &steady));
         }
-        let started = Instant::now();
+        let mut spent = Duration::ZERO;
         let mut attempts = 0;
         loop {
             self.result.coverage = explorer.coverage();
@@ -178,7 +178,7 @@ impl Search<'_, '_> {
             {
                 return Ok(());
             }
-            self.show_progress(remaining, started.elapsed().checked_div(attempts));
+            self.show_progress(remaining, spent.checked_div(attempts));
             let plans: Vec<Plan> =
                 std::iter::from_fn(|| explorer.next(depth)).take(self.runners.len()).collect();
             if plans.is_empty() {
@@ -191,7 +191,10 @@ impl Search<'_, '_> {
                 runner.calibration.clone_from(&calibration);
                 runner.run(cast, plan)
             });
-            for run in try_join_all(runs).await? {
+            let started = Instant::now();
+            let runs = try_join_all(runs).await?;
+            spent += started.elapsed();
+            for run in runs {
                 explorer.record(&run.plan, &pausable(&run, &steady), run.reached);
                 self.result.coverage = explorer.coverage();
                 if run.is_complete() {
@@ -293,6 +296,15 @@ impl Search<'_, '_> {
             fix: FixResult::Untried,
             harm,
         };
+        if finding.severity == Severity::Failure && !self.result.is_replay {
+            let names =
+                self.result.baseline.cast.names().map(|it| format!(" in {}", it.join(" and ")));
+            self.runners[0].testbed.context.notify(&format!(
+                "Found `{}`{}. The check goes on; Ctrl-C prints the report so far.",
+                finding.harm.verdict,
+                names.unwrap_or_default()
+            ));
+        }
         self.result.findings.push(finding);
         self.result.findings.sort_by_key(|it| (it.severity, it.harm.verdict));
     }

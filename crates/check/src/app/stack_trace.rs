@@ -49,8 +49,7 @@ fn python_exception<'a>(lines: &[&'a str]) -> Option<&'a str> {
         details.iter().any(|it| line.starts_with(it))
     };
     let is_chained = |at: &usize| {
-        *at > 0 && lines[at - 1].ends_with(" exception:")
-            || *at > 0 && lines[at - 1].ends_with(" occurred:")
+        *at > 0 && [" exception:", " occurred:"].iter().any(|it| lines[at - 1].ends_with(it))
     };
     let first = (0..=last).rfind(|at| lines[*at] == TRACEBACK && !is_chained(at))?;
     let is_logged = first > 0

@@ -79,7 +79,7 @@ async fn run_and_print<D: Document>(
     render: impl FnOnce(D, usize) -> String,
     met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
-    check(output)?;
+    output.html.iter().try_for_each(|path| check_writable("--html", path))?;
     if output.quiet {
         progress::silence();
     }
@@ -108,14 +108,13 @@ pub fn text(report: &Report, quiet: bool, width: usize) -> String {
     format!("{:width$}", Text { report, quiet })
 }
 
-/// Checks that the page can be written, before the scenario runs. Creates a missing folder.
-fn check(output: &OutputArgs) -> Result<(), ScenarioError> {
-    let Some(path) = &output.html else { return Ok(()) };
+/// Checks that a file can be written, before the scenario runs. Creates a missing folder.
+pub fn check_writable(flag: &str, path: &Path) -> Result<(), ScenarioError> {
     if fs::metadata(path).is_ok_and(|it| !it.is_file()) {
-        return Err(invalid_path("--html", path, &"not a regular file"));
+        return Err(invalid_path(flag, path, &"not a regular file"));
     }
     let written = fs::create_dir_all(folder_of(path)).and_then(|()| temp_file_beside(path));
-    written.map(drop).map_err(|error| invalid_path("--html", path, &error))
+    written.map(drop).map_err(|error| invalid_path(flag, path, &error))
 }
 
 fn invalid_path(flag: &str, path: &Path, reason: &dyn Display) -> ScenarioError {
@@ -207,7 +206,7 @@ fn in_ascii(text: &str) -> String {
 }
 
 /// Writes a file atomically, through a temporary file and a rename.
-fn write_file(text: &str, path: &Path) -> io::Result<()> {
+pub fn write_file(text: &str, path: &Path) -> io::Result<()> {
     let mut file = temp_file_beside(path)?;
     file.write_all(text.as_bytes())?;
     file.persist(path)?;

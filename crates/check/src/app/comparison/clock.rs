@@ -55,8 +55,8 @@ pub(crate) fn offset(text: &str, clock: Clock) -> Option<f64> {
 }
 
 /// The coarsest unit, in seconds, that all these times are a multiple of.
-pub(super) fn precision(times: impl Iterator<Item = f64> + Clone) -> f64 {
-    let divides = |unit: &f64| times.clone().all(|time| (time.round() % unit).abs() < 0.5);
+pub(super) fn precision(times: &[f64]) -> f64 {
+    let divides = |unit: &f64| times.iter().all(|time| (time.round() % unit).abs() < 0.5);
     [DAY, 3_600.0, 60.0].into_iter().find(divides).unwrap_or(1.0)
 }
 

@@ -127,7 +127,7 @@ impl Learner<'_> {
         let offsets: Vec<f64> = offsets.collect::<Option<_>>()?;
         let times = offsets.iter().zip(self.clocks).map(|(offset, clock)| offset + clock.start);
         let longest = self.clocks.iter().map(|it| it.length).fold(0.0, f64::max);
-        let slack = longest + clock::precision(times);
+        let slack = longest + clock::precision(&times.collect::<Vec<_>>());
         let earliest = offsets.iter().copied().fold(f64::MAX, f64::min);
         let spread = offsets.iter().copied().fold(f64::MIN, f64::max) - earliest;
         let offset = earliest + spread / 2.0;

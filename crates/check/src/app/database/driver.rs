@@ -10,8 +10,6 @@ use super::{
 };
 use crate::engine::inconclusive::Measured;
 
-/// Triggers record each changed row here, inside the application's transaction.
-pub(super) const LOG: &str = "locklab_undo.changes";
 /// How many statements or log entries are sent at once.
 pub(super) const BATCH: usize = 500;
 
@@ -42,6 +40,12 @@ pub(super) trait Database {
 
     fn queries(&self) -> &'static Queries;
 
+    /// One of the queries, limited to the databases that belong to the check.
+    fn scoped(&self, query: &str) -> String;
+
+    /// The table in which triggers record each changed row, inside the application's transaction.
+    fn log(&self) -> String;
+
     /// Creates the undo log, in which the index of a table is its number.
     async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()>;
 
@@ -49,7 +53,7 @@ pub(super) trait Database {
     async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Measured<()>;
 
     /// The requests that undo these changes. Inserted rows come first.
-    fn undo(&self, entries: &[LogEntry]) -> Vec<String>;
+    fn undo(&mut self, entries: &[LogEntry]) -> Vec<String>;
 
     /// The query for the image of each row.
     fn select_images(&self, table: &Table) -> String;

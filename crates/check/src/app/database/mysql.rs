@@ -4,6 +4,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     iter,
+    net::SocketAddr,
     sync::Arc,
 };
 
@@ -11,7 +12,8 @@ use async_trait::async_trait;
 
 use super::{
     connection::Connection,
-    driver::{Database, LOG, Queries, transaction},
+    driver::{Database, Queries, transaction},
+    login::Login,
     table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
 };
 use crate::{app::dialect::Dialect, engine::inconclusive::Measured};
@@ -33,11 +35,14 @@ const SESSION: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO', foreign_key_check
     /*!80000 , information_schema_stats_expiry = 0 */; \
     SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
-macro_rules! not_system {
+/// In a query, stands for the condition that a database belongs to the check.
+macro_rules! in_scope {
     () => {
-        " NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'locklab_undo') "
+        " IN SCOPE "
     };
 }
+const NOT_SYSTEM: &str =
+    " NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'locklab_undo') ";
 macro_rules! quoted_table {
     () => {
         "CONCAT('`', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '`')"
@@ -51,7 +56,7 @@ const QUERIES: Queries = Queries {
         ", 0, column_name, LOWER(data_type), column_key = 'PRI',
            extra LIKE '%VIRTUAL GENERATED%' OR extra LIKE '%STORED GENERATED%'
          FROM information_schema.columns WHERE table_schema",
-        not_system!(),
+        in_scope!(),
         "AND (table_schema, table_name) IN (
            SELECT table_schema, table_name FROM information_schema.tables
            WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED'))
@@ -59,14 +64,14 @@ const QUERIES: Queries = Queries {
     ),
     catalog: concat!(
         "SELECT 'indirect', table_name, '' FROM information_schema.views WHERE table_schema",
-        not_system!(),
+        in_scope!(),
         "; SELECT property, routine_name, '' FROM information_schema.routines,
            (SELECT 'indirect' AS property UNION SELECT 'routine') AS properties WHERE routine_schema",
-        not_system!(),
+        in_scope!(),
         "; SELECT 'committing', routine_name, '' FROM information_schema.routines
          WHERE LOWER(routine_definition) REGEXP 'insert|update|delete|replace|call|execute'
            AND routine_schema",
-        not_system!(),
+        in_scope!(),
         "; SELECT 'triggered', event_object_table, '' FROM information_schema.triggers
          WHERE trigger_name NOT LIKE 'locklab_undo%';
          SELECT 'neighbour', referenced_table_name, table_name
@@ -78,26 +83,26 @@ const QUERIES: Queries = Queries {
         "SELECT CONCAT('column ', table_schema, '.', table_name, '.', column_name),
            CONCAT(column_type, IF(is_nullable = 'NO', ' NOT NULL', ''))
          FROM information_schema.columns WHERE table_schema",
-        not_system!(),
+        in_scope!(),
         "; SELECT CONCAT('index ', table_schema, '.', table_name, '.', index_name, '.', seq_in_index),
            CONCAT(IF(non_unique, '', 'UNIQUE '), IFNULL(column_name, ''))
          FROM information_schema.statistics WHERE table_schema",
-        not_system!(),
+        in_scope!(),
         "; SELECT CONCAT('routine ', routine_schema, '.', routine_name), routine_definition
          FROM information_schema.routines WHERE routine_schema",
-        not_system!()
+        in_scope!()
     ),
     large_objects: None,
     defeats_undo_log: concat!(
         "SELECT 1 FROM information_schema.routines
          WHERE LOWER(routine_definition) LIKE '%truncate %' AND routine_schema",
-        not_system!()
+        in_scope!()
     ),
     sequences: concat!(
         "SELECT ",
         quoted_table!(),
         ", IFNULL(auto_increment, 1) FROM information_schema.tables WHERE table_schema",
-        not_system!()
+        in_scope!()
     ),
     sessions: "SELECT id FROM information_schema.processlist",
     log_id: "id",
@@ -117,11 +122,6 @@ const NOT_TRANSACTIONAL: &str =
 const TRIGGERS: &str = "SELECT event_object_schema, event_object_table, trigger_name \
     FROM information_schema.triggers ORDER BY action_order";
 
-/// `AUTO_INCREMENT` would take locks that the application does not.
-const CREATE_LOG: &str = "
-CREATE DATABASE locklab_undo CHARACTER SET ascii COLLATE ascii_bin;
-CREATE TABLE locklab_undo.changes (id char(36) PRIMARY KEY, relation int, delta int, image longtext);
-CREATE TABLE locklab_undo.seed (relation int, image longtext, KEY (relation))";
 /// In the log, marks a change that a foreign key may have cascaded.
 const CASCADE_MARK: i32 = -1;
 
@@ -130,16 +130,21 @@ const NUMBER_TYPES: [&str; 9] =
 const BINARY_TYPES: [&str; 9] =
     ["binary", "blob", "bit", "vector", "geometry", "point", "linestring", "polygon", "collection"];
 
-/// One connection covers every database of the server.
+/// One connection covers every database of the check.
 pub(super) struct Mysql {
     connection: Connection,
+    /// The main database. The log is in another one, whose name is this with `_undo`.
+    name: String,
+    is_external: bool,
     schema: Schema,
 }
 
-pub(super) async fn open(url: &str) -> Measured<Mysql> {
-    let mut connection = Connection::open(url, Dialect::Mysql).await?;
+pub(super) async fn open(login: &Login, address: SocketAddr) -> Measured<Mysql> {
+    let url = login.url("mysql", address, &login.database);
+    let mut connection = Connection::open(&url, Dialect::Mysql).await?;
     connection.query(SESSION).await?;
-    Ok(Mysql { connection, schema: Schema::default() })
+    let name = login.database.clone();
+    Ok(Mysql { connection, name, is_external: login.is_external, schema: Schema::default() })
 }
 
 #[async_trait(?Send)]
@@ -152,8 +157,17 @@ impl Database for Mysql {
         &QUERIES
     }
 
+    fn scoped(&self, query: &str) -> String {
+        let own = format!(" = '{}' ", self.name);
+        query.replace(in_scope!(), if self.is_external { &own } else { NOT_SYSTEM })
+    }
+
+    fn log(&self) -> String {
+        format!("{}_undo.changes", self.name)
+    }
+
     async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
-        self.schema = track(&mut self.connection, tables).await?;
+        self.schema = track(&mut self.connection, &self.name, tables).await?;
         Ok(())
     }
 
@@ -161,7 +175,7 @@ impl Database for Mysql {
         self.schema.log_untriggered_changes(&mut self.connection, tables).await
     }
 
-    fn undo(&self, entries: &[LogEntry]) -> Vec<String> {
+    fn undo(&mut self, entries: &[LogEntry]) -> Vec<String> {
         let repeated =
             |it: &LogEntry| iter::repeat_n(undo(it), it.change.count.unsigned_abs() as usize);
         let statements: Vec<String> = entries.iter().flat_map(repeated).collect();
@@ -201,6 +215,8 @@ impl Database for Mysql {
 /// What the triggers of the undo log cannot handle alone.
 #[derive(Default)]
 struct Schema {
+    /// The name of the main database.
+    main: String,
     /// A cascading foreign key changes these tables without firing their triggers.
     children: BTreeSet<usize>,
     /// A rollback does not undo changes to these tables, but it removes their log entries.
@@ -217,12 +233,13 @@ struct Trigger {
     definition: String,
 }
 
-async fn track(connection: &mut Connection, tables: &[Arc<Table>]) -> Measured<Schema> {
+async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -> Measured<Schema> {
     let find = |database: &str, table: &str| {
         let quoted = format!("{}.{}", identifier(database), identifier(table));
         tables.iter().position(|it| it.quoted == quoted)
     };
-    let mut schema = Schema::default();
+    let undo = format!("{main}_undo");
+    let mut schema = Schema { main: main.to_owned(), ..Schema::default() };
     let mut referenced: BTreeMap<Option<usize>, BTreeSet<String>> = BTreeMap::new();
     for [database, child, parent_database, parent, column] in connection.texts(CASCADES).await? {
         schema.children.extend(find(&database, &child));
@@ -240,30 +257,44 @@ async fn track(connection: &mut Connection, tables: &[Arc<Table>]) -> Measured<S
             schema.triggers.push(Trigger { table, database, name, sql_mode, definition });
         }
     }
-    connection.query(CREATE_LOG).await?;
+    // `AUTO_INCREMENT` would take locks that the application does not.
+    let create = format!(
+        "CREATE DATABASE {undo} CHARACTER SET ascii COLLATE ascii_bin; \
+         CREATE TABLE {undo}.changes (id char(36) PRIMARY KEY, relation int, delta int, image longtext); \
+         CREATE TABLE {undo}.seed (relation int, image longtext, KEY (relation))"
+    );
+    connection.query(&create).await?;
     for (index, table) in tables.iter().enumerate() {
-        for sql in log_triggers(index, table, referenced.get(&Some(index))) {
+        for sql in log_triggers(&undo, index, table, referenced.get(&Some(index))) {
             connection.query(&sql).await?;
         }
     }
     for &index in schema.children.union(&schema.not_transactional) {
         let table = &tables[index];
         let rows = format!("SELECT {index}, {} FROM {} t", image(table, "t"), table.quoted);
-        connection.query(&format!("INSERT INTO locklab_undo.seed {rows}")).await?;
+        connection.query(&format!("INSERT INTO {undo}.seed {rows}")).await?;
     }
-    connection.query(&format!("DELETE FROM {LOG}")).await?;
+    connection.query(&format!("DELETE FROM {undo}.changes")).await?;
     Ok(schema)
 }
 
 /// The triggers of one table. Cascading foreign keys refer to its `referenced` columns.
-fn log_triggers(index: usize, table: &Table, referenced: Option<&BTreeSet<String>>) -> [String; 3] {
+fn log_triggers(
+    undo: &str,
+    index: usize,
+    table: &Table,
+    referenced: Option<&BTreeSet<String>>,
+) -> [String; 3] {
     let log = |row, delta| {
-        format!("INSERT INTO {LOG} VALUES (UUID(), {index}, {delta}, {});", image(table, row))
+        format!(
+            "INSERT INTO {undo}.changes VALUES (UUID(), {index}, {delta}, {});",
+            image(table, row)
+        )
     };
     let mark = |condition: &str| match referenced {
         Some(_) => format!(
             "IF @@foreign_key_checks AND ({condition}) THEN \
-             INSERT INTO {LOG} VALUES (UUID(), {CASCADE_MARK}, 0, ''); END IF;"
+             INSERT INTO {undo}.changes VALUES (UUID(), {CASCADE_MARK}, 0, ''); END IF;"
         ),
         None => String::new(),
     };
@@ -292,7 +323,8 @@ impl Schema {
         connection: &mut Connection,
         tables: &[Arc<Table>],
     ) -> Measured<()> {
-        let marks = format!("FROM {LOG} WHERE relation = {CASCADE_MARK}");
+        let undo = format!("{}_undo", self.main);
+        let marks = format!("FROM {undo}.changes WHERE relation = {CASCADE_MARK}");
         let mut scanned = self.not_transactional.clone();
         if !self.children.is_empty()
             && !connection.query(&format!("SELECT 1 {marks} LIMIT 1")).await?.is_empty()
@@ -303,9 +335,9 @@ impl Schema {
         for index in scanned {
             let table = &tables[index];
             let sql = format!(
-                "DELETE FROM {LOG} WHERE relation = {index}; \
-                 INSERT INTO {LOG} SELECT UUID(), {index}, SUM(delta), MIN(image) FROM ( \
-                   SELECT -1 AS delta, image FROM locklab_undo.seed WHERE relation = {index} \
+                "DELETE FROM {undo}.changes WHERE relation = {index}; \
+                 INSERT INTO {undo}.changes SELECT UUID(), {index}, SUM(delta), MIN(image) FROM ( \
+                   SELECT -1 AS delta, image FROM {undo}.seed WHERE relation = {index} \
                    UNION ALL SELECT 1, CONVERT({} USING ascii) COLLATE ascii_bin FROM {} t \
                  ) AS images GROUP BY SHA2(image, 256) HAVING SUM(delta) <> 0",
                 image(table, "t"),
@@ -326,7 +358,7 @@ impl Schema {
             drops.push(format!("DROP TRIGGER {name}"));
             creates.push(format!("USE {database}; SET sql_mode = '{sql_mode}'"));
             creates.push(definition.clone());
-            creates.push(format!("USE locklab; {SQL_MODE}"));
+            creates.push(format!("USE {}; {SQL_MODE}", self.main));
         }
         (drops, creates)
     }

@@ -3,6 +3,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     iter, mem,
+    net::SocketAddr,
     sync::Arc,
 };
 
@@ -11,6 +12,7 @@ use async_trait::async_trait;
 use super::{
     connection::Connection,
     driver::{Database, Queries, transaction},
+    login::Login,
     table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
 };
 use crate::{app::dialect::Dialect, engine::inconclusive::Measured};
@@ -18,6 +20,10 @@ use crate::{app::dialect::Dialect, engine::inconclusive::Measured};
 /// A table of up to this size gets its rows back in their original order.
 const ORDERED_ROWS_MAX: usize = 1_000;
 const ORDERED_BYTES_MAX: usize = 512 << 10;
+/// Once a page is nearly full, PostgreSQL reuses the places of dead rows, in any order. A table is
+/// compacted before that.
+const HALF_PAGE: usize = 4 << 10;
+const ROW_HEADER: usize = 32;
 
 pub(super) const SETTINGS: [&str; 6] = [
     "fsync=off",
@@ -147,20 +153,23 @@ pub(super) struct Postgres {
     connection: Connection,
     /// The images of each small table's rows, in the order in which a scan returns them.
     ordered_seed: BTreeMap<usize, Vec<String>>,
+    /// About how many bytes each of those tables has, with its dead rows.
+    sizes: BTreeMap<usize, usize>,
 }
 
 /// Connects to each database of the server, the main one first. Each comes with the prefix of its
 /// tables' names.
-pub(super) async fn open(url: &str) -> Measured<Vec<(String, Postgres)>> {
-    let mut main = Connection::open(url, Dialect::Postgres).await?;
+pub(super) async fn open(login: &Login, address: SocketAddr) -> Measured<Vec<(String, Postgres)>> {
+    let connect = async |database: &str| {
+        Connection::open(&login.url("postgres", address, database), Dialect::Postgres).await
+    };
+    let mut main = connect(&login.database).await?;
     let others = "SELECT datname FROM pg_database \
         WHERE NOT datistemplate AND datname NOT IN ('postgres', current_database()) ORDER BY 1";
-    let others = main.texts(others).await?;
+    let others = if login.is_external { Vec::new() } else { main.texts(others).await? };
     let mut connections = vec![(String::new(), main)];
     for [name] in others {
-        let encoded: String = name.bytes().map(|byte| format!("%{byte:02X}")).collect();
-        let url = format!("{}/{encoded}", url.rsplit_once('/').unwrap_or_default().0);
-        connections.push((format!("{name}."), Connection::open(&url, Dialect::Postgres).await?));
+        connections.push((format!("{name}."), connect(&name).await?));
     }
     let mut has_policies = false;
     for (_, connection) in &mut connections {
@@ -168,14 +177,15 @@ pub(super) async fn open(url: &str) -> Measured<Vec<(String, Postgres)>> {
         let forced = connection.query("SELECT FROM pg_class WHERE relforcerowsecurity").await?;
         has_policies |= !forced.is_empty();
     }
-    if has_policies {
+    if has_policies && !login.is_external {
         connections[0].1.query("CREATE ROLE locklab_admin SUPERUSER").await?;
         for (_, connection) in &mut connections {
             connection.query("SET SESSION AUTHORIZATION locklab_admin").await?;
         }
         connections[0].1.query(DEMOTE).await?;
     }
-    let database = |connection| Postgres { connection, ordered_seed: BTreeMap::new() };
+    let database =
+        |connection| Postgres { connection, ordered_seed: BTreeMap::new(), sizes: BTreeMap::new() };
     Ok(connections.into_iter().map(|(prefix, it)| (prefix, database(it))).collect())
 }
 
@@ -187,6 +197,14 @@ impl Database for Postgres {
 
     fn queries(&self) -> &'static Queries {
         &QUERIES
+    }
+
+    fn scoped(&self, query: &str) -> String {
+        query.to_owned()
+    }
+
+    fn log(&self) -> String {
+        "locklab_undo.changes".to_owned()
     }
 
     async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
@@ -218,13 +236,22 @@ impl Database for Postgres {
     }
 
     /// A restored row would move to the end of its table, so a small table is written again.
-    fn undo(&self, entries: &[LogEntry]) -> Vec<String> {
+    fn undo(&mut self, entries: &[LogEntry]) -> Vec<String> {
         let mut statements = Vec::new();
         let mut rewritten = BTreeSet::new();
+        let mut compactions = Vec::new();
         for entry in entries {
             match self.ordered_seed.get(&entry.relation).filter(|_| entry.change.count < 0) {
                 Some(images) if rewritten.insert(entry.relation) => {
-                    statements.push(rewrite(&entry.change.table, images));
+                    let table = &entry.change.table;
+                    statements.push(rewrite(table, images));
+                    let seed: usize = images.iter().map(|it| it.len() + ROW_HEADER).sum();
+                    let size = self.sizes.entry(entry.relation).or_insert(HALF_PAGE);
+                    *size += 2 * seed;
+                    if *size > HALF_PAGE {
+                        *size = seed;
+                        compactions.push(format!("VACUUM (FULL, SKIP_LOCKED) {}", table.quoted));
+                    }
                 }
                 Some(_) => {}
                 None => statements.extend(iter::repeat_n(
@@ -233,7 +260,7 @@ impl Database for Postgres {
                 )),
             }
         }
-        transaction(&statements)
+        [transaction(&statements), compactions].concat()
     }
 
     fn select_images(&self, table: &Table) -> String {

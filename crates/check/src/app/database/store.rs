@@ -3,11 +3,12 @@
 //! With the undo log, comparing and restoring cost what a run has changed, whatever the size of the
 //! seed. Without it, every table is read after each run.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{collections::BTreeMap, net::SocketAddr, sync::Arc};
 
 use super::{
     connection::ROWS_MAX,
-    driver::{BATCH, Database, LOG},
+    driver::{BATCH, Database},
+    login::Login,
     mysql, postgres,
     sequences::{self, Positions},
     table::{self, Change, Column, LogEntry, Row, Table},
@@ -42,7 +43,11 @@ pub(crate) struct SequenceTargets(Positions);
 
 impl Store {
     /// Connects to each database of a server, the main one first.
-    pub(crate) async fn open_all(url: &str, dialect: Dialect) -> Measured<Vec<Self>> {
+    pub(crate) async fn open_all(
+        login: &Login,
+        address: SocketAddr,
+        dialect: Dialect,
+    ) -> Measured<Vec<Self>> {
         let store = |prefix, database| Self {
             tables: Vec::new(),
             prefix,
@@ -53,10 +58,12 @@ impl Store {
         };
         Ok(match dialect {
             Dialect::Postgres => {
-                let databases = postgres::open(url).await?.into_iter();
+                let databases = postgres::open(login, address).await?.into_iter();
                 databases.map(|(prefix, it)| store(prefix, Box::new(it))).collect()
             }
-            Dialect::Mysql => vec![store(String::new(), Box::new(mysql::open(url).await?))],
+            Dialect::Mysql => {
+                vec![store(String::new(), Box::new(mysql::open(login, address).await?))]
+            }
         })
     }
 
@@ -64,8 +71,8 @@ impl Store {
     pub(crate) async fn describe(&mut self, catalog: &mut Catalog) -> Measured<()> {
         self.tables = self.list_tables().await?;
         catalog.tables.extend(self.tables.iter().map(|it| table::word(&it.name)));
-        let queries = self.database.queries();
-        for [property, name, other] in self.database.connection().texts(queries.catalog).await? {
+        let sql = self.database.scoped(self.database.queries().catalog);
+        for [property, name, other] in self.database.connection().texts(&sql).await? {
             catalog.add(&property, &name, &other);
         }
         Ok(())
@@ -73,7 +80,7 @@ impl Store {
 
     /// Whether a stored routine does what the undo log would miss.
     pub(crate) async fn defeats_undo_log(&mut self) -> Measured<bool> {
-        let sql = self.database.queries().defeats_undo_log;
+        let sql = &self.database.scoped(self.database.queries().defeats_undo_log);
         Ok(!self.database.connection().query(sql).await?.is_empty())
     }
 
@@ -89,7 +96,7 @@ impl Store {
     }
 
     async fn list_tables(&mut self) -> Measured<Vec<Arc<Table>>> {
-        let sql = self.database.queries().columns;
+        let sql = &self.database.scoped(self.database.queries().columns);
         let mut tables: Vec<Table> = Vec::new();
         for [table, quoted, is_view, name, data_type, is_key, is_generated] in
             self.database.connection().texts(sql).await?
@@ -114,7 +121,7 @@ impl Store {
     }
 
     async fn read_schema(&mut self) -> Measured<Vec<[String; 2]>> {
-        let sql = self.database.queries().schema;
+        let sql = &self.database.scoped(self.database.queries().schema);
         let mut schema = self.database.connection().texts(sql).await?;
         schema.sort();
         Ok(schema)
@@ -149,9 +156,9 @@ impl Store {
             ("schema", ["object", "definition"], Some(queries.schema)),
             ("large objects", ["oid", "content"], queries.large_objects),
         ] {
-            let Some(sql) = sql else { continue };
+            let Some(sql) = sql.map(|it| self.database.scoped(it)) else { continue };
             let table = Arc::new(Table::with_key(&format!("{}{name}", self.prefix), &columns));
-            let rows = self.database.connection().query(sql).await?;
+            let rows = self.database.connection().query(&sql).await?;
             contents.extend(rows.into_iter().map(|row| ((Arc::clone(&table), row), 1)));
         }
         Ok(contents)
@@ -183,7 +190,8 @@ impl Store {
     async fn compact_log(&mut self) -> Measured<Vec<LogEntry>> {
         self.database.complete_log(&self.tables).await?;
         let id = self.database.queries().log_id;
-        let sql = format!("SELECT {id}, relation, delta, image FROM {LOG} WHERE relation >= 0");
+        let log = self.database.log();
+        let sql = format!("SELECT {id}, relation, delta, image FROM {log} WHERE relation >= 0");
         let rows = self.database.connection().texts(&sql).await?;
         if rows.len() == ROWS_MAX {
             return inconclusive(format!(
@@ -209,7 +217,7 @@ impl Store {
             entries.push(LogEntry { relation, change, image });
         }
         for ids in cancelled.chunks(BATCH) {
-            let sql = format!("DELETE FROM {LOG} WHERE {id} IN ({})", ids.join(","));
+            let sql = format!("DELETE FROM {log} WHERE {id} IN ({})", ids.join(","));
             self.database.connection().query(&sql).await?;
         }
         Ok(entries)
@@ -245,7 +253,7 @@ impl Store {
     }
 
     async fn read_sequences(&mut self) -> Measured<Positions> {
-        let sql = self.database.queries().sequences;
+        let sql = &self.database.scoped(self.database.queries().sequences);
         let rows = self.database.connection().texts(sql).await?.into_iter();
         Ok(rows.filter_map(|[name, position]| Some((name, position.parse().ok()?))).collect())
     }
@@ -299,7 +307,7 @@ impl Store {
 
     /// Whether one of these sessions still exists, and so may hold locks.
     pub(crate) async fn has_any(&mut self, sessions: &[u32]) -> Measured<bool> {
-        let sql = self.database.queries().sessions;
+        let sql = &self.database.scoped(self.database.queries().sessions);
         let ids = self.database.connection().texts(sql).await?;
         Ok(ids.iter().any(|[id]| id.parse().is_ok_and(|id| sessions.contains(&id))))
     }

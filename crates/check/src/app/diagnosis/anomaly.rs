@@ -57,6 +57,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
         }
         _ => job_before_commit(&history)
             .or_else(|| locks::ignored_refusal(&history))
+            .or_else(|| locks::ignored_empty_lock(&history, serial))
             .or_else(|| ignored_row_count(&history, serial, &is_ignored))
             .or_else(|| read_back(&history, harm, serial))
             .or_else(stale_read),

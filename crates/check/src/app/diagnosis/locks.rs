@@ -8,9 +8,10 @@ use crate::app::{
         vocabulary::{Anomaly, Explanation},
     },
     observation::is_refused_lock,
+    run::Run,
     traffic::{
         gate::Step,
-        reply::Conflict,
+        reply::{Conflict, Reply},
         statement::{Kind, Statement},
     },
 };
@@ -65,6 +66,31 @@ pub(super) fn ignored_refusal(history: &History<'_>) -> Option<Explanation> {
                     .beside(history.twin(lock))
             })
         })
+}
+
+/// A locking read whose row no longer matched, after which the operation did its work.
+pub(super) fn ignored_empty_lock(history: &History<'_>, serial: &[Run]) -> Option<Explanation> {
+    let is_empty = |step: &Step| matches!(step.reply, Reply::Rows { count: 0, .. });
+    history.all().find_map(|lock| {
+        let step = &history[lock];
+        let is_same = |it: &&Step| it.statement.label() == step.statement.label();
+        let is_unexpected = step.statement.is_locking()
+            && is_empty(step)
+            && !step.statement.has("skip locked")
+            && serial.iter().flat_map(|it| &it.steps).filter(is_same).all(|it| !is_empty(it));
+        let write = history.after(lock).find(|it| is_unexpected && history.is_lasting_work(*it))?;
+        let cause = format!(
+            "{}'s locking read found no row, because the other one had changed it, but it went on.",
+            history.actor(lock)
+        );
+        let advice =
+            "Repeat the check after you lock the row: stop if the locking read returns nothing.";
+        Some(
+            Explanation::new(Anomaly::UncheckedResult, cause, advice)
+                .at(&[lock, write])
+                .beside(history.twin(lock)),
+        )
+    })
 }
 
 pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explanation> {

@@ -2,7 +2,7 @@
 //! statement with an error, and the application's own stack trace names the line.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     fs::{self, File},
     io::{Read, Seek, SeekFrom},
     path::{Path, PathBuf},
@@ -62,6 +62,9 @@ pub(crate) struct SourceLine {
     pub function: Option<String>,
     /// Whether it is in an installed package.
     pub is_package: bool,
+    /// Whether its code has the name of one of the statement's tables.
+    #[serde(skip)]
+    names_table: bool,
 }
 
 /// The frames of a statement that are not infrastructure, the innermost first, by its label.
@@ -80,7 +83,7 @@ impl SourceLines {
         steps: &[usize],
     ) -> Measured<Self> {
         let mut traces = BTreeMap::new();
-        for (traced, _) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
+        for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
             let fault = Fault { step: traced.id, kind: FaultKind::Rejection };
             let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
             let sizes = log_sizes();
@@ -100,7 +103,12 @@ impl SourceLines {
                     .filter_map(source_line)
                     .collect::<Vec<_>>()
             });
-            traces.extend(found.find(|it| !it.is_empty()).map(|it| (traced.id.label, it)));
+            if let Some(mut trace) = found.find(|it| !it.is_empty()) {
+                for line in trace.iter_mut().filter(|it| !it.is_package) {
+                    line.names_table = names_table(line, &run.steps[*index].statement.tables);
+                }
+                traces.insert(traced.id.label, trace);
+            }
         }
         Ok(Self { was_tried: !steps.is_empty(), traces })
     }
@@ -109,7 +117,8 @@ impl SourceLines {
         self.traces.is_empty()
     }
 
-    /// The line of a statement. If that is in a package, the user's line that leads there follows.
+    /// The line of a statement. If that is in a package or a generic helper, the user's line that
+    /// leads there follows.
     pub(crate) fn of(&self, label: u32) -> Vec<SourceLine> {
         let Some(trace) = self.traces.get(&label) else { return Vec::new() };
         // A helper that sends every statement says nothing about this one.
@@ -117,15 +126,11 @@ impl SourceLines {
         let shared = others
             .map(|other| trace.iter().zip(other).take_while(|(own, other)| own == other).count());
         let skipped = shared.max().filter(|it| *it < trace.len()).unwrap_or_default();
-        let mut lines = vec![trace[skipped].clone()];
-        lines.extend(
-            trace[skipped..]
-                .iter()
-                .find(|it| !it.is_package)
-                .filter(|_| lines[0].is_package)
-                .cloned(),
-        );
-        lines
+        let line = &trace[skipped];
+        let mut callers = trace[skipped + 1..].iter().filter(|it| !it.is_package);
+        let caller =
+            callers.next().filter(|it| line.is_package || it.names_table && !line.names_table);
+        [line].into_iter().chain(caller).cloned().collect()
     }
 }
 
@@ -158,7 +163,16 @@ fn source_line(frame: &Frame) -> Option<SourceLine> {
             .filter(|it| !it.starts_with('<'))
             .map(|it| shorten(it, 60)),
         is_package: package.is_some(),
+        names_table: false,
     })
+}
+
+/// A model's name may lack the table's prefix and its plural.
+fn names_table(line: &SourceLine, tables: &BTreeSet<String>) -> bool {
+    let source = appended(Path::new(&line.file), 0);
+    let code = source.lines().nth((line.line as usize).saturating_sub(1)).unwrap_or_default();
+    let mut names = tables.iter().filter_map(|it| it.rsplit('_').next());
+    names.any(|it| code.to_lowercase().contains(it.trim_end_matches('s')))
 }
 
 fn log_sizes() -> BTreeMap<PathBuf, u64> {
@@ -176,7 +190,9 @@ fn appended(path: &Path, offset: u64) -> String {
         file.seek(SeekFrom::Start(offset))?;
         file.take(LOG_MAX).read_to_end(&mut bytes)
     };
-    File::open(path).and_then(read).ok();
+    if path.is_file() {
+        File::open(path).and_then(read).ok();
+    }
     String::from_utf8_lossy(&bytes).into_owned()
 }
 

@@ -13,7 +13,7 @@ use crate::app::{
     traffic::{
         gate::Step,
         reply::{Conflict, Reply},
-        statement::{Interior, Kind},
+        statement::{Interior, Kind, Statement},
     },
 };
 
@@ -59,19 +59,39 @@ pub(super) fn find(
         });
         let shares_key =
             |it: &usize| footprint.reads.shares_key(&history[*it].statement.footprint.writes);
+        // The other actor has run the same code, and made the same decision.
+        let is_mirrored =
+            |it: &usize| history.twin(*it).is_some_and(|it| history[it].slot == step.slot);
         let missed = rivals
             .clone()
-            .find(shares_key)
+            .find(|it| is_mirrored(it) && (shares_key(it) || step.slot >= WORKER))
+            .or_else(|| rivals.clone().find(shares_key))
             .or(rivals.clone().next().filter(|_| is_stale == Some(true) || is_hidden))?;
         let write = decided_write(history, read, harmed).or(is_hidden.then_some(read))?;
         let is_harmed = !step.statement.tables.is_disjoint(harmed);
         let is_paused = paused.is_some_and(|it| {
             history[it].slot == step.slot && history.time(read) <= history.time(it)
         });
-        let score = (is_stale == Some(true), is_harmed, is_paused, history.time(read));
+        let is_later = history.time(missed) < history.time(write);
+        let is_stored = stores_total(step, &history[write]);
+        let score =
+            (is_stale == Some(true), is_stored, is_harmed, is_later, is_paused, history.time(read));
         (is_stale != Some(false)).then_some((score, StaleRead { read, write, missed }))
     });
     candidates.max_by_key(|(score, _)| *score).map(|(_, it)| it)
+}
+
+fn is_aggregate(statement: &Statement) -> bool {
+    ["count (", "sum (", "max (", "min (", "avg ("].iter().any(|it| statement.has(it))
+}
+
+/// Whether an `UPDATE` stores the very total that a read has computed.
+fn stores_total(read: &Step, write: &Step) -> bool {
+    let Reply::Rows { first, .. } = &read.reply else { return false };
+    let clauses = &write.statement.clauses;
+    is_aggregate(&read.statement)
+        && clauses.assignments.iter().any(|it| !it.is_relative)
+        && clauses.values.iter().any(|it| first.contains(it) && !clauses.filter_values.contains(it))
 }
 
 /// Whether the read gets another result when its operation runs second. `None` if that is unknown.
@@ -116,8 +136,7 @@ pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explana
     let [reader, writer, rival] = [read, write, missed].map(|it| &history[it].statement);
     let actor = history.actor(read);
     let other = history.actor(missed);
-    let is_aggregate =
-        ["count (", "sum (", "max (", "min (", "avg ("].iter().any(|it| reader.has(it));
+    let is_aggregate = is_aggregate(reader);
     let is_transaction = history.share_transaction(read, write);
     let serializable = is_transaction.then_some(Candidate::Serializable);
     let is_insert = |it: usize| history[it].statement.normalized.starts_with("insert ");
@@ -193,6 +212,13 @@ fn redis_update(actor: &str, other: &str) -> Explanation {
 
 fn one_statement(history: &History<'_>, step: usize) -> Explanation {
     let statement = &history[step].statement;
+    if statement.normalized.starts_with("create ") {
+        return Explanation::new(
+            Anomaly::CheckThenAct,
+            "Both found that the object did not exist, and both created it.",
+            "Take an advisory lock before that check, and hold it until the change is committed. `IF NOT EXISTS` alone does not prevent this.",
+        );
+    }
     let advice = if statement.normalized.starts_with("insert ") && statement.has("not exists") {
         format!("Add a unique or an exclusion constraint for the condition. Or {SERIALIZABLE}.")
     } else {

@@ -42,8 +42,8 @@ pub(crate) enum Framework {
 /// REDIS_HOST, REDIS_PORT and REDIS_PASSWORD. Any other variable with the URL of a database or of
 /// Redis is replaced too. To see them all, pass --setup env.
 ///
-/// Warning: a command that ignores these variables connects to your real database. For example, a
-/// cached configuration can override them. Locklab can only stop after the command has run.
+/// Warning: without --isolate, a command that ignores these variables connects to your real
+/// database. For example, a cached configuration can override them.
 #[derive(Debug, Clone, Args)]
 pub struct CheckAppArgs {
     // First, because clap removes each value that it has read.
@@ -91,6 +91,25 @@ pub struct CheckAppArgs {
     /// The database to start. It must be installed
     #[arg(long, value_name = "DATABASE", default_value = "postgres")]
     pub(crate) db: Dialect,
+
+    /// Use this disposable server instead of starting one, such as postgres://user:password@host.
+    /// Locklab creates a database with a random name on it, and drops it at the end
+    #[arg(long, value_name = "URL", env = "LOCKLAB_DB_SERVER", hide_env_values = true)]
+    pub(crate) db_server: Option<String>,
+
+    /// Make Linux refuse every connection of your commands, except to Locklab and to their own
+    /// servers. That is the default with locklab.toml
+    #[arg(long, overrides_with = "no_isolate")]
+    pub(crate) isolate: bool,
+
+    /// Let your commands reach any server
+    #[arg(long, overrides_with = "isolate")]
+    pub(crate) no_isolate: bool,
+
+    /// Ports of 127.0.0.1 that isolated commands may reach, separated by commas
+    #[arg(long, value_name = "PORTS", value_delimiter = ',')]
+    #[arg(value_parser = number::between::<u16>(1, u16::MAX))]
+    pub(crate) allow_port: Vec<u16>,
 
     /// Tables, columns or outside calls not to compare, separated by commas: an audit log, a view
     /// counter, 'POST /metrics' or email

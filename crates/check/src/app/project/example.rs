@@ -5,7 +5,10 @@ use std::{env, fs, io, path::Path};
 use crate::{
     app::{
         dialect::Dialect,
-        project::args::{CheckAppArgs, Framework},
+        project::{
+            args::{CheckAppArgs, Framework},
+            file,
+        },
     },
     engine::flags::shell_words,
 };
@@ -60,17 +63,23 @@ pub fn write_example(args: &CheckAppArgs) -> Option<Result<String, String>> {
     let framework = args.example?;
     let Shop { files, install, interpreter } = shop(framework, args.db);
     let folder = format!("{framework}-shop");
-    let written = fs::create_dir(&folder).and_then(|()| {
-        files.iter().try_for_each(|(name, text)| fs::write(Path::new(&folder).join(name), text))
-    });
     let [(name, source), _] = files;
+    let project = format!(
+        "# `locklab check-app` checks every pair of these operations, and each against itself.\n\
+         db = \"{}\"\nsetup = \"{interpreter} {name} setup\"\n\n\
+         [operations.buy]\nrun = \"{interpreter} {name} buy\"\n\n\
+         [operations.restock]\nrun = \"{interpreter} {name} restock\"\n",
+        args.db
+    );
+    let written = fs::create_dir(&folder).and_then(|()| {
+        let mut files = files.into_iter().chain([(file::NAME, project.as_str())]);
+        files.try_for_each(|(name, text)| fs::write(Path::new(&folder).join(name), text))
+    });
     let line = source.lines().take_while(|line| !line.contains("FIX:")).count() + 1;
-    let db = if args.db == Dialect::Mysql { " --db mysql" } else { "" };
     Some(match written {
         Ok(()) => Ok(format!(
-            "Wrote {folder}/{name}, a shop that can sell its last unit twice. To find the race:\n\n  \
-             cd {folder} && {install} &&\n  \
-             {} check-app{db} --setup '{interpreter} {name} setup' -- {interpreter} {name} buy\n\n\
+            "Wrote {folder}/{name}, a shop that can sell its last unit twice, and lose a delivery.\n\
+             To find both races:\n\n  cd {folder} && {install} &&\n  {} check-app\n\n\
              Then apply the FIX on line {line} of {name}, and check it again.\n",
             program()
         )),

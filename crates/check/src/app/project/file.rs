@@ -5,6 +5,7 @@ use std::{
     fmt::Display,
     fs::File,
     io::{self, Read},
+    num::NonZeroU16,
     ops::Range,
     str::FromStr,
 };
@@ -48,6 +49,8 @@ pub(super) struct ProjectFile {
     pub strict: bool,
     #[serde(deserialize_with = "jobs")]
     pub jobs: Option<u8>,
+    pub isolate: Option<bool>,
+    pub allow_ports: Vec<NonZeroU16>,
     operations: BTreeMap<Spanned<String>, OperationTable>,
 }
 

@@ -1,16 +1,18 @@
 //! What to check and how: `locklab.toml`, overridden by the flags.
 
-use std::{ffi::OsString, sync::Arc};
+use std::{collections::BTreeSet, ffi::OsString, sync::Arc};
 
 use tokio::time::Duration;
 
 use crate::{
     app::{
         dialect::Dialect,
+        isolation::Isolation,
         project::{
             args::CheckAppArgs,
             file::{self, NAME, ProjectFile},
             operation::{Action, Operation},
+            server_url::ServerUrl,
         },
         proxy::stub::StubReply,
         replay::Replay,
@@ -23,6 +25,9 @@ use crate::{
 #[derive(Debug)]
 pub struct Project {
     pub(crate) db: Dialect,
+    pub(crate) db_server: Option<ServerUrl>,
+    pub(crate) isolation: Isolation,
+    pub(crate) allowed_ports: BTreeSet<u16>,
     pub(crate) setup: OsString,
     pub(crate) setup_inputs: Vec<glob::Pattern>,
     pub(crate) serve: Option<OsString>,
@@ -78,8 +83,28 @@ impl Project {
              the first table"
         ))?;
         let replies = file.stub_replies.into_iter().map(|it| it.0);
+        let db_server = args.db_server.as_deref().filter(|it| !it.is_empty());
+        let db_server = db_server.map(ServerUrl::parse).transpose()?;
+        let named_db = args.given.has("db").then_some(args.db).or(file.db);
+        let server_db = db_server.as_ref().map(|it| it.dialect);
+        if let Some((named, server)) = named_db.zip(server_db).filter(|(one, other)| one != other) {
+            return Err(format!(
+                "--db-server is {server}, but `db` is {named}. Change one of them"
+            ));
+        }
+        let isolation = match file.isolate {
+            _ if args.no_isolate => Isolation::Off,
+            _ if args.isolate => Isolation::Required,
+            Some(true) => Isolation::Required,
+            None if args.command.is_empty() => Isolation::Preferred,
+            Some(false) | None => Isolation::Off,
+        };
+        let ports = file.allow_ports.into_iter().map(u16::from);
         Ok(Self {
-            db: file.db.filter(|_| !args.given.has("db")).unwrap_or(args.db),
+            db: named_db.or(server_db).unwrap_or(args.db),
+            db_server,
+            isolation,
+            allowed_ports: ports.chain(args.allow_port.iter().copied()).collect(),
             setup,
             setup_inputs: file.setup_inputs.into_iter().map(|it| it.0).collect(),
             serve,

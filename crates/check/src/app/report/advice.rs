@@ -33,6 +33,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
     let is_needed =
         |it: &&String| it.rsplit_once('.').is_none_or(|(table, _)| !subjects.contains(table));
     let ignore = subjects.iter().filter(is_needed).cloned().collect::<Vec<_>>().join(",");
+    let is_exclusive = !cast.has_one_operation() && harm.serial_successes.len() < 2;
     FindingContent {
         id: harm.verdict,
         severity: finding.severity,
@@ -54,7 +55,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
         replay: cast.replay(&run.plan, run.fault).map(|it| it.to_string()),
         schedule_number: finding.schedule_number,
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
-        guide: guide(harm.verdict, explanation.map(|it| it.anomaly)),
+        guide: guide(harm.verdict, explanation.map(|it| it.anomaly), is_exclusive),
         is_fix_pending: finding.fix == FixResult::Pending,
     }
 }
@@ -125,11 +126,21 @@ fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
     Fix { status, tried: Some(tried), text }
 }
 
-/// The page of the manual that shows the fix as code.
-fn guide(verdict: Verdict, anomaly: Option<Anomaly>) -> Option<&'static str> {
-    Some(match (verdict, anomaly?) {
-        (_, Anomaly::LostUpdate | Anomaly::CheckThenAct) => "docs/transactions.md",
-        (_, Anomaly::MissingRow | Anomaly::WriteSkew) => "docs/bookings.md",
+/// The page of the manual that shows the fix as code. `is_exclusive` is whether two different
+/// operations refuse each other without concurrency.
+fn guide(verdict: Verdict, anomaly: Option<Anomaly>, is_exclusive: bool) -> Option<&'static str> {
+    Some(match (verdict, anomaly) {
+        (Verdict::Deadlock, _) => "docs/symptoms.md#deadlock-detected",
+        (Verdict::Retry, _) => "docs/symptoms.md#a-webhook-arrives-twice",
+        (_, Some(Anomaly::JobBeforeCommit)) => "docs/symptoms.md#a-job-cannot-find-its-row",
+        (Verdict::Error, Some(Anomaly::MissingRow)) => {
+            "docs/symptoms.md#a-500-from-a-unique-constraint"
+        }
+        (_, Some(Anomaly::LostUpdate | Anomaly::CheckThenAct)) if is_exclusive => {
+            "docs/symptoms.md#two-status-changes-at-once"
+        }
+        (_, Some(Anomaly::LostUpdate | Anomaly::CheckThenAct)) => "docs/transactions.md",
+        (_, Some(Anomaly::MissingRow | Anomaly::WriteSkew)) => "docs/bookings.md",
         _ => return None,
     })
 }

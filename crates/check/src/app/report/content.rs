@@ -69,7 +69,7 @@ pub(super) struct FindingContent {
 impl FindingContent {
     /// The first line in the user's own files.
     pub(super) fn location(&self) -> Option<&SourceLine> {
-        self.conflict.iter().flat_map(|it| &it.source).find(|it| !it.is_package)
+        self.conflict.iter().filter_map(|it| it.source.last()).find(|it| !it.is_package)
     }
 }
 
@@ -185,6 +185,9 @@ pub(super) struct Counts {
     pub missed: usize,
     pub left_out: usize,
 }
+
+/// The name of the fact that every text shows, because a command may have failed for it.
+pub(super) const REFUSED: &str = "Isolation refused";
 
 /// A line about the scope of the check.
 #[derive(Debug)]

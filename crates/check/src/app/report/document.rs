@@ -6,12 +6,13 @@ use crate::app::{
     pairs::Check,
     project::settings::Project,
     report::{
+        cases,
         content::{Conclusion, Content},
         html, parts, scope, summary,
         text::{self, Verbosity},
     },
 };
-use locklab_report::Report;
+use locklab_report::{Report, ci::Case};
 
 const NAME: &str = "check-app";
 
@@ -54,6 +55,12 @@ impl AppReport {
             (false, true) => Verbosity::Details,
         };
         text::render(&self.content, &self.report, width, verbosity)
+    }
+
+    /// The findings and the pairs, for a CI system.
+    #[must_use]
+    pub fn cases(&self) -> Vec<Case> {
+        cases::of(&self.content)
     }
 
     /// The report as a self-contained page.

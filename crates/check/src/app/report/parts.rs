@@ -139,7 +139,7 @@ fn cells(line: &Line, content: &FindingContent) -> Vec<String> {
     text.extend(line.result.iter().map(|it| format!(" -> {it}")));
     match line.actor {
         0 => vec![text, String::new()],
-        ..OPERATION_SLOTS => vec![String::new(), text],
+        1..OPERATION_SLOTS => vec![String::new(), text],
         worker => vec![String::new(), format!("{}: {text}", content.actors[worker])],
     }
 }

@@ -6,11 +6,16 @@ use crate::{
     app::{
         comparison::{ignore::list, pattern::Uncompared},
         database::table,
+        isolation,
         pairs::Check,
         project::settings::Project,
         replay::{A, B},
-        report::{content::Fact, harm},
+        report::{
+            content::{Fact, REFUSED},
+            harm,
+        },
         results::PairResult,
+        testbed::commands::refusals,
         traffic::{reply::Reply, statement::Kind},
     },
     engine::explorer::Shard,
@@ -176,7 +181,8 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
             )
         }),
     );
-    let is_mariadb = runner.testbed.versions[0].version.starts_with("MariaDB");
+    let is_mariadb =
+        runner.testbed.versions[0].version.starts_with("MariaDB") && project.db_server.is_none();
     add(
         "Settings",
         false,
@@ -213,6 +219,9 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
                 .join(", "),
         ),
     );
+    add(REFUSED, true, refusals());
+    let isolation = if isolation::is_active() { "on" } else { "off (see --isolate)" };
+    add("Isolation", false, Some(isolation.to_owned()));
     add("Not compared", true, Some(NOT_COMPARED.to_owned()));
     let mut unchecked = vec!["a third operation", "a third pause"];
     unchecked.extend(

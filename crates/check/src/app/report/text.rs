@@ -7,9 +7,9 @@ use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
 
 use crate::{
     app::{
-        report::content::{Conclusion, Content, Excerpt, FindingContent, Line},
+        report::content::{Conclusion, Content, Excerpt, Fact, FindingContent, Line, REFUSED},
         traffic::sql_text::elide,
-        verdict::Severity,
+        verdict::{Severity, Verdict},
     },
     engine::{flags::shell_words, resp::shorten},
 };
@@ -64,6 +64,14 @@ pub(super) fn render(
         writer.pairs(content);
     }
     writer.text
+}
+
+/// One finding without colours, for a CI system.
+pub(super) fn render_finding(finding: &FindingContent) -> String {
+    let mut writer =
+        Writer { text: String::new(), width: *WIDTH.end(), verbosity: Verbosity::Usual };
+    writer.finding(finding);
+    anstream::adapter::strip_str(&writer.text).to_string()
 }
 
 impl Writer {
@@ -144,20 +152,20 @@ impl Writer {
         let ignore = finding.ignore.as_ref().map(|it| {
             format!("If that is harmless: --ignore {}", shell_words(&[OsString::from(it)]))
         });
-        match finding.anomaly.zip(finding.cause.as_ref()) {
-            Some((anomaly, cause)) => {
-                self.paragraph(0, &format!("{anomaly}: {cause}"), Style::new())
-            }
-            None => ignore.iter().for_each(|it| self.verbatim(it)),
+        if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
+            self.paragraph(0, &format!("{anomaly}: {cause}"), Style::new());
         }
+        // What a refused operation leaves is often harmless, such as an audit row.
+        let is_ignore_first = finding.id == Verdict::Leftover;
+        ignore.iter().filter(|_| is_ignore_first).for_each(|it| self.verbatim(it));
         if finding.is_fix_pending {
             return false;
         }
         if let Some(fix) = &finding.fix {
             let guide = finding.guide.map(|it| format!(" See {it}.")).unwrap_or_default();
             self.paragraph(0, &format!("{}: {}{guide}", fix.status, fix.text), Style::new().bold());
-            ignore.iter().for_each(|it| self.verbatim(it));
         }
+        ignore.iter().filter(|_| !is_ignore_first).for_each(|it| self.verbatim(it));
         finding.source_hint.iter().for_each(|it| self.paragraph(0, it, Style::new()));
         finding.replay.iter().for_each(|it| self.verbatim(&format!("Replay: add --replay {it}")));
         true
@@ -250,7 +258,9 @@ impl Writer {
         }
         // The lines that name an error say more than the frames of its trace.
         let names_error = |it: &&String| {
-            ["Error", "Exception", "error:", " got "].iter().any(|word| it.contains(word))
+            ["Error", "Exception", "error:", ".errors.", " got "]
+                .iter()
+                .any(|word| it.contains(word))
                 && !it.starts_with("at ")
         };
         let mut shown: Vec<&String> = lines.iter().filter(names_error).collect();
@@ -268,7 +278,12 @@ impl Writer {
             return;
         }
         self.blank();
-        if content.result == Conclusion::Fail && !shows_all {
+        let is_brief = content.result == Conclusion::Fail && !shows_all;
+        let is_shown = |it: &&Fact| it.name == REFUSED || !is_brief && (it.is_notable || shows_all);
+        for fact in content.facts.iter().filter(is_shown) {
+            self.wrapped(0, INDENT, &format!("{}: {}.", fact.name, fact.text), Style::new());
+        }
+        if is_brief {
             let schedules = counted(
                 content.pairs.iter().map(|it| it.schedules()).sum::<usize>() as u64,
                 "schedule",
@@ -279,9 +294,6 @@ impl Writer {
                 &format!("Ran {schedules}. --details and --html show every step."),
                 Style::new(),
             );
-        }
-        for fact in content.facts.iter().filter(|it| it.is_notable || shows_all) {
-            self.wrapped(0, INDENT, &format!("{}: {}.", fact.name, fact.text), Style::new());
         }
         if shows_all {
             let servers: Vec<&str> = report.servers.iter().map(|it| it.version.as_str()).collect();

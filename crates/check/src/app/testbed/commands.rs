@@ -14,6 +14,8 @@ use tokio::{
 
 use crate::{
     app::{
+        comparison::ignore::list,
+        isolation,
         project::settings::Project,
         testbed::environment::{Addresses, Environment, REMOVED},
         traffic::gate::Gate,
@@ -29,6 +31,9 @@ const SETUP_TIMEOUT: Duration = Duration::from_secs(600);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Below the ephemeral ports, which any connection may take while the application starts.
 const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
+
+/// The ports of the applications, which Locklab itself polls.
+static GIVEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
 
 /// What the variables of one command say.
 #[derive(Clone)]
@@ -137,6 +142,17 @@ impl Commands<'_> {
             text += "\nA client seems to require TLS, which the temporary database does not offer. \
                 Turn TLS off for this check: for example, with sslmode=disable or --skip-ssl.";
         }
+        let lookup = isolation::has_refused_datagram().then(|| {
+            "Your commands are isolated, so they cannot look up host names. If they need the \
+             network, pass --no-isolate"
+                .to_owned()
+        });
+        text.extend(
+            refusals()
+                .map(|it| format!("Isolation refused {it}"))
+                .or(lookup)
+                .map(|it| format!("\n{it}.")),
+        );
         for (name, process) in programs {
             let output = process.output();
             if !output.is_empty() {
@@ -147,9 +163,20 @@ impl Commands<'_> {
     }
 }
 
+/// The connections that isolation has refused, and how to allow them.
+pub(crate) fn refusals() -> Option<String> {
+    let refused = isolation::refused().into_iter().filter(|it| !GIVEN.lock().contains(&it.port()));
+    let refused = list(refused.map(|it| it.to_string()).collect());
+    (!refused.is_empty()).then(|| {
+        format!(
+            "a connection to {refused}. Point it at Locklab's variables, or allow a local port with \
+             --allow-port"
+        )
+    })
+}
+
 /// A free port that no other process of this check has been given.
 pub(crate) fn reserve_port() -> Measured<SocketAddr> {
-    static GIVEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     for _ in 0..1_000 {
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, rand::random_range(APP_PORTS)));
         if TcpListener::bind(address).is_ok() && GIVEN.lock().insert(address.port()) {

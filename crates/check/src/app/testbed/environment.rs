@@ -9,13 +9,14 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::app::dialect::Dialect;
+use crate::app::{
+    database::login::{Login, encoded},
+    dialect::Dialect,
+};
 
 /// These take precedence over the variables that Locklab sets.
 pub(crate) const REMOVED: [&str; 5] =
     ["PGSERVICE", "PGHOSTADDR", "PGREQUIRESSL", "MYSQL_UNIX_PORT", "SPRING_DATA_REDIS_SSL_ENABLED"];
-/// The name of both the user and the database.
-const NAME: &str = "locklab";
 const FILE_MAX: u64 = 1 << 20;
 /// The files from which frameworks read variables in development and in tests.
 const DOTENV_FILES: [&str; 7] = [
@@ -87,7 +88,7 @@ impl UserUrl {
 
 pub(crate) struct Environment {
     dialect: Dialect,
-    pub database_password: String,
+    pub login: Login,
     pub redis_password: String,
     urls: BTreeMap<String, UserUrl>,
 }
@@ -100,23 +101,27 @@ impl Environment {
     fn with_variables(dialect: Dialect, variables: impl Iterator<Item = (String, String)>) -> Self {
         let urls = variables.filter_map(|(name, value)| Some((name, UserUrl::parse(&value)?)));
         let urls = urls.collect();
-        Self { dialect, database_password: String::new(), redis_password: String::new(), urls }
+        Self { dialect, login: Login::embedded(""), redis_password: String::new(), urls }
     }
 
     /// The databases that the user's URLs name beside that of `DATABASE_URL`.
     pub(crate) fn other_databases(&self) -> BTreeSet<String> {
         let names = self.urls.values().map(|url| self.database(url));
-        names.filter(|name| *name != NAME).map(str::to_owned).collect()
+        names.filter(|name| *name != self.login.database).map(str::to_owned).collect()
     }
 
     /// Two databases of the user's stay two, because their tables may have the same names.
-    fn database<'a>(&self, url: &'a UserUrl) -> &'a str {
+    fn database<'a>(&'a self, url: &'a UserUrl) -> &'a str {
         let main = self.urls.get("DATABASE_URL").filter(|it| !it.path.is_empty());
         let is_name = url.path.chars().all(|it| it.is_ascii_alphanumeric() || "_-".contains(it))
             && !["", "postgres", "mysql"].contains(&url.path.as_str());
         let is_other = main.is_some_and(|it| it.path != url.path)
             && dialect(&url.scheme) == Some(self.dialect);
-        if is_name && is_other { &url.path } else { NAME }
+        if is_name && is_other && !self.login.is_external {
+            &url.path
+        } else {
+            &self.login.database
+        }
     }
 
     pub(crate) fn variables(&self, at: Addresses, buyer: u8) -> Vec<(String, String)> {
@@ -138,16 +143,16 @@ impl Environment {
         );
         set(
             "DB_DATABASE DB_NAME DATABASE_NAME PGDATABASE POSTGRES_DB MYSQL_DATABASE",
-            NAME.to_owned(),
+            self.login.database.clone(),
         );
         set(
             "DB_USERNAME DB_USER DATABASE_USER PGUSER POSTGRES_USER MYSQL_USER SPRING_DATASOURCE_USERNAME",
-            NAME.to_owned(),
+            self.login.user.clone(),
         );
         set(
             "DB_PASSWORD DB_PASS DATABASE_PASSWORD PGPASSWORD POSTGRES_PASSWORD MYSQL_PASSWORD \
              MYSQL_PWD SPRING_DATASOURCE_PASSWORD",
-            self.database_password.clone(),
+            self.login.password.clone(),
         );
         // Empty rather than removed, so that a `.env` file does not set it.
         set("DB_SOCKET", String::new());
@@ -171,7 +176,7 @@ impl Environment {
     }
 
     fn url(&self, url: &UserUrl, at: Addresses) -> String {
-        let Self { database_password, redis_password, .. } = self;
+        let Self { login, redis_password, .. } = self;
         let UserUrl { scheme, path, options } = url;
         let database = self.database(url);
         let mut options = options.clone();
@@ -180,10 +185,11 @@ impl Environment {
             let number = path.parse::<u8>().map(|it| format!("/{it}")).unwrap_or_default();
             format!("{scheme}://default:{redis_password}@{}{number}", at.redis)
         } else if scheme.starts_with("jdbc:") {
-            options.insert(0, format!("user={NAME}&password={database_password}"));
+            let [user, password] = [&login.user, &login.password].map(|it| encoded(it));
+            options.insert(0, format!("user={user}&password={password}"));
             format!("{scheme}://{}/{database}", at.database)
         } else {
-            format!("{scheme}://{NAME}:{database_password}@{}/{database}", at.database)
+            login.url(scheme, at.database, database)
         };
         if options.is_empty() { base } else { format!("{base}?{}", options.join("&")) }
     }
@@ -275,8 +281,8 @@ pub fn dotenv_warning() -> Option<String> {
     let mut warnings = Vec::new();
     if !unreplaced.is_empty() {
         warnings.push(format!(
-            "Locklab cannot replace the server in {}, so your commands can reach it. Point each of \
-             these variables at a test server.",
+            "Locklab cannot replace the server in {}. Unless they are isolated, your commands can \
+             reach it. Point each of these variables at a test server.",
             Vec::from_iter(unreplaced).join(", ")
         ));
     }
@@ -303,7 +309,7 @@ mod tests {
 
     fn replaced(file: &str) -> (BTreeMap<String, String>, BTreeSet<String>) {
         let environment = Environment {
-            database_password: "p".to_owned(),
+            login: Login::embedded("p"),
             redis_password: "r".to_owned(),
             ..Environment::with_variables(Dialect::Postgres, parse_dotenv(file).into_iter())
         };

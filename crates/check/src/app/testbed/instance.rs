@@ -12,6 +12,7 @@ use crate::{
     app::{
         context::Context,
         database::{
+            login::Login,
             server::Server,
             store::{SequenceTargets, Store},
             table::Change,
@@ -60,6 +61,7 @@ pub(crate) struct Testbed<'a> {
     pub has_undo_log: bool,
     /// Whether a run has used it since it was restored.
     is_used: bool,
+    setup_addresses: Option<Addresses>,
     sequence_targets: Vec<SequenceTargets>,
     proxies: JoinSet<()>,
     server: Option<Server>,
@@ -75,8 +77,7 @@ impl<'a> Testbed<'a> {
         let mut testbed = Self::start_servers(context, seed).await?;
         if testbed.seed.is_none() {
             context.progress("Running the setup");
-            let at = testbed.listen(None).await?;
-            testbed.commands.run_setup(at).await?;
+            testbed.run_setup().await?;
             if cache.is_some() || project.jobs > 1 || !testbed.has_undo_log {
                 testbed.save_seed(cache.as_ref()).await?;
             }
@@ -92,12 +93,14 @@ impl<'a> Testbed<'a> {
         let project = context.project;
         let mut environment = Environment::new(project.db);
         let start_database = async {
-            match &seed {
+            let server = match &seed {
+                _ if context.external.is_some() => return Ok(None),
                 Some(seed) => Server::start_from(project.db, &seed.database())
                     .await
                     .map_err(|it| seed.explain(it)),
                 None => Server::start(project.db, &environment.other_databases()).await,
-            }
+            };
+            server.map(Some)
         };
         let start_redis = async {
             match locklab_embedded::redis::start().await {
@@ -107,16 +110,17 @@ impl<'a> Testbed<'a> {
         };
         let (server, redis_server) =
             try_join(Box::pin(start_database), Box::pin(start_redis)).await?;
-        server.process.password().clone_into(&mut environment.database_password);
-        let version = |backend, server: &Embedded| ServerVersion {
+        let version = |backend, version: Option<&str>| ServerVersion {
             backend,
-            version: server.version().unwrap_or("unknown").to_owned(),
+            version: version.unwrap_or("unknown").to_owned(),
         };
-        let mut versions = vec![version(project.db.into(), &server.process)];
+        let external = context.external.as_ref().map(|it| it.version.as_str());
+        let database = external.or_else(|| server.as_ref()?.process.version());
+        let mut versions = vec![version(project.db.into(), database)];
         let mut redis = None;
         if let Some(server) = &redis_server {
             server.password().clone_into(&mut environment.redis_password);
-            versions.push(version("redis", server));
+            versions.push(version("redis", server.version()));
             let redis = redis.insert(RedisSeed::connect(server).await?);
             if let Some(seed) = &seed {
                 redis.load(&seed.redis()?).await?;
@@ -135,12 +139,18 @@ impl<'a> Testbed<'a> {
             heartbeats: BTreeSet::new(),
             has_undo_log: context.copy_reason().is_none(),
             is_used: false,
+            setup_addresses: None,
             sequence_targets: Vec::new(),
             proxies: JoinSet::new(),
             server: None,
             redis_server,
         };
-        testbed.use_server(server);
+        match server {
+            Some(server) => testbed.use_server(server),
+            None => testbed.use_new_database().await?,
+        }
+        let at = testbed.listen(None).await?;
+        testbed.setup_addresses = Some(at);
         for slot in 0..SLOTS {
             let at = testbed.listen(Some(slot)).await?;
             testbed.addresses.push(at);
@@ -155,7 +165,25 @@ impl<'a> Testbed<'a> {
 
     fn use_server(&mut self, server: Server) {
         self.gate().send_modify(|it| it.database = Some(server.process.address()));
+        self.commands.environment.login = Login::embedded(server.process.password());
         self.server = Some(server);
+    }
+
+    /// Replaces its database on the user's server with an empty one.
+    async fn use_new_database(&mut self) -> Measured<()> {
+        let Some(server) = &self.context.external else { return Ok(()) };
+        self.stores.clear();
+        let login = server.create_database().await?;
+        let old = mem::replace(&mut self.commands.environment.login, login);
+        self.gate().send_modify(|it| it.database = Some(server.address));
+        if old.is_external { server.drop_database(&old.database).await } else { Ok(()) }
+    }
+
+    async fn run_setup(&self) -> Measured<()> {
+        match self.setup_addresses {
+            Some(at) => self.commands.run_setup(at).await,
+            None => Ok(()),
+        }
     }
 
     /// Starts the proxies of a slot, or of the setup.
@@ -174,18 +202,24 @@ impl<'a> Testbed<'a> {
     }
 
     async fn save_seed(&mut self, cache: Option<&SeedCache>) -> Measured<()> {
+        let Some(server) = self.server.take() else { return Ok(()) };
         let dump = match &mut self.redis {
             Some(redis) => redis.dump().await?,
             None => RedisDump::default(),
         };
-        if let Some(server) = self.server.take() {
-            self.seed = Some(Rc::new(Seed::save(server, &dump, cache).await?));
-        }
+        self.seed = Some(Rc::new(Seed::save(server, &dump, cache).await?));
         self.restart_server().await
     }
 
     async fn restart_server(&mut self) -> Measured<()> {
-        let Some(seed) = self.seed.clone() else { return Ok(()) };
+        // The user's server cannot be copied, so the setup runs again.
+        let Some(seed) = self.seed.clone() else {
+            self.use_new_database().await?;
+            if let Some(redis) = &mut self.redis {
+                redis.load(&RedisDump::default()).await?;
+            }
+            return self.run_setup().await;
+        };
         self.stores.clear();
         self.server = None;
         self.use_server(Server::start_from(self.commands.project.db, &seed.database()).await?);
@@ -194,8 +228,9 @@ impl<'a> Testbed<'a> {
 
     /// Starts the user's processes, and makes what the servers then contain the seed.
     async fn open(&mut self) -> Measured<()> {
-        let url = self.server.as_ref().map(|it| it.process.url()).unwrap_or_default();
-        self.stores = Store::open_all(&url, self.commands.project.db).await?;
+        let Some(address) = self.gate().borrow().database else { return Ok(()) };
+        let login = &self.commands.environment.login;
+        self.stores = Store::open_all(login, address, self.commands.project.db).await?;
         if self.commands.project.worker.is_some() {
             self.describe().await?;
         }

@@ -89,9 +89,10 @@ impl Seed {
 }
 
 impl SeedCache {
-    /// `None` if the project has no `setup-inputs`, or the user no cache.
+    /// `None` if the project has no `setup-inputs` or uses `--db-server`, or the user has no cache.
     pub(crate) fn of(project: &Project) -> Measured<Option<Self>> {
-        let cache = environment::cache_folder().filter(|_| !project.setup_inputs.is_empty());
+        let cache = environment::cache_folder()
+            .filter(|_| !project.setup_inputs.is_empty() && project.db_server.is_none());
         let Some((cache, version)) = cache.zip(server::installed_version(project.db)) else {
             return Ok(None);
         };

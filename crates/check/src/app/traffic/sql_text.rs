@@ -242,6 +242,10 @@ pub(crate) fn elide(text: &str, max: usize) -> String {
     let kept = max.saturating_sub(3);
     let head: String = text.chars().take(kept - kept * 3 / 10).collect();
     let tail: String = text.chars().skip(length - kept * 3 / 10).collect();
+    // A part of a word would read like another word.
+    let is_short = |part: &str| part.len() <= kept / 5;
+    let head = head.rsplit_once(' ').filter(|(_, part)| is_short(part)).map_or(&*head, |it| it.0);
+    let tail = tail.split_once(' ').filter(|(part, _)| is_short(part)).map_or(&*tail, |it| it.1);
     format!("{} … {}", head.trim_end(), tail.trim_start())
 }
 

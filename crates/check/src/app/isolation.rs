@@ -1,0 +1,141 @@
+//! Keeps the user's commands away from every server but Locklab's own.
+//!
+//! The whole process moves into a network namespace that has only a loopback interface. One thread
+//! stays outside, and opens the connections that the user has allowed.
+
+pub(crate) mod failure;
+#[cfg(target_os = "linux")]
+mod namespace;
+#[cfg(target_os = "linux")]
+mod refusals;
+#[cfg(target_os = "linux")]
+mod unix_sockets;
+
+use std::{
+    collections::BTreeSet,
+    io,
+    net::{self, Ipv4Addr, SocketAddr, ToSocketAddrs},
+    sync::OnceLock,
+};
+
+use tokio::{
+    io::copy_bidirectional,
+    net::{TcpListener, TcpStream},
+    sync::{mpsc, oneshot},
+    task::{self, JoinSet},
+    time::Duration,
+};
+
+use self::failure::Failure;
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
+const FORWARDED_MAX: usize = 1_000;
+
+/// Namespaces belong to the process, so this is global too. It is set once they are entered.
+static OUTSIDE: OnceLock<mpsc::Sender<Request>> = OnceLock::new();
+
+/// A host and a port.
+pub(crate) type Target = (String, u16);
+type Request = (Target, oneshot::Sender<io::Result<net::TcpStream>>);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Isolation {
+    Off,
+    /// A warning is enough where the system has none.
+    Preferred,
+    Required,
+}
+
+/// Isolates this process, which must have only one thread.
+#[cfg(target_os = "linux")]
+pub(crate) fn enter() -> Result<(), Failure> {
+    namespace::enter_mount()?;
+    let (sender, mut requests) = mpsc::channel::<Request>(1);
+    let connector = move || {
+        while let Some((target, reply)) = requests.blocking_recv() {
+            reply.send(connect_here(&target)).ok();
+        }
+    };
+    let rest = || {
+        unix_sockets::hide();
+        std::thread::Builder::new().spawn(connector)?;
+        namespace::enter_network()
+    };
+    rest().map_err(|error| Failure::Incomplete(error.to_string()))?;
+    // Without it, connections are still refused, but the report cannot name them.
+    refusals::watch().ok();
+    OUTSIDE.set(sender).ok();
+    Ok(())
+}
+
+#[cfg(not(target_os = "linux"))]
+pub(crate) fn enter() -> Result<(), Failure> {
+    Err(Failure::Unavailable("it needs Linux".to_owned()))
+}
+
+pub(crate) fn is_active() -> bool {
+    OUTSIDE.get().is_some()
+}
+
+/// The addresses that commands have tried to reach, and at which nothing ever listened.
+pub(crate) fn refused() -> BTreeSet<SocketAddr> {
+    #[cfg(target_os = "linux")]
+    return refusals::addresses();
+    #[cfg(not(target_os = "linux"))]
+    BTreeSet::new()
+}
+
+/// Whether a command has tried to look up a host name, or sent any other datagram to nowhere.
+pub(crate) fn has_refused_datagram() -> bool {
+    #[cfg(target_os = "linux")]
+    return is_active() && refusals::has_datagram();
+    #[cfg(not(target_os = "linux"))]
+    false
+}
+
+fn connect_here(target: &Target) -> io::Result<net::TcpStream> {
+    let mut result = Err(io::ErrorKind::NotFound.into());
+    for address in target.to_socket_addrs()? {
+        result = result.or_else(|_| net::TcpStream::connect_timeout(&address, CONNECT_TIMEOUT));
+    }
+    result
+}
+
+/// Connects from outside the namespace, if there is one.
+pub(crate) async fn connect(target: Target) -> io::Result<TcpStream> {
+    let stream = match OUTSIDE.get() {
+        Some(outside) => {
+            let (reply, stream) = oneshot::channel();
+            outside.send((target, reply)).await.ok();
+            stream.await.map_err(io::Error::other)??
+        }
+        None => task::spawn_blocking(move || connect_here(&target)).await??,
+    };
+    stream.set_nonblocking(true)?;
+    stream.set_nodelay(true)?;
+    TcpStream::from_std(stream)
+}
+
+/// Forwards a local port, or a free one if that is 0, to a server outside. Returns its address.
+pub(crate) async fn forward(
+    tasks: &mut JoinSet<()>,
+    port: u16,
+    target: Target,
+) -> io::Result<SocketAddr> {
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await?;
+    let address = listener.local_addr()?;
+    tasks.spawn(async move {
+        let mut connections = JoinSet::new();
+        while let Ok((mut client, _)) = listener.accept().await {
+            while connections.try_join_next().is_some() {}
+            let target = target.clone();
+            if connections.len() < FORWARDED_MAX {
+                connections.spawn(async move {
+                    client.set_nodelay(true)?;
+                    copy_bidirectional(&mut client, &mut connect(target).await?).await
+                });
+            }
+        }
+    });
+    Ok(address)
+}

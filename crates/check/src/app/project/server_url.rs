@@ -1,0 +1,86 @@
+//! The value of `--db-server`.
+
+use std::fmt;
+
+use percent_encoding::percent_decode_str;
+use url::Url;
+
+use crate::app::dialect::Dialect;
+
+const EXPECTED: &str = "Expected postgres://USER:PASSWORD@HOST:PORT, or the same with mysql://";
+const TLS_MODES: [&str; 6] =
+    ["require", "required", "verify-ca", "verify_ca", "verify-full", "verify_identity"];
+
+#[derive(Clone)]
+pub(crate) struct ServerUrl {
+    pub dialect: Dialect,
+    pub host: String,
+    pub port: u16,
+    pub user: String,
+    pub password: String,
+    /// The database to which Locklab connects to create its own. It may be empty.
+    pub database: String,
+}
+
+impl ServerUrl {
+    /// No error repeats the text, which has a password.
+    pub(super) fn parse(text: &str) -> Result<Self, String> {
+        let invalid = |cause: &str| format!("--db-server {cause}. {EXPECTED}");
+        let url = Url::parse(text.trim()).map_err(|error| {
+            invalid(&format!("is no URL ({error}). Percent-encode @, / and # in a password"))
+        })?;
+        let (dialect, port) = match url.scheme() {
+            "postgres" | "postgresql" | "postgis" => (Dialect::Postgres, 5432),
+            "mysql" | "mariadb" => (Dialect::Mysql, 3306),
+            _ => return Err(invalid("has an unknown scheme")),
+        };
+        let is_tls = |(name, value): (&str, &str)| {
+            name.starts_with("ssl") && TLS_MODES.contains(&value.to_lowercase().as_str())
+        };
+        if url.query_pairs().any(|(name, value)| is_tls((&name, &value))) {
+            return Err("--db-server requires TLS, but Locklab must read the statements that it \
+                relays. Use a disposable server that accepts plain connections"
+                .to_owned());
+        }
+        let host = url.host_str().filter(|it| !it.is_empty() && !url.username().is_empty());
+        let host = host.ok_or_else(|| invalid("needs a user and a host"))?;
+        let decoded = |text: &str| percent_decode_str(text).decode_utf8_lossy().into_owned();
+        Ok(Self {
+            dialect,
+            host: host.trim_matches(['[', ']']).to_owned(),
+            port: url.port().unwrap_or(port),
+            user: decoded(url.username()),
+            password: decoded(url.password().unwrap_or_default()),
+            database: decoded(url.path().trim_start_matches('/')),
+        })
+    }
+}
+
+impl fmt::Debug for ServerUrl {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}:{}", self.host, self.port)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parts_are_decoded_and_errors_hide_the_password() {
+        let url = ServerUrl::parse("postgresql://ci:p%40ss@[::1]/shop?sslmode=prefer").unwrap();
+        assert_eq!(
+            (&*url.host, url.port, &*url.password, &*url.database),
+            ("::1", 5432, "p@ss", "shop")
+        );
+        for (text, expected) in [
+            ("mysql://root:secret@db:x", "is no URL"),
+            ("redis://root:secret@db", "unknown scheme"),
+            ("postgres:///secret", "needs a user and a host"),
+            ("mysql://root:secret@db?ssl-mode=REQUIRED", "requires TLS"),
+        ] {
+            let error = ServerUrl::parse(text).unwrap_err();
+            assert!(error.contains(expected) && !error.contains("secret"), "{error}");
+        }
+    }
+}
