@@ -1,4 +1,5 @@
-# A tag such as v0.2.0 publishes the image, the binaries and every crate, once all tests have passed.
+# A tag such as v0.2.0 publishes the image, the binaries, the wheels, the npm package and every crate, once all tests
+# have passed. PyPI and npm must trust this workflow as a publisher.
 #
 # Trusted publishing cannot create a crate. A release with a new crate needs an API token as the secret
 # CARGO_REGISTRY_TOKEN of the environment `release`. Afterwards, set up trusted publishing and delete the secret.
@@ -81,8 +82,52 @@ jobs:
           path: locklab-${{ matrix.name }}.tar.gz
           if-no-files-found: error
 
+  wheels:
+    needs: test
+    strategy:
+      matrix:
+        include:
+          - {machine: ubuntu-24.04, container: "rust:1.95-bookworm"}
+          - {machine: ubuntu-24.04-arm, container: "rust:1.95-bookworm"}
+          - {machine: macos-15}
+          - {machine: macos-15-intel}
+    runs-on: ${{ matrix.machine }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - if: runner.os == 'macOS'
+        run: brew install protobuf && rustup update stable
+      - if: runner.os == 'Linux'
+        run: make install-build
+      - run: packaging/build-wheel dist
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages-${{ matrix.machine }}
+          path: target/packages
+          if-no-files-found: error
+
+  publish-packages:
+    needs: [check, wheels]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: release
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v6
+        with: {node-version: 24}
+      - uses: actions/download-artifact@v8
+        with: {pattern: packages-*, merge-multiple: true, path: target/packages}
+      - run: packaging/pack-npm && mkdir dist && mv target/packages/*.whl dist
+      - uses: pypa/gh-action-pypi-publish@release/v1
+        with: {skip-existing: true}
+      - run: npm publish ./target/packages/*.tgz
+
   publish:
-    needs: [check, image, programs]
+    needs: [check, image, programs, publish-packages]
     runs-on: ubuntu-24.04
     # New crates are rate-limited.
     timeout-minutes: 90
@@ -97,6 +142,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8
         with:
+          pattern: "*-linux"
           merge-multiple: true
           # Outside the checkout: `cargo publish` rejects untracked files.
           path: ${{ runner.temp }}/programs
