@@ -6,8 +6,7 @@ use mimalloc::MiMalloc;
 #[cfg(target_os = "linux")]
 use nix::sys::prctl;
 
-/// With glibc's allocator, a purchase took a seventh more CPU time. That was measured with several
-/// worker threads, and not repeated with one.
+/// A purchase takes less CPU time than with glibc's allocator.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 

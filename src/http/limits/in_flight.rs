@@ -70,7 +70,7 @@ impl InFlightLimiter {
             let (_, id) = *permits.disconnected.iter().find(is_evictable)?;
             if let Some(purchase) = permits.free(id).and_then(|entry| entry.purchase) {
                 purchase.abort();
-                self.shed[Shed::Forsaken].increment(1);
+                self.shed[Shed::Abandoned].increment(1);
             }
         }
         let id = permits.next;

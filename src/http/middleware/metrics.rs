@@ -25,7 +25,8 @@ pub enum Shed {
     Overload,
     Draining,
     QueueFull,
-    Forsaken,
+    #[strum(serialize = "forsaken")]
+    Abandoned,
 }
 
 type ResponseKey = (&'static str, &'static str, u16);

@@ -99,12 +99,12 @@ async fn proxy_connection(
     let forwards_replies =
         |passes: &LinkMode| !matches!(passes, LinkMode::Nothing | LinkMode::Requests);
     tokio::select! {
-        () = set_mode(from_client, to_server, requests, forwards_requests) => {}
-        () = set_mode(from_server, to_client, replies, forwards_replies) => {}
+        () = copy_gated(from_client, to_server, requests, forwards_requests) => {}
+        () = copy_gated(from_server, to_client, replies, forwards_replies) => {}
     }
 }
 
-async fn set_mode(
+async fn copy_gated(
     mut from: OwnedReadHalf,
     mut to: OwnedWriteHalf,
     mut modes: watch::Receiver<LinkMode>,
