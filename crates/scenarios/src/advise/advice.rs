@@ -107,8 +107,8 @@ const NO_IDEMPOTENCY: Risk = (
     "run-once.md#pitfalls",
 );
 const SECOND_RUN_ID: Risk = (
-    "If two processes compute different run IDs, the job runs twice. Never derive the ID from the \
-     current time.",
+    "If two processes compute different run IDs, the job runs twice. Use the scheduled time, or \
+     round the start time to the schedule.",
     "run-once.md#run-ids",
 );
 const CANCELLED_BOOKING: Risk = (
