@@ -65,6 +65,8 @@ topics! {
         "quick-start.md": "Start Locklab, and run your first race.",
     }
     "Solve your problem" {
+        "symptoms.md": "A Stripe webhook twice, a Celery or Sidekiq job before the commit, a refund \
+            that races a shipment, a 500 from get_or_create, and deadlocks.",
         "choosing.md": "Decide whether you need a lock, and which lock to use.",
         "transactions.md": "Why a transaction oversells, what each isolation level changes, and \
             the fix in Django, Rails, Laravel, JPA and Prisma.",
@@ -78,7 +80,7 @@ topics! {
         "libraries.md": "The guarantee and the pitfalls of each language's lock libraries.",
     }
     "Check your code" {
-        "check-app.md": "Find the race in your own checkout, with its SQL statements.",
+        "check-app.md": "Find the race in your own checkout, with its source line, also in CI.",
         "check.md": "Inject faults into your own Redis lock code, in any language.",
         "load-tests.md": "k6 scripts for Locklab and for your own endpoint."
             = include_str!("../../../load-tests/README.md"),

@@ -45,6 +45,10 @@ pub async fn which(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Pa
                     (unknown_answer(&query, question, chosen))
                 }
                 (inputs(&decision))
+                p.seen {
+                    "A webhook twice, a job without its row, a 500 or a deadlock? "
+                    a href="/docs/symptoms.md" { "Start from the symptom" } "."
+                }
             }
             div {
                 (card(&app, &decision))

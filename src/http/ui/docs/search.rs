@@ -95,15 +95,26 @@ fn matches(text: &str, term: &str) -> usize {
     text.match_indices(term).filter(|(index, _)| !is_word || starts_word(*index)).count()
 }
 
-/// How well a section matches. `None` if a term is missing. A match in a heading or in the page's
-/// description counts most.
+/// Whether a term is a whole word of the text, or its singular.
+fn has_word(text: &str, term: &str) -> bool {
+    text.match_indices(term).any(|(index, _)| {
+        let rest = &text[index + term.len()..];
+        !text[..index].ends_with(char::is_alphanumeric)
+            && !rest.strip_prefix('s').unwrap_or(rest).starts_with(char::is_alphanumeric)
+    })
+}
+
+/// How well a section matches. `None` if a term is missing. Whole words count most, and then a
+/// match in a heading or in the page's description.
 fn score(terms: &[&str], title: &str, about: &str, section: &Section) -> Option<usize> {
     let [title, about, heading, text] =
         [title, about, &section.heading, &section.text].map(str::to_lowercase);
     let term_score = |term: &&str| {
         let is_topic = heading.contains(term) || matches(&about, term) > 0;
         let in_headings = 10 * usize::from(is_topic) + 2 * usize::from(title.contains(term));
-        Some(in_headings + matches(&text, term).min(5)).filter(|score| *score > 0)
+        let is_whole = [&heading, &about, &text].iter().any(|it| has_word(it, term));
+        Some(50 * usize::from(is_whole) + in_headings + matches(&text, term).min(5))
+            .filter(|score| *score > 0)
     };
     let is_heading = heading.split_whitespace().map(stem).eq(terms.iter().copied());
     Some(terms.iter().map(term_score).sum::<Option<usize>>()? + 20 * usize::from(is_heading))

@@ -16,6 +16,7 @@ use crate::http::{
 };
 
 const TITLE: &str = "Watch distributed locks fail";
+const CHECK_APP_PAGE: &str = include_str!("../../../../docs/check-app.md");
 /// How many recent races are listed.
 const RECENT: usize = 5;
 
@@ -41,12 +42,30 @@ pub async fn page(app: &App) -> Page {
             }
         }
         (example(&state))
+        (finding())
         (lessons::cards(start, "Lessons", None))
         (recent(&races[..races.len().min(RECENT)]))
         @if races.len() > RECENT { p { a href="/races" { "All races" } } }
         @for full in alerts::full(&app.backends) { p.seen { (full) "." } }
     };
     Page { is_pending: state.is_none(), has_heading: false, ..Page::new("/", TITLE, main) }
+}
+
+/// The report of `check-app` that the manual shows, and that a test keeps real.
+fn finding() -> Markup {
+    let sample =
+        CHECK_APP_PAGE.split("```").nth(1).unwrap_or_default().trim_start_matches("text\n");
+    html! {
+        section aria-labelledby="finding" {
+            h2 #finding { "Find the race in your own application" }
+            p.caption {
+                code { "locklab check-app" } " found this in a Django shop. "
+                a href="/docs/check-app.md" { "Check your application" } ", or start from a "
+                a href="/docs/symptoms.md" { "symptom" } "."
+            }
+            pre.panel.finding-sample tabindex="0" { (sample) }
+        }
+    }
 }
 
 /// The example race. While it is pending, the script polls this page and replaces the element.
