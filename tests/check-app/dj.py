@@ -42,6 +42,11 @@ settings.configure(
         }
     },
     DEFAULT_AUTO_FIELD="django.db.models.BigAutoField",
+    LOGGING={
+        "version": 1,
+        "handlers": {"stderr": {"class": "logging.StreamHandler"}},
+        "root": {"handlers": ["stderr"], "level": "ERROR"},
+    },
     ROOT_URLCONF=__name__,
     SECRET_KEY="test",
     USE_TZ=True,
@@ -49,7 +54,7 @@ settings.configure(
 django.setup()
 
 
-# Many columns differ between identical runs on purpose: the check has to learn to mask them.
+# Many columns differ between identical runs on purpose: the check has to learn that.
 
 
 class Base(models.Model):

@@ -1,8 +1,16 @@
 //! `locklab check-app`, run on the programs in `tests/check-app/`.
 
 mod cases;
+mod ci;
 mod examples;
+mod external_server;
+mod fixes;
+#[cfg(target_os = "linux")]
+mod isolation;
+mod project_file;
 mod safety;
+mod search;
+mod symptoms;
 
 use std::fs;
 
@@ -16,16 +24,14 @@ const NODE: &str = "--setup ./schema.sh --serve 'node node/shop.js serve' -- ./b
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_race_is_reported_with_its_evidence_and_replays() {
-    let (code, output) = run(check_app(&format!("{NODE} plain"))).await;
+    let (code, output) = run(check_app(&format!("--details {NODE} plain"))).await;
     assert_eq!(code, 1, "{output}");
     for part in [
-        "Found a race. At the same time: A succeeds, B succeeds. One after the other: A succeeds, B fails.",
-        "Likely fix: Put the condition in the `UPDATE`",
+        "Race: both succeeded, but one after the other, B is refused. orders has 2 new rows",
+        "GET /plain?buyer=1",
         "-- paused",
-        "Opens after SELECT",
-        "Closes with",
-        "orders extra row: product_id=1, buyer=2",
-        "payments, email, queues",
+        "Lost update:",
+        "Not compared: files",
     ] {
         assert!(output.contains(part), "{part}: {output}");
     }
@@ -39,11 +45,11 @@ async fn a_race_is_reported_with_its_evidence_and_replays() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_pass_says_what_was_left_out() {
-    let arguments = format!("--budget 2 --replay A:00000000.1 {NODE} advisory");
+    let arguments = format!("--details --budget 1 --replay A:00000000.1 {NODE} advisory");
     let (code, output) = run(check_app(&arguments)).await;
     assert_eq!(code, 0, "{output}");
     for part in
-        ["No race in 2 schedules, but", "raise --budget", "statements have changed", "orders.id"]
+        ["No race in 1 schedule, but --budget left out", "statements have changed", "orders.id"]
     {
         assert!(output.contains(part), "{part}: {output}");
     }
@@ -61,7 +67,7 @@ async fn the_users_sql_and_data_stay_text_in_the_page() {
     assert_eq!(code, 1, "{output}");
     let page = fs::read_to_string(page).unwrap();
     assert!(page.contains("code=&lt;i&gt;x&lt;/i&gt;") && !page.contains("<i>x"), "{page}");
-    assert!(page.contains("<b>Likely fix:</b>"), "{page}");
+    assert!(page.contains("<b>Write skew:</b>"), "{page}");
 }
 
 #[test]

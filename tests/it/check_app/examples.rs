@@ -1,9 +1,14 @@
 //! The shops of `--example`, before and after their marked fix.
 
-use std::fs;
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
 
 use crate::support::{
+    binary::{self, text},
     check_app_command::{check_app, report, run, shell, verdict},
+    cpu_budget::{Share, reserve},
     repository,
 };
 
@@ -14,21 +19,51 @@ fn fixed(source: &str) -> String {
     format!("{}{fix}\n{after}", before.trim_end_matches(['#', '/']))
 }
 
-/// Uses the installed packages instead of the example's own.
-async fn assert_race_and_fix(framework: &str, file: &str, interpreter: &str, db: &str) {
-    let folder = tempfile::tempdir().unwrap();
-    let mut write = check_app(&format!("--example {framework}"));
-    write.current_dir(&folder);
+/// If this is set, the expected reports are written instead of compared.
+const WRITE: &str = "LOCKLAB_DOCS";
+
+/// Writes an example that uses the installed packages instead of its own.
+async fn write(folder: &Path, framework: &str, db: &str) -> PathBuf {
+    let mut write = check_app(&format!("--example {framework} --db {db}"));
+    write.current_dir(folder);
     assert_eq!(run(write).await.0, 0);
-    let shop = folder.path().join(format!("{framework}-shop"));
+    let shop = folder.join(format!("{framework}-shop"));
+    let project = fs::read_to_string(shop.join("locklab.toml")).unwrap();
+    let project = project.replace(".venv/bin/", "").replace("bundle exec ", "");
+    fs::write(shop.join("locklab.toml"), project).unwrap();
+    shop
+}
+
+async fn assert_report(shop: &Path, flags: &str, name: &str) {
+    let mut command = check_app(flags);
+    command.current_dir(shop);
+    let _cpu = reserve(Share::HalfCore).await;
+    let output = binary::output(command).await;
+    let printed = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(1), "{printed}{}", text(&output.stderr));
+    let path = format!("tests/check-app/expected/{name}.txt");
+    if std::env::var(WRITE).is_ok() {
+        fs::write(repository::root().join(&path), &printed).unwrap();
+    }
+    assert_eq!(
+        printed,
+        repository::read(&path),
+        "{path} is out of date. To rewrite it, set {WRITE}"
+    );
+}
+
+async fn assert_race_and_fix(framework: &str, file: &str, db: &str) {
+    let folder = tempfile::tempdir().unwrap();
+    let shop = write(folder.path(), framework, db).await;
     let check = |flags: &str| {
-        let mut command = check_app(&format!(
-            "--json --db {db} {flags} --setup '{interpreter} {file} setup' -- {interpreter} {file} buy"
-        ));
+        let mut command = check_app(&format!("--json {flags}"));
         command.current_dir(&shop);
         report(command)
     };
-    let (code, broken) = check("").await;
+    if db == "postgres" {
+        assert_report(&shop, "", framework).await;
+    }
+    let (code, broken) = check("--only buy").await;
     assert_eq!((code, verdict(&broken)), (1, "race"), "{broken:#}");
 
     let source = fs::read_to_string(shop.join(file)).unwrap();
@@ -43,14 +78,22 @@ async fn assert_race_and_fix(framework: &str, file: &str, interpreter: &str, db:
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_each_example_races_until_its_fix_is_applied() {
-    for (framework, file, interpreter) in [
-        ("django", "shop.py", "python"),
-        ("rails", "shop.rb", "ruby"),
-        ("laravel", "shop.php", "php"),
-        ("node", "shop.js", "node"),
-    ] {
-        let on = |db| assert_race_and_fix(framework, file, interpreter, db);
+    for (framework, file) in
+        [("django", "shop.py"), ("rails", "shop.rb"), ("laravel", "shop.php"), ("node", "shop.js")]
+    {
+        let on = |db| assert_race_and_fix(framework, file, db);
         tokio::join!(on("postgres"), on("mysql"));
+    }
+}
+
+/// The test above keeps the expected report equal to the real one.
+#[test]
+fn the_manual_shows_the_start_of_the_expected_report() {
+    let expected = repository::read("tests/check-app/expected/django.txt");
+    for page in ["README.md", "docs/check-app.md"] {
+        let text = repository::read(page);
+        let (sample, _) = text.split_once("```text\n").unwrap().1.split_once("```").unwrap();
+        assert!(sample.lines().count() > 10 && expected.starts_with(sample), "{page}: {sample}");
     }
 }
 
@@ -66,7 +109,7 @@ async fn exhaustive_two_commands_lead_from_the_readme_to_a_verdict() {
     let is_own = |name: &str| name == "PATH" || name.starts_with("LOCKLAB_");
     command.envs(std::env::vars().filter(|(name, _)| !is_own(name))).current_dir(&folder);
     let (code, output) = run(command).await;
-    assert!(code == 1 && output.contains("Found a race."), "{output}");
+    assert!(code == 1 && output.contains("Race: both succeeded"), "{output}");
 }
 
 #[tokio::test]
@@ -78,7 +121,7 @@ async fn an_existing_folder_is_left_unchanged() {
         run(command)
     };
     let (code, output) = write().await;
-    assert!(code == 0 && output.contains("-- node shop.js buy"), "{output}");
+    assert!(code == 0 && output.contains("cd node-shop && npm install"), "{output}");
     let shop = folder.path().join("node-shop/shop.js");
     fs::write(&shop, "edited").unwrap();
     let (code, output) = write().await;

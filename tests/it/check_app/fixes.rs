@@ -1,0 +1,47 @@
+//! A fix that the report calls verified also passes when it is made in the program's source.
+
+use std::fs;
+
+use crate::support::{
+    check_app_command::{check_app, report, verdict},
+    repository,
+};
+
+async fn assert_fix(variant: &str, kind: &str, [old, new]: [&str; 2]) {
+    let check = async |program: &str| {
+        let arguments =
+            format!("--json --setup 'python {program} setup' -- python {program} {variant}");
+        report(check_app(&arguments)).await
+    };
+    let (code, broken) = check("kinds.py").await;
+    let fix = &broken["findings"][0]["fix"];
+    assert!(code == 1 && fix["status"] == "verified" && fix["tried"] == kind, "{broken:#}");
+
+    let source = repository::read("tests/check-app/kinds.py");
+    assert!(source.contains(old), "{old}");
+    let folder = tempfile::tempdir().unwrap();
+    let program = folder.path().join("kinds.py");
+    fs::write(&program, source.replace(old, new)).unwrap();
+    let (code, fixed) = check(program.to_str().unwrap()).await;
+    assert_eq!((code, verdict(&fixed)), (0, "ok"), "{fixed:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_for_update() {
+    assert_fix("stale_row", "for-update", ["WHERE id = 2\")", "WHERE id = 2 FOR UPDATE\")"]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_unique_index() {
+    assert_fix("missing_row", "unique-index", ["login text", "login text UNIQUE"]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_serializable() {
+    let connect = "autocommit=True)\n";
+    let raised = format!("{connect}db.isolation_level = psycopg.IsolationLevel.SERIALIZABLE\n");
+    assert_fix("write_skew", "serializable", [connect, &raised]).await;
+}

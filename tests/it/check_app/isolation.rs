@@ -1,0 +1,61 @@
+//! `--isolate`, against listeners of the test's own.
+
+use std::{
+    fs::{self, Permissions},
+    io::ErrorKind,
+    net::TcpListener,
+    os::unix::{fs::PermissionsExt, net::UnixListener, process::CommandExt},
+};
+
+use nix::unistd::{User, geteuid};
+
+use crate::support::check_app_command::{check_app, run, shell};
+
+/// Tries a port and a socket, says which of them it reached, and fails.
+const PROBE: &str = "
+import socket, sys
+for family, address in (socket.AF_INET, ('127.0.0.1', int(sys.argv[1]))), (socket.AF_UNIX, sys.argv[2]):
+    print(family.name, 'refused' if socket.socket(family).connect_ex(address) else 'reached')
+sys.exit(1)";
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn commands_reach_only_the_ports_that_are_allowed() {
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    fs::set_permissions(folder, Permissions::from_mode(0o777)).unwrap();
+    fs::write(folder.join("probe.py"), PROBE).unwrap();
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    listener.set_nonblocking(true).unwrap();
+    let port = listener.local_addr().unwrap().port();
+    let _socket = UnixListener::bind(folder.join("real")).unwrap();
+    fs::set_permissions(folder.join("real"), Permissions::from_mode(0o777)).unwrap();
+    let arguments = |flags: &str| format!("{flags} --setup 'python3 probe.py {port} real' -- true");
+
+    let mut commands = vec![check_app(&arguments("--isolate"))];
+    if geteuid().is_root() {
+        // That user may be unable to read the folder of the build.
+        fs::copy(env!("CARGO_BIN_EXE_locklab"), folder.join("locklab")).unwrap();
+        let user = User::from_name("nobody").unwrap().unwrap();
+        let mut command = shell(&format!("exec ./locklab check-app {}", arguments("--isolate")));
+        command.uid(user.uid.as_raw()).gid(user.gid.as_raw()).env("PATH", "/usr/bin:/bin");
+        commands.push(command);
+    }
+    for mut command in commands {
+        command.current_dir(folder);
+        let (code, output) = run(command).await;
+        assert!(code == 2 && output.contains("AF_INET refused AF_UNIX refused"), "{output}");
+        assert!(output.contains(&format!("refused a connection to 127.0.0.1:{port}.")), "{output}");
+        assert_eq!(listener.accept().unwrap_err().kind(), ErrorKind::WouldBlock);
+    }
+    for (flags, expected) in [
+        (format!("--isolate --allow-port {port}"), "AF_INET reached AF_UNIX refused"),
+        (String::new(), "AF_INET reached AF_UNIX reached"),
+    ] {
+        let mut command = check_app(&arguments(&flags));
+        command.current_dir(folder);
+        let (_, output) = run(command).await;
+        assert!(output.contains(expected), "{flags}: {output}");
+        listener.accept().unwrap();
+    }
+}

@@ -1,0 +1,84 @@
+//! `locklab.toml`: how it is written and read, `prepare`, and the reuse of the seed.
+
+use std::{fs, path::Path, process::Command};
+
+use crate::support::check_app_command::{check_app, run};
+
+fn in_folder(folder: &Path, flags: &str) -> Command {
+    let mut command = check_app(flags);
+    command.current_dir(folder).env("XDG_CACHE_HOME", folder.join("cache"));
+    command
+}
+
+#[tokio::test]
+async fn init_writes_a_valid_file_for_each_framework_and_overwrites_none() {
+    for (marker, expected) in [
+        ("manage.py", "manage.py runserver"),
+        ("bin/rails", "bin/rails server"),
+        ("artisan", "artisan migrate"),
+        ("package.json", "npm start"),
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        let folder = folder.path();
+        fs::create_dir(folder.join("bin")).unwrap();
+        fs::write(folder.join(marker), "").unwrap();
+        assert_eq!(run(in_folder(folder, "--init")).await.0, 0);
+        let written = fs::read_to_string(folder.join("locklab.toml")).unwrap();
+        assert!(written.contains(expected), "{written}");
+        let (code, output) = run(in_folder(folder, "--only other")).await;
+        assert!(code == 64 && output.contains("only checkout"), "{output}");
+        let (code, output) = run(in_folder(folder, "--init --db mysql")).await;
+        assert!(code == 64 && output.contains("already exists"), "{output}");
+        assert_eq!(fs::read_to_string(folder.join("locklab.toml")).unwrap(), written);
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_seed_is_reused_until_its_input_or_command_changes() {
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    let project = "\u{feff}setup = 'echo >>runs; psql -Xqf seed.sql'\r\nsetup-inputs = ['*.sql']\r\n\
+        [operations.add]\r\nrun = '''psql -Xqc 'UPDATE t SET n = n + 1' '''\r\n";
+    fs::write(folder.join("locklab.toml"), project).unwrap();
+    let other_setup = "--setup 'echo >>runs; psql -X -qf seed.sql'";
+    for (seeded, flags, runs) in [(1, "", 1), (1, "", 1), (2, "", 2), (2, other_setup, 3)] {
+        fs::write(folder.join("seed.sql"), format!("CREATE TABLE t AS SELECT {seeded} AS n"))
+            .unwrap();
+        let (code, output) = run(in_folder(folder, flags)).await;
+        assert!(code == 0 && output.contains("add + add"), "{output}");
+        assert_eq!(fs::read_to_string(folder.join("runs")).unwrap().len(), runs, "{output}");
+    }
+}
+
+/// It sells only to a client that has both its cookie and its token.
+const SHOP: &str = "
+const db = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });
+require('node:http').createServer(async ({ url, headers }, response) => {
+  if (url === '/login') return response.setHeader('set-cookie', 'session=ann; Path=/').end('secret');
+  if (headers.cookie !== 'session=ann' || headers.authorization !== 'Bearer secret') return response.writeHead(401).end();
+  const { rowCount } = await db.query('UPDATE t SET n = n - 1 WHERE n > 0');
+  response.writeHead(rowCount ? 200 : 409).end();
+}).listen(process.env.PORT);";
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_cookies_and_the_token_of_prepare_reach_the_operation() {
+    let folder = tempfile::tempdir().unwrap();
+    let project = r#"
+        setup = "psql -Xqc 'CREATE TABLE t AS SELECT 1 AS n'"
+        serve = "node shop.js"
+        [operations.request]
+        prepare = "curl -fsS $APP_URL/login"
+        request = "POST /buy"
+        headers = { Authorization = "Bearer $TOKEN" }
+        [operations.command]
+        prepare = "curl -fsS $APP_URL/login"
+        run = 'curl -fsS -H "Authorization: Bearer $TOKEN" $APP_URL/buy'
+    "#;
+    fs::write(folder.path().join("locklab.toml"), project).unwrap();
+    fs::write(folder.path().join("shop.js"), SHOP).unwrap();
+    let (code, output) = run(in_folder(folder.path(), "")).await;
+    assert!(code == 0 && output.contains("request + command"), "{output}");
+    assert!(!output.contains("skipped"), "{output}");
+}

@@ -1,0 +1,58 @@
+//! How the search spends its schedules, and splits them.
+
+use serde_json::Value;
+
+use crate::support::{
+    binary::list,
+    check_app_command::{check_app, report, verdict},
+};
+
+async fn check(flags: &str, variant: &str) -> (i32, Value) {
+    let program = "python kinds.py";
+    report(check_app(&format!("--json {flags} --setup '{program} setup' -- {program} {variant}")))
+        .await
+}
+
+fn single_pauses(report: &Value) -> u64 {
+    report["pairs"][0]["single_pauses"]["run"].as_u64().unwrap()
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_distinct_findings_are_reported_together() {
+    let (_, report) = check("", "two_races").await;
+    let ignored: Vec<&Value> = list(&report, "findings").iter().map(|it| &it["ignore"]).collect();
+    for subject in ["plans.data", "meta.value"] {
+        assert!(ignored.iter().any(|it| it.as_str().unwrap().contains(subject)), "{report:#}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_shards_and_jobs_run_the_same_single_pauses() {
+    let flags = ["", "--jobs 2", "--shard 1/2", "--shard 2/2"];
+    let mut counts = Vec::new();
+    for flags in flags {
+        let (code, report) = check(flags, "crossing_ids").await;
+        assert_eq!(code, 0, "{flags}: {report:#}");
+        counts.push(single_pauses(&report));
+    }
+    assert!(counts[0] > 1, "{counts:?}");
+    assert_eq!([counts[1], counts[2] + counts[3]], [counts[0]; 2], "{counts:?}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_strict_rejects_a_search_that_was_cut_short() {
+    let (code, report) = check("--strict --budget 1", "crossing_ids").await;
+    assert_eq!((code, verdict(&report)), (2, "inconclusive"), "{report:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_a_replay_fails_although_the_order_of_statements_varies() {
+    let (_, found) = check("", "any_order").await;
+    let replay = format!("--replay {}", found["findings"][0]["replay"].as_str().unwrap());
+    let (code, report) = check(&replay, "any_order").await;
+    assert_eq!((code, verdict(&report)), (1, "deadlock"), "{report:#}");
+}
