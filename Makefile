@@ -1,7 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all servers build test-build test test-slow test-current test-all \
   test-exhaustive test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
-  soak fuzz docs bench bench-instructions bench-locks bench-databases bench-scaling
+  packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
 
@@ -96,6 +96,7 @@ install-check:
 	@scripts/pypi django Django==5.2.20
 	@scripts/pypi psycopg 'psycopg[binary]==3.3.11'
 	@scripts/pypi pymysql 'PyMySQL[rsa]==1.2.4'
+	@scripts/pypi celery celery==5.5.3
 	@scripts/npm
 
 # The languages, libraries and applications that only the daily tests run.
@@ -126,6 +127,7 @@ install-test-all: install-test install-kubernetes install-check
 	@scripts/pypi mypy mypy==2.4.1
 	@scripts/pypi django_stubs_ext django-stubs==5.2.9
 	@scripts/conda-forge oxlint oxlint=1.2.0 https://oxc.rs/docs/guide/usage/linter.html
+	@scripts/conda-forge actionlint actionlint https://github.com/rhysd/actionlint
 	@scripts/conda-forge cargo-deny cargo-deny=0.19.0 https://embarkstudios.github.io/cargo-deny/
 
 # Current server versions, in .venv but not in PATH.
@@ -192,6 +194,7 @@ lint-sources: install-test-all kubernetes-check ## check formatting, scripts, li
 	cargo fmt --all --check
 	scripts/lint-scripts
 	oxlint --quiet
+	actionlint packaging/action/example.yml
 	cargo deny --locked check bans licenses sources
 	RUSTDOC=$(CURDIR)/scripts/rustdoc RUSTDOCFLAGS='$(LINT_FLAGS)' cargo test --quiet --locked --workspace --doc
 
@@ -219,6 +222,10 @@ nemesis: install-servers build ## run the chaos test. FOR sets the duration, and
 DIST := cargo build --quiet --profile dist --locked
 
 # Benchmarks measure the build of `cargo install`. PROFILE=dist selects the published one.
+packages: install-build ## build a wheel and an npm package with the binary, in target/packages
+	packaging/build-wheel dist
+	packaging/pack-npm
+
 PROFILE := release
 soak bench bench-locks bench-databases: export PROFILE := $(PROFILE)
 BENCH_BUILD := cargo build --quiet --profile $(PROFILE) --locked
@@ -236,6 +243,10 @@ fuzz: install-build ## fuzz the input parsers. FOR sets the seconds for each
 docs: install-backends install-browser install-check ## rerun the commands shown in docs/, and update their output
 	$(DIST)
 	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it -- --include-ignored docs::
+
+bench-real-bugs: install-backends install-check install-examples ## check public packages in versions with a reported race, and in those that fixed it
+	cargo build --quiet --locked
+	python3 benches/real-bugs/run.py target/debug/locklab
 
 bench: install-backends install-bench ## measure everything in docs/benchmarks.md and docs/overhead.md; OLDER=path also compares another locklab binary
 	$(BENCH_TOOLS)

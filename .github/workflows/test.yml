@@ -47,7 +47,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [test-exhaustive, test-nemesis, test-current, compose-check, lint-features, bare-machine]
+        stage: [test-exhaustive, test-nemesis, test-current, compose-check, lint-features, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: *debian
