@@ -23,6 +23,7 @@ mod examples;
 mod keyspace_observer;
 mod limit_trials;
 mod lock_profile;
+mod parallelism;
 mod profiling_run;
 mod progress_probe;
 mod properties;

@@ -13,6 +13,7 @@ use crate::{
     lock::{
         examples,
         lock_profile::{TTL_MAX, TTL_MIN},
+        parallelism::Jobs,
         trial::Trial,
     },
 };
@@ -87,11 +88,8 @@ pub struct CheckArgs {
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
 
-    /// Number of schedules to run in parallel. Each has its own Redis, and a few copies of your
-    /// program
-    #[arg(long, value_name = "N", default_value_t = 16)]
-    #[arg(value_parser = number::between::<u8>(1, 64))]
-    pub(crate) jobs: u8,
+    #[command(flatten)]
+    pub(crate) jobs: Jobs,
 
     #[arg(hide = true, value_name = "COMMAND", value_parser = missing_separator)]
     _command_without_separator: Vec<String>,

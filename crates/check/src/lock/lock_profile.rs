@@ -51,6 +51,8 @@ pub(crate) struct Profile {
     pub is_ttl_the_lease: bool,
     /// Whether the worker passes a fencing token.
     pub has_token: bool,
+    /// The CPU time of one run of the worker.
+    pub cost: Duration,
     /// What is suspicious, but no provable mistake.
     pub warnings: Vec<String>,
 }

@@ -119,6 +119,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     }
     let held = keys(case).await?;
     let process_ids = worker.process.ids();
+    let cost = worker.cpu_time().unwrap_or_else(|| worker.get(|it| it.started.elapsed()));
     let completed = worker.completes().await;
     if worker.get(|it| it.steps.is_empty() && it.violation.is_none()) {
         return inconclusive(
@@ -188,6 +189,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
         keys,
         ttl,
         is_coarse,
+        cost,
     })
 }
 

@@ -346,6 +346,8 @@ impl ReportCard<'_> {
             "schedules": self.search.schedules(),
             "schedules_left_out": self.search.left_out.len(),
             "schedules_without_result": self.search.missed(),
+            "jobs": self.args.jobs.for_cost(self.profile.cost),
+            "worker_cpu_ms": self.profile.cost.as_millis() as u64,
             "retries": retries.collect::<Vec<_>>(),
         }));
         part

@@ -421,12 +421,7 @@ impl System for ScheduledWorkers<'_, '_> {
     }
 
     async fn inject(&mut self, actor: Actor, action: &Action) -> Measured<()> {
-        let now = Instant::now();
-        let timeout = self.case.args.patience;
         self.is_clean &= matches!(action, Action::Outwait | Action::WorkLong);
-        if action.needs_patience() {
-            self.slots[actor].patience = Some((*action, now + timeout));
-        }
         if self.slots[actor].worker.is_none() {
             let fault = match *action {
                 Action::Refuse => Fault::Down,
@@ -434,6 +429,11 @@ impl System for ScheduledWorkers<'_, '_> {
                 _ => Fault::None,
             };
             self.slots[actor].worker = Some(self.case.scheduled_worker(fault).await?);
+        }
+        let now = Instant::now();
+        let timeout = self.case.args.patience;
+        if action.needs_patience() {
+            self.slots[actor].patience = Some((*action, now + timeout));
         }
         let worker = self.worker(actor)?;
         let inject = |fault, description| {

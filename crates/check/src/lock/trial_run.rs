@@ -1,7 +1,7 @@
 //! One run of a schedule or a limit trial: a private Redis, and the workers that compete for the
 //! lock in it.
 
-use std::{cell::RefCell, rc::Rc, sync::Arc, thread};
+use std::{cell::RefCell, rc::Rc, sync::Arc};
 
 use nix::sys::signal::Signal;
 use tokio::{
@@ -15,6 +15,7 @@ use crate::{
         args::CheckArgs,
         keyspace_observer::{Key, Keyspace},
         lock_profile::Profile,
+        parallelism,
         trial::Trial,
         worker::Worker,
         worker_history::{Fault, History, Step},
@@ -77,6 +78,9 @@ pub(crate) struct Context<'a> {
     /// One permit per core. Starting all interpreters at once would starve the workers that
     /// already hold a lease.
     cores: Semaphore,
+    /// One permit per core too, for a worker that starts up. The cases that have yielded their
+    /// cores would otherwise all start workers at once when their waits end.
+    boots: Arc<Semaphore>,
     /// Empty servers, which start slower than a schedule runs.
     idle_servers: RefCell<Vec<(RedisSpec, Deployment)>>,
 }
@@ -92,8 +96,9 @@ impl<'a> Context<'a> {
             profile,
             progress,
             retries: RefCell::default(),
-            jobs: Semaphore::new(args.jobs.into()),
-            cores: Semaphore::new(thread::available_parallelism().map_or(1, usize::from)),
+            jobs: Semaphore::new(args.jobs.for_cost(profile.cost).into()),
+            cores: Semaphore::new(parallelism::cores()),
+            boots: Arc::new(Semaphore::new(parallelism::cores())),
             idle_servers: RefCell::default(),
         }
     }
@@ -200,7 +205,7 @@ impl<'a> Case<'a> {
     pub(crate) async fn worker(&mut self, fault: Fault) -> Measured<Rc<Worker>> {
         let worker = self.spawn(fault, false).await?;
         if !self.keeps_cpu && self.core.is_some() {
-            worker.within(BOOT_MAX, |it| it.connects > 0 || it.exited.is_some()).await?;
+            worker.within(BOOT_MAX, History::has_booted).await?;
             self.yield_cpu();
         }
         Ok(worker)
@@ -216,9 +221,12 @@ impl<'a> Case<'a> {
         let name = ('A'..='Z').chain('a'..='z').nth(self.workers.len());
         let name =
             name.ok_or_else(|| Inconclusive("a schedule needed too many workers".to_owned()))?;
+        let core = Arc::clone(&self.context.boots).acquire_owned().await?;
         let history =
             History { is_scheduled, ..History::new(name, fault, self.profile.named_keys.clone()) };
         let worker = Rc::new(Worker::start(self.args, &self.place, &self.keyspace, history).await?);
+        // Its attempts to connect to a closed port are invisible.
+        worker.boot_on(core, if fault == Fault::Down { self.profile.cost } else { BOOT_MAX });
         self.workers.push(Rc::clone(&worker));
         Ok(worker)
     }

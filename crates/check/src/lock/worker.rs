@@ -2,10 +2,10 @@
 
 use std::{net::Ipv4Addr, sync::Arc};
 
-use nix::sys::signal::Signal;
+use nix::{sys::signal::Signal, unistd::Pid};
 use tokio::{
     net::TcpListener,
-    sync::{Mutex, watch},
+    sync::{Mutex, OwnedSemaphorePermit, watch},
     task::JoinSet,
     time::{self, Duration, Instant},
 };
@@ -26,6 +26,7 @@ use crate::{
 };
 use locklab_embedded::redis::RedisSpec;
 use locklab_locks::token::OwnerToken;
+use locklab_shop::measure::proc;
 
 /// How often a refused worker must repeat a command to show that it is retrying.
 const REPEATS: usize = 2;
@@ -80,6 +81,20 @@ impl Worker {
             Inconclusive(format!("cannot start {program:?}: {error}"))
         })?;
         Ok(Self { history, process, timeout: args.timeout(), servers: servers.into() })
+    }
+
+    /// Keeps `core` until the worker has started up, but for at most `limit`.
+    pub(crate) fn boot_on(&self, core: OwnedSemaphorePermit, limit: Duration) {
+        let mut changes = self.history.subscribe();
+        self.servers.lock().spawn(async move {
+            time::timeout(limit, changes.wait_for(History::has_booted)).await.ok();
+            drop(core);
+        });
+    }
+
+    /// The CPU time that it has used so far. `None` if it has exited, or without `/proc`.
+    pub(crate) fn cpu_time(&self) -> Option<Duration> {
+        proc::cpu(Pid::from_raw(*self.process.ids().first()?))
     }
 
     pub(crate) fn name(&self) -> char {

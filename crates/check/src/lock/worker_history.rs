@@ -296,6 +296,11 @@ impl History {
         [self.cancelled, self.wrote, self.exited].into_iter().flatten().min()
     }
 
+    /// Whether its interpreter has started, and runs the user's code.
+    pub(crate) fn has_booted(&self) -> bool {
+        self.connects > 0 || self.called_read.is_some() || self.exited.is_some()
+    }
+
     /// Whether it has exited, and Redis has executed everything that it sent.
     pub(crate) fn has_ended(&self) -> bool {
         self.exited.is_some() && self.open == 0
