@@ -43,6 +43,7 @@ configMapGenerator:
       - lib/placeholders.js
       - lib/policies.js
       - lib/products.js
+      - lib/response-bodies.js
       - lib/run.js
       - lib/sale-rule.js
       - lib/sales-count.js

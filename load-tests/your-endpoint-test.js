@@ -17,6 +17,7 @@ import { abort, guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
 import { allOf, countVu, everyVu, series } from './lib/metrics.js';
 import { USERS } from './lib/placeholders.js';
+import { bodiesOf, bodyLines, recordBody } from './lib/response-bodies.js';
 import { TREND_STATS, requireOwnOptions } from './lib/run.js';
 import { ANSWERS, COMPETING, OUTCOMES, answerOf, outcomeOf } from './lib/sale-rule.js';
 import { HAS_COUNT, awaitSales, longestWaitMs, readCount } from './lib/sales-count.js';
@@ -108,6 +109,7 @@ export default guarded(({ problem, run, startAt }) => {
   const outcome = outcomeOf(answer, response);
   purchases.add(1, { outcome });
   responses.add(1, { answer });
+  recordBody(outcome, response);
   competed.add(COMPETING.includes(outcome) ? 1 : 0);
   if (response.timings) {
     startDelay.add(delayMs + response.timings.blocked);
@@ -162,6 +164,7 @@ export function handleSummary(data) {
   const starts = data.metrics.start_delay?.values;
   const spread = starts ? starts.max - starts.min : null;
   const oversold = oversoldOf(race);
+  const bodies = bodiesOf(data);
   return summary(data, {
     experiment: `your-endpoint-test: ${counted(VUS, `concurrent ${REQUEST_METHOD} request`)}`,
     endpoint: SHOWN_ENDPOINT,
@@ -170,6 +173,7 @@ export function handleSummary(data) {
       stock: STOCK,
       outcomes,
       responses: Object.fromEntries(race.answers),
+      rejection_bodies: bodies.slice(0, 20),
       counted_sales: race.count && race.count.sales,
       oversold,
       start_spread_ms: spread,
@@ -189,7 +193,7 @@ export function handleSummary(data) {
         ['start spread', ms(spread, ' ms'), 'from the first request to the last'],
       ],
     },
-    notes: notesOf(race),
+    notes: [...bodyLines(bodies), ...notesOf(race)],
     abortCause: problem,
     passed: () => passOf(race),
     inconclusive: (reasons) => doubtOf(race, reasons),

@@ -34,6 +34,8 @@ pub struct Design {
     pub decides_later: bool,
     /// Whether a response that is repeated for an idempotency key says so in a header.
     pub marks_replays: bool,
+    /// The last so many purchases get the status of a rejection, with an error in the body.
+    pub deadlocks: usize,
 }
 
 pub const CORRECT: Design = Design {
@@ -44,6 +46,7 @@ pub const CORRECT: Design = Design {
     responds_to: CLIENTS,
     decides_later: false,
     marks_replays: false,
+    deadlocks: 0,
 };
 
 #[derive(Clone, Debug)]
@@ -193,7 +196,13 @@ impl Shop {
         if state.decided > self.design.responds_to {
             return Err(io::ErrorKind::ConnectionAborted.into());
         }
-        Ok(self.receipt(sold, false))
+        let receipt = self.receipt(sold, false);
+        if state.decided + self.design.deadlocks > CLIENTS {
+            return Ok(
+                receipt.map(|_| format!("PDO::exec: deadlock 1213 in {:016x}", state.decided))
+            );
+        }
+        Ok(receipt)
     }
 
     fn receipt(&self, sold: bool, is_replay: bool) -> Response<String> {

@@ -62,6 +62,8 @@ async fn a_race_is_caught_and_a_correct_shop_passes() {
     let (_, run) = tokio::join!(race(&racy, &request, FAIL), race(&correct, &request, PASS));
     let run = run.assert_output("proves little if your service runs as one process");
     assert_eq!(run.report["responses"], json!({"201": 2, "409": 3}));
+    let bodies = json!([{"status": 409, "body": "sold out", "count": 3}]);
+    assert_eq!(run.report["rejection_bodies"], bodies);
     // The guest's cookie from the warm-up is not among them.
     let expected = (1..=CLIENTS).map(|vu| format!(r#"id={vu} application/json {{"user":{vu}}}"#));
     let expected: BTreeSet<String> = expected.collect();
@@ -73,6 +75,14 @@ async fn a_race_is_caught_and_a_correct_shop_passes() {
         assert_eq!(sent, expected);
         assert!(shop.purchases().iter().all(|it| it.reused_connection));
     }
+}
+
+#[tokio::test]
+async fn an_error_inside_a_200_is_listed_with_its_count() {
+    let _cpu = reserve(Share::Core).await;
+    let shop = Shop::start(Design { statuses: [200, 200], deadlocks: 2, ..CORRECT }).await;
+    let run = race(&shop, &["SOLD_BODY=ordered"], PASS).await;
+    run.assert_output("  2 × 200 PDO:exec: deadlock 1213 in <id>\n  1 × 200 sold out\n");
 }
 
 /// Races shops that admit too few requests, and respond to the others with `status`.
