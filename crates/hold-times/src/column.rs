@@ -17,6 +17,8 @@ const K6_DEFAULT: &str = "http_req_duration";
 const ASSUMED: &str = "assumed; --unit overrides it";
 const EXPECTED: &str = "expected a positive duration of at most a day, such as 12.5ms, 2s, \
                         0:01:05 (h:mm:ss) or PT1.5S";
+/// From this share of failed rows on, they are worth a warning.
+const FAILED_PERCENT_MIN: usize = 5;
 const SET_UNIT: &str = "Set --unit to ns, us, ms, s or min";
 
 #[derive(Default)]
@@ -31,6 +33,8 @@ pub(super) struct Column {
     pub delimiter: u8,
     /// The line of each cell, and its value or else its text.
     pub cells: Vec<(usize, Result<Value, String>)>,
+    /// The lines that the file marks as failed, in order.
+    pub failed: Vec<usize>,
     pub skipped: Skipped,
     pub warnings: Vec<String>,
 }
@@ -121,8 +125,36 @@ impl Column {
             let warning = "the last value is the sum of all others. If it is a total, delete it";
             self.warnings.push(warning.to_owned());
         }
+        let doubts = [self.guess(options), self.failures()];
+        self.warnings.splice(..0, doubts.into_iter().flatten());
         let Self { name: column, skipped, warnings, .. } = self;
         Ok(HoldTimes { millis, sorted, median, column, unit: described, skipped, warnings })
+    }
+
+    /// A warning if the column was chosen only because it has numbers.
+    fn guess(&self, options: Options<'_>) -> Option<String> {
+        let has_units =
+            self.cells.iter().any(|(_, cell)| matches!(cell, Ok(it) if it.unit.is_some()));
+        let is_guess = options.column.is_none() && !self.heading.is_empty() && !has_units;
+        (is_guess && !heading::suggests_duration(&self.heading)).then(|| {
+            format!(
+                "Locklab guessed {}, whose name suggests no duration. Confirm or correct that with \
+                 --column",
+                self.name
+            )
+        })
+    }
+
+    fn failures(&self) -> Option<String> {
+        let is_failed = |line: &usize| self.failed.binary_search(line).is_ok();
+        let failed = self.cells.iter().filter(|(line, _)| is_failed(line)).count();
+        let rows = self.cells.len();
+        (100 * failed >= FAILED_PERCENT_MIN * rows).then(|| {
+            format!(
+                "the file marks {failed} of {rows} rows as failed. A failed request may never have \
+                 held the lock, so remove those rows, or repeat the load test"
+            )
+        })
     }
 
     /// The unit of bare numbers, and where it came from.

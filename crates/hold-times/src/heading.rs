@@ -88,6 +88,20 @@ pub(super) fn rank(heading: &str) -> Rank {
     }
 }
 
+/// Whether a reader would take a column of this name for durations. [`rank`] is more generous, and
+/// takes any word with `hold` in it.
+pub(super) fn suggests_duration(heading: &str) -> bool {
+    let words = words(heading);
+    let is_hold = |word: &String| word.trim_start_matches("lock").starts_with("hold");
+    let is_timed = |word: &String| is_in("held haltezeit time", word) || is_in(DURATION, word);
+    match rank(heading) {
+        Rank::Hold => {
+            words.iter().any(|it| is_hold(it) || is_timed(it)) || unit(heading) != UnitHint::Absent
+        }
+        rank => rank > Rank::Numeric,
+    }
+}
+
 pub(super) fn unit(heading: &str) -> UnitHint {
     let words = words(heading);
     let lowercase = heading.to_lowercase();

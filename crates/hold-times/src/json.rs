@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 use super::{
     Options, SAMPLE_ROWS, cell_error,
     column::Column,
+    failure::Marker,
     heading::{self, Rank},
     number::{is_number, trim},
     quote,
@@ -65,14 +66,22 @@ fn text_of(value: Option<&Value>) -> String {
     }
 }
 
+fn is_failed(members: &Object) -> bool {
+    let markers = Marker::among(members.iter().map(|(name, value)| (name.as_str(), value)));
+    markers.into_iter().any(|(marker, value)| marker.is_failure(&text_of(Some(value))))
+}
+
 fn k6(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(), String> {
     let mut metrics = Vec::new();
     for object in objects(text) {
         let (line, object) = object?;
         if text_of(object.get("type")) == "Point" {
             metrics.push(text_of(object.get("metric")));
-            let value = object.get("data").and_then(|data| data.get("value"));
-            column.push(line, text_of(value));
+            let member = |name| object.get("data").and_then(|data| data.get(name));
+            column.push(line, text_of(member("value")));
+            if member("tags").and_then(Value::as_object).is_some_and(is_failed) {
+                column.failed.push(line);
+            }
         } else {
             column.skipped.add("not a data point", 1);
         }
@@ -135,6 +144,9 @@ fn members(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(
     for object in objects(text) {
         let (line, object) = object?;
         column.push(line, text_of(object.get(name)));
+        if is_failed(&object) {
+            column.failed.push(line);
+        }
     }
     (column.name, column.heading) = (quote(name), name.to_owned());
     Ok(())

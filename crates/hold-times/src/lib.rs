@@ -5,6 +5,7 @@
 
 mod column;
 mod encoding;
+mod failure;
 mod heading;
 mod json;
 mod number;

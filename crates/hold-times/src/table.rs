@@ -4,6 +4,7 @@
 use super::{
     LINES_MAX, MILLIS_MAX, Options, SHRINK, cell_error,
     column::Column,
+    failure::Marker,
     heading::{self, Rank, UnitHint},
     number::{self, is_gap, is_number},
     quote,
@@ -30,6 +31,7 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let index = metric.and(value).map_or_else(|| layout.select(options), Ok)?;
     let mut column = layout.column(index)?;
     let units = layout.unit_column(index);
+    let markers = Marker::among((0..layout.columns()).map(|it| (layout.name(it), it)));
     let mut metrics = Vec::new();
     let mut statistics = 0;
     rows::for_each(text, delimiter, |row| {
@@ -58,6 +60,9 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
             Some(metric) => metrics.push(row.cell(metric).to_owned()),
             None if matches!(label, Label::Statistic) => statistics += 1,
             None => statistics = 0,
+        }
+        if markers.iter().any(|(marker, it)| marker.is_failure(row.cell(*it))) {
+            column.failed.push(row.line);
         }
         column.cells.push((row.line, value.ok_or_else(|| cell.to_owned())));
         Ok(true)

@@ -157,12 +157,52 @@ fn doubtful_files_are_read_with_a_warning() {
         ("12\n7.125\n9\n", &[12.0, 7.125, 9.0][..], "pass `--decimal-mark comma`"),
         ("a;12\nb;7,125\n", &[12.0, 7.125], "pass `--decimal-mark point`"),
         ("10\n20\n30\n60\n", &[10.0, 20.0, 30.0, 60.0], "the sum of all others"),
-        ("timestamp,metric_value\n1797919550,2\n", &[2.0], "may mix metrics"),
+        ("item,price\na,12\nb,7\n", &[12.0, 7.0], "guessed \"price\""),
+        ("households\n12\n7\n", &[12.0, 7.0], "guessed \"households\""),
+        ("job,timeout_ms\na,12\nb,7\n", &[12.0, 7.0], "guessed \"timeout_ms\""),
+        ("metric_name,metric_value\nvus,12\n", &[12.0], "guessed \"vus\""),
     ] {
         let read = read(text).unwrap();
         assert_eq!(read.millis, millis);
         assert!(matches!(&read.warnings[..], [it] if it.contains(warning)), "{read:?}");
     }
+    let mixed = read("timestamp,metric_value\n1797919550,2\n").unwrap();
+    assert!(mixed.warnings.iter().any(|it| it.contains("may mix metrics")), "{mixed:?}");
+}
+
+#[test]
+fn a_named_or_obvious_column_is_no_guess() {
+    for (text, column) in [
+        ("id,price\n1,12\n", Some("price")),
+        ("id,lock_hold\n1,12\n", None),
+        ("job,checkout\na,12 ms\n", None),
+        ("12\n7\n", None),
+    ] {
+        assert_eq!(read_with(text, column, None).unwrap().warnings, [""; 0], "{text}");
+    }
+}
+
+#[test]
+fn many_failed_rows_get_a_warning() {
+    let point = |metric: &str, is_expected: bool| {
+        let data = format!(r#"{{"value":9,"tags":{{"expected_response":"{is_expected}"}}}}"#);
+        format!(r#"{{"metric":"{metric}","type":"Point","data":{data}}}"#) + "\n"
+    };
+    let k6 = [("http_req_duration", true), ("http_req_duration", false), ("http_reqs", false)];
+    for text in [
+        "timeStamp,elapsed,label,responseCode,success\n1,12,a,409,true\n2,3,a,200,false\n",
+        "metric_name,metric_value,status\nhttp_req_duration,9,200\nhttp_req_duration,2,503\n\
+         http_reqs,1,503\n",
+        "duration;Status\n12;OK\n3;KO\n",
+        "latency_ms,error\n12,\n3,connection refused\n",
+        "{\"took\":12,\"ok\":true}\n{\"took\":3,\"ok\":false}\n",
+        &k6.map(|(metric, is_expected)| point(metric, is_expected)).concat(),
+    ] {
+        let warnings = read(text).unwrap().warnings;
+        assert!(matches!(&warnings[..], [it] if it.contains("1 of 2 rows as failed")), "{text}");
+    }
+    let rare = format!("elapsed,success\n{}3,false\n", "12,true\n".repeat(30));
+    assert_eq!(read(&rare).unwrap().warnings, [""; 0]);
 }
 
 #[test]
