@@ -245,6 +245,15 @@ fn the_verdict_states_column_unit_and_median() {
     }
 }
 
+#[test]
+fn an_even_number_of_holds_has_one_median() {
+    let stdout = text(&run(&["--holds", "-"], "10s\n20s\n40s\n90s\n").stdout);
+    let stdout = stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+    for median in ["Median: 30 s.", "hold time: 30000.0 ms", "p50 30000.0"] {
+        assert!(stdout.contains(median), "{median}: {stdout}");
+    }
+}
+
 /// The history of a real server gives the hold time that the purchase reported.
 #[tokio::test]
 #[ignore = "slow"]

@@ -54,7 +54,10 @@ impl Samples {
     pub fn quantile(&self, q: f64) -> f64 {
         // The nearest rank, without sorting the samples again.
         let rank = (q * self.holds.len() as f64).ceil() as usize;
-        self.holds.get(rank.saturating_sub(1)).copied().unwrap_or(f64::NAN)
+        let at = |index: usize| self.holds.get(index).copied().unwrap_or(f64::NAN);
+        let nearest = at(rank.saturating_sub(1));
+        // The p50 is the median that the report states elsewhere.
+        if q == 0.5 { nearest.midpoint(at(self.holds.len() / 2)) } else { nearest }
     }
 
     /// The longest hold time that does not exceed a TTL, in ms.
