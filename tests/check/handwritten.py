@@ -548,6 +548,23 @@ def checks_before_write() -> None:
 # Workers that cannot be checked.
 
 
+def key_has_period() -> None:
+    key = f"stock:{int(time.time()) // 10}"
+    if redis("SET", key, TOKEN, "NX", "PX", TTL_MS) == "OK":
+        work()
+        release(key=key)
+
+
+def key_changes(counter: str) -> None:
+    """As a hash of the time would, the name changes after a few runs, and does not show why."""
+    with open(counter, "a") as runs:
+        key = "stock:early" if runs.tell() < 2 else "stock:late"
+        runs.write(".")
+    if redis("SET", key, TOKEN, "NX", "PX", TTL_MS) == "OK":
+        work()
+        release(key=key)
+
+
 def no_lock() -> None:
     work()
 

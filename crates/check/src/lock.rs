@@ -17,6 +17,7 @@
 //!   outlives the run.
 
 mod args;
+mod clock_keys;
 mod deviations;
 mod evidence;
 mod examples;

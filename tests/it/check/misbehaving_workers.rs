@@ -29,6 +29,7 @@ async fn assert_refused(worker: &[String], reason: &str) {
 async fn uncheckable_worker_is_rejected_with_a_reason() {
     for (lock, reason) in [
         ("no_lock", "uses another Redis"),
+        ("key_has_period", "changes with the clock"),
         ("never_writes", "did not call $LOCKLAB/write"),
         ("reads_twice", "called /read twice"),
         ("bad_token", "token \"abc\" is not an unsigned integer"),
@@ -46,6 +47,16 @@ async fn uncheckable_worker_is_rejected_with_a_reason() {
     assert_refused(&handwritten("correct", 400), "wrong unit").await;
     assert_refused(&["./no-such-worker".to_owned()], "cannot start").await;
     assert_refused(&shell("printf '\\033[2Jno driver'; exit 3", &[]), "[2Jno driver").await;
+}
+
+#[tokio::test]
+async fn a_key_that_changes_during_the_check_is_inconclusive() {
+    let counter = tempfile::NamedTempFile::new().unwrap();
+    let worker = handwritten(&format!("key_changes {}", counter.path().display()), LONG_TTL_MS);
+    let output = run(&["--only=held"], &worker).await;
+    let error = text(&output.stderr);
+    assert_eq!(output.status.code(), Some(2), "{error}");
+    assert!(error.contains("`stock:early` at the start of the check, and `stock:late`"), "{error}");
 }
 
 #[tokio::test]

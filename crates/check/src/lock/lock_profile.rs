@@ -31,7 +31,9 @@ pub(crate) struct Profile {
     pub keys: Vec<KeyId>,
     /// The same keys if the acquire passes them as arguments, and none if a script hides them.
     pub named_keys: Vec<KeyId>,
-    /// Whether these keys have a TTL.
+    /// Every key that holders were seen to have. Empty if the lock's differ from run to run.
+    pub stable_keys: Vec<KeyId>,
+    /// Whether `keys` have a TTL.
     pub expires: bool,
     /// The lease duration: their TTL, or `--ttl`.
     pub ttl: Option<Duration>,

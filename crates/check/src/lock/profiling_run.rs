@@ -9,10 +9,11 @@ use crate::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},
         redis_command::KeyId,
+        resp::shorten,
     },
     lock::{
         args::CheckArgs,
-        evidence,
+        clock_keys, evidence,
         keyspace_observer::{Effect, Key},
         lock_profile::{Profile, TTL_MAX, TTL_MIN, TTL_PLAUSIBLE},
         timestamps::{self, Timestamp},
@@ -65,6 +66,7 @@ pub(crate) async fn measure(
                 tries = 0;
             }
             Ok(profile) if tries == TRIES || worker.get(|it| profile.released_in_time(it)) => {
+                reject_clock_keys(args, &setup, &profile)?;
                 return Ok((with_all_permits(args, profile, progress).await?, version));
             }
             Err(reason) if tries == TRIES || !may_have_stalled => {
@@ -73,6 +75,52 @@ pub(crate) async fn measure(
             _ => {}
         }
     }
+}
+
+/// A run-once guard may name its period. A lock that does cannot pass, and no schedule shows why.
+fn reject_clock_keys(args: &CheckArgs, first: &Profile, second: &Profile) -> Measured<()> {
+    let is_shared = |key: &&KeyId| first.keys.iter().any(|it| clock_keys::have_same_stem(it, key));
+    let mut keys = second.keys.iter().filter(is_shared).filter(|_| !args.once);
+    let Some((key, period)) = keys.find_map(|it| Some((it, clock_keys::period_in(&it.1)?))) else {
+        return Ok(());
+    };
+    inconclusive(format!(
+        "the name of its key {} changes with the clock: {period} is the current period. When the \
+         name changes, a second worker gets the lock although the first still holds it. Use a \
+         constant name. If this is a guard that runs a job once per period, pass --once",
+        key_name(key)
+    ))
+}
+
+/// Runs the worker alone once more, because a key may depend on the clock in a way that its name
+/// does not show.
+///
+/// # Errors
+/// It now uses another key, so the search did not test one lock.
+pub(crate) async fn confirm_keys(context: &Context<'_>) -> Measured<()> {
+    let Profile { keys: before, stable_keys, .. } = context.profile;
+    let Some(old) = before.first().filter(|_| !stable_keys.is_empty()) else { return Ok(()) };
+    let held = async {
+        let mut case = Case::start(context, true).await?;
+        case.holder(Fault::None).await?;
+        keys(&case).await
+    };
+    let held = held.await.unwrap_or_default();
+    let is_unchanged = before.iter().any(|key| held.contains_key(key));
+    match held.keys().find(|key| !stable_keys.contains(key)).filter(|_| !is_unchanged) {
+        Some(new) => inconclusive(format!(
+            "the name of its key changes with the clock: it was {} at the start of the check, and \
+             {} at the end. When the name changes, a second worker gets the lock although the \
+             first still holds it. Use a constant name",
+            key_name(old),
+            key_name(new)
+        )),
+        None => Ok(()),
+    }
+}
+
+fn key_name((_, name): &KeyId) -> String {
+    format!("`{}`", shorten(&String::from_utf8_lossy(name), 60))
 }
 
 /// Takes all permits of a semaphore, and adds the keys of the others if each has its own.
@@ -94,10 +142,12 @@ async fn with_all_permits(
         }
         keys(&case).await?
     };
-    let stem =
-        |(_, name): &KeyId| Vec::from_iter(name.iter().copied().filter(|it| !it.is_ascii_digit()));
+    if !profile.stable_keys.is_empty() {
+        profile.stable_keys.extend(held.keys().cloned());
+    }
     for (id, key) in held {
-        if !profile.keys.contains(&id) && profile.keys.iter().any(|it| stem(it) == stem(&id)) {
+        let is_sibling = profile.keys.iter().any(|it| clock_keys::have_same_stem(it, &id));
+        if is_sibling && !profile.keys.contains(&id) {
             profile.named_keys.extend((!profile.named_keys.is_empty()).then(|| id.clone()));
             profile.keys.push(id);
             profile.kinds.push(key.kind);
@@ -175,6 +225,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     let needs_clock = case.args.ttl.or(deadline).is_some() || is_coarse;
     Ok(Profile {
         named_keys: if is_named && is_stable { keys.clone() } else { Vec::new() },
+        stable_keys: held.keys().filter(|_| is_stable).cloned().collect(),
         kinds: values.iter().map(|key| key.kind.clone()).collect(),
         warnings: warnings(case.args, &values, key_ttl, &process_ids),
         expires: key_ttl.is_some(),

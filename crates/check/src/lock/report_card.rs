@@ -222,6 +222,8 @@ impl ReportCard<'_> {
                 "verdict": verdict,
                 "detail": detail,
                 "schedules": (!trial.is_limit()).then(|| self.search.schedules_of(trial)),
+                "schedules_without_result":
+                    (!trial.is_limit()).then(|| self.search.missed_of(trial)),
                 "blocks_for_ms": blocks_for.map(|time| time.as_millis() as u64),
             }));
             if !self.is_binding(trial, *verdict) {

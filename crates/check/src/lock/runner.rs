@@ -87,6 +87,10 @@ async fn check(
             "the worker entered its critical section, but Redis contains no lock key",
         );
     }
+    if is_searched && !results.is_cut_short {
+        let confirmed = stop.run_until_cancelled(profiling_run::confirm_keys(&context)).await;
+        confirmed.unwrap_or(Ok(()))?;
+    }
     for trial in args.trials() {
         let is_found = results.findings.contains_key(&trial);
         if results.is_cut_short && !trial.is_prerequisite() && !is_found {

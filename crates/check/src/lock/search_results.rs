@@ -20,6 +20,9 @@ use crate::{
 };
 use locklab_report::counted;
 
+/// A search in which more than one in so many schedules had no result is no pass.
+const MISSED_ONE_IN: u64 = 4;
+
 #[derive(Default)]
 struct Coverage {
     ran: u64,
@@ -87,6 +90,10 @@ impl SearchResults {
         self.coverage.values().map(|coverage| coverage.missed.len() as u64).sum()
     }
 
+    pub(crate) fn missed_of(&self, trial: Trial) -> u64 {
+        self.coverage.get(&trial).map_or(0, |coverage| coverage.missed.len() as u64)
+    }
+
     pub(crate) fn schedules_of(&self, trial: Trial) -> u64 {
         self.coverage.get(&trial).map_or(0, |coverage| coverage.ran)
     }
@@ -113,10 +120,14 @@ impl SearchResults {
         }
         // A step that depended on timing may not come again. The first line counts such schedules.
         let needs_own_schedule = trial != Trial::EarlyRelease;
-        let is_unmeasured =
-            needs_own_schedule && !coverage.is_tested || self.missed() > self.schedules();
-        if let Some(reason) = coverage.missed.first().filter(|_| is_unmeasured) {
-            return Verdict::NotMeasured.because(reason);
+        let is_unmeasured = needs_own_schedule && !coverage.is_tested
+            || self.missed() * MISSED_ONE_IN > self.missed() + self.schedules();
+        let missed = coverage.missed.first().map(|reason| {
+            let all = counted(coverage.ran + self.missed_of(trial), "schedule", "schedules");
+            format!("{} of {all} had no result: {reason}", coverage.missed.len())
+        });
+        if let Some(missed) = missed.as_ref().filter(|_| is_unmeasured) {
+            return Verdict::NotMeasured.because(missed);
         }
         let left_out =
             self.left_out.iter().filter(|(it, is_new_step)| *it == trial && *is_new_step).count();
@@ -146,6 +157,7 @@ impl SearchResults {
             }
             _ => schedules,
         };
+        let detail = missed.map_or(detail.clone(), |missed| format!("{detail}; {missed}"));
         Finding {
             blocks_for: (trial == Trial::Crash).then_some(self.blocks_for),
             ..Verdict::Pass.because(detail)
