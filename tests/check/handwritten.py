@@ -117,6 +117,13 @@ def get_then_del() -> None:
             redis("DEL", "stock")
 
 
+def releases_twice() -> None:
+    if acquire():
+        work()
+        redis("DEL", "stock")
+        redis("DEL", "stock")
+
+
 def shared_owner() -> None:
     if acquire("locked"):
         work()

@@ -16,6 +16,7 @@
 //! - Workers are untrusted: every wait has a deadline, every buffer a limit, and no process
 //!   outlives the run.
 
+mod advice;
 mod args;
 mod clock_keys;
 mod deviations;

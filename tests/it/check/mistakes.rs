@@ -42,15 +42,16 @@ planted! {
     reads_before_acquire: "held", "before the read";
     loser_releases: "held", "only if you acquired it";
     loser_overwrites: "held", "a failed attempt changes nothing";
-    exhaustive_ranks_by_own_clock: "race", "Acquire in one command";
+    exhaustive_ranks_by_own_clock: "race", "Count the holders with ZCARD";
     exists_then_set: "race", "Acquire in one command";
     fails_open: "down", "as a failed acquire";
     fails_open_on_error_reply: "down", "Treat an error reply";
     setnx_then_expire: "crash", "Set the TTL in the command";
     loser_extends: "crash", "and nowhere else";
-    exhaustive_hash_never_expires: "crash", "Set the TTL in the command";
+    exhaustive_hash_never_expires: "crash", "Set the TTL in the Lua script";
     del_without_owner: "late-release", "compare and delete";
     get_then_del: "late-release", "compare and delete";
+    releases_twice: "late-release", "A released twice: its second DEL deleted B's lock";
     shared_owner: "late-release", "random token";
     waiter_never_locks: "handover", "After waiting, acquire";
     exhaustive_waiter_skips_nx: "handover", "After waiting, acquire";

@@ -80,6 +80,11 @@ impl Action {
         )
     }
 
+    /// Whether it is more than an order or a pace that healthy workers may have.
+    fn is_fault(self) -> bool {
+        !matches!(self, Self::WorkLong | Self::Outwait)
+    }
+
     pub(crate) fn is_redis_fault(self) -> bool {
         !matches!(self, Self::Expire | Self::Crash | Self::WorkLong | Self::Outwait)
     }
@@ -95,6 +100,19 @@ pub(crate) struct Plan {
 impl Plan {
     pub(crate) fn needs_patience(&self) -> bool {
         self.schedule.actions().any(|action| action.needs_patience())
+    }
+
+    /// How many crashes, expiries and Redis faults it injects.
+    pub(crate) fn faults(&self) -> usize {
+        self.schedule.actions().filter(|action| action.is_fault()).count()
+    }
+
+    /// The same order of workers, with nothing going wrong.
+    pub(crate) fn without_faults(&self) -> Self {
+        let mut plan = self.clone();
+        let is_fault = |change: &_| matches!(change, Change::Inject(it) if Action::is_fault(*it));
+        plan.schedule.deviations.retain(|deviation| !is_fault(&deviation.change));
+        plan
     }
 }
 
@@ -165,7 +183,7 @@ pub(crate) fn prerequisites() -> Vec<Candidate> {
 }
 
 /// The start states that need no discovered step.
-pub(crate) fn further_starts(setup_commands: usize) -> Vec<Candidate> {
+pub(crate) fn further_starts(setup_commands: usize, holders: u8) -> Vec<Candidate> {
     let inject = |actor, label, action| before(actor, label, Change::Inject(action));
     let starts = [
         (Trial::Held, 1, vec![held(), inject(1, Label::Start, Action::Outwait)]),
@@ -177,7 +195,9 @@ pub(crate) fn further_starts(setup_commands: usize) -> Vec<Candidate> {
     let delays = (0..setup_commands.min(SETUP_COMMANDS_MAX)).map(|number| {
         (Trial::Down, 1, vec![held(), inject(1, Label::Start, Action::DelaySetupReply(number))])
     });
-    let starts = starts.into_iter().chain(delays);
+    // The release of a permit may free more than one.
+    let refilled = (Trial::Handover, 2, vec![before(1, Label::Work, contend(2))]);
+    let starts = starts.into_iter().chain(delays).chain((holders > 1).then_some(refilled));
     starts
         .map(|(trial, actors, deviations)| start(RANK_NEW_STEP, trial, actors, deviations))
         .collect()

@@ -16,7 +16,6 @@ use crate::{
         deviations::{Action, Plan},
         keyspace_observer::Effect,
         lock_profile::Profile,
-        timestamps,
         trial::Trial,
         worker_history::{Delivery, History, Phase, ReplyKind, Step},
     },
@@ -203,20 +202,14 @@ impl<'a> Record<'a> {
     }
 
     fn uses_clock(&self) -> bool {
-        let has_timestamp =
-            |argument: &Vec<u8>| !timestamps::find(&String::from_utf8_lossy(argument)).is_empty();
         let mut steps = self.workers.iter().flat_map(|worker| &worker.steps);
-        self.has_timestamps || steps.any(|step| step.arguments.iter().any(has_timestamp))
+        self.has_timestamps || steps.any(Step::sends_time)
     }
 
     /// Whether the worker's acquire may have had no effect because its absolute expiry had passed.
     fn may_have_arrived_expired(&self, section: &Section<'_>) -> bool {
         let has_absolute_expiry = |step: &Step| {
-            let has_timestamp = step
-                .arguments
-                .iter()
-                .any(|it| !timestamps::find(&String::from_utf8_lossy(it)).is_empty());
-            has_timestamp
+            step.sends_time()
                 && step.reply_kind().is_positive()
                 && !self.profile.is_valid_at(step.finished() - section.worker.started)
         };
@@ -260,6 +253,15 @@ impl<'a> Record<'a> {
             let at = section.worker.wrote.map_or(at, |wrote| wrote.max(at));
             return Violation::new(Trial::EarlyRelease, detail, Trial::EarlyRelease.fix(), at);
         }
+        let mut steps =
+            self.workers.iter().flat_map(|it| it.steps.iter().map(move |step| (it, step)));
+        let twice = steps.find_map(|(worker, step)| {
+            let change = format!("changed the lock, and {result}");
+            self.double_release(worker, step, &change, at).filter(|_| step.finished() < at)
+        });
+        if let Some(violation) = twice {
+            return violation;
+        }
         let is_member = |worker: &History| group.iter().any(|it| it.worker.name == worker.name);
         let culprit = self.foreign_changes(first, at).find(|(worker, _)| !is_member(worker));
         // A lease that ends by the clock stays in Redis, and its holder may remove it until a
@@ -274,6 +276,19 @@ impl<'a> Record<'a> {
                 steps.find(|it| is_late(it) && it.effect(&self.profile.keys).is_some())?,
             ))
         });
+        let is_release = |(_, step): &(&History, &Step)| step.phase == Phase::Release;
+        let mut releases = self.foreign_changes(first, at).filter(is_release);
+        if let Some((worker, step)) = releases.next().filter(|_| expiry.is_none())
+            && self.holders_max > 1
+            && self.plan.faults() == 0
+            && self.profile.is_winning(&intruder.worker.steps)
+            && intruder.worker.steps.first().is_some_and(|it| it.finished() > step.finished())
+            && self.plan.trial == Trial::Handover
+        {
+            let detail = format!("{} released with {}, and then {result}", worker.name, step.name);
+            let fix = "Release exactly one permit, by its token, and leave the others alone.";
+            return Violation::new(Trial::Handover, detail, fix, at);
+        }
         if let Some((worker, step)) =
             late.or(culprit.filter(|(_, step)| step.phase != Phase::Acquire))
         {
@@ -312,6 +327,40 @@ impl<'a> Record<'a> {
             suggests_semaphore,
             ..Violation::new(self.entry_trial(), format!("{cause}{result}"), fix, at)
         }
+    }
+
+    /// The mistake if `step` changed the lock although the worker had already released it.
+    fn double_release(
+        &self,
+        worker: &History,
+        step: &Step,
+        result: &str,
+        at: Instant,
+    ) -> Option<Violation> {
+        let is_release = |it: &&Step| {
+            it.phase == Phase::Release
+                && it.label == step.label
+                && it.effect(&self.profile.keys).is_some_and(Effect::changes_value)
+        };
+        let first = worker.steps.iter().find(is_release)?;
+        if !is_release(&step) || first.finished() >= step.finished() {
+            return None;
+        }
+        let (cause, fix) = match first.reply_kind() {
+            ReplyKind::Missing => (
+                ", because the first reply was lost",
+                "Release by a random token, so that a repeated release changes nothing.",
+            ),
+            _ => (
+                "",
+                "Release once: look for a second call in a `finally` block, a destructor or an \
+                 exit hook. Also release by a random token, so that a second release changes \
+                 nothing.",
+            ),
+        };
+        let detail =
+            format!("{} released twice{cause}: its second {} {result}", worker.name, step.name);
+        Some(Violation::new(Trial::LateRelease, detail, fix, at))
     }
 
     /// A worker that wrote although it never changed anything in Redis.
@@ -410,7 +459,9 @@ impl<'a> Record<'a> {
                 sections.iter().any(|it| it.worker.name == worker.name && it.is_stale_at(at));
             let violation = match step.phase {
                 Phase::Acquire => self.failed_attempt(holder, worker, step, &change),
-                _ => is_stale.then(|| late_step(worker, step, &change, at)),
+                _ => self
+                    .double_release(worker, step, &change, at)
+                    .or_else(|| is_stale.then(|| late_step(worker, step, &change, at))),
             };
             if violation.is_some() {
                 return violation;

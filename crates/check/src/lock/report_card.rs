@@ -54,6 +54,14 @@ impl ReportCard<'_> {
         selected.map(|(trial, _)| *trial).collect()
     }
 
+    /// The trials that fail the check. A mistake that needs no fault comes first.
+    fn failures(&self) -> Vec<Trial> {
+        let mut failures = self.trials(|trial, verdict| self.is_failure(trial, verdict));
+        failures
+            .sort_by_key(|it| self.search.findings.get(it).map_or(usize::MAX, |run| run.faults));
+        failures
+    }
+
     /// Whether a result counts toward the exit code.
     fn is_binding(&self, trial: Trial, verdict: Verdict) -> bool {
         !trial.is_limit() || verdict == Verdict::Fail || self.args.require.contains(&trial)
@@ -70,7 +78,8 @@ impl ReportCard<'_> {
         let list = |trials: &[Trial]| {
             trials.iter().map(|trial| format!("`{trial}`")).collect::<Vec<_>>().join(", ")
         };
-        let mistakes = self.trials(|_, verdict| verdict == Verdict::Fail);
+        let mut mistakes = self.failures();
+        mistakes.retain(|trial| !trial.is_limit());
         let unmet = self.trials(|it, got| got != Verdict::Fail && self.is_failure(it, got));
         let unknown =
             self.trials(|it, got| got == Verdict::NotMeasured && self.is_binding(it, got));
@@ -190,9 +199,8 @@ impl ReportCard<'_> {
     }
 
     pub(crate) fn parts(&self) -> Vec<Part> {
-        let failures = self.trials(|trial, verdict| self.is_failure(trial, verdict));
         let mut parts = vec![self.checks()];
-        parts.extend(failures.into_iter().map(|trial| self.failure(trial)));
+        parts.extend(self.failures().into_iter().map(|trial| self.failure(trial)));
         let warnings = self.warnings();
         if !warnings.is_empty() {
             let mut part = Part::new("Warnings");

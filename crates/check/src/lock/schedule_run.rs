@@ -32,6 +32,8 @@ pub(crate) struct Run {
     /// The schedules that branch off it.
     pub branches: Vec<Candidate>,
     pub steps: usize,
+    /// How many faults its schedule has.
+    pub faults: usize,
     /// Whether it put the lock to the test that its trial names.
     pub is_telling: bool,
     pub has_renewal: bool,
@@ -42,6 +44,13 @@ pub(crate) struct Run {
     pub has_stuck_waiter: bool,
     /// The fencing tokens of a stale holder and its successor, if the stale one is higher.
     pub reversed_tokens: Option<(u64, u64)>,
+}
+
+impl Run {
+    /// The trial that it failed.
+    pub(crate) fn trial(&self) -> Option<Trial> {
+        self.violation.as_ref().map(|violation| violation.trial)
+    }
 }
 
 /// # Errors
@@ -98,6 +107,7 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
             .violation()
             .or_else(|doubt| if is_timed { Ok(None) } else { Err(doubt) })?,
         steps: trace.steps.len(),
+        faults: plan.faults(),
         is_telling: match plan.trial {
             Trial::Held => facts.iter().any(|it| it.holder.is_some() && it.reply.is_some()),
             Trial::Handover | Trial::LateRelease | Trial::LateRenewal => record.has_takeover(),

@@ -58,7 +58,8 @@ impl<'a> Search<'a> {
     /// Notifies `idle` once it mostly waits, unless a prerequisite has failed.
     pub(crate) async fn run(&mut self, idle: &Notify) {
         self.add(deviations::prerequisites());
-        self.add(deviations::further_starts(self.context.profile.setup_commands));
+        let Context { args, profile, .. } = self.context;
+        self.add(deviations::further_starts(profile.setup_commands, args.holders));
         self.explore(RANK_START).await;
         self.replay_findings().await;
         self.results.is_cut_short =
@@ -149,7 +150,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Keeps the shortest finding of each trial that happens again when its schedule is replayed.
+    /// Keeps the simplest finding of each trial that happens again when its schedule is replayed.
     async fn replay_findings(&mut self) {
         let context = self.context;
         let free = self.free;
@@ -158,22 +159,30 @@ impl<'a> Search<'a> {
             suspects.into_iter().filter(|(trial, _)| !self.results.findings.contains_key(trial));
         let replays = replays.map(async |(trial, mut runs)| {
             (context.progress)("Replaying what was found".to_owned());
-            runs.sort_by_key(|(plan, run)| (plan.schedule.deviations.len(), run.steps));
+            runs.sort_by_key(|(plan, run)| (run.faults, plan.schedule.deviations.len(), run.steps));
+            let mut simpler = None;
             for (plan, _) in runs.iter().cycle().take(REPLAYS_MAX) {
+                if let Some(run) = without_faults(context, plan, free).await {
+                    if run.trial() == Some(trial) {
+                        return (trial, Some(run), None);
+                    }
+                    simpler.get_or_insert(run);
+                    continue;
+                }
                 let replay = run_conclusively(context, plan, free).await.ok();
-                if let Some(run) =
-                    replay.filter(|run| run.violation.as_ref().is_some_and(|it| it.trial == trial))
-                {
-                    return (trial, Some(run));
+                if let Some(run) = replay.filter(|run| run.trial() == Some(trial)) {
+                    return (trial, Some(run), simpler);
                 }
             }
-            (trial, None)
+            (trial, None, simpler)
         });
-        for (trial, run) in join_all(replays).await {
-            match run {
-                Some(run) => drop(self.results.findings.insert(trial, run)),
-                None => self.results.unreplayed.push(trial),
+        for (trial, run, simpler) in join_all(replays).await {
+            match (&run, simpler.as_ref().and_then(Run::trial)) {
+                (Some(_), _) => {}
+                (None, Some(cause)) => drop(self.results.explained.insert(trial, cause)),
+                (None, None) => self.results.unreplayed.push(trial),
             }
+            run.into_iter().chain(simpler).for_each(|run| self.results.keep_if_simplest(run));
         }
     }
 
@@ -195,6 +204,20 @@ impl<'a> Search<'a> {
             ),
         };
     }
+}
+
+/// The run of a schedule without its faults, if that shows one mistake twice. The faults are then
+/// not its cause.
+async fn without_faults(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Option<Run> {
+    let simpler = plan.without_faults();
+    let is_interleaved = !simpler.schedule.deviations.is_empty();
+    if simpler == *plan || !is_interleaved {
+        return None;
+    }
+    // Not repeated if it has no result: its later steps may exist only after a fault.
+    let run = async || Box::pin(schedule_run::run(context, &simpler, free)).await.ok();
+    let trial = run().await?.trial()?;
+    run().await.filter(|replay| replay.trial() == Some(trial))
 }
 
 async fn run_conclusively(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {

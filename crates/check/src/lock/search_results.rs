@@ -10,6 +10,7 @@ use crate::{
         inconclusive::{Inconclusive, Measured},
     },
     lock::{
+        advice,
         args::CheckArgs,
         deviations::{Action, Plan},
         evidence::Outcome,
@@ -37,10 +38,12 @@ pub(crate) struct SearchResults {
     coverage: BTreeMap<Trial, Coverage>,
     /// Runs with a violation that has not been replayed yet.
     pub suspects: BTreeMap<Trial, Vec<(Plan, Run)>>,
-    /// The replay of each trial's shortest violation.
+    /// The replay of each trial's simplest violation.
     pub findings: BTreeMap<Trial, Run>,
     /// The trials whose violations did not happen again.
     pub unreplayed: Vec<Trial>,
+    /// The trials whose schedules fail without their faults too, each with the trial that says why.
+    pub explained: BTreeMap<Trial, Trial>,
     /// The trials of the schedules beyond the budget, and whether each would have covered a new
     /// step.
     pub left_out: Vec<(Trial, bool)>,
@@ -68,11 +71,23 @@ impl SearchResults {
         self.has_stuck_waiter |= run.has_stuck_waiter;
         self.undecided.extend(&run.undecided);
         self.blocks_for = self.blocks_for.max(run.blocks_for.unwrap_or_default());
-        if let Some(trial) = run.violation.as_ref().map(|violation| violation.trial) {
+        if let Some(trial) = run.trial() {
             let run = Run { workers: Vec::new(), ..run };
             self.suspects.entry(trial).or_default().push((plan, run));
         } else if run.reversed_tokens.is_some() {
             self.reversed_tokens.get_or_insert(run);
+        }
+    }
+
+    /// Makes a replayed run the finding of its trial, unless that has one with fewer faults.
+    pub(crate) fn keep_if_simplest(&mut self, run: Run) {
+        let Some(trial) = run.trial() else { return };
+        if self
+            .findings
+            .get(&trial)
+            .is_none_or(|kept| (run.faults, run.steps) < (kept.faults, kept.steps))
+        {
+            self.findings.insert(trial, run);
         }
     }
 
@@ -101,7 +116,7 @@ impl SearchResults {
     pub(crate) fn outcome(&self, trial: Trial, args: &CheckArgs, profile: &Profile) -> Outcome {
         if let Some(Run { violation: Some(violation), workers, .. }) = self.findings.get(&trial) {
             let finding = Finding {
-                fix: Some(violation.fix.clone()),
+                fix: Some(advice::fix(violation, profile, args.holders)),
                 ..Verdict::Fail.because(&violation.detail)
             };
             return Outcome { finding, workers: workers.clone(), ended: violation.at };
@@ -112,6 +127,11 @@ impl SearchResults {
     fn finding(&self, trial: Trial, args: &CheckArgs, profile: &Profile) -> Finding {
         let nothing = Coverage::default();
         let coverage = self.coverage.get(&trial).unwrap_or(&nothing);
+        if let Some(cause) = self.explained.get(&trial) {
+            return Verdict::NotMeasured.because(format!(
+                "its schedules fail without their faults too. Fix `{cause}` first"
+            ));
+        }
         if self.unreplayed.contains(&trial) || self.suspects.contains_key(&trial) {
             return Verdict::NotMeasured.because(
                 "one schedule showed a mistake, but its replays did not. The worker may depend on \

@@ -3,7 +3,10 @@
 
 use tokio::{sync::watch, time::Instant};
 
-use crate::{engine::redis_command::KeyId, lock::keyspace_observer::Effect};
+use crate::{
+    engine::redis_command::KeyId,
+    lock::{keyspace_observer::Effect, timestamps},
+};
 
 pub(crate) type SharedHistory = watch::Sender<History>;
 
@@ -161,6 +164,11 @@ impl Step {
     pub(crate) fn is_blind(&self) -> bool {
         let mut options = self.arguments.iter().skip(2);
         BLIND.contains(&self.name.as_str()) && !options.any(|it| it.eq_ignore_ascii_case(b"GET"))
+    }
+
+    /// Whether an argument has a clock reading.
+    pub(crate) fn sends_time(&self) -> bool {
+        self.arguments.iter().any(|it| !timestamps::find(&String::from_utf8_lossy(it)).is_empty())
     }
 
     pub(crate) fn effects(&self) -> &[(KeyId, Effect)] {
