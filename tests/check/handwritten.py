@@ -346,6 +346,61 @@ def hash_never_expires() -> None:
         redis("HDEL", "locks", "getReport")
 
 
+def waiters_share_token() -> None:
+    token = TOKEN
+    while not acquire(token):
+        token = "retry"
+        time.sleep(0.05)
+    work()
+    release(token)
+
+
+def waiter_sets_no_ttl() -> None:
+    if not acquire():
+        while redis("SET", "stock", TOKEN, "NX") != "OK":
+            time.sleep(0.05)
+    work()
+    release()
+
+
+# Semaphores with two permits, and one mistake each.
+
+
+def set_semaphore(expire: str, free: tuple[str, ...] = ("SREM", "stock", TOKEN)) -> None:
+    take = f"""if redis.call('SCARD', KEYS[1]) >= 2 then return 0 end
+        redis.call('SADD', KEYS[1], ARGV[1])
+        if {expire} then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
+        return 1"""
+    if redis("EVAL", take, 1, "stock", TOKEN, TTL_MS) == "1":
+        work()
+        redis(*free)
+
+
+def first_holder_sets_ttl() -> None:
+    set_semaphore("redis.call('PTTL', KEYS[1]) < 0")
+
+
+def every_holder_sets_ttl() -> None:
+    set_semaphore("true")
+
+
+def releases_all_permits() -> None:
+    set_semaphore("true", ("DEL", "stock"))
+
+
+def reads_clock_before_waiting() -> None:
+    take = """local time = redis.call('TIME')
+        redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', time[1] + time[2] / 1e6)
+        if redis.call('ZCARD', KEYS[1]) >= 2 then return 0 end
+        redis.call('ZADD', KEYS[1], ARGV[2], ARGV[1])
+        return redis.call('PEXPIRE', KEYS[1], ARGV[3])"""
+    deadline = time.time() + TTL_MS / 1000
+    while redis("EVAL", take, 1, "stock", TOKEN, deadline, TTL_MS) != "1":
+        time.sleep(0.05)
+    work()
+    redis("ZREM", "stock", TOKEN)
+
+
 # Suspicious, but without a provable mistake.
 
 

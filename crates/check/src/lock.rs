@@ -36,6 +36,7 @@ mod schedule_run;
 mod scheduled_workers;
 mod search;
 mod search_results;
+mod timed_run;
 mod timestamps;
 mod trial;
 mod trial_run;

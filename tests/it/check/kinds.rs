@@ -23,8 +23,12 @@ async fn search(lock: &str, flags: &[&str]) -> (i32, Vec<String>, String) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_semaphore_passes_only_with_its_number_of_holders() {
-    let (code, _, report) = search("semaphore 3", &["--holders=3"]).await;
-    assert_eq!(code, 0, "{report}");
+    // This TTL passes in real time.
+    let flags = ["--only", MISTAKES, SHORT_PATIENCE, "--holders=3"];
+    let (code, result) = report(&flags, &handwritten("semaphore 3", 6_000)).await;
+    assert_eq!(code, 0, "{result:#}");
+    let recovered = by_trial(&result)["crash"]["recovered_after_ms"].as_u64();
+    assert!(recovered > Some(3_000), "{result:#}");
     for flags in [&[][..], &["--holders=2"]] {
         let (_, failed, report) = search("semaphore 3", flags).await;
         assert_eq!(failed, ["held"], "{report}");

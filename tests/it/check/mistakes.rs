@@ -55,6 +55,8 @@ planted! {
     shared_owner: "late-release", "random token";
     waiter_never_locks: "handover", "After waiting, acquire";
     exhaustive_waiter_skips_nx: "handover", "After waiting, acquire";
+    waiters_share_token: "late-release", "also after waiting";
+    exhaustive_waiter_sets_no_ttl: "crash", "Set the TTL in the command";
     deletes_keys_without_ttl: "handover", "only if you acquired it";
     releases_before_write: "early-release", "only after the write";
 }
@@ -81,6 +83,26 @@ planted_after_a_wait! {
     renews_without_owner: "late-renewal", "first compares the token";
     renewal_steals: "late-renewal", "first compares the token";
     renewal_drops_ttl: "crash", "Keep the TTL when you renew";
+}
+
+/// Semaphores of two permits. The TTL passes in real time, and leaves room for a slow machine.
+macro_rules! planted_in_semaphores {
+    ($($lock:ident: $trial:literal, $fix:literal;)*) => {$(
+        #[tokio::test]
+        #[ignore = "slow"]
+        async fn $lock() {
+            let worker = handwritten(stringify!($lock).trim_start_matches("exhaustive_"), 4_000);
+            let flags = ["--holders=2", "--only", $trial, SHORT_PATIENCE];
+            assert_fails(&flags, &worker, $trial, $fix).await;
+        }
+    )*};
+}
+
+planted_in_semaphores! {
+    first_holder_sets_ttl: "handover", "One TTL after A had acquired, B lost its lease too";
+    exhaustive_every_holder_sets_ttl: "crash", "steady traffic keeps the lease of the killed A";
+    exhaustive_releases_all_permits: "handover", "Release exactly one permit";
+    exhaustive_reads_clock_before_waiting: "handover", "Read the clock again for each try";
 }
 
 /// Only real time ends this lease.

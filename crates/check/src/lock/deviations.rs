@@ -90,11 +90,26 @@ impl Action {
     }
 }
 
+/// A schedule that runs in real time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Timing {
+    /// A holder is killed, and others keep using the lock.
+    Traffic,
+    /// The oldest holder of a semaphore releases, and the time of its expiry passes.
+    OldestReleases,
+    /// It is killed instead.
+    OldestCrashes,
+    /// A worker gets the lock after a long wait.
+    LongWait,
+}
+
 /// A schedule, and the trial that it counts for.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Plan {
     pub schedule: Schedule,
     pub trial: Trial,
+    /// Replaces the schedule.
+    pub timing: Option<Timing>,
 }
 
 impl Plan {
@@ -104,7 +119,8 @@ impl Plan {
 
     /// How many crashes, expiries and Redis faults it injects.
     pub(crate) fn faults(&self) -> usize {
-        self.schedule.actions().filter(|action| action.is_fault()).count()
+        let has_crash = matches!(self.timing, Some(Timing::Traffic | Timing::OldestCrashes));
+        self.schedule.actions().filter(|action| action.is_fault()).count() + usize::from(has_crash)
     }
 
     /// The same order of workers, with nothing going wrong.
@@ -138,6 +154,8 @@ pub(crate) enum Move {
     Contend,
     /// The same, after the leases have expired.
     ExpireAndContend,
+    /// The same, but the other worker is already waiting when they expire.
+    WaitAndExpire,
     /// Another worker runs to its end.
     Overtake,
     /// The holder runs to its end, so that this step finds the lock free.
@@ -157,6 +175,8 @@ pub(crate) enum Goal {
         path: Path,
         is_held: bool,
         has_waiter: bool,
+        /// Whether the worker got the lock by waiting.
+        has_waited: bool,
     },
     /// The same after a whole path, with or without an expiry.
     Path {
@@ -171,6 +191,7 @@ pub(crate) enum Goal {
         label: Label,
         path: Path,
         is_after_expiry: bool,
+        has_waited: bool,
     },
 }
 
@@ -200,7 +221,15 @@ pub(crate) fn further_starts(setup_commands: usize, holders: u8) -> Vec<Candidat
     let starts = starts.into_iter().chain(delays).chain((holders > 1).then_some(refilled));
     starts
         .map(|(trial, actors, deviations)| start(RANK_NEW_STEP, trial, actors, deviations))
+        .chain([Timing::Traffic, Timing::OldestReleases, Timing::OldestCrashes].map(timed))
         .collect()
+}
+
+fn timed(timing: Timing) -> Candidate {
+    let trial = if timing == Timing::Traffic { Trial::Crash } else { Trial::Handover };
+    let schedule = Schedule { actors: 0, deviations: Vec::new() };
+    let item = Plan { schedule, trial, timing: Some(timing) };
+    candidate(RANK_NEW_STEP, Goal::Start(item.clone()), item)
 }
 
 fn candidate(rank: u8, goal: Goal, item: Plan) -> Candidate {
@@ -225,7 +254,7 @@ fn start(
     actors: usize,
     deviations: Vec<Deviation<Label, Action>>,
 ) -> Candidate {
-    let item = Plan { schedule: Schedule { actors, deviations }, trial };
+    let item = Plan { schedule: Schedule { actors, deviations }, trial, timing: None };
     candidate(rank, Goal::Start(item.clone()), item)
 }
 
@@ -239,6 +268,8 @@ struct Progress {
     has_just_mutated: bool,
     /// Whether it has met another holder.
     has_waited: bool,
+    /// Whether it has then entered. A retry may store another token or TTL than the first try.
+    is_former_waiter: bool,
 }
 
 /// The schedules that branch off a run without findings.
@@ -265,6 +296,10 @@ pub(crate) fn branches(
             candidates.extend(point.probe());
         }
         progress.has_waited |= facts.holder.is_some();
+        if step.label == Label::Read && progress.has_waited {
+            progress.is_former_waiter = true;
+            candidates.push(timed(Timing::LongWait));
+        }
         if let Some(reply) = facts.reply {
             let entry = (step.label.clone(), reply);
             progress.path.retain(|earlier| *earlier != entry);
@@ -315,6 +350,7 @@ impl Point<'_> {
         }
         if phase.is_some() && self.progress.has_mutated && !is_held {
             moves.extend([Move::ExpireAndContend, Move::Inject(Action::Expire)]);
+            moves.extend(self.progress.is_former_waiter.then_some(Move::WaitAndExpire));
         }
         if self.progress.has_just_mutated || self.facts.has_waiter && *self.label == Label::Work {
             moves.push(Move::Inject(Action::Crash));
@@ -372,6 +408,7 @@ impl Point<'_> {
                 path: self.last_command(),
                 is_held,
                 has_waiter,
+                has_waited: self.progress.is_former_waiter,
             };
             candidates.push(candidate(RANK_NEW_STEP, goal, item.clone()));
         }
@@ -393,6 +430,9 @@ impl Point<'_> {
         let changes = match action {
             Move::Contend => vec![contend(contender)],
             Move::ExpireAndContend => vec![Change::Inject(Action::Expire), contend(contender)],
+            Move::WaitAndExpire => {
+                vec![contend(contender), Change::Inject(Action::Expire), contend(contender)]
+            }
             Move::Overtake => vec![Change::Switch { to: contender, until: None }],
             Move::AwaitRelease => {
                 vec![Change::Switch { to: self.facts.holder.unwrap_or(contender), until: None }]
@@ -401,7 +441,10 @@ impl Point<'_> {
         };
         let schedule = self.plan.schedule.branch(self.trace, self.index, changes);
         let is_faulty = schedule.actions().any(|action| action.is_redis_fault());
-        let is_late = matches!(action, Move::ExpireAndContend | Move::Inject(Action::Expire));
+        let is_late = matches!(
+            action,
+            Move::ExpireAndContend | Move::WaitAndExpire | Move::Inject(Action::Expire)
+        );
         let trial = match self.label {
             _ if action == Move::Inject(Action::Crash) => Trial::Crash,
             Label::Command(Phase::Work, _) if is_late => Trial::LateRenewal,
@@ -413,7 +456,7 @@ impl Point<'_> {
             Label::Command(Phase::Acquire, _) => Trial::Race,
             _ => Trial::Held,
         };
-        Plan { schedule, trial }
+        Plan { schedule, trial, timing: None }
     }
 
     /// If this step changed Redis while another worker held the lock, a third worker shows whether
@@ -425,8 +468,12 @@ impl Point<'_> {
         let changes = vec![contend(self.trace.started_by(index))];
         let schedule = self.plan.schedule.branch(self.trace, index, changes);
         let is_after_expiry = self.facts.is_after_expiry;
-        let goal =
-            Goal::Probe { label: self.label.clone(), path: self.last_command(), is_after_expiry };
-        Some(candidate(RANK_NEW_STEP, goal, Plan { schedule, trial: self.plan.trial }))
+        let goal = Goal::Probe {
+            label: self.label.clone(),
+            path: self.last_command(),
+            is_after_expiry,
+            has_waited: self.progress.is_former_waiter,
+        };
+        Some(candidate(RANK_NEW_STEP, goal, Plan { schedule, ..self.plan.clone() }))
     }
 }

@@ -88,7 +88,12 @@ pub(crate) fn log(workers: &[History], until: Instant) -> Vec<Vec<String>> {
     events.into_iter().map(row).collect()
 }
 
-pub(crate) fn timeline(workers: &[History], keys: &[KeyId], ended: Instant) -> Timeline {
+pub(crate) fn timeline(
+    workers: &[History],
+    keys: &[KeyId],
+    holders: u8,
+    ended: Instant,
+) -> Timeline {
     let firsts = workers.iter().filter_map(|worker| worker.steps.first());
     let start = firsts.map(Step::finished).min().unwrap_or(ended);
     let ns = |at: Instant| (at - start).as_nanos() as u64;
@@ -98,12 +103,20 @@ pub(crate) fn timeline(workers: &[History], keys: &[KeyId], ended: Instant) -> T
         let entered = worker.entered.filter(|at| *at <= ended)?;
         Some((ns(entered), worker.left().filter(|at| *at <= ended).map_or(until_ns, ns)))
     };
+    let sections: Vec<(u64, u64)> = workers.iter().filter_map(section).collect();
+    // From each entry that is one too many, until enough of those holders have left.
+    let excess = |&(entered, _): &(u64, u64)| {
+        let present = sections.iter().filter(|(from, until)| (*from..*until).contains(&entered));
+        let mut exits: Vec<u64> = present.map(|(_, until)| *until).collect();
+        exits.sort_unstable();
+        Some((entered, *exits.iter().nth_back(holders.into())?))
+    };
+    let excesses: Vec<(u64, u64)> = sections.iter().filter_map(excess).collect();
     let lane = |worker: &History| {
         let mut spans = Vec::new();
         if let Some((from_ns, until_ns)) = section(worker) {
             spans.push(Span { from_ns, until_ns, shade: Shade::Granted });
-            let others = workers.iter().filter(|other| other.name != worker.name);
-            let overlaps = others.filter_map(section).map(|(from, until)| Span {
+            let overlaps = excesses.iter().map(|&(from, until)| Span {
                 from_ns: from.max(from_ns),
                 until_ns: until.min(until_ns),
                 shade: Shade::Overlap,
@@ -124,11 +137,12 @@ pub(crate) fn timeline(workers: &[History], keys: &[KeyId], ended: Instant) -> T
             .collect();
         Lane { name: worker.name.to_string(), spans, marks }
     };
+    let overlap = if holders == 1 { "two holders" } else { "too many holders" };
     let mut timeline = Timeline {
         title: "Timeline".to_owned(),
         from_ns: 0,
         until_ns,
-        legend: vec![(Shade::Granted, "critical section"), (Shade::Overlap, "two holders")],
+        legend: vec![(Shade::Granted, "critical section"), (Shade::Overlap, overlap)],
         letters: LETTERS.to_vec(),
         lanes: workers
             .iter()

@@ -37,6 +37,8 @@ pub(crate) struct Profile {
     pub expires: bool,
     /// The lease duration: their TTL, or `--ttl`.
     pub ttl: Option<Duration>,
+    /// The lease duration, unless `ttl` may be only that of a key that is kept for longer.
+    pub lease: Option<Duration>,
     /// Whether the worker sends `WAIT`, and so needs a replica.
     pub needs_replica: bool,
     /// How many of its commands only set up a connection.

@@ -199,8 +199,13 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
         if values.is_empty() { last_ttl } else { values.iter().filter_map(|key| key.ttl).min() };
     let times: Vec<Timestamp> =
         held.values().flat_map(|key| timestamps::find(&key.content)).collect();
-    let deadline = stored_deadline(&values, &history)
-        .filter(|deadline| key_ttl.is_some_and(|ttl| *deadline < ttl / 2));
+    let stored = stored_deadline(&values, &history);
+    let deadline = stored.filter(|deadline| key_ttl.is_some_and(|ttl| *deadline < ttl / 2));
+    // A time in a value, or another key that expires first, may end the lease before the TTL does.
+    let may_end_lease = |key: &Key| {
+        timestamps::may_contain(&key.content) || key.ttl.is_some_and(|ttl| Some(ttl) < key_ttl)
+    };
+    let lease = key_ttl.filter(|_| !held.values().any(may_end_lease)).or(case.args.ttl).or(stored);
     let ttl = case.args.ttl.or(deadline).or(key_ttl);
     if let Some(ttl) = ttl.filter(|ttl| *ttl < TTL_MIN) {
         return inconclusive(format!(
@@ -239,6 +244,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
         release,
         keys,
         ttl,
+        lease,
         is_coarse,
         cost,
     })

@@ -13,7 +13,7 @@ use crate::{
     },
     lock::{
         keyspace_observer::{Effect, PINNED},
-        properties::Violation,
+        properties::{Harm, Violation},
         trial::Trial,
         trial_run::Case,
         worker::{Attempt, Worker},
@@ -89,7 +89,7 @@ pub(crate) async fn after_release(
         _ => (Trial::Release, "it left its key", RUN_ONCE_HINT),
     };
     let detail = format!("the holder finished, but {cause}, so {name} could not acquire the lock");
-    Ok(Progress::Blocked(Violation::new(trial, detail, fix, Instant::now())))
+    Ok(Progress::Blocked(Violation::new(trial, detail, fix, Instant::now()).with(Harm::Blocked)))
 }
 
 /// After a run with a fault or a crash. Kills `survivors`, and lets every lease end.
@@ -102,8 +102,7 @@ pub(crate) async fn after_expiry(
     free: &FreeStates,
 ) -> Measured<Progress> {
     for survivor in survivors {
-        survivor.history.send_modify(|it| it.note('K', "killed with SIGKILL"));
-        survivor.kill().await?;
+        survivor.crash().await?;
     }
     let began = Instant::now();
     let mut repairs = 0;

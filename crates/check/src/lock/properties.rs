@@ -21,10 +21,26 @@ use crate::{
     },
 };
 
+/// What a mistake does to the users of the lock.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Harm {
+    /// Too many workers are in the critical section.
+    Overlap,
+    /// A worker works without the lock.
+    Unlocked,
+    /// A worker changes another's lease.
+    Interference,
+    /// The lock stays taken after a release.
+    Blocked,
+    /// It stays taken after a crash, for longer than its TTL.
+    Stranded,
+}
+
 /// A mistake that one run shows.
 #[derive(Debug, Clone)]
 pub(crate) struct Violation {
     pub trial: Trial,
+    pub harm: Harm,
     pub detail: String,
     pub fix: String,
     /// When the record proves it. Later events are not shown.
@@ -35,7 +51,12 @@ pub(crate) struct Violation {
 
 impl Violation {
     pub(crate) fn new(trial: Trial, detail: String, fix: &str, at: Instant) -> Self {
-        Self { trial, detail, fix: fix.to_owned(), at, suggests_semaphore: false }
+        let harm = if trial == Trial::Crash { Harm::Stranded } else { Harm::Interference };
+        Self { trial, harm, detail, fix: fix.to_owned(), at, suggests_semaphore: false }
+    }
+
+    pub(crate) fn with(self, harm: Harm) -> Self {
+        Self { harm, ..self }
     }
 }
 
@@ -96,7 +117,7 @@ impl<'a> Record<'a> {
                 continue;
             }
             if !self.may_have_lapsed(&group) {
-                return Ok(Some(self.overlap(&sections, &group)));
+                return Ok(Some(self.overlap(&sections, &group).with(Harm::Overlap)));
             }
             is_doubtful = true;
         }
@@ -373,7 +394,7 @@ impl<'a> Record<'a> {
         }
         let (cause, fix) = self.entry_cause(section);
         let detail = format!("{cause}{} worked without ever having the lock", section.worker.name);
-        Some(Violation::new(self.entry_trial(), detail, fix, wrote))
+        Some(Violation::new(self.entry_trial(), detail, fix, wrote).with(Harm::Unlocked))
     }
 
     /// The trial of a worker that entered wrongly: the one that the schedule was made for, unless

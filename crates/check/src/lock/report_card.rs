@@ -11,7 +11,7 @@ use crate::{
         args::CheckArgs,
         deviations::Action,
         evidence::{self, Outcome},
-        lock_profile::Profile,
+        lock_profile::{Profile, TTL_MAX},
         search_results::SearchResults,
         trial::{Finding, Trial, Verdict},
         worker_history::Phase,
@@ -140,6 +140,12 @@ impl ReportCard<'_> {
                 seconds(work_time)
             ));
         }
+        if self.args.holders > 1 && self.profile.ttl.is_some_and(|ttl| ttl > TTL_MAX) {
+            gaps.push(format!(
+                "holders of different ages were not tested (lower the TTL to {} or less)",
+                seconds(TTL_MAX)
+            ));
+        }
         if gaps.is_empty() { String::new() } else { format!(", but {}", gaps.join(", and ")) }
     }
 
@@ -224,6 +230,7 @@ impl ReportCard<'_> {
         for (&trial, Outcome { finding, .. }) in &self.outcomes {
             let Finding { verdict, detail, blocks_for, fix } = finding;
             let blocks_for = blocks_for.filter(|_| trial == Trial::Crash);
+            let recovered_after = self.search.recovered_after.filter(|_| trial == Trial::Crash);
             part.evidence.push(json!({
                 "trial": trial.to_string(),
                 "kind": if trial.is_limit() { "limit" } else { "mistake" },
@@ -232,6 +239,7 @@ impl ReportCard<'_> {
                 "schedules": (!trial.is_limit()).then(|| self.search.schedules_of(trial)),
                 "schedules_without_result":
                     (!trial.is_limit()).then(|| self.search.missed_of(trial)),
+                "recovered_after_ms": recovered_after.map(|time| time.as_millis() as u64),
                 "blocks_for_ms": blocks_for.map(|time| time.as_millis() as u64),
             }));
             if !self.is_binding(trial, *verdict) {
@@ -290,7 +298,7 @@ impl ReportCard<'_> {
             &["ms", "worker", "event"],
             evidence::log(workers, *ended),
         );
-        let timeline = evidence::timeline(workers, &self.profile.keys, *ended);
+        let timeline = evidence::timeline(workers, &self.profile.keys, self.args.holders, *ended);
         part.pictures.push(Picture::Timeline(timeline));
         part
     }

@@ -14,6 +14,7 @@ use crate::{
         progress_probe::{self, FreeStates, Progress},
         properties::{Record, Violation},
         scheduled_workers::ScheduledWorkers,
+        timed_run,
         trial::Trial,
         trial_run::{Case, Context},
         worker_history::{History, Phase},
@@ -39,6 +40,8 @@ pub(crate) struct Run {
     pub has_renewal: bool,
     /// How long a crashed worker's keys block others.
     pub blocks_for: Option<Duration>,
+    /// How long after a crash all permits were taken again, under traffic.
+    pub recovered_after: Option<Duration>,
     /// The actions that a worker had not reacted to when `--patience` was over.
     pub undecided: Vec<Action>,
     pub has_stuck_waiter: bool,
@@ -56,8 +59,8 @@ impl Run {
 /// # Errors
 /// The workers did not follow the schedule, or a stall leaves the result open.
 pub(crate) async fn run(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
-    let mut case = Case::start(context, true).await?;
-    case.keeps_cpu = true;
+    let mut case = Case::start(context, plan.timing.is_none()).await?;
+    case.keeps_cpu = plan.timing.is_none();
     // Each wait has a deadline, but a worker that keeps sending can chain any number of them.
     let limit = (context.args.timeout() + TTL_MAX) * WAITS_MAX;
     let run = time::timeout(limit, run_in(&mut case, plan, free)).await;
@@ -68,6 +71,9 @@ pub(crate) async fn run(context: &Context<'_>, plan: &Plan, free: &FreeStates) -
 }
 
 async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+    if let Some(timing) = plan.timing {
+        return Ok(Run { faults: plan.faults(), ..Box::pin(timed_run::run(case, timing)).await? });
+    }
     let mut system = ScheduledWorkers::start(case, &plan.schedule).await?;
     let trace = scheduler::run(&mut system, &plan.schedule).await?;
     let survivors = system.survivors().await?;

@@ -446,8 +446,7 @@ impl System for ScheduledWorkers<'_, '_> {
             }
             Action::Expire => self.expire(&worker).await?,
             Action::Crash => {
-                worker.history.send_modify(|it| it.note('K', "killed with SIGKILL"));
-                worker.kill().await?;
+                worker.crash().await?;
                 self.slots[actor].has_ended = true;
                 self.case.record_blocking_time().await?;
                 if self.slots.iter().any(|slot| !slot.has_ended) {

@@ -17,6 +17,7 @@ use crate::{
         progress_probe::FreeStates,
         schedule_run::{self, Run},
         search_results::SearchResults,
+        timed_run,
         trial::Trial,
         trial_run::{Case, Context},
     },
@@ -38,6 +39,8 @@ pub(crate) struct Search<'a> {
     started: usize,
     /// The numbers of the schedules that may wait for all of `--patience`.
     patient: Vec<usize>,
+    /// The schedules in real time, which wait until the others leave the CPU free.
+    timed: Vec<Plan>,
     pub results: SearchResults,
 }
 
@@ -51,6 +54,7 @@ impl<'a> Search<'a> {
             finished: BTreeMap::new(),
             started: 0,
             patient: Vec::new(),
+            timed: Vec::new(),
             results: SearchResults::default(),
         }
     }
@@ -68,7 +72,13 @@ impl<'a> Search<'a> {
         if !self.results.is_cut_short {
             self.explore(RANK_NEW_PATH).await;
             idle.notify_one();
-            while !self.patient.is_empty() {
+            while !self.patient.is_empty() || !self.timed.is_empty() {
+                for plan in std::mem::take(&mut self.timed) {
+                    if !self.results.suspects.contains_key(&plan.trial) {
+                        self.patient.push(self.started);
+                        self.start(plan);
+                    }
+                }
                 let patient = std::mem::take(&mut self.patient);
                 self.collect(&patient).await;
                 self.explore(RANK_NEW_PATH).await;
@@ -93,7 +103,10 @@ impl<'a> Search<'a> {
                 Trial::Race => needs_tokens && self.context.profile.has_token,
                 _ => false,
             };
-            if is_needed || selected.contains(&candidate.item.trial) {
+            let Context { args, profile, .. } = self.context;
+            let applies =
+                candidate.item.timing.is_none_or(|it| timed_run::applies(it, args, profile));
+            if applies && (is_needed || selected.contains(&candidate.item.trial)) {
                 self.frontier.add(candidate);
             }
         }
@@ -113,22 +126,30 @@ impl<'a> Search<'a> {
             batch.sort_by_key(|plan| !plan.needs_patience());
             let mut quick = Vec::new();
             for plan in batch {
+                if plan.timing.is_some() {
+                    self.timed.push(plan);
+                    continue;
+                }
                 let numbers = if plan.needs_patience() { &mut self.patient } else { &mut quick };
                 numbers.push(self.started);
-                let context = self.context;
-                let free = self.free;
-                let number = self.started;
-                self.running.push(
-                    async move {
-                        let run = run_conclusively(context, &plan, free).await;
-                        (number, plan, run)
-                    }
-                    .boxed_local(),
-                );
-                self.started += 1;
+                self.start(plan);
             }
             self.collect(&quick).await;
         }
+    }
+
+    fn start(&mut self, plan: Plan) {
+        let context = self.context;
+        let free = self.free;
+        let number = self.started;
+        self.running.push(
+            async move {
+                let run = run_conclusively(context, &plan, free).await;
+                (number, plan, run)
+            }
+            .boxed_local(),
+        );
+        self.started += 1;
     }
 
     /// Waits for these schedules, and uses their results in this order.

@@ -56,6 +56,8 @@ pub(crate) struct SearchResults {
     pub has_renewal: bool,
     /// The longest that a crash blocks others.
     blocks_for: Duration,
+    /// How long after a crash all permits were taken again, under traffic.
+    pub recovered_after: Option<Duration>,
 }
 
 impl SearchResults {
@@ -71,6 +73,7 @@ impl SearchResults {
         self.has_stuck_waiter |= run.has_stuck_waiter;
         self.undecided.extend(&run.undecided);
         self.blocks_for = self.blocks_for.max(run.blocks_for.unwrap_or_default());
+        self.recovered_after = self.recovered_after.max(run.recovered_after);
         if let Some(trial) = run.trial() {
             let run = Run { workers: Vec::new(), ..run };
             self.suspects.entry(trial).or_default().push((plan, run));
@@ -172,15 +175,26 @@ impl SearchResults {
             Trial::EarlyRelease if coverage.ran == 0 => {
                 "it sends no lock command between the read and the write".to_owned()
             }
-            Trial::Crash => {
-                format!("{schedules}; a crash blocks others for up to {}", seconds(self.blocks_for))
-            }
+            Trial::Crash => format!("{schedules}; {}", self.recovery()),
             _ => schedules,
         };
         let detail = missed.map_or(detail.clone(), |missed| format!("{detail}; {missed}"));
         Finding {
             blocks_for: (trial == Trial::Crash).then_some(self.blocks_for),
             ..Verdict::Pass.because(detail)
+        }
+    }
+
+    /// States a recovery time only if it was measured. A TTL is none, because traffic may renew it.
+    fn recovery(&self) -> String {
+        let ttl = seconds(self.blocks_for);
+        let Some(measured) = self.recovered_after else {
+            return format!("a crash leaves a TTL of up to {ttl}, and the recovery was not timed");
+        };
+        let recovery = format!("under traffic, it recovered {} after a crash", seconds(measured));
+        match self.blocks_for > measured * 2 {
+            true => format!("{recovery}, but a crash can leave a TTL of {ttl}"),
+            false => recovery,
         }
     }
 

@@ -29,6 +29,8 @@ use locklab_embedded::{
 
 /// How often a case without a result is run.
 const TRIES: usize = 3;
+/// How often a run in real time may use each name of a worker.
+const NAME_ROUNDS: usize = 4;
 const SYNC_TIMEOUT: Duration = Duration::from_secs(30);
 /// The longest that a booting worker keeps other cases from starting.
 const BOOT_MAX: Duration = Duration::from_secs(2);
@@ -143,6 +145,7 @@ pub(crate) struct Case<'a> {
     /// The workers that hold all but one of a semaphore's permits.
     fillers: Vec<Rc<Worker>>,
     context: &'a Context<'a>,
+    is_pinned: bool,
     place: RedisSpec,
     core: Option<SemaphorePermit<'a>>,
 }
@@ -172,6 +175,7 @@ impl<'a> Case<'a> {
             keeps_cpu: false,
             fillers: Vec::new(),
             context,
+            is_pinned,
             place,
             core,
         })
@@ -218,7 +222,10 @@ impl<'a> Case<'a> {
 
     /// Workers are named A, B, C and so on.
     async fn spawn(&mut self, fault: Fault, is_scheduled: bool) -> Measured<Rc<Worker>> {
-        let name = ('A'..='Z').chain('a'..='z').nth(self.workers.len());
+        // The judgement of a pinned run tells workers apart by their names.
+        let rounds = if self.is_pinned { 1 } else { NAME_ROUNDS };
+        let mut names = (0..rounds).flat_map(|_| ('A'..='Z').chain('a'..='z'));
+        let name = names.nth(self.workers.len());
         let name =
             name.ok_or_else(|| Inconclusive("a schedule needed too many workers".to_owned()))?;
         let core = Arc::clone(&self.context.boots).acquire_owned().await?;

@@ -233,6 +233,12 @@ impl Worker {
         Ok(())
     }
 
+    /// Kills it as a fault, which the report shows.
+    pub(crate) async fn crash(&self) -> Measured<()> {
+        self.history.send_modify(|it| it.note('K', "killed with SIGKILL"));
+        self.kill().await
+    }
+
     /// Closes its relay and its HTTP endpoint.
     pub(crate) fn disconnect(&self) {
         self.servers.lock().abort_all();
