@@ -9,6 +9,8 @@
 //! steps as it goes. Three properties judge every run: exclusion, ownership and progress. A *trial*
 //! is the label of a kind of mistake, or a *limit*: a fault that a correct lock may not withstand.
 //!
+//! A rate limiter (`--rate`) has the same workers, and schedules and trials of its own.
+//!
 //! # Invariants
 //!
 //! - A verdict rests on recorded events, never on silence. Anything else is "not measured".
@@ -23,12 +25,15 @@ mod deviations;
 mod evidence;
 mod examples;
 mod keyspace_observer;
+mod kind_hint;
 mod limit_trials;
 mod lock_profile;
 mod parallelism;
 mod profiling_run;
 mod progress_probe;
 mod properties;
+mod quota;
+mod rate;
 mod redis_proxy;
 mod report_card;
 mod runner;

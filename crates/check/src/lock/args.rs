@@ -14,6 +14,7 @@ use crate::{
         examples,
         lock_profile::{TTL_MAX, TTL_MIN},
         parallelism::Jobs,
+        quota::Rate,
         trial::Trial,
     },
 };
@@ -47,7 +48,7 @@ pub(crate) const HOLDERS_MAX: u8 = 10;
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {
     /// Print an example program that uses a Redis lock correctly. With --holders, print a semaphore
-    /// (php, python, node or sh)
+    /// (php, python, node or sh). With --rate, print a rate limiter (python or node)
     #[arg(long, value_name = "LANGUAGE", conflicts_with = "command")]
     #[arg(value_parser = PossibleValuesParser::new(examples::locks().map(|(name, _)| name)))]
     example: Option<String>,
@@ -71,6 +72,12 @@ pub struct CheckArgs {
     /// after the work
     #[arg(long)]
     pub(crate) once: bool,
+
+    /// Check a rate limiter that admits N calls per window, such as 3/2s. Each run of your program
+    /// is one call, which makes the HTTP calls only if it is admitted
+    #[arg(long, value_name = "N/WINDOW", value_parser = Rate::parse)]
+    #[arg(conflicts_with_all = ["holders", "once", "only", "require", "ttl", "budget"])]
+    pub(crate) rate: Option<Rate>,
 
     /// The most schedules to run. The report says how many were left out
     #[arg(long, value_name = "N", default_value_t = 150)]
@@ -115,6 +122,8 @@ impl CheckArgs {
         let language = self.example.as_deref()?;
         Some(if self.once {
             Err("there is no example for --once. Omit --once to print a lock".to_owned())
+        } else if let Some(rate) = self.rate {
+            examples::limiter(language, rate)
         } else if self.holders > 1 {
             examples::semaphore(language, self.holders)
         } else {

@@ -1,5 +1,7 @@
 //! The workers that `locklab check --example` prints.
 
+use crate::lock::quota::Rate;
+
 /// Correct workers: the name of each language, and the source code.
 pub const EXAMPLES: [(&str, &str); 4] = [
     ("php", include_str!("../../workers/worker.php")),
@@ -27,6 +29,24 @@ pub const SEMAPHORE_EXAMPLES: &[(&str, &str)] = &[
 /// The lock in each language.
 pub(crate) fn locks() -> impl Iterator<Item = (&'static str, &'static str)> {
     EXAMPLES.into_iter().chain(MORE_EXAMPLES)
+}
+
+/// A rate limiter with this rate. The error names the languages that have one.
+pub(crate) fn limiter(language: &str, rate: Rate) -> Result<String, String> {
+    let source = match language {
+        "python" => include_str!("../../workers/limiter.py"),
+        "node" => include_str!("../../workers/limiter.js"),
+        _ => {
+            return Err(format!(
+                "there is no rate limiter example for {language}. With --rate, choose python or \
+                 node. Their Lua script works with any Redis client"
+            ));
+        }
+    };
+    Ok(source
+        .replace("--rate 3/2s", &format!("--rate {}", rate.flag()))
+        .replace("LIMIT = 3", &format!("LIMIT = {}", rate.calls))
+        .replace("WINDOW_MS = 2000", &format!("WINDOW_MS = {}", rate.window.as_millis())))
 }
 
 /// A semaphore with this many permits. The error names the languages that have one.

@@ -75,6 +75,8 @@ pub(crate) struct Keyspace {
     pub last_ttl: Option<Duration>,
     /// Whether any key has held something like a clock reading.
     pub has_timestamps: bool,
+    /// Whether such a reading counted whole seconds.
+    pub has_whole_seconds: bool,
     /// Whether a worker has sent `WATCH`. From then on, a lease is pinned only once, because each
     /// change of its TTL would abort the transaction.
     pub is_watched: bool,
@@ -104,6 +106,7 @@ impl Keyspace {
             keys: BTreeMap::new(),
             last_ttl: None,
             has_timestamps: false,
+            has_whole_seconds: false,
             is_watched: false,
             has_stalled: false,
             unpinned_until: None,
@@ -199,6 +202,7 @@ impl Keyspace {
             let expires_at = (pinned_expiry >= 0).then_some(pinned_expiry);
             let content = String::from_utf8_lossy(&content).into_owned();
             self.has_timestamps |= timestamps::may_contain(&content);
+            self.has_whole_seconds |= timestamps::find(&content).iter().any(|it| it.is_coarse);
             self.keys.insert(id, Key { kind, digest, content, ttl, ttl_set_at, expires_at });
         }
         let deleted = before.into_iter().filter(|(_, key)| is_live(key));

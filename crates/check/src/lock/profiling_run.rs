@@ -87,7 +87,8 @@ fn reject_clock_keys(args: &CheckArgs, first: &Profile, second: &Profile) -> Mea
     inconclusive(format!(
         "the name of its key {} changes with the clock: {period} is the current period. When the \
          name changes, a second worker gets the lock although the first still holds it. Use a \
-         constant name. If this is a guard that runs a job once per period, pass --once",
+         constant name. If this is a rate limiter, pass --rate. If it runs a job once per period, \
+         pass --once",
         key_name(key)
     ))
 }
@@ -169,7 +170,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     }
     let held = keys(case).await?;
     let process_ids = worker.process.ids();
-    let cost = worker.cpu_time().unwrap_or_else(|| worker.get(|it| it.started.elapsed()));
+    let cost = worker.cost();
     let completed = worker.completes().await;
     if worker.get(|it| it.steps.is_empty() && it.violation.is_none()) {
         return inconclusive(
@@ -316,7 +317,7 @@ fn lock_keys(held: &Keys, released: &Keys, earlier: &[KeyId]) -> Vec<KeyId> {
     held.iter().filter(|(id, key)| Some(rank(id, key)) == best).map(|(id, _)| id.clone()).collect()
 }
 
-async fn version(case: &Case<'_>) -> ServerVersion {
+pub(crate) async fn version(case: &Case<'_>) -> ServerVersion {
     let info = ask::<redis::InfoDict>(&case.redis.primary, &["INFO", "server"]).await.ok();
     let named = [("Valkey", "valkey_version"), ("Redis", "redis_version")].into_iter().find_map(
         |(product, field)| Some(format!("{product} {}", info.as_ref()?.get::<String>(field)?)),
@@ -325,7 +326,7 @@ async fn version(case: &Case<'_>) -> ServerVersion {
 }
 
 /// Adds what helps to debug the worker.
-async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> String {
+pub(crate) async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> String {
     // Its last output may still be in the pipe.
     time::sleep(Duration::from_millis(100)).await;
     if worker.get(|it| it.connects == 0 && it.entered.is_none()) {

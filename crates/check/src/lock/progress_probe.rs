@@ -25,7 +25,7 @@ use crate::{
 const REPAIRS_MAX: usize = 3;
 
 const RUN_ONCE_HINT: &str = "If this guard must let a job run only once, keeping the key is right: \
-    check it with --once. If it is a lock, release it before exiting.";
+    check it with --once, or with --rate if it limits calls. If it is a lock, release it before exiting.";
 
 /// The contents of Redis from which a worker has acquired the lock. They need no second probe.
 #[derive(Default)]
@@ -85,6 +85,9 @@ pub(crate) async fn after_release(
         ),
         (false, true) if !marks_as_done => {
             (Trial::Release, "its release did not free the lock", Trial::Release.fix())
+        }
+        _ if case.args.holders > 1 => {
+            (Trial::Release, "it left its permit", "Release the permit before exiting.")
         }
         _ => (Trial::Release, "it left its key", RUN_ONCE_HINT),
     };

@@ -1,12 +1,12 @@
 //! The report card: mistakes with their evidence, limits, and what was not checked.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, fmt::Display};
 
 use clap::ValueEnum;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::{
-    engine::{flags::seconds, resp::shorten},
+    engine::{flags::seconds, redis_command::KeyId, resp::shorten},
     lock::{
         args::CheckArgs,
         deviations::Action,
@@ -45,7 +45,7 @@ pub(crate) struct ReportCard<'a> {
     pub search: &'a SearchResults,
     pub outcomes: BTreeMap<Trial, Outcome>,
     /// Each case that was run again, with the reason.
-    pub retries: Vec<(Trial, String)>,
+    pub retries: Vec<(String, String)>,
 }
 
 impl ReportCard<'_> {
@@ -207,17 +207,7 @@ impl ReportCard<'_> {
     pub(crate) fn parts(&self) -> Vec<Part> {
         let mut parts = vec![self.checks()];
         parts.extend(self.failures().into_iter().map(|trial| self.failure(trial)));
-        let warnings = self.warnings();
-        if !warnings.is_empty() {
-            let mut part = Part::new("Warnings");
-            part.evidence.extend(warnings.iter().map(|warning| json!({ "warning": warning })));
-            let rows = warnings
-                .into_iter()
-                .enumerate()
-                .map(|(index, it)| vec![(index + 1).to_string(), it]);
-            part.table("These do not fail the check.", &["#", "warning"], rows.collect());
-            parts.push(part);
-        }
+        parts.extend(warnings_part(self.warnings()));
         parts.extend(self.limits());
         parts.push(self.scope());
         parts
@@ -292,12 +282,7 @@ impl ReportCard<'_> {
 
     fn failure(&self, trial: Trial) -> Part {
         let Outcome { workers, ended, .. } = &self.outcomes[&trial];
-        let mut part = Part::new(format!("How {trial} failed"));
-        part.table(
-            "Commands and events",
-            &["ms", "worker", "event"],
-            evidence::log(workers, *ended),
-        );
+        let mut part = failure_part(trial, evidence::log(workers, *ended));
         let timeline = evidence::timeline(workers, &self.profile.keys, self.args.holders, *ended);
         part.pictures.push(Picture::Timeline(timeline));
         part
@@ -339,13 +324,12 @@ impl ReportCard<'_> {
         let Profile { keys, ttl, .. } = self.profile;
         let [acquire, release] =
             [Phase::Acquire, Phase::Release].map(|it| self.profile.commands(it));
-        let keys = keys.iter().take(4).map(|(_, name)| shorten(&String::from_utf8_lossy(name), 40));
         let ttl = ttl.map_or("none".to_owned(), seconds);
         let skipped = Trial::value_variants().iter().filter(|it| !self.outcomes.contains_key(it));
         let skipped: String = skipped.map(|trial| format!("`{trial}`, ")).collect();
         let rows = [
             ("Command", self.args.command_line()),
-            ("Key", keys.collect::<Vec<_>>().join(", ")),
+            ("Key", key_names(keys)),
             ("TTL", ttl),
             ("Acquire", acquire),
             ("Release", release),
@@ -355,10 +339,6 @@ impl ReportCard<'_> {
         let rows = rows.map(|(name, value)| vec![name.to_owned(), value]).to_vec();
         let mut part = Part::new("Scope");
         part.table("The lock under test", &["property", "value"], rows);
-        let retries = self
-            .retries
-            .iter()
-            .map(|(trial, reason)| json!({ "trial": trial.to_string(), "reason": reason }));
         part.evidence.push(json!({
             "command": self.args.command_line(),
             "schedules": self.search.schedules(),
@@ -366,7 +346,7 @@ impl ReportCard<'_> {
             "schedules_without_result": self.search.missed(),
             "jobs": self.args.jobs.for_cost(self.profile.cost),
             "worker_cpu_ms": self.profile.cost.as_millis() as u64,
-            "retries": retries.collect::<Vec<_>>(),
+            "retries": retries(&self.retries),
         }));
         part
     }
@@ -386,6 +366,34 @@ impl ReportCard<'_> {
             .map(|(count, description)| format!("; {count} {description}"));
         format!("{} ran{}", self.search.schedules(), counts.collect::<String>())
     }
+}
+
+/// The part with the rows of [`evidence::log`] for a failed trial.
+pub(crate) fn failure_part(trial: impl Display, events: Vec<Vec<String>>) -> Part {
+    let mut part = Part::new(format!("How {trial} failed"));
+    part.table("Commands and events", &["ms", "worker", "event"], events);
+    part
+}
+
+pub(crate) fn warnings_part(warnings: Vec<String>) -> Option<Part> {
+    if warnings.is_empty() {
+        return None;
+    }
+    let mut part = Part::new("Warnings");
+    part.evidence.extend(warnings.iter().map(|warning| json!({ "warning": warning })));
+    let rows =
+        warnings.into_iter().enumerate().map(|(index, it)| vec![(index + 1).to_string(), it]);
+    part.table("These do not fail the check.", &["#", "warning"], rows.collect());
+    Some(part)
+}
+
+pub(crate) fn key_names(keys: &[KeyId]) -> String {
+    let names = keys.iter().take(4).map(|(_, name)| shorten(&String::from_utf8_lossy(name), 40));
+    names.collect::<Vec<_>>().join(", ")
+}
+
+pub(crate) fn retries(retries: &[(String, String)]) -> Value {
+    retries.iter().map(|(trial, reason)| json!({ "trial": trial, "reason": reason })).collect()
 }
 
 /// A mistake that the lock cannot make counts as passed. A required limit must be shown.

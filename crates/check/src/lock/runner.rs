@@ -20,6 +20,7 @@ use crate::{
         evidence::Outcome,
         limit_trials, profiling_run,
         progress_probe::FreeStates,
+        rate,
         report_card::ReportCard,
         schedule_run::Run,
         search::Search,
@@ -54,6 +55,9 @@ async fn check(
     stop: &CancellationToken,
     progress: &dyn Fn(String),
 ) -> Measured<Report> {
+    if let Some(rate) = args.rate {
+        return unless_stopped(stop, Box::pin(rate::check(args, rate, progress))).await;
+    }
     let mut report = Report::new("check");
     progress("Running the worker alone".to_owned());
     let (profile, version) = unless_stopped(stop, profiling_run::measure(args, progress)).await?;

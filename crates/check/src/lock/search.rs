@@ -12,14 +12,14 @@ use tokio::sync::Notify;
 use crate::{
     engine::{inconclusive::Measured, scheduler::frontier::Frontier},
     lock::{
-        args::HOLDERS_MAX,
         deviations::{self, Candidate, Goal, Plan, RANK_NEW_PATH, RANK_NEW_STEP, RANK_START},
+        kind_hint,
         progress_probe::FreeStates,
         schedule_run::{self, Run},
         search_results::SearchResults,
         timed_run,
         trial::Trial,
-        trial_run::{Case, Context},
+        trial_run::Context,
     },
 };
 
@@ -88,7 +88,9 @@ impl<'a> Search<'a> {
             self.results.left_out =
                 pending.map(|(rank, plan)| (plan.trial, rank <= RANK_NEW_STEP)).collect();
         }
-        self.suggest_holders().await;
+        let failed = self.results.findings.iter_mut().filter(|(trial, _)| trial.is_prerequisite());
+        let violations = failed.filter_map(|(_, run)| run.violation.as_mut());
+        kind_hint::add(self.context, violations.collect()).await;
     }
 
     fn add(&mut self, candidates: Vec<Candidate>) {
@@ -205,25 +207,6 @@ impl<'a> Search<'a> {
             }
             run.into_iter().chain(simpler).for_each(|run| self.results.keep_if_simplest(run));
         }
-    }
-
-    /// Replaces the fix for a lock that admits a fixed number of holders.
-    async fn suggest_holders(&mut self) {
-        let held =
-            self.results.findings.get_mut(&Trial::Held).and_then(|run| run.violation.as_mut());
-        let Some(violation) = held.filter(|it| it.suggests_semaphore) else { return };
-        let counted =
-            async { Case::start(self.context, true).await?.count_permits(HOLDERS_MAX + 1).await };
-        violation.fix = match counted.await {
-            Ok(Some(permits)) if permits > self.context.args.holders => format!(
-                "It admits {permits} holders and refuses the next, like a semaphore. If that is \
-                 intended, check it with --holders {permits}."
-            ),
-            _ => format!(
-                "If this is a semaphore, pass its number of permits with --holders. Otherwise: {}",
-                violation.fix
-            ),
-        };
     }
 }
 

@@ -1,7 +1,7 @@
 //! One run of a schedule or a limit trial: a private Redis, and the workers that compete for the
 //! lock in it.
 
-use std::{cell::RefCell, rc::Rc, sync::Arc};
+use std::{cell::RefCell, fmt::Display, rc::Rc, sync::Arc};
 
 use nix::sys::signal::Signal;
 use tokio::{
@@ -16,7 +16,6 @@ use crate::{
         keyspace_observer::{Key, Keyspace},
         lock_profile::Profile,
         parallelism,
-        trial::Trial,
         worker::Worker,
         worker_history::{Fault, History, Step},
     },
@@ -74,8 +73,8 @@ pub(crate) struct Context<'a> {
     pub args: &'a CheckArgs,
     pub profile: &'a Profile,
     pub progress: &'a dyn Fn(String),
-    /// Each case that was run again, with the reason.
-    pub retries: RefCell<Vec<(Trial, String)>>,
+    /// The trial of each case that was run again, with the reason.
+    pub retries: RefCell<Vec<(String, String)>>,
     jobs: Semaphore,
     /// One permit per core. Starting all interpreters at once would starve the workers that
     /// already hold a lease.
@@ -109,7 +108,7 @@ impl<'a> Context<'a> {
     /// retry that led to one.
     pub(crate) async fn conclusively<T>(
         &self,
-        trial: Trial,
+        trial: impl Display,
         case: impl AsyncFn() -> Measured<T>,
     ) -> Measured<T> {
         let _job = self.jobs.acquire().await?;
@@ -117,7 +116,7 @@ impl<'a> Context<'a> {
         loop {
             match case().await {
                 Err(Inconclusive(reason)) if reasons.len() + 1 < TRIES => {
-                    reasons.push((trial, reason));
+                    reasons.push((trial.to_string(), reason));
                 }
                 Ok(result) => {
                     self.retries.borrow_mut().extend(reasons);
@@ -142,6 +141,8 @@ pub(crate) struct Case<'a> {
     pub blocks_for: Option<Duration>,
     /// Whether it keeps its core until it waits, and not only until its first worker has started.
     pub keeps_cpu: bool,
+    /// Whether a worker waits for a free core to start up.
+    pub staggers_boots: bool,
     /// The workers that hold all but one of a semaphore's permits.
     fillers: Vec<Rc<Worker>>,
     context: &'a Context<'a>,
@@ -173,6 +174,7 @@ impl<'a> Case<'a> {
             expiries: Vec::new(),
             blocks_for: None,
             keeps_cpu: false,
+            staggers_boots: true,
             fillers: Vec::new(),
             context,
             is_pinned,
@@ -228,12 +230,18 @@ impl<'a> Case<'a> {
         let name = names.nth(self.workers.len());
         let name =
             name.ok_or_else(|| Inconclusive("a schedule needed too many workers".to_owned()))?;
-        let core = Arc::clone(&self.context.boots).acquire_owned().await?;
+        let boots = Arc::clone(&self.context.boots);
+        let core = match self.staggers_boots {
+            true => Some(boots.acquire_owned().await?),
+            false => boots.try_acquire_owned().ok(),
+        };
         let history =
             History { is_scheduled, ..History::new(name, fault, self.profile.named_keys.clone()) };
         let worker = Rc::new(Worker::start(self.args, &self.place, &self.keyspace, history).await?);
-        // Its attempts to connect to a closed port are invisible.
-        worker.boot_on(core, if fault == Fault::Down { self.profile.cost } else { BOOT_MAX });
+        if let Some(core) = core {
+            // Its attempts to connect to a closed port are invisible.
+            worker.boot_on(core, if fault == Fault::Down { self.profile.cost } else { BOOT_MAX });
+        }
         self.workers.push(Rc::clone(&worker));
         Ok(worker)
     }

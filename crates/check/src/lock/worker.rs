@@ -92,9 +92,10 @@ impl Worker {
         });
     }
 
-    /// The CPU time that it has used so far. `None` if it has exited, or without `/proc`.
-    pub(crate) fn cpu_time(&self) -> Option<Duration> {
-        proc::cpu(Pid::from_raw(*self.process.ids().first()?))
+    /// The CPU time that it has used so far or, without `/proc`, its age.
+    pub(crate) fn cost(&self) -> Duration {
+        let cpu_time = self.process.ids().first().and_then(|id| proc::cpu(Pid::from_raw(*id)));
+        cpu_time.unwrap_or_else(|| self.get(|it| it.started.elapsed()))
     }
 
     pub(crate) fn name(&self) -> char {

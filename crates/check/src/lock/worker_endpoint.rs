@@ -75,7 +75,7 @@ fn enter(history: &mut History, query: &str) {
         );
     }
     history.called_read = Some(Instant::now());
-    history.entered = history.called_read.filter(|_| !history.is_scheduled);
+    history.entered = history.called_read.filter(|_| !history.is_call_held());
     if let Some(token) = query.split('&').find_map(|pair| pair.strip_prefix("token=")) {
         history.token = token.parse().ok();
         if history.token.is_none() {
@@ -89,7 +89,7 @@ fn write(history: &mut History) {
     match (history.called_read, history.called_write) {
         (Some(_), None) => {
             history.called_write = Some(Instant::now());
-            history.wrote = history.called_write.filter(|_| !history.is_scheduled);
+            history.wrote = history.called_write.filter(|_| !history.is_call_held());
         }
         (Some(_), Some(_)) => history.violate("the worker called /write twice"),
         (None, _) => history.violate("the worker called /write before /read"),

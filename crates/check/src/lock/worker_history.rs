@@ -212,6 +212,8 @@ pub(crate) struct History {
     pub started: Instant,
     /// Whether each of its steps waits for the scheduler.
     pub is_scheduled: bool,
+    /// Whether those steps include its HTTP calls.
+    pub holds_calls: bool,
     pub fault: Fault,
     /// The keys by which a renewal is told from other commands.
     pub named_keys: Vec<KeyId>,
@@ -260,6 +262,7 @@ impl History {
             name,
             started: now,
             is_scheduled: false,
+            holds_calls: true,
             fault,
             named_keys,
             injected: None,
@@ -302,6 +305,11 @@ impl History {
     /// When it left the critical section, or exited without having entered it.
     pub(crate) fn left(&self) -> Option<Instant> {
         [self.cancelled, self.wrote, self.exited].into_iter().flatten().min()
+    }
+
+    /// Whether an HTTP call takes effect only when the scheduler says so.
+    pub(crate) fn is_call_held(&self) -> bool {
+        self.is_scheduled && self.holds_calls
     }
 
     /// Whether its interpreter has started, and runs the user's code.
