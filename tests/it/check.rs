@@ -28,10 +28,13 @@ async fn a_pass_names_its_schedules_and_what_the_lock_does_not_withstand() {
     let card = on_one_line(&output.stdout);
     assert_eq!(output.status.code(), Some(0), "{card}");
     assert!(card.starts_with("No mistakes in 4 schedules."), "{card}");
-    for part in ["It does not withstand a failover.", "pass: release", "handwritten.py correct"] {
+    for part in ["It does not withstand a failover.", "Passed release:", "handwritten.py correct"] {
         assert!(card.contains(part), "{part}: {card}");
     }
-    assert!(!card.contains("as expected"), "{card}");
+    for filler in ["as expected", "seed", "checks passed"] {
+        assert!(!card.contains(filler), "{filler}: {card}");
+    }
+    assert_eq!(card.matches("No mistakes").count(), 1, "{card}");
 }
 
 #[tokio::test]
@@ -75,7 +78,9 @@ async fn a_failure_shows_its_commands_timeline_and_fix() {
     let output = run(&flags, &handwritten("get_then_del", LONG_TTL_MS)).await;
     let card = on_one_line(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{card}");
-    assert!(card.starts_with("Found 1 mistake: `late-release`."), "{card}");
+    let harm = "A worker can remove or change another worker's lock. Found 1 mistake in ";
+    assert!(card.starts_with(harm), "{card}");
+    assert!(card.contains("`late-release`. FAIL: late-release A no longer had the lock"), "{card}");
     let page = fs::read_to_string(page).unwrap();
     for part in ["Store a random token", "DEL stock", "two holders", "Not checked"] {
         assert!(card.contains(part) && page.contains(part), "{part}: {card}");

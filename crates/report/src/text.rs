@@ -1,6 +1,8 @@
 //! Renders a report as terminal text with ANSI colours. A caller that writes it elsewhere must
 //! strip the escape codes.
 
+mod check;
+
 use std::fmt::{self, Display};
 
 use anstyle::{AnsiColor, Style};
@@ -24,6 +26,9 @@ pub struct Text<'a> {
 impl Display for Text<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let report = self.report;
+        if report.scenario == "check" {
+            return check::write(f, report, self.quiet);
+        }
         write_result(f, report)?;
         for part in &report.parts {
             if self.quiet || part.is_detail {
@@ -81,17 +86,22 @@ fn write_part(f: &mut fmt::Formatter<'_>, part: &Part, subject: Subject) -> fmt:
         write!(f, "  ")?;
         wrap(f, 2, &figure.to_string())?;
     }
-    for table in part.tables.iter().filter(|table| !table.is_detail) {
-        write!(f, "\n  ")?;
-        wrap(f, 2, &table.title)?;
-        table.fmt(f)?;
-    }
+    write_tables(f, part)?;
     for picture in &part.pictures {
         if let Picture::Timeline(timeline) = picture {
             write!(f, "\n  ")?;
             wrap(f, 2, &timeline.title)?;
             timeline.fmt(f)?;
         }
+    }
+    Ok(())
+}
+
+fn write_tables(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
+    for table in part.tables.iter().filter(|table| !table.is_detail) {
+        write!(f, "\n  ")?;
+        wrap(f, 2, &table.title)?;
+        table.fmt(f)?;
     }
     Ok(())
 }
@@ -203,7 +213,6 @@ mod tests {
         let results = [CheckResult::Yes, CheckResult::No, CheckResult::Unknown];
         let yellow = AnsiColor::Yellow.on_default();
         for (scenario, label, summary, colour) in [
-            ("check", "pass", "passed", AnsiColor::Red),
             ("check-app", "pass", "passed", AnsiColor::Red),
             ("crash", "as expected", "as expected", AnsiColor::Yellow),
         ] {

@@ -12,6 +12,7 @@ use crate::{
         deviations::Action,
         evidence::{self, Outcome},
         lock_profile::{Profile, TTL_MAX},
+        properties::Harm,
         search_results::SearchResults,
         trial::{Finding, Trial, Verdict},
         worker_history::Phase,
@@ -90,9 +91,14 @@ impl ReportCard<'_> {
             }
             0 => format!("Inconclusive. No mistakes in {schedules}{}.", self.gaps()),
             n => format!(
-                "Found {}: {}. Searched {schedules}.",
+                "{} Found {} in {schedules}: {}.{}",
+                self.harm(mistakes[0]),
                 counted(n, "mistake", "mistakes"),
-                list(&mistakes)
+                list(&mistakes),
+                match self.search.missed() {
+                    0 => String::new(),
+                    count => format!(" {count} more had no result."),
+                }
             ),
         };
         let found = self.search.findings.keys().filter(|trial| !self.outcomes.contains_key(trial));
@@ -111,6 +117,24 @@ impl ReportCard<'_> {
             }
         }
         answer
+    }
+
+    /// What a trial's mistake does to the user's system, in a sentence.
+    fn harm(&self, trial: Trial) -> String {
+        let violation = self.search.findings.get(&trial).and_then(|run| run.violation.as_ref());
+        let holders = self.args.holders;
+        let lease = if holders == 1 { "the lock" } else { "a permit" };
+        match violation.map_or(Harm::Overlap, |it| it.harm) {
+            Harm::Overlap if self.args.once => "The job can run twice.".to_owned(),
+            Harm::Overlap if holders == 1 => "Two workers can hold the lock at once.".to_owned(),
+            Harm::Overlap => format!("More than {holders} workers can hold a permit at once."),
+            Harm::Unlocked => format!("A worker can do its work without {lease}."),
+            Harm::Interference => "A worker can remove or change another worker's lock.".to_owned(),
+            Harm::Blocked => format!("After its holder has finished, {lease} stays taken."),
+            Harm::Stranded => {
+                format!("After a crash, {lease} stays taken for longer than its TTL.")
+            }
+        }
     }
 
     /// What the search did not see, to complete "No mistakes in 80 schedules".
@@ -370,7 +394,7 @@ impl ReportCard<'_> {
 
 /// The part with the rows of [`evidence::log`] for a failed trial.
 pub(crate) fn failure_part(trial: impl Display, events: Vec<Vec<String>>) -> Part {
-    let mut part = Part::new(format!("How {trial} failed"));
+    let mut part = Part::new(format!("Failing schedule: {trial}"));
     part.table("Commands and events", &["ms", "worker", "event"], events);
     part
 }

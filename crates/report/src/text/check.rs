@@ -1,0 +1,94 @@
+//! The text of `locklab check`: the result once, each mistake with its fix and schedule, and one
+//! line for each trial that passed.
+
+use std::fmt::{self, Display};
+
+use anstyle::Style;
+
+use super::{style, write_part};
+use crate::{
+    Check, CheckResult, Part, Picture, Report, ids::Ids, sentence::capitalized, subject::Subject,
+    word_wrap::wrap,
+};
+
+pub(super) fn write(f: &mut fmt::Formatter<'_>, report: &Report, quiet: bool) -> fmt::Result {
+    let bold = Style::new().bold();
+    write!(f, "{bold}")?;
+    wrap(f, 0, &report.answer.clone().unwrap_or_else(|| report.passed()))?;
+    write!(f, "{bold:#}")?;
+
+    let ids = Ids::of(report.scenario);
+    let position = |check: &Check| {
+        let id = format!("failure.{}", trial(check));
+        report.parts.iter().position(|part| ids.part(&part.title).is_some_and(|it| it == id))
+    };
+    let with_result = |met| report.checks().filter(move |check| check.met == met);
+    // The parts are in the order in which to fix the mistakes.
+    let mut failed: Vec<_> = with_result(CheckResult::No).map(|it| (position(it), it)).collect();
+    failed.sort_by_key(|(position, _)| *position);
+    for (position, check) in &failed {
+        write_finding(f, check)?;
+        if let Some(position) = position.filter(|_| !quiet) {
+            write_schedule(f, &report.parts[position])?;
+        }
+    }
+    for check in with_result(CheckResult::Unknown) {
+        write_finding(f, check)?;
+    }
+    for (index, check) in with_result(CheckResult::Yes).enumerate() {
+        if index == 0 {
+            writeln!(f, "\n{bold}Passed{bold:#}")?;
+        }
+        write!(f, "  ")?;
+        wrap(f, 4, &format!("{} ({})", check.claim, check.seen))?;
+    }
+    if quiet {
+        return Ok(());
+    }
+    for (index, part) in report.parts.iter().enumerate() {
+        if !part.checks.is_empty() {
+            super::write_tables(f, part)?;
+        } else if failed.iter().all(|(position, _)| *position != Some(index)) {
+            writeln!(f)?;
+            write_part(f, part, Subject::UserCode)?;
+        }
+    }
+    let servers: String = report.servers.iter().map(|it| format!(", {}", it.version)).collect();
+    writeln!(f)?;
+    wrap(f, 0, &format!("locklab {}{servers}", report.version))
+}
+
+fn trial(check: &Check) -> &str {
+    check.claim.split_once(": ").map_or(&check.claim, |(trial, _)| trial)
+}
+
+/// Says what happened, and not the claim that it refutes.
+fn write_finding(f: &mut fmt::Formatter<'_>, check: &Check) -> fmt::Result {
+    let style = style(check.met, Subject::UserCode);
+    writeln!(f)?;
+    write!(f, "{style}")?;
+    wrap(f, 0, &format!("{}: {}", capitalized(check.met.words()), trial(check)))?;
+    write!(f, "{style:#}")?;
+    let (seen, fix) = check.seen.rsplit_once(" Fix: ").unwrap_or((&check.seen, ""));
+    write!(f, "  ")?;
+    wrap(f, 2, &capitalized(seen))?;
+    if !fix.is_empty() {
+        write!(f, "  ")?;
+        wrap(f, 2, &format!("Fix: {fix}"))?;
+    }
+    Ok(())
+}
+
+fn write_schedule(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
+    for table in &part.tables {
+        writeln!(f)?;
+        table.fmt(f)?;
+    }
+    for picture in &part.pictures {
+        if let Picture::Timeline(timeline) = picture {
+            writeln!(f)?;
+            timeline.fmt(f)?;
+        }
+    }
+    Ok(())
+}
