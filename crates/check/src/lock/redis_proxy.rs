@@ -282,8 +282,9 @@ impl<'a> Relay<'a> {
             |Inconclusive(reason)| Closed::Unsupported(format!("cannot be observed: {reason}"));
         let shared = self.keyspace;
         let sent;
-        let (reply, mut keyspace) = if step.is_blocking {
-            let reply = self.link.exchange(&frame.bytes, true).await?;
+        let is_unobserved = step.is_blocking || self.history.borrow().is_simultaneous;
+        let (reply, mut keyspace) = if is_unobserved {
+            let reply = self.link.exchange(&frame.bytes, step.is_blocking).await?;
             sent = Instant::now();
             (reply, shared.lock().await)
         } else {

@@ -214,6 +214,9 @@ pub(crate) struct History {
     pub is_scheduled: bool,
     /// Whether those steps include its HTTP calls.
     pub holds_calls: bool,
+    /// Whether its commands go to Redis without waiting for a snapshot of the keys. They can then
+    /// share a millisecond with those of others, but their effects may be attributed to those.
+    pub is_simultaneous: bool,
     pub fault: Fault,
     /// The keys by which a renewal is told from other commands.
     pub named_keys: Vec<KeyId>,
@@ -263,6 +266,7 @@ impl History {
             started: now,
             is_scheduled: false,
             holds_calls: true,
+            is_simultaneous: false,
             fault,
             named_keys,
             injected: None,

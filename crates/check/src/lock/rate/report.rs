@@ -58,7 +58,7 @@ impl Results {
         let is_blocked = self.mistake_of(schedule)?.is_blocked;
         let causes = match schedule {
             _ if is_blocked => &[Schedule::Trickle][..],
-            Schedule::Together(_) | Schedule::Overtaken(_) => &[],
+            _ if schedule.trial() == RateTrial::Race => &[],
             _ => &[Schedule::Idle, Schedule::Overload, Schedule::Edge],
         };
         let mut simpler = causes.iter().take_while(|cause| **cause != schedule);
@@ -101,9 +101,6 @@ impl Results {
             let all = counted((runs.len() + missed.len()) as u64, "schedule", "schedules");
             return Verdict::NotMeasured
                 .because(format!("{} of {all} had no result: {reason}", missed.len()));
-        }
-        if runs.is_empty() {
-            return Verdict::NotApplicable.because("each call is one command");
         }
         let schedules = counted(runs.len() as u64, "schedule", "schedules");
         Verdict::Pass.because(
@@ -163,7 +160,7 @@ impl Results {
             ),
             (None, Some((burst, peak))) if unknown.is_empty() => format!(
                 "No mistakes in {schedules}. With a limit of {rate}, it admitted a burst of \
-                 {burst} at once, and at most {peak} within any {}.",
+                 {burst} at once, and up to {peak} within {}.",
                 seconds(rate.window)
             ),
             (None, _) => format!("Inconclusive. No mistakes in {schedules}."),

@@ -68,6 +68,8 @@ pub(super) enum Schedule {
     Trickle,
     /// Redis refuses connections.
     Outage,
+    /// Many calls reach Redis at the same moment.
+    Simultaneous,
     /// Many calls reach this point before any goes on.
     Together(Point),
     /// One call pauses here while others use up the limit.
@@ -113,6 +115,7 @@ impl Schedule {
         for at in [Self::Killed, Self::Together, Self::Overtaken, Self::Stalled] {
             schedules.extend(points.iter().copied().map(at));
         }
+        schedules.push(Self::Simultaneous);
         // Last, because it keeps all others from their bursts for more than a window.
         schedules.push(Self::Edge);
         schedules
@@ -123,7 +126,9 @@ impl Schedule {
             Self::Burst | Self::Idle => RateTrial::Burst,
             Self::Edge | Self::Overload => RateTrial::Window,
             Self::Trickle => RateTrial::Recovery,
-            Self::Together(_) | Self::Overtaken(_) | Self::Stalled(_) => RateTrial::Race,
+            Self::Simultaneous | Self::Together(_) | Self::Overtaken(_) | Self::Stalled(_) => {
+                RateTrial::Race
+            }
             Self::Killed(_) | Self::Outage => RateTrial::Crash,
         }
     }
@@ -182,6 +187,7 @@ impl Run<'_> {
             }
             Schedule::Together(point) => self.contend(Some(point), 2 * limit + 1, false).await?,
             Schedule::Overtaken(point) => self.contend(Some(point), 2 * limit + 1, true).await?,
+            Schedule::Simultaneous => self.simultaneous().await?,
             Schedule::Edge => self.edge().await?,
             Schedule::Overload => return self.overload().await,
             Schedule::Outage => return self.outage().await,
@@ -235,6 +241,21 @@ impl Run<'_> {
         let (early, late) = others.split_at(others.len() / 2);
         for group in [early, paused, late] {
             self.calls.run_in_order(group).await?;
+        }
+        self.calls.finish(&all).await
+    }
+
+    async fn simultaneous(&mut self) -> Measured<()> {
+        let _turn = self.limiter.turn.lock().await;
+        let count = 2 * self.limit() + 2;
+        if self.is_repeated {
+            avoid_end_of(self.rate.window, self.boot_time(count) * 4).await;
+        }
+        let all = self.calls.line_up(count).await?;
+        // The first call loads the script.
+        self.calls.run_in_order(&all[..1]).await?;
+        for call in &all[1..] {
+            call.worker.history.send_modify(|it| it.is_simultaneous = true);
         }
         self.calls.finish(&all).await
     }
@@ -446,7 +467,8 @@ impl Run<'_> {
         }
         let clock = Clock {
             is_coarse: self.calls.is_coarse().await,
-            goes_back: matches!(schedule, Schedule::Overtaken(_)) && self.calls.uses_client_clock(),
+            goes_back: matches!(schedule, Schedule::Overtaken(_) | Schedule::Simultaneous)
+                && self.calls.uses_client_clock(),
         };
         let bursts = self.rate.bursts(&self.calls.decisions()?, clock);
         let most = |length: Duration| {
@@ -454,7 +476,10 @@ impl Run<'_> {
             within.map(|it| it.admitted).max().unwrap_or_default()
         };
         observed.peak = most(self.windows(0.99));
-        observed.admitted = admitted.count();
+        observed.admitted = match self.has_delayed_calls() {
+            true => most(self.windows(0.5) / self.rate.calls.into()).max(1),
+            false => admitted.count(),
+        };
         let excesses = bursts.iter().filter(|it| it.admitted > it.allowed);
         if let Some(burst) =
             excesses.max_by_key(|it| (it.admitted - it.allowed, -(it.span * 1e3) as i64))
@@ -465,7 +490,7 @@ impl Run<'_> {
         // The end of a window, or a refill, may have hidden a mistake.
         let is_one_burst = |it: &&Burst| it.span < self.windows(0.5).as_secs_f64();
         let is_doubtful = match schedule {
-            Schedule::Burst => observed.admitted > self.limit() && !self.has_delayed_calls(),
+            Schedule::Burst => observed.admitted > self.limit(),
             Schedule::Idle | Schedule::Together(_) | Schedule::Overtaken(_) => {
                 !self.is_repeated
                     && bursts.iter().filter(is_one_burst).any(|it| it.admitted > it.refilled)
@@ -481,7 +506,10 @@ impl Run<'_> {
 
     /// Whether the limiter made a call wait for its turn, instead of rejecting it.
     fn has_delayed_calls(&self) -> bool {
-        self.calls.all.iter().any(|call| call.worker.get(|it| it.exited.is_none()))
+        self.calls
+            .all
+            .iter()
+            .any(|call| call.worker.get(|it| it.exited.or(it.called_read).is_none()))
     }
 
     async fn timestamp_members(&self) -> Measured<Option<&'static str>> {
@@ -515,6 +543,15 @@ impl Run<'_> {
                 "with calls interleaved, ",
                 format!("Run {} in one Lua script, and decide by its reply.", self.commands()),
             ),
+            Schedule::Simultaneous => (
+                "with calls at the same moment, ",
+                match self.timestamp_members().await? {
+                    Some(warning) => warning.to_owned(),
+                    None => "Check and count a call in one Lua script, under a name that no other \
+                         call can have."
+                        .to_owned(),
+                },
+            ),
             Schedule::Burst if releases => (
                 "",
                 "It changes Redis after the work, as a release does. A rate limiter never gives \
@@ -525,7 +562,8 @@ impl Run<'_> {
                 Some(warning) => ("", warning.to_owned()),
                 None if self.calls.all.iter().any(|call| call.admitted().is_none()) => (
                     "",
-                    "Check the comparison with the limit: the current call counts too.".to_owned(),
+                    "Check the comparison with the limit: the current call counts too. A rejected \
+                     call must not reset the count.".to_owned(),
                 ),
                 None => (
                     "",
@@ -536,7 +574,8 @@ impl Run<'_> {
             },
             Schedule::Idle => (
                 "after two idle windows, ",
-                "Cap a bucket at the limit, and count the call that begins a new window."
+                "Cap a bucket at the limit, store the time of each refill, and count the call that \
+                 begins a new window."
                     .to_owned(),
             ),
             _ => (
