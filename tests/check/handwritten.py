@@ -17,6 +17,7 @@ RELEASE = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL'
 EXTEND = """if redis.call('GET', KEYS[1]) == ARGV[1] then
     return redis.call('PEXPIRE', KEYS[1], ARGV[2]) end"""
 RENEWAL_SECONDS = 0.3
+LIMIT = 3
 STREAM = None
 TIMEOUT_SECONDS = None
 
@@ -605,6 +606,78 @@ def checks_before_write() -> None:
         if redis("GET", "stock") == TOKEN:
             call("write")
         release()
+
+
+# Rate limiters of LIMIT calls per TTL_MS. A flaw makes each of the first four wrong.
+
+
+def fixed_window(flaw: str = "") -> None:
+    condition = {"always_sets_ttl": "true", "no_ttl": "false"}.get(flaw, "count == 1")
+    count = f"""local count = redis.call('INCR', KEYS[1])
+        if {condition} then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end
+        return count"""
+    window = {"short": TTL_MS // 2, "long": TTL_MS * 1000}.get(flaw, TTL_MS)
+    if int(redis("EVAL", count, 1, "calls", window)) <= LIMIT + (flaw == "off_by_one"):
+        work()
+
+
+def sliding_log(flaw: str = "") -> None:
+    admit = f"""redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', ARGV[1] - ARGV[3])
+        local is_full = redis.call('ZCARD', KEYS[1]) >= {LIMIT}
+        if not is_full or ARGV[4] == 'counts_rejections' then
+            redis.call('ZADD', KEYS[1], ARGV[1], ARGV[2]) end
+        return is_full and 0 or 1"""
+    member = "client" if flaw == "one_member" else TOKEN
+    if redis("EVAL", admit, 1, "calls", time.time() * 1000, member, TTL_MS, flaw or "-") == "1":
+        work()
+
+
+def token_bucket(flaw: str = "") -> None:
+    refill = f"(now - (state[2] or now)) * {LIMIT} / ARGV[1]"
+    refill = {"rounds_down": f"math.floor({refill})", "fast": f"2 * {refill}"}.get(flaw, refill)
+    capacity = "math.huge" if flaw == "uncapped" else LIMIT
+    admit = f"""local time = redis.call('TIME')
+        local now = time[1] * 1000 + math.floor(time[2] / 1000)
+        local state = redis.call('HMGET', KEYS[1], 'tokens', 'at')
+        local tokens = math.min({capacity}, (state[1] or {LIMIT}) + {refill})
+        local taken = tokens >= 1 and 1 or 0
+        redis.call('HSET', KEYS[1], 'tokens', tokens - taken, 'at', now)
+        return taken"""
+    if redis("EVAL", admit, 1, "calls", TTL_MS) == "1":
+        work()
+
+
+def aligned_window(flaw: str = "") -> None:
+    key = f"calls:{int(time.time() * 1000) // TTL_MS}"
+    if flaw == "checks_first":
+        is_admitted = int(redis("GET", key) or 0) < LIMIT
+        redis("INCR", key)
+    else:
+        is_admitted = int(redis("INCR", key)) <= LIMIT
+    redis("PEXPIRE", key, TTL_MS)
+    if is_admitted:
+        work()
+
+
+def incr_then_expire() -> None:
+    count = int(redis("INCR", "calls"))
+    if count == 1:
+        redis("PEXPIRE", "calls", TTL_MS)
+    if count <= LIMIT:
+        work()
+
+
+def set_then_incr() -> None:
+    redis("SET", "calls", 0, "NX", "PX", TTL_MS)
+    if int(redis("INCR", "calls")) <= LIMIT:
+        work()
+
+
+def limiter_fails_open() -> None:
+    try:
+        fixed_window()
+    except ConnectionRefusedError:
+        work()
 
 
 # Workers that cannot be checked.

@@ -6,6 +6,7 @@ mod kinds;
 mod limit_trials;
 mod misbehaving_workers;
 mod mistakes;
+mod rate_limiters;
 
 use std::fs;
 

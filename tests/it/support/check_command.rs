@@ -46,9 +46,9 @@ pub fn check(flags: &[&str], worker: &[String]) -> Command {
 
 /// Runs a check within the CPU budget.
 pub async fn run(flags: &[&str], worker: &[String]) -> Output {
-    // Each schedule of a semaphore starts several more workers.
-    let is_semaphore = flags.iter().any(|flag| flag.starts_with("--holders"));
-    let _cpu = reserve(if is_semaphore { Share::Core } else { Share::HalfCore }).await;
+    // Each schedule of a semaphore or a rate limiter starts several more workers.
+    let is_heavy = flags.iter().any(|it| it.starts_with("--holders") || it.starts_with("--rate"));
+    let _cpu = reserve(if is_heavy { Share::Core } else { Share::HalfCore }).await;
     binary::output(check(flags, worker)).await
 }
 
