@@ -90,6 +90,7 @@ install-check:
 	@scripts/need /usr/share/php/Symfony/Component/Lock php-symfony-lock
 	@scripts/pypi redis redis==8.1.0
 	@scripts/pypi redis_lock python-redis-lock==4.0.1
+	@scripts/pypi limits limits==5.8.0
 	@scripts/need curl curl
 	@scripts/need psql postgresql-client
 	@scripts/need mariadb mariadb-client-core

@@ -42,6 +42,14 @@ def huey() -> None:
         work()
 
 
+def limits(strategy: str) -> None:
+    from limits import RateLimitItemPerSecond, storage, strategies
+
+    limiter = strategies.STRATEGIES[strategy](storage.RedisStorage(URL))
+    if limiter.hit(RateLimitItemPerSecond(3, 6), "stock"):
+        work()
+
+
 def tooz() -> None:
     from tooz import coordination
 
@@ -54,4 +62,4 @@ def tooz() -> None:
         coordinator.stop()
 
 
-globals()[sys.argv[1]]()
+globals()[sys.argv[1]](*sys.argv[2:])

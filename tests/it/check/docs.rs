@@ -4,7 +4,10 @@ use std::{env, fs, process::Command};
 
 use crate::support::{
     binary::text,
-    check_command::{MISTAKES, PYTHON, ROOT, SHORT_PATIENCE, example, results, with_verdicts},
+    check_command::{
+        MISTAKES, PYTHON, ROOT, SHORT_PATIENCE, by_trial, example, report, results, scope,
+        with_verdicts,
+    },
 };
 
 const LIMITS: &str = "lost-reply,slow,blip,cut,pause,late-write,restart,failover";
@@ -17,6 +20,8 @@ const ROWS: [&str; 6] = [
     "| Node: [node-redlock]",
     "| Node: redis-semaphore",
 ];
+
+const LIMITER_ROWS: [&str; 2] = ["| Python: [limits]", "| Node: [rate-limiter-flexible]"];
 
 /// A library's row in two parts: the written cells, and the last cell, which is generated.
 fn row<'a>(page: &'a str, beginning: &str) -> (&'a str, &'a str) {
@@ -59,7 +64,7 @@ async fn measure(worker: &[String], trials: &str) -> String {
 #[test]
 fn only_checked_libraries_have_results() {
     let page = fs::read_to_string(format!("{ROOT}/docs/libraries.md")).unwrap();
-    for beginning in ROWS {
+    for beginning in ROWS.into_iter().chain(LIMITER_ROWS) {
         let (_, result) = row(&page, beginning);
         assert!(result.starts_with(|it: char| it.is_ascii_digit()), "{beginning}: {result}");
     }
@@ -70,10 +75,6 @@ fn only_checked_libraries_have_results() {
 #[ignore = "slow"]
 async fn exhaustive_the_table_of_libraries_is_current() {
     let folder = tempfile::tempdir().unwrap();
-    let worker = |program: &str, file: &str, arguments: &[&str]| {
-        let command = [program, &format!("{ROOT}/tests/check/{file}")].map(str::to_owned);
-        command.into_iter().chain(arguments.iter().map(|it| (*it).to_owned())).collect::<Vec<_>>()
-    };
     // In the order of `ROWS`.
     let libraries: [_; ROWS.len()] = [
         ("debian", "php-illuminate-cache", worker("php", "laravel.php", &["2"])),
@@ -85,26 +86,62 @@ async fn exhaustive_the_table_of_libraries_is_current() {
     ];
     let trials = format!("{MISTAKES},{LIMITS}");
     let mut measured = Vec::new();
-    for (.., worker) in &libraries {
-        measured.push(measure(worker, &trials).await);
+    for (registry, package, worker) in &libraries {
+        measured.push((version(registry, package), measure(worker, &trials).await));
     }
+    assert_documented(&ROWS, &measured);
+}
 
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_the_rows_of_rate_limiters_are_current() {
+    let strategies = ["fixed-window", "moving-window", "sliding-window-counter"];
+    let limits = strategies.map(|it| worker(PYTHON, "libraries.py", &["limits", it]));
+    let flexible = [worker("node", "rate-limiter-flexible.cjs", &[])];
+    let mut measured = Vec::new();
+    // In the order of `LIMITER_ROWS`.
+    for (registry, package, workers) in
+        [("pypi", "limits", &limits[..]), ("npm", "rate-limiter-flexible", &flexible)]
+    {
+        let mut results = Vec::new();
+        for worker in workers {
+            let (code, report) = report(&["--rate=3/6s"], worker).await;
+            assert_ne!(code, 2, "{report:#}");
+            let mistakes = match &with_verdicts(&by_trial(&report), &["fail"])[..] {
+                [] => "no mistakes found".to_owned(),
+                trials => format!("fails `{}`", trials.join("`, `")),
+            };
+            results.push(format!("{mistakes}. It admits a burst of {}.", scope(&report)["burst"]));
+        }
+        results.dedup();
+        measured.push((version(registry, package), results.join(" ")));
+    }
+    assert_documented(&LIMITER_ROWS, &measured);
+}
+
+fn worker(program: &str, file: &str, arguments: &[&str]) -> Vec<String> {
+    let command = [program, &format!("{ROOT}/tests/check/{file}")].map(str::to_owned);
+    command.into_iter().chain(arguments.iter().map(|it| (*it).to_owned())).collect()
+}
+
+/// Compares the last cells of these rows with each version and result, or writes them for
+/// `make docs`.
+fn assert_documented(beginnings: &[&str], measured: &[(String, String)]) {
     let path = format!("{ROOT}/docs/libraries.md");
     let page = fs::read_to_string(&path).unwrap();
-    let rows = ROWS.map(|beginning| row(&page, beginning));
+    let rows = beginnings.iter().map(|beginning| row(&page, beginning)).zip(measured);
     if env::var_os("LOCKLAB_DOCS").is_some() {
         let mut updated = page.clone();
-        for (((cells, old), (registry, package, _)), new) in
-            rows.iter().zip(&libraries).zip(&measured)
-        {
-            let new = format!("{cells} | {}: {new}", version(registry, package));
+        for ((cells, old), (version, new)) in rows {
+            let new = format!("{cells} | {version}: {new}");
             updated = updated.replace(&format!("{cells} | {old}"), &new);
         }
         return fs::write(path, updated).unwrap();
     }
     // Versions are not compared: they differ between releases of Debian.
-    let documented = rows.map(|(_, result)| result.split_once(": ").unwrap().1).to_vec();
-    assert_eq!(documented, measured, "run `make docs`");
+    for ((cells, documented), (_, result)) in rows {
+        assert_eq!(documented.split_once(": ").unwrap().1, result, "run `make docs`: {cells}");
+    }
 }
 
 #[tokio::test]
