@@ -37,6 +37,7 @@ mod rate;
 mod redis_proxy;
 mod report_card;
 mod runner;
+mod schedule_result;
 mod schedule_run;
 mod scheduled_workers;
 mod search;

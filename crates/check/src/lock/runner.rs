@@ -22,7 +22,7 @@ use crate::{
         progress_probe::FreeStates,
         rate,
         report_card::ReportCard,
-        schedule_run::Run,
+        schedule_result::Run,
         search::Search,
         search_results::SearchResults,
         trial::{Finding, Trial, Verdict},

@@ -1,6 +1,6 @@
 //! Runs one schedule on a private Redis, and judges it.
 
-use tokio::time::{self, Duration};
+use tokio::time;
 
 use crate::{
     engine::{
@@ -9,10 +9,11 @@ use crate::{
         scheduler,
     },
     lock::{
-        deviations::{self, Action, Candidate, Plan},
+        deviations::{self, Action, Plan},
         lock_profile::{TTL_MAX, TTL_MIN},
         progress_probe::{self, FreeStates, Progress},
-        properties::{Record, Violation},
+        properties::Record,
+        schedule_result::Run,
         scheduled_workers::ScheduledWorkers,
         timed_run,
         trial::Trial,
@@ -23,38 +24,6 @@ use crate::{
 
 /// How many of the longest waits a run may take.
 const WAITS_MAX: u32 = 6;
-
-/// What one run of a schedule showed.
-#[derive(Default)]
-pub(crate) struct Run {
-    pub violation: Option<Violation>,
-    /// Kept only if it is evidence.
-    pub workers: Vec<History>,
-    /// The schedules that branch off it.
-    pub branches: Vec<Candidate>,
-    pub steps: usize,
-    /// How many faults its schedule has.
-    pub faults: usize,
-    /// Whether it put the lock to the test that its trial names.
-    pub is_telling: bool,
-    pub has_renewal: bool,
-    /// How long a crashed worker's keys block others.
-    pub blocks_for: Option<Duration>,
-    /// How long after a crash all permits were taken again, under traffic.
-    pub recovered_after: Option<Duration>,
-    /// The actions that a worker had not reacted to when `--patience` was over.
-    pub undecided: Vec<Action>,
-    pub has_stuck_waiter: bool,
-    /// The fencing tokens of a stale holder and its successor, if the stale one is higher.
-    pub reversed_tokens: Option<(u64, u64)>,
-}
-
-impl Run {
-    /// The trial that it failed.
-    pub(crate) fn trial(&self) -> Option<Trial> {
-        self.violation.as_ref().map(|violation| violation.trial)
-    }
-}
 
 /// # Errors
 /// The workers did not follow the schedule, or a stall leaves the result open.

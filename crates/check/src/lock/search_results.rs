@@ -15,7 +15,7 @@ use crate::{
         deviations::{Action, Plan},
         evidence::Outcome,
         lock_profile::Profile,
-        schedule_run::Run,
+        schedule_result::Run,
         trial::{Finding, Trial, Verdict},
     },
 };

@@ -18,7 +18,7 @@ use crate::{
         deviations::Timing,
         lock_profile::{Profile, TTL_MAX},
         properties::{Harm, Violation},
-        schedule_run::Run,
+        schedule_result::Run,
         trial::Trial,
         trial_run::Case,
         worker::{Attempt, Worker},
