@@ -61,7 +61,10 @@ pub(crate) async fn check(
             (schedule, observed)
         });
         results.runs.extend(join_all(runs).await);
-        replay(&context, &limiter, &mut results).await;
+        // A mistake that does not happen again explains no other.
+        while !results.suspects().is_empty() {
+            replay(&context, &limiter, &mut results).await;
+        }
     }
     report.servers.push(version);
     report.answer = Some(results.answer(rate));
@@ -128,6 +131,7 @@ async fn replay(context: &Context<'_>, limiter: &Limiter, results: &mut Results)
     for schedule in results.suspects() {
         suspects.entry(schedule.trial()).or_default().push(schedule);
     }
+    results.replayed.extend(suspects.keys());
     let replays = suspects.into_iter().map(async |(trial, schedules)| {
         (context.progress)("Replaying what was found".to_owned());
         for schedule in schedules.iter().cycle().take(REPLAYS_MAX) {

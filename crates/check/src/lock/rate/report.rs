@@ -36,6 +36,8 @@ pub(super) struct Results {
     pub runs: Vec<(Schedule, Measured<Observation>)>,
     /// The replay of each trial's first mistake.
     pub findings: BTreeMap<RateTrial, Mistake>,
+    /// The trials whose mistakes were replayed, with or without success.
+    pub replayed: BTreeSet<RateTrial>,
 }
 
 impl Results {
@@ -43,10 +45,13 @@ impl Results {
         self.runs.iter().filter_map(|(schedule, run)| Some((*schedule, run.as_ref().ok()?)))
     }
 
-    /// The schedules with a mistake of their own.
+    /// The schedules with a mistake of their own, which has not been replayed.
     pub fn suspects(&self) -> Vec<Schedule> {
         let failed = self.observed().filter(|(_, run)| run.mistake.is_some());
-        failed.map(|(it, _)| it).filter(|it| self.simpler_cause(*it).is_none()).collect()
+        failed
+            .map(|(it, _)| it)
+            .filter(|it| !self.replayed.contains(&it.trial()) && self.simpler_cause(*it).is_none())
+            .collect()
     }
 
     fn mistake_of(&self, schedule: Schedule) -> Option<&Mistake> {
@@ -61,7 +66,10 @@ impl Results {
             _ if schedule.trial() == RateTrial::Race => &[],
             _ => &[Schedule::Idle, Schedule::Overload, Schedule::Edge],
         };
-        let mut simpler = causes.iter().take_while(|cause| **cause != schedule);
+        let is_refuted =
+            |trial| self.replayed.contains(&trial) && !self.findings.contains_key(&trial);
+        let simpler = causes.iter().take_while(|cause| **cause != schedule);
+        let mut simpler = simpler.filter(|cause| !is_refuted(cause.trial()));
         let cause =
             simpler.find(|it| self.mistake_of(**it).is_some_and(|it| it.is_blocked == is_blocked));
         cause.map(|it| it.trial())
@@ -165,6 +173,10 @@ impl Results {
             ),
             (None, _) => format!("Inconclusive. No mistakes in {schedules}."),
         };
+        if self.findings.is_empty() && self.observed().any(|(_, run)| run.has_missed_edge) {
+            answer += " The workers started too slowly for a burst at the end of a window, which may \
+                 admit more.";
+        }
         if self.is_cut_short() {
             answer += " The other trials were skipped, because they depend on this.";
         }

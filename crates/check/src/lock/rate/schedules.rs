@@ -98,6 +98,8 @@ pub(super) struct Observation {
     pub admitted: usize,
     /// The most calls that were admitted within the length of one window.
     pub peak: usize,
+    /// Whether a burst came too late to show what the end of a window admits.
+    pub has_missed_edge: bool,
     /// How long after the limit was used up a call was admitted again.
     pub recovered_after: Option<Duration>,
 }
@@ -188,7 +190,7 @@ impl Run<'_> {
             Schedule::Together(point) => self.contend(Some(point), 2 * limit + 1, false).await?,
             Schedule::Overtaken(point) => self.contend(Some(point), 2 * limit + 1, true).await?,
             Schedule::Simultaneous => self.simultaneous().await?,
-            Schedule::Edge => self.edge().await?,
+            Schedule::Edge => return self.edge().await,
             Schedule::Overload => return self.overload().await,
             Schedule::Outage => return self.outage().await,
             Schedule::Trickle => return self.recover("", Duration::ZERO).await,
@@ -261,17 +263,20 @@ impl Run<'_> {
     }
 
     /// Begins a window with one call, so that it ends at the same time whether or not it is aligned.
-    async fn edge(&mut self) -> Measured<()> {
+    async fn edge(&mut self) -> Measured<Observation> {
         let _turn = self.limiter.turn.lock().await;
         avoid_end_of(self.rate.window, self.rate.window).await;
         let aligned = Instant::now();
         self.calls.burst(1, aligned).await?;
         let count = self.limit() + 1;
+        let mut has_missed_edge = false;
         for at in [aligned + self.windows(0.75), Instant::now() + self.windows(1.02)] {
             time::sleep_until(at - self.boot_time(count)).await;
-            self.calls.burst(count, at).await?;
+            let calls = self.calls.burst(count, at).await?;
+            let last = calls.iter().filter_map(|call| call.admitted()).max();
+            has_missed_edge |= last.is_some_and(|last| last > at + self.windows(0.25));
         }
-        Ok(())
+        Ok(Observation { has_missed_edge, ..Observation::default() })
     }
 
     async fn overload(&mut self) -> Measured<Observation> {
