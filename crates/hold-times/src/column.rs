@@ -147,8 +147,9 @@ impl Column {
 
     fn failures(&self) -> Option<String> {
         let is_failed = |line: &usize| self.failed.binary_search(line).is_ok();
-        let failed = self.cells.iter().filter(|(line, _)| is_failed(line)).count();
-        let rows = self.cells.len();
+        let values = || self.cells.iter().filter(|(_, cell)| cell.is_ok());
+        let failed = values().filter(|(line, _)| is_failed(line)).count();
+        let rows = values().count();
         (100 * failed >= FAILED_PERCENT_MIN * rows).then(|| {
             format!(
                 "the file marks {failed} of {rows} rows as failed. A failed request may never have \
