@@ -41,14 +41,15 @@ class Case:
     report: str  # OWNER/REPOSITORY#NUMBER on GitHub.
     bug: str
     expected: str  # "found", or "missed" for a known gap.
-    finding: str  # A regular expression that identifies the bug in "ID OPERATIONS: TITLE".
+    finding: str  # A regular expression that identifies the bug in "ID OPERATIONS: TITLE OUTPUT".
 
     def versions(self) -> list[str]:
         return [self.broken] if self.fixed == "-" else [self.broken, self.fixed]
 
     def matches(self, finding: dict[str, Any]) -> bool:
         text = f"{finding['id']} {','.join(finding['operations'] or [])}: {finding['title']}"
-        return re.search(self.finding, text) is not None
+        output = [line for excerpt in finding["excerpts"] for line in excerpt["lines"]]
+        return re.search(self.finding, " ".join([text, *output])) is not None
 
 
 def read_cases() -> list[Case]:
