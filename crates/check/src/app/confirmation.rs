@@ -78,8 +78,10 @@ async fn repeat_serial_runs(
     nearest: &Plan,
     is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
 ) -> Measured<()> {
-    // With this run, the serial ones enclose the suspect in time, so a clock that moved on shows.
-    let mut repeats = vec![(nearest.clone(), Pace::Usual)];
+    // With these runs, the serial ones enclose the suspect in time, so a clock that moved on shows.
+    let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|it| it != nearest);
+    let plans = [nearest.clone()].into_iter().chain(others);
+    let mut repeats: Vec<(Plan, Pace)> = plans.map(|it| (it, Pace::Usual)).collect();
     let first = nearest.order.first().copied().unwrap_or(A);
     let [own, mirrored] = [first, other(first)].map(|it| baseline.cast.starting_with(it));
     let is_retry = baseline.cast.is_retry && run.plan.pauses.is_empty();

@@ -131,6 +131,11 @@ impl Judge {
         plans
     }
 
+    /// The serial orders in which the same operations succeed.
+    pub(crate) fn peer_plans(&self, outcome: &Outcome) -> BTreeSet<Plan> {
+        self.peers(outcome).map(|it| it.plan.clone()).collect()
+    }
+
     /// The worst comes first.
     pub(crate) fn judge(&self, outcome: &Outcome) -> Vec<Harm> {
         let peers = self.peers(outcome);

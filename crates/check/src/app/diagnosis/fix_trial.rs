@@ -57,9 +57,9 @@ pub(crate) async fn try_fixes(
     candidates: &[Candidate],
     deadline: Option<Instant>,
 ) -> Measured<FixResult> {
-    // Under a fix, nothing may be learned, so every order needs its second run now.
-    let unlearned = baseline.judge.references.iter().filter(|it| it.samples.len() < 2);
-    for plan in unlearned.map(|it| it.plan.clone()).collect::<BTreeSet<_>>() {
+    // Under a fix, nothing may be learned, so every order shows now which of its values vary.
+    let plans: BTreeSet<_> = baseline.judge.references.iter().map(|it| it.plan.clone()).collect();
+    for plan in plans {
         baseline.sample(runner, &plan, &Conditions::default()).await?;
     }
     let mut first = FixResult::Untried;
