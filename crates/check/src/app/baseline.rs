@@ -119,8 +119,9 @@ impl<'a> Baseline<'a> {
 
     /// Whether a race could leave a trace.
     pub(crate) fn has_effects(&self) -> bool {
-        let outcomes = || self.serial[..2].iter().map(|it| &it.outcome);
-        outcomes().any(|it| it.effects().next().is_some() || !it.keys.is_empty())
+        // Two operations may cancel each other out, so the runs of one count too.
+        let mut outcomes = self.serial.iter().take(4).map(|it| &it.outcome);
+        outcomes.any(|it| it.effects().next().is_some() || !it.keys.is_empty())
     }
 }
 
