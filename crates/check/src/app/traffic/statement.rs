@@ -355,9 +355,13 @@ fn classify(words: &[String], catalog: &Catalog) -> Kind {
     let has = |word: &str| words.iter().any(|it| it == word);
     let is_indirect = |it: &String| catalog.indirect.contains(it) || is_lock_function(it);
     let source = words.iter().skip_while(|it| *it != "from").nth(1);
-    let reads_catalog = source.is_some_and(|it| {
+    let is_catalog = |it: &String| {
         (it.starts_with("pg_") || it == "information_schema") && !catalog.tables.contains(it)
-    });
+    };
+    // The first source may be a subquery.
+    let sources = || words.windows(2).filter(|it| it[0] == "from").map(|it| &it[1]);
+    let reads_catalog = source.is_some_and(is_catalog)
+        || sources().any(is_catalog) && !words.iter().any(|it| catalog.tables.contains(it));
     match words.first().map_or("", String::as_str) {
         "start" if has("snapshot") => Kind::Write,
         "begin" | "start" if !has("atomic") => Kind::Begin,
@@ -411,6 +415,7 @@ mod tests {
             ("", Kind::Incidental),
             ("SET TIME ZONE 'UTC'; SELECT 1 + 1 AS result", Kind::Incidental),
             ("SELECT t.type FROM pg_catalog.pg_type t", Kind::Incidental),
+            ("SELECT a FROM (SELECT indkey FROM pg_index) i JOIN pg_attribute", Kind::Incidental),
             ("RELEASE SAVEPOINT a", Kind::Incidental),
             ("BEGIN ISOLATION LEVEL SERIALIZABLE", Kind::Begin),
             ("ROLLBACK TO SAVEPOINT a", Kind::End),
