@@ -238,7 +238,7 @@ fn stale_cache(history: &History<'_>) -> Option<Explanation> {
         let (cause, advice) = match is_early {
             true => (
                 format!("{} invalidated the key before its commit, and {} cached the old value again.", history.actor(change), history.actor(set)),
-                "Invalidate the key after the commit. A slow reader can still cache an old value, so keep the TTL short.",
+                "Put the row's version into the key. Invalidating after the commit only narrows the window, because a slow reader can still cache the old value.",
             ),
             false => (
                 format!("{} cached its older value after {} had changed the row and the key.", history.actor(set), history.actor(change)),

@@ -178,7 +178,7 @@ pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explana
         .trying(serializable)
     } else if reader.is_locking()
         || reader.tables.is_disjoint(&rival.tables)
-        || history[read].reply.is_empty()
+        || matches!(history[read].reply, Reply::Rows { count: 0, .. })
     {
         return None;
     } else {
@@ -194,19 +194,20 @@ pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explana
     Some(explanation.at(&[read, write]).beside(twins).beside([missed]))
 }
 
-/// Whether the read returned several rows, of which the two actors updated different ones.
+/// Whether the two actors updated different rows of one table.
 fn is_other_row(history: &History<'_>, StaleRead { read, write, missed }: StaleRead) -> bool {
     let [own, rival] = [write, missed].map(|it| &history[it].statement);
     own.target == rival.target
         && own.clauses.filter_values != rival.clauses.filter_values
-        && matches!(history[read].reply, Reply::Rows { count: 2.., .. })
+        && (own.label() == rival.label()
+            || matches!(history[read].reply, Reply::Rows { count: 2.., .. }))
 }
 
 fn redis_update(actor: &str, other: &str) -> Explanation {
     Explanation::new(
         Anomaly::CheckThenAct,
         format!("{other} changed the key between {actor}'s read and {actor}'s write."),
-        "Read and write the key in one command, such as `INCR` or `SET key token NX PX ttl`, or in a Lua script.",
+        "Read and write the key in one command, such as `INCR`, `GETDEL` or `SET key token NX PX ttl`, or in a Lua script.",
     )
 }
 

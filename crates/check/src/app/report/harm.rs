@@ -98,7 +98,10 @@ fn describe(difference: &Difference, contrast: &str) -> String {
             };
             let more = match cells.len() {
                 ..=2 => String::new(),
-                count => format!(". {} more values differ", count - 2),
+                count => format!(
+                    ". {}",
+                    counted(count as u64 - 2, "more value differs", "more values differ")
+                ),
             };
             cells.iter().take(2).map(cell).collect::<Vec<_>>().join(". ") + &more
         }

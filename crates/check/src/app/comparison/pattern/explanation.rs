@@ -76,7 +76,15 @@ impl Pattern {
         };
         let count = run.records.iter().filter(is_new).count();
         let serial_count = self.items.iter().map(|it| &it.sample).filter(is_new).count();
+        let deletes_it = |it: &Record| {
+            (&it.name, it.effect) == (&subject.name, Effect::Deleted)
+                && subject.key.iter().all(|name| it.fields[name] == subject.fields[name])
+        };
+        let is_deleted =
+            run.records.iter().chain(self.items.iter().map(|it| &it.sample)).any(deletes_it);
         match (subject.effect, record) {
+            // The other side has no values to compare, and its deletion is a difference already.
+            (Effect::Updated, _) if is_deleted => DifferenceKind::Changed { cells: Vec::new() },
             (Effect::Updated, _) => DifferenceKind::Changed { cells: cells(item, record, matcher) },
             (Effect::Inserted, Some(_)) => DifferenceKind::Extra { count, serial_count },
             (Effect::Inserted, None) => DifferenceKind::Missing { count, serial_count },
