@@ -259,7 +259,8 @@ async function respond(request, response) {
     response.statusCode = succeeded ? 200 : 409;
   } catch (error) {
     console.error(error.message);
-    response.statusCode = 500;
+    // A serialization failure, or the violation of a unique or an exclusion constraint.
+    response.statusCode = ['40001', '23505', '23P01'].includes(error.code) ? 409 : 500;
   }
   response.end();
 }

@@ -33,6 +33,8 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/check/src/app/database/mysql.rs", "--"),
     ("help of check-app", "/"),
     // CSS, a unit, and parts of paths.
+    ("crates/check/src/app/report/html.rs", "--actors:"),
+    ("crates/check/src/app/report/html.rs", "--column:"),
     ("crates/report/src/html/style.rs", "--strategy:"),
     ("src/http/ui/assets.rs", "/images.rs"),
     ("src/http/ui/race.rs", "/report."),
