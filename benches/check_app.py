@@ -1,18 +1,19 @@
-"""Times `locklab check-app` on an operation of ten statements, for three sizes of the seed.
+"""Times `locklab check-app`: its first finding, and what a schedule costs.
 
-Usage: python3 benches/check_app.py LOCKLAB. It needs PostgreSQL, Redis and psql.
+Usage: python3 benches/check_app.py LOCKLAB [OLDER]. It needs PostgreSQL, psql, and a `python` with
+Django. OLDER is a binary from before --jobs, whose report is printed with its first finding.
 """
 
 import json
 import subprocess
 import sys
+import tempfile
 import time
 from pathlib import Path
 
+SHOP = Path(__file__).resolve().parents[1] / "crates/check/shops/django/shop.py"
 # On Debian, the psql in PATH is a Perl script that takes longer to start than psql itself.
 PSQL = str(max(Path("/usr/lib/postgresql").glob("*/bin/psql"), default="psql"))
-SIZES = (10, 10_000, 100_000)
-BUDGETS = (1, 150)
 SEED = """CREATE TABLE products (id int PRIMARY KEY, stock int, sold int);
 CREATE TABLE orders (id serial PRIMARY KEY, buyer int);
 INSERT INTO products SELECT id, 5, 0 FROM generate_series(1, {rows}) id"""
@@ -30,26 +31,69 @@ STATEMENTS = (
     "SELECT max(id) FROM orders",
     "COMMIT",
 )
+OPERATION = [PSQL, "-Xq", *(f"--command={statement}" for statement in STATEMENTS)]
+DIRECT_RUNS = 20
 
 
-def check(locklab: str, rows: int, budget: int) -> tuple[float, int]:
-    """Returns the seconds until the verdict, and the number of schedules."""
-    setup = f'{PSQL} -Xq -c "{SEED.format(rows=rows)}"'
-    flags = ["--json", f"--budget={budget}", "--setup", setup]
-    operation = [PSQL, "-Xq", *(f"--command={statement}" for statement in STATEMENTS)]
+def first_finding(locklab: str) -> tuple[float, float]:
+    """Returns the seconds until the Django example's race is announced, and until the end."""
+    flags = ["--setup", f"python {SHOP} setup", "--", "python", str(SHOP), "buy"]
     started = time.monotonic()
-    output = subprocess.check_output([locklab, "check-app", *flags, "--", *operation])
+    with subprocess.Popen(
+        [locklab, "check-app", *flags], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+    ) as process:
+        found = [time.monotonic() for line in process.stdout or () if "Found " in line]
+    return found[0] - started, time.monotonic() - started
+
+
+def setup(rows: int) -> str:
+    return f'{PSQL} -Xq -c "{SEED.format(rows=rows)}"'
+
+
+def check(locklab: str, rows: int, flags: list[str]) -> tuple[float, int]:
+    """Returns the seconds until the verdict, and the number of schedules."""
+    command = [locklab, "check-app", "--json", *flags, "--setup", setup(rows), "--", *OPERATION]
+    started = time.monotonic()
+    output = subprocess.check_output(command, stderr=subprocess.DEVNULL)
     schedules = json.loads(output)["parts"][0]["checks"][0]["seen"]
     return time.monotonic() - started, int(schedules.split()[0])
 
 
+def schedule_ms(locklab: str, rows: int, *flags: str) -> float:
+    """The time that a full search takes longer than one schedule, per further schedule."""
+    fixed, few = check(locklab, rows, ["--budget=1", *flags])
+    total, schedules = check(locklab, rows, ["--budget=150", *flags])
+    return (total - fixed) / (schedules - few) * 1000
+
+
+def direct_ms(locklab: str) -> float:
+    """Two operations in a row. They run as a setup, whose statements Locklab only relays."""
+    with tempfile.NamedTemporaryFile("r") as result:
+        loop = f"{sys.executable} {Path(__file__).resolve()} --direct >{result.name}"
+        command = [locklab, "check-app", "--setup", f"{setup(10)} && {loop}; false", "--", "true"]
+        subprocess.run(command, stderr=subprocess.DEVNULL, check=False)
+        return float(result.read())
+
+
+def time_operations() -> None:
+    started = time.monotonic()
+    for _ in range(2 * DIRECT_RUNS):
+        subprocess.run(OPERATION, stdout=subprocess.DEVNULL, check=True)
+    print((time.monotonic() - started) / DIRECT_RUNS * 1000)
+
+
 def main() -> None:
-    if len(sys.argv) != 2:
+    if sys.argv[1:] == ["--direct"]:
+        return time_operations()
+    if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    for rows in SIZES:
-        (fixed, few), (total, schedules) = (check(sys.argv[1], rows, it) for it in BUDGETS)
-        each = (total - fixed) / (schedules - few) * 1000
-        print(f"{rows:>7} rows: {schedules} schedules in {total:.1f} s, {each:.0f} ms per schedule")
+    for locklab in sys.argv[1:]:
+        found, ended = first_finding(locklab)
+        print(f"{locklab}\n  Django example: found after {found:.1f} s, ended after {ended:.1f} s")
+        for rows in (10, 100_000):
+            print(f"  {rows} rows: {schedule_ms(locklab, rows):.0f} ms per schedule")
+    print(f"With --jobs 2: {schedule_ms(sys.argv[1], 10, '--jobs=2'):.0f} ms per schedule")
+    print(f"Two operations without a schedule: {direct_ms(sys.argv[1]):.0f} ms")
 
 
 main()
