@@ -92,6 +92,7 @@ spec:
                   - {key: placeholders.js, path: lib/placeholders.js}
                   - {key: policies.js, path: lib/policies.js}
                   - {key: products.js, path: lib/products.js}
+                  - {key: response-bodies.js, path: lib/response-bodies.js}
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}
                   - {key: sales-count.js, path: lib/sales-count.js}
