@@ -6,7 +6,7 @@ mod own_redis;
 
 use locklab_simulator::fake_redis::{Server, resp::Reply};
 use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::IndexedRandom};
-use redis::{RedisResult, Value};
+use redis::{AsyncConnectionConfig, RedisResult, Value, aio::MultiplexedConnection};
 
 use self::own_redis::Redis;
 
@@ -93,11 +93,19 @@ fn normalize(reply: &RedisResult<Value>) -> String {
     }
 }
 
+/// The client's default timeouts of a second or less expire on a busy machine.
+async fn connect(client: &redis::Client) -> MultiplexedConnection {
+    let timeout = Some(std::time::Duration::from_secs(45));
+    let config =
+        AsyncConnectionConfig::new().set_connection_timeout(timeout).set_response_timeout(timeout);
+    client.get_multiplexed_async_connection_with_config(&config).await.unwrap()
+}
+
 #[tokio::test]
 async fn replies_match_real_redis() {
     let real = Redis::start().await;
     let client = redis::Client::open(real.url.as_str()).unwrap();
-    let mut connection = client.get_multiplexed_async_connection().await.unwrap();
+    let mut connection = connect(&client).await;
     let mut fake = Server::new(0, 0, 0);
     let mut rng = SmallRng::seed_from_u64(1);
     fake.tick(0);
@@ -132,8 +140,8 @@ async fn replies_match_real_redis() {
 async fn watch_matches_real_redis() {
     let real = Redis::start().await;
     let client = redis::Client::open(real.url.as_str()).unwrap();
-    let mut watching = client.get_multiplexed_async_connection().await.unwrap();
-    let mut other = client.get_multiplexed_async_connection().await.unwrap();
+    let mut watching = connect(&client).await;
+    let mut other = connect(&client).await;
     let mut fake = Server::new(0, 0, 0);
     let mut rng = SmallRng::seed_from_u64(2);
     fake.tick(0);
