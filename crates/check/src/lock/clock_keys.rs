@@ -1,5 +1,5 @@
 //! Recognizes key names that change with the clock, such as `lock:179853101` or `lock:2031-01-02`.
-//! Such a lock excludes nobody across the moment at which its name changes.
+//! Such a lock gives no mutual exclusion when its name changes.
 
 use crate::{engine::redis_command::KeyId, lock::timestamps};
 
