@@ -203,8 +203,8 @@ async fn start_once(
     let url = format!("mysql://locklab:{password}@{address}/locklab");
     let variables = [("PASSWORD", password), ("DATABASES", databases.to_owned())];
     let version = programs::version(server);
-    let server =
-        Embedded::spawn(variables, program, address, url, StopMode::Quit, folder, &command);
+    let stop_mode = StopMode::KillAfterChildren;
+    let server = Embedded::spawn(variables, program, address, url, stop_mode, folder, &command);
     let server = server.await?.with_version(version);
     server.wait_until_ready(async |server| is_own_server(server, &socket).await).await
 }

@@ -73,6 +73,9 @@ pub(super) enum StopMode {
     /// child processes. During the set-up, the process is still a shell that ignores SIGQUIT, and
     /// ends on SIGTERM. Processes that are stopped must be continued first.
     Quit,
+    /// With SIGKILL, once the server has no child processes. During the set-up, it is a shell that
+    /// ends its children on SIGTERM. MySQL's own shutdown never ends if its folder is gone.
+    KillAfterChildren,
 }
 
 impl StopMode {
@@ -86,6 +89,18 @@ n=0
 kill -TERM $server
 while kill -QUIT $server && [ $n -lt 600 ]; do
     kill -CONT $(cat /proc/$server/task/$server/children) $server
+    n=$((n + 1))
+    sleep 0.1
+done
+kill -KILL $server
+"#
+            }
+            Self::KillAfterChildren => {
+                r#"
+n=0
+kill -TERM $server
+while [ -n "$(cat /proc/$server/task/$server/children)" ] && [ $n -lt 600 ]; do
+    kill -CONT $server
     n=$((n + 1))
     sleep 0.1
 done
