@@ -88,27 +88,45 @@ pub fn badge(problems: &[Alert]) -> Badge {
     Badge { count: unexpected(problems).count(), is_critical }
 }
 
-/// One line for the Live page: the most serious alert, and a link to the rest.
-pub fn summary(problems: &[Alert]) -> Markup {
-    let first = problems.first();
-    let (class, count) = match (first, unexpected(problems).count()) {
-        (Some(first), count @ 1..) => {
-            (label(first.severity).0, counted(count as u64, "problem", "problems"))
+fn is_oversell(alert: &Alert) -> bool {
+    ["Oversold", "UnsafeStrategyOversold"].contains(&alert.alert)
+}
+
+/// The banners of the Live page: every oversell, which add up to `oversold` units, and then the most
+/// serious other alert.
+pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
+    let mut oversells = problems.iter().filter(|it| is_oversell(it)).peekable();
+    let has_oversell = oversells.peek().is_some();
+    let other = unexpected(problems).find(|it| !is_oversell(it));
+    let sentence = |alert: &Alert| {
+        html! {
+            @match alert.severity {
+                Severity::Expected => "As intended, ",
+                severity => { (label(severity).1) ": " }
+            }
+            (prose(&alert.what)) ". "
         }
-        _ => ("right", all_clear(problems).to_owned()),
     };
     html! {
-        p.status.(class) #live-status {
-            strong { (count) } " "
-            @if let Some(first) = first {
-                @let is_intended = first.severity == Severity::Expected;
-                span {
-                    @if is_intended { "As intended, " } @else { (label(first.severity).1) ": " }
-                    (prose(&first.what))
-                } " "
-                a href="/problems" { "Details" }
-            } @else {
-                span { "All backends are up, and nothing was oversold." }
+        div #live-status {
+            @if has_oversell {
+                p.status.wrong {
+                    strong { (counted(oversold, "unit", "units")) " oversold" } " "
+                    span { @for alert in oversells { (sentence(alert)) } }
+                    a href="/problems" { "Details" }
+                }
+            }
+            @if let Some(other) = other {
+                p.status.(label(other.severity).0) {
+                    strong { (counted(unexpected(problems).count() as u64, "problem", "problems")) } " "
+                    span { (sentence(other)) }
+                    a href="/problems" { "Details" }
+                }
+            } @else if !has_oversell {
+                p.status.right {
+                    strong { "No problems" } " "
+                    span { "All backends are up, and nothing was oversold." }
+                }
             }
         }
     }

@@ -64,7 +64,7 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
     let main = html! {
         p.lead {
             "This page shows up to five minutes of metrics from " (process_table::scope_label(&app.fleet))
-            ". The charts skip idle periods, at the dotted lines. "
+            ". The charts skip idle periods, at the dotted lines, and widen short runs. "
             (ui::request_button(&["live/clear"], "Clear"))
         }
         div.live data-stream="/events?page=live" {
@@ -114,8 +114,8 @@ pub async fn clear_live(
 
 /// The element id, title and description of each chart.
 const CHARTS: [(&str, &str, &str); 5] = [
-    ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
     ("live-oversold", "Units oversold", "Running total, including expected oversells"),
+    ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
     ("live-contention", "Contention", "Share of attempts that found the lock taken"),
     ("live-wait", "Lock wait", "Estimated p99"),
     (
@@ -128,7 +128,7 @@ const CHARTS: [(&str, &str, &str); 5] = [
 /// The changing parts of the page, between their static headings.
 fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
     html! {
-        (alerts::summary(problems))
+        (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
         div.charts {
             @for ((id, title, about), chart) in CHARTS.iter().zip(charts(series_store)) {
@@ -156,7 +156,7 @@ fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]
 /// The changing parts of the page, which subscribers receive every second.
 pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
     html! {
-        (alerts::summary(problems))
+        (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
         @for ((id, ..), chart) in CHARTS.iter().zip(charts(series_store)) {
             div #(id) { (chart) }
@@ -167,10 +167,15 @@ pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) 
     }
 }
 
-/// The tiles. A fault is red if it raises an alert, and is otherwise marked as expected.
-fn now(series_store: &TimeSeriesStore) -> Markup {
+fn total(series_store: &TimeSeriesStore) -> Counts {
     let mut all = Counts::default();
     series_store.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
+    all
+}
+
+/// The tiles. A fault is red, and is marked as expected if it raises no alert.
+fn now(series_store: &TimeSeriesStore) -> Markup {
+    let all = total(series_store);
     let mut sold = 0.0;
     let mut elapsed = 0.0;
     for second in series_store.seconds.iter().rev().take(RATE_SAMPLES) {
@@ -189,13 +194,13 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
     let active = firing_alerts(series_store);
     let fault = |name: &'static str, count: f64, alert: &str| {
         let fires = active.iter().any(|it| it.alert == alert && it.severity != Severity::Expected);
-        (name, ui::format_thousands(count), !fires, count > 0.0 && !fires)
+        (name, ui::format_thousands(count), count == 0.0, count > 0.0 && !fires)
     };
     let tiles = [
-        ("Throughput", format!("{rate}/s"), true, false),
         fault("Units oversold", all.oversold, "Oversold"),
         fault("Lost updates", all.lost_updates, "LostUpdates"),
         fault("TTL violations", all.violations, "TtlViolations"),
+        ("Throughput", format!("{rate}/s"), true, false),
         ("Retries", ui::format_thousands(all.retries), true, false),
         ("Backends up", format!("{up} of {servers}"), up == servers, false),
         ("Circuit breakers", closed, open.is_empty(), false),
@@ -246,8 +251,8 @@ fn charts(series_store: &TimeSeriesStore) -> [Markup; 5] {
     };
     let age = strategy(|it| it.age.quantile(0.99).map_or(NO_DATA, |it| it * 1e2));
     [
-        of(0, "", Outcome::VARIANTS.iter().filter_map(outcome).collect(), None),
-        of(1, "", oversold(&steps), None),
+        of(0, "", oversold(&steps), None),
+        of(1, "", Outcome::VARIANTS.iter().filter_map(outcome).collect(), None),
         of(2, "%", strategy(|it| 100.0 * it.contended / it.attempts), None),
         of(3, "ms", strategy(|it| it.wait.quantile(0.99).map_or(NO_DATA, |it| it * 1e3)), None),
         of(4, "%", age, Some(100.0)),
@@ -374,7 +379,7 @@ mod tests {
     }
 
     #[test]
-    fn only_unexpected_oversells_are_red() {
+    fn every_oversell_is_red() {
         for (id, is_expected) in [(StrategyId::None, true), (StrategyId::Safe, false)] {
             let mut series_store = TimeSeriesStore::default();
             let start = Instant::now();
@@ -390,7 +395,30 @@ mod tests {
             }
             let tiles = now(&series_store).into_string();
             assert_eq!(tiles.contains(">expected<"), is_expected, "{tiles}");
-            assert_eq!(tiles.contains("wrong"), !is_expected, "{tiles}");
+            assert!(tiles.contains("<div class=\"wrong\"><dt>Units oversold"), "{tiles}");
         }
+    }
+
+    #[test]
+    fn oversells_come_before_warnings_and_add_up_to_the_tile() {
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
+        series_store.add(start, Scrape::default(), BTreeMap::new());
+        let mut reading = Scrape::default();
+        reading.strategies[StrategyId::None].oversold = 68.0;
+        reading.strategies[StrategyId::Naive].oversold = 4.0;
+        reading.strategies[StrategyId::Safe].attempts = 100.0;
+        reading.strategies[StrategyId::Safe].contended = 99.0;
+        for id in [StrategyId::None, StrategyId::Naive, StrategyId::Safe] {
+            reading.strategies[id].purchases[Outcome::Sold] = 69.0;
+        }
+        series_store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
+        let oversold = total(&series_store).oversold as u64;
+        let banners = alerts::summary(&firing_alerts(&series_store), oversold).into_string();
+        let texts =
+            ["72 units oversold", "oversold 68 units", "oversold 4 units", "99% contention"];
+        let places = texts.map(|text| banners.find(text));
+        assert!(places[0].is_some() && places.is_sorted(), "{banners}");
+        assert!(now(&series_store).into_string().contains("<dd>72</dd>"));
     }
 }

@@ -1,5 +1,5 @@
-//! The time axis of the live charts. It spans only the periods with purchases, so that short load
-//! tests fill the charts, however long ago and far apart they were.
+//! The time axis of the live charts. It spans only the periods with purchases, and widens the short
+//! ones, so that every load test is legible, however long ago it was and whatever ran beside it.
 
 use enum_map::EnumMap;
 use tokio::time::Instant;
@@ -12,11 +12,13 @@ use locklab_shop::strategy::StrategyId;
 
 /// How many idle samples stay on each side of a period with purchases.
 const MARGIN: usize = 2;
-/// With more samples than this, a point of a chart covers [`STEP_SECONDS`] instead of one sample.
+/// In a period with more samples, a point of a chart covers [`STEP_SECONDS`] instead of one sample.
 const POINTS_MAX: usize = 100;
 const STEP_SECONDS: u64 = 3;
 /// The shortest axis, in samples.
 const LENGTH_MIN: f64 = 4.0;
+/// How many labels fit on the axis.
+const LABELS_MAX: usize = 4;
 
 /// What was counted for one point of a chart.
 pub struct Step {
@@ -27,11 +29,14 @@ pub struct Step {
     pub strategies: EnumMap<StrategyId, Option<Counts>>,
 }
 
-/// A position on the axis counts samples: the newest one shown is at 0, and older ones are negative.
+/// A sample, after its position on the axis.
+type Point<'a> = (f64, &'a Second);
+
+/// The newest sample shown is at position 0, and older ones are negative.
 pub struct TimeAxis<'a> {
     store: &'a TimeSeriesStore,
-    /// The samples shown, each with its position and its index in the store.
-    shown: Vec<(f64, usize, &'a Second)>,
+    /// The periods with purchases, the oldest first.
+    periods: Vec<Vec<Point<'a>>>,
 }
 
 impl<'a> TimeAxis<'a> {
@@ -42,36 +47,67 @@ impl<'a> TimeAxis<'a> {
             seconds.range(near).any(|second| !second.strategies.is_empty())
         };
         let indexes: Vec<usize> = (0..seconds.len()).filter(|it| is_near_purchases(*it)).collect();
-        let positions = (1 - indexes.len() as i32..=0).map(f64::from);
-        let shown = positions.zip(indexes).map(|(at, index)| (at, index, &seconds[index]));
-        Self { store, shown: shown.collect() }
+        let periods: Vec<&[usize]> = indexes.chunk_by(|one, next| one + 1 == *next).collect();
+        let longest = periods.iter().map(|it| it.len()).max().unwrap_or_default();
+        let width_min = longest as f64 / periods.len() as f64;
+        let mut end = 0.0;
+        let place = |period: &&[usize]| {
+            let spacing = f64::max(1.0, width_min / period.len() as f64);
+            let start = end - spacing * (period.len() - 1) as f64;
+            end = start - 1.0;
+            let point = |(number, index): (usize, &usize)| {
+                (start + spacing * number as f64, &seconds[*index])
+            };
+            period.iter().enumerate().map(point).collect()
+        };
+        let mut periods: Vec<Vec<Point<'a>>> = periods.iter().rev().map(place).collect();
+        periods.reverse();
+        Self { store, periods }
+    }
+
+    fn points(&self) -> impl Iterator<Item = &Point<'a>> {
+        self.periods.iter().flatten()
     }
 
     pub fn length(&self) -> f64 {
-        self.shown.first().map_or(0.0, |(at, ..)| -at).max(LENGTH_MIN)
+        self.points().next().map_or(0.0, |(at, _)| -at).max(LENGTH_MIN)
     }
 
     /// The positions at which idle samples are left out.
     pub fn cuts(&self) -> Vec<f64> {
-        let cuts = self.shown.windows(2).filter(|pair| pair[1].1 > pair[0].1 + 1);
-        cuts.map(|pair| pair[0].0 + 0.5).collect()
+        self.periods.iter().skip(1).map(|period| period[0].0 - 0.5).collect()
     }
 
     /// The position of the sample that was taken at this time, if it is shown.
     pub fn position(&self, time: Instant) -> Option<f64> {
-        self.shown.iter().find(|(.., second)| second.at == time).map(|(at, ..)| *at)
+        self.points().find(|(_, second)| second.at == time).map(|(at, _)| *at)
     }
 
-    /// The ages of up to four evenly spaced samples.
+    /// One period has evenly spaced ticks. Several share no scale, so each has one label: the age of
+    /// its last purchase, as in the list of events.
     pub fn labels(&self) -> Vec<(f64, String)> {
         let Some((now, _)) = self.store.last else { return Vec::new() };
-        let label = |third: i32| {
-            let at = (self.length() * f64::from(third) / 3.0).round();
-            let (at, _, second) = self.shown.iter().find(|(it, ..)| *it == at)?;
-            let age = (now - second.at).as_secs_f64().round();
-            Some((*at, if age == 0.0 { "now".to_owned() } else { format!("−{age} s") }))
+        let age = |second: &Second| match (now - second.at).as_secs_f64().round() {
+            0.0 => "now".to_owned(),
+            age => format!("−{age} s"),
         };
-        (-3..=0).filter_map(label).collect()
+        let mut labels: Vec<(f64, String)> = Vec::new();
+        if let [period] = &self.periods[..] {
+            let stride = ((period.len() - 1) / (LABELS_MAX - 1)).max(1);
+            let ticks = period.iter().rev().step_by(stride);
+            labels.extend(ticks.map(|(at, second)| (*at, age(second))));
+        } else {
+            let distance_min = self.length() / (LABELS_MAX + 1) as f64;
+            for period in self.periods.iter().rev() {
+                let middle = period[0].0.midpoint(period[period.len() - 1].0);
+                let last = period.iter().rfind(|(_, second)| !second.strategies.is_empty());
+                if labels.last().is_none_or(|(at, _)| at - middle >= distance_min) {
+                    labels.extend(last.map(|(_, second)| (middle, age(second))));
+                }
+            }
+        }
+        labels.reverse();
+        labels
     }
 
     /// Puts the samples into steps. Steps are counted from the first reading of the metrics, so new
@@ -80,11 +116,13 @@ impl<'a> TimeAxis<'a> {
         let number = |second: &Second| {
             self.store.began.map(|began| (second.at - began).as_secs() / STEP_SECONDS)
         };
-        let is_dense = self.shown.len() > POINTS_MAX;
-        let chunks = self.shown.chunk_by(|one, next| is_dense && number(one.2) == number(next.2));
-        let step = |chunk: &[(f64, usize, &Second)]| {
+        let chunks = self.periods.iter().flat_map(|period| {
+            let is_dense = period.len() > POINTS_MAX;
+            period.chunk_by(move |one, next| is_dense && number(one.1) == number(next.1))
+        });
+        let step = |chunk: &[Point<'_>]| {
             let mut step = Step { at: 0.0, took: 0.0, strategies: EnumMap::default() };
-            for (at, _, second) in chunk {
+            for (at, second) in chunk {
                 step.at = *at;
                 step.took += second.took.as_secs_f64();
                 for (_, id, counts) in &second.strategies {
@@ -128,10 +166,17 @@ mod tests {
         let steps = axis.steps().into_iter();
         let sales = steps.filter(|step| step.strategies[StrategyId::Safe].is_some());
         assert_eq!(sales.map(|step| step.at).collect::<Vec<_>>(), [-7.0, -2.0]);
-        let labels: Vec<String> = axis.labels().into_iter().map(|(_, label)| label).collect();
-        assert_eq!(labels, ["−292 s", "−289 s", "−101 s", "−98 s"]);
+        assert_eq!(axis.labels(), [(-7.0, "−290 s".to_owned()), (-2.0, "−100 s".to_owned())]);
         assert_eq!(axis.position(store.seconds[9].at), Some(-7.0));
         assert_eq!(axis.position(store.seconds[99].at), None);
+    }
+
+    #[test]
+    fn short_run_beside_a_long_one_is_widened() {
+        let store = store(|second| second == 10 || second > 100);
+        let axis = TimeAxis::of(&store);
+        let share = 1.0 + axis.cuts()[0] / axis.length();
+        assert!((0.25..0.5).contains(&share), "{share}");
     }
 
     #[test]
@@ -139,7 +184,8 @@ mod tests {
         let store = store(|_| true);
         let axis = TimeAxis::of(&store);
         assert_eq!((axis.length(), axis.cuts()), (299.0, vec![]));
-        assert_eq!(axis.labels().last(), Some(&(0.0, "now".to_owned())));
+        let labels: Vec<String> = axis.labels().into_iter().map(|(_, label)| label).collect();
+        assert_eq!(labels, ["−297 s", "−198 s", "−99 s", "now"]);
         let steps = axis.steps();
         let sold =
             steps.iter().flat_map(|step| step.strategies.values().flatten()).map(Counts::all);
