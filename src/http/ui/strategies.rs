@@ -7,7 +7,7 @@ use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
 use locklab_shop::{
     backends::Backends,
-    strategy::{Expected, Family, Strategy, StrategyId, server::Store, table::STRATEGIES},
+    strategy::{Expected, Family, Strategy, StrategyId, table::STRATEGIES},
 };
 
 /// An entry of the shortlist.
@@ -82,10 +82,10 @@ pub fn page(backends: &Backends, requires_token: bool) -> Page {
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
         @if let Some(measured) = docs::measured(StrategyId::Safe.row().name) {
             p.note {
-                "The cards show purchases per second on a hot key: all clients buy the same \
-                 product. Compare only figures with the stock in the same data store. In the uncontended test, each client buys a different product. \
-                 Latency is measured with a single client. These figures exclude your \
-                 application's own work. "
+                "The tables show purchases per second. On a hot key, all clients buy the same \
+                 product; uncontended, each buys a different one. Latency is measured with a single \
+                 client. Compare only strategies with the same data store, whose cost outweighs the \
+                 lock's. These figures exclude your application's own work. "
                 "The " a href="/docs/benchmarks.md" { "benchmarks" } " were run on "
                 (measured.place.replacen(": ", ", with ", 1)) "."
             }
@@ -94,7 +94,7 @@ pub fn page(backends: &Backends, requires_token: bool) -> Page {
             h2 { (name) }
             div.catalog {
                 div.columns aria-hidden="true" {
-                    span { "Strategy" } span { "Guarantee" }
+                    span { "Strategy" } span { "Guarantee" } span.store { "Data store" }
                     @for cost in COSTS { span.number { (cost) } }
                 }
                 @for row in STRATEGIES.iter().filter(|row| group(row) == name) {
@@ -131,20 +131,12 @@ fn cost_list(row: &Strategy) -> Markup {
     }
 }
 
-/// The hot key throughput of an approach, for each data store. Only figures for the same store
-/// are comparable, because the store's cost outweighs the lock's.
-fn throughput_by_store(id: StrategyId, also: &[StrategyId]) -> Markup {
-    let throughput = |store: Store| {
-        let id = [&id].into_iter().chain(also).find(|id| id.row().store == store)?;
-        Some(format!("{}/s", docs::measured(id.row().name)?.hot_key_throughput))
-    };
+/// Unlike throughput, round trips can be compared between data stores.
+fn round_trips(id: StrategyId) -> Markup {
     html! {
         dl.costs {
-            @for (store, name) in [(Store::Postgres, "PostgreSQL"), (Store::Redis, "Redis")] {
-                div {
-                    dt { "Stock in " (name) }
-                    dd { (throughput(store).as_deref().unwrap_or("–")) }
-                }
+            @if let Some(measured) = docs::measured(id.row().name) {
+                div { dt { "Round trips per purchase" } dd { (measured.round_trips) } }
             }
         }
     }
@@ -159,7 +151,7 @@ fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Ma
             div { h2 { (title) } (link(id)) }
             p { small { "Use it if:" } " " (use_if) }
             p { small { "Main risk:" } " " (risk) }
-            (throughput_by_store(*id, also))
+            (round_trips(*id))
             p.also {
                 @for (index, id) in also.iter().enumerate() {
                     (if index == 0 { "Also: " } else { ", " }) (link(id))
@@ -177,6 +169,7 @@ fn entry(row: &Strategy, unavailable: Option<&str>, requires_token: bool) -> Mar
             summary.columns {
                 span { (ui::strategy_name(row.name)) " " small { (title(row.id)) } }
                 span { span.pill.(class) { (guarantee) } }
+                span.store { span.unseen { "Data store: " } (row.store.name()) }
                 @for (name, cost) in COSTS.iter().zip(&costs) {
                     span.number { span.unseen { (name) ": " } (cost) }
                 }

@@ -165,21 +165,18 @@ async fn navigation_fits_a_phone() {
     assert_eq!(browser.eval(tabs).await, json!([5, 1, true]));
 }
 
-/// Each strategy of the shortlist shows its benchmark results, and the catalog has all strategies.
+/// Each strategy of the shortlist shows its round trips, and the catalog has all strategies.
 #[tokio::test]
 async fn strategies_page_shows_costs() {
     let server = Server::start(&[]);
     let request = server.request(Method::GET, "/strategies").header(ACCEPT, "text/html");
     let page = server.exchange(request).await.text;
     let (shortlist, catalog) = page.split_once("</ol>").unwrap();
-    let costs = |store: &str| -> Vec<Option<f64>> {
-        let label = format!("Stock in {store}</dt><dd>");
-        let costs = shortlist.split(&label).skip(1).map(|it| it.split('/').next().unwrap());
-        costs.map(|it| it.replace(',', "").parse().ok()).collect()
-    };
-    let has_figures = |store| costs(store).iter().map(Option::is_some).collect::<Vec<_>>();
-    assert_eq!(has_figures("PostgreSQL"), [true, true, false, false, false]);
-    assert_eq!(has_figures("Redis"), [true, false, true, true, true]);
+    let costs = shortlist.split("Round trips per purchase</dt><dd>").skip(1);
+    let round_trips: Vec<u8> =
+        costs.map(|it| it.split('<').next().unwrap().parse().unwrap()).collect();
+    assert!(round_trips.len() == 5 && round_trips.is_sorted(), "{round_trips:?}");
+    assert!(!shortlist.contains("/s</dd>"), "throughput differs between data stores");
     for strategy in STRATEGIES {
         assert!(catalog.contains(&format!(" id=\"{}\"", strategy.name)), "{}", strategy.name);
     }

@@ -10,6 +10,7 @@ pub struct Measured {
     pub uncontended_throughput: &'static str,
     /// The median latency of a single client, in ms.
     pub p50_ms: &'static str,
+    pub round_trips: &'static str,
     /// When and where that was measured.
     pub place: &'static str,
 }
@@ -35,6 +36,7 @@ fn lookup(page: &'static str, strategy: &str) -> Option<Measured> {
         hot_key_throughput: figure("hot key", "purchases/s")?,
         uncontended_throughput: figure("uncontended", "purchases/s")?,
         p50_ms: figure("uncontended", "p50, ms")?,
+        round_trips: figure("uncontended", "round trips")?,
         place: block("run")?.split_once(", built with")?.0,
     })
 }
@@ -48,16 +50,16 @@ mod tests {
     #[test]
     fn figures_are_found_by_table_and_column() {
         let page = "<!-- measured: run -->\n\n2026-01-02: on 2 cores, built with…\n<!-- end -->\n\
-            <!-- measured: uncontended -->\n\n| strategy | rank | purchases/s | p50, ms |\n\
+            <!-- measured: uncontended -->\n\n| strategy | round trips | purchases/s | p50, ms |\n\
             | `none`† | 1 | 21,000 (20,000–22,000) | 0.20 |\n\
             | `safe` | 2 | 13,000 (12,000–15,000) | 0.39 |\n<!-- end -->\n\
             <!-- measured: hot key -->\n\n| strategy | purchases/s | p50, ms |\n\
             | `none`† | 9,900 (9,000–10,000) | 0.70 |\n<!-- end -->\n| `safe` | 1 | 2 |\n";
-        let Measured { hot_key_throughput, uncontended_throughput, p50_ms, place } =
+        let Measured { hot_key_throughput, uncontended_throughput, p50_ms, round_trips, place } =
             lookup(page, "none").unwrap();
         assert_eq!(
-            [hot_key_throughput, uncontended_throughput, p50_ms],
-            ["9,900", "21,000", "0.20"]
+            [hot_key_throughput, uncontended_throughput, p50_ms, round_trips],
+            ["9,900", "21,000", "0.20", "1"]
         );
         assert_eq!(place, "2026-01-02: on 2 cores");
         assert!(lookup(page, "safe").is_none(), "its last row is outside the table");
