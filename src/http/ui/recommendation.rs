@@ -22,6 +22,15 @@ use locklab_scenarios::{
 };
 use locklab_shop::strategy::StrategyId;
 
+/// The sections of `docs/symptoms.md`.
+const SYMPTOMS: [(&str, &str); 5] = [
+    ("a-webhook-arrives-twice", "a webhook arrives twice"),
+    ("a-job-cannot-find-its-row", "a job cannot find its row"),
+    ("two-status-changes-at-once", "two status changes at once"),
+    ("a-500-from-a-unique-constraint", "a 500 from a unique constraint"),
+    ("deadlock-detected", "“deadlock detected”"),
+];
+
 /// Recommends a lock, or an alternative, for a use case.
 #[utoipa::path(
     get,
@@ -38,6 +47,14 @@ pub async fn which(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Pa
     let query = pairs(query.unwrap_or_default().as_bytes());
     let decision = Decision::from_query(&query);
     let main = html! {
+        p.symptoms {
+            "Answer the questions below, or start from a symptom: "
+            @for (index, (anchor, symptom)) in SYMPTOMS.iter().enumerate() {
+                @if index > 0 { ", " }
+                a href={ "/docs/symptoms.md#" (anchor) } { (symptom) }
+            }
+            "."
+        }
         div.which {
             div.questions {
                 @for (question, chosen) in &decision.steps {
@@ -45,10 +62,6 @@ pub async fn which(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Pa
                     (unknown_answer(&query, question, chosen))
                 }
                 (inputs(&decision))
-                p.seen {
-                    "A webhook twice, a job without its row, a 500 or a deadlock? "
-                    a href="/docs/symptoms.md" { "Start from the symptom" } "."
-                }
             }
             div {
                 (card(&app, &decision))
