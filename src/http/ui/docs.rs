@@ -94,7 +94,7 @@ topics! {
     "Reference" {
         "strategies.md": "The guarantee and the mechanism of each strategy.",
         "benchmarks.md": "Throughput, latency and recovery time.",
-        "http.md": "Routes, parameters and outcomes.",
+        "http.md": "Purchases, retry policies, outcomes and the audit.",
         "running.md": "Flags, multiple processes, Docker, Kubernetes and limits.",
         "servers.md": "Redis, PostgreSQL, MySQL, etcd and ZooKeeper.",
         "metrics.md": "Prometheus metrics and Grafana dashboards.",

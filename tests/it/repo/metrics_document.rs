@@ -14,9 +14,8 @@ const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
 const HEAD: &str = "\
 # Metrics
 
-`/metrics` exports the series below. Its `# HELP` lines explain each in more detail. Every series starts at 0, so
-`increase(…) > 0` catches even the first event, and requests never create new series. Unconfigured backends export
-nothing.
+`/metrics` exports the series below. Its `# HELP` lines explain each. Every series starts at 0, so `increase(…) > 0`
+catches even the first event, and requests never create new series. Unconfigured backends export nothing.
 
 The `lock` label is the strategy's name, and `backend` is a server or a database connection pool. When several processes
 share a port, each series has a `server` label, and `locklab_server_up` shows whether that process reported in time.
@@ -31,8 +30,8 @@ and [alerts](alerts.md) need a 1 s scrape interval.
 
 ## Series
 
-| metric | type | labels | meaning |
-|---|---|---|---|
+| metric | type | labels |
+|---|---|---|
 ";
 
 /// More values than these are not listed.
@@ -71,8 +70,7 @@ fn row(definition: &Definition, labels: &Labels<'_>) -> String {
         Kind::Gauge => "gauge",
         Kind::Histogram(_) => "histogram",
     };
-    let summary = definition.help.split_inclusive(". ").next().unwrap().trim_end();
-    format!("| `{}` | {kind} | {} | {summary} |\n", definition.name, labels.join("; "))
+    format!("| `{}` | {kind} | {} |\n", definition.name, labels.join("; "))
 }
 
 #[tokio::test]

@@ -58,7 +58,7 @@ async fn every_redirect_stays_below_the_path_of_a_proxy() {
 /// The row of the manual's table of limits that has this text.
 fn limit(text: &str) -> String {
     let manual = read("docs/running.md");
-    let (_, limits) = manual.split_once("## Limits").unwrap();
+    let (_, limits) = manual.split_once("## Resource limits").unwrap();
     let row = limits.lines().find(|row| row.contains(text));
     row.unwrap_or_else(|| panic!("no limit mentions {text}")).to_owned()
 }
