@@ -1,4 +1,4 @@
-//! Whole HTTP requests, to a server with a private Redis. Whatever a client sends, the server must
+//! Whole HTTP requests, to a server with an embedded Redis. Whatever a client sends, the server must
 //! not fail. The first line of an input is the method and the path, the second line is a header,
 //! and the rest is the body.
 #![no_main]

@@ -11,7 +11,7 @@
 //!   verdict.
 //! - Before a finding is reported, the serial runs are repeated, and the finding is replayed.
 //! - A fix is called verified only after a search with it.
-//! - No operation runs until the setup has used the temporary database.
+//! - No operation runs until the setup has used the test database.
 
 mod actors;
 mod background;

@@ -2,7 +2,7 @@
 //!
 //! The program under test, the *worker*, acquires its lock once, calls `GET $LOCKLAB/read` and
 //! `GET $LOCKLAB/write`, releases the lock and exits. It is in its critical section from the first
-//! call, whose reply Locklab delays, to the second. It reaches a private Redis through a relay that
+//! call, whose reply Locklab delays, to the second. It reaches an embedded Redis through a relay that
 //! can hold each command, so every interleaving is forced and none is left to chance.
 //!
 //! The *search* runs *schedules*, each with its own Redis and workers, and discovers the worker's

@@ -69,7 +69,7 @@ async fn race(stop: &CancellationToken) -> Result<Report, String> {
     command.extend(flags);
 
     let lab = Lab::open(&config).await.map_err(|error| {
-        format!("It needs a temporary Redis of its own. {error}. Then restart Locklab.")
+        format!("It needs an embedded Redis of its own. {error}. Then restart Locklab.")
     })?;
     let lab = Arc::new(lab);
     let report = carry_out(&lab, &config, &command, &ProgressHandle::default(), stop).await;

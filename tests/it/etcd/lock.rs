@@ -70,7 +70,7 @@ async fn earlier_waiters_are_served_first() {
     until("no lease is left behind", async || backends.etcd.leases().await == 0).await;
 }
 
-/// A private etcd counts anew with each start, while the Redis of the stock remembers the highest
+/// An embedded etcd counts anew with each start, while the Redis of the stock remembers the highest
 /// fencing token. The operator is told what to do, and so is every buyer until it is done.
 #[tokio::test]
 async fn restarted_embedded_etcd_needs_a_reset() {

@@ -80,7 +80,7 @@ async fn warnings(server: Server, words: &str) -> Vec<Value> {
 }
 
 /// The alert about missing records sends people to the log. To start the server again with more to
-/// log would end its private Redis, and with it the evidence.
+/// log would end its embedded Redis, and with it the evidence.
 #[tokio::test]
 async fn cause_of_missing_history_records_is_logged() {
     let redis = Redis::start().await;
@@ -224,7 +224,7 @@ async fn run_ids_are_checked_and_recorded() {
     assert_eq!(history.lines().count(), history.matches("\"run_id\":\"q\"").count(), "{history}");
 }
 
-/// What kept a private server from starting is told where people look, in its own words.
+/// What kept an embedded server from starting is told where people look, in its own words.
 #[tokio::test]
 async fn embedded_server_startup_error_is_shown() {
     let broken = "case $1 in --version) ;; *) echo 'no such option' >&2; exit 3;; esac";

@@ -56,7 +56,7 @@ const HOSTILE: [(&str, &str); 24] = [
     ("POSIXLY_CORRECT", "1"),
 ];
 
-/// Every private server starts in a hostile shell, every strategy sells, and no process has heard
+/// Every embedded server starts in a hostile shell, every strategy sells, and no process has heard
 /// of anything that was set there.
 #[tokio::test]
 #[ignore = "slow"]

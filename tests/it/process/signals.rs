@@ -72,7 +72,7 @@ async fn signal_interrupts_startup() {
     }
 }
 
-/// Its buyers, its private Redis, and their files are gone by the time that it is.
+/// Its buyers, its embedded Redis, and their files are gone by the time that it is.
 #[tokio::test]
 async fn interrupted_scenario_cleans_up() {
     let scenario = ["oversell", "--lock=none", "--processes=2", "--delay=10s", "--runs=100"];

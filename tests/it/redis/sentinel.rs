@@ -21,7 +21,7 @@ use crate::support::{
     standalone_redis::{StandaloneRedis, wait_until_unusable},
 };
 
-/// The private servers behind a `redis+sentinel://` URL.
+/// The embedded servers behind a `redis+sentinel://` URL.
 struct SentinelGroup {
     /// The user and the password, which all of them share.
     login: String,

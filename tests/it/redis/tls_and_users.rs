@@ -189,7 +189,7 @@ async fn unix_socket_urls_work() {
     }
 }
 
-/// People are told the port of the private Redis, and Locklab itself uses its socket.
+/// People are told the port of the embedded Redis, and Locklab itself uses its socket.
 #[tokio::test]
 async fn embedded_redis_is_reached_by_unix_socket() {
     let server = Server::start(&[]);

@@ -18,7 +18,7 @@ fn sources() -> Vec<(String, String)> {
     files("src", "rs").into_iter().chain(packages).collect()
 }
 
-/// Beside clap, which reads a variable for each flag, and what passes some on to private servers or
+/// Beside clap, which reads a variable for each flag, and what passes some on to embedded servers or
 /// to the application under test.
 #[test]
 fn only_allowed_files_read_the_environment() {

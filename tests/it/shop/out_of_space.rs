@@ -126,7 +126,7 @@ async fn expired_default_product_is_recreated() {
 const WITH_A_DISK: &str =
     "mount -t tmpfs -o size=250m,mode=1777 tmpfs \"$0\" && export TMPDIR=\"$0\" && exec \"$@\"";
 
-/// Starts `locklab` with private databases on a small disk. The path leads to that disk.
+/// Starts `locklab` with embedded databases on a small disk. The path leads to that disk.
 fn on_a_small_disk(folder: &str) -> (Server, PathBuf) {
     let plain = command(&["--embed", "postgres,mysql"]);
     let user = format!("--map-user={}", Uid::current());

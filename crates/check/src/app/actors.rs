@@ -466,7 +466,7 @@ impl<'a, 'b> Actors<'a, 'b> {
         let response =
             self.traffic.borrow().exchanges.last().map(|it| format!(". {}", it.describe()));
         let reason = format!(
-            "the command {outcome}sent no SQL statement to the temporary database. If it used \
+            "the command {outcome}sent no SQL statement to the test database. If it used \
              another database, it may have changed that one. Make it use DATABASE_URL, or with \
              --serve, send its request to $APP_URL, in single quotes. If it only enqueues a job, pass \
              --worker{}",

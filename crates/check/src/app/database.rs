@@ -1,4 +1,4 @@
-//! Locklab's own connection to the temporary database: what a run has changed, how to undo that,
+//! Locklab's own connection to the test database: what a run has changed, how to undo that,
 //! and which sessions wait for a lock.
 
 mod connection;

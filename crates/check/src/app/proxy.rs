@@ -1,4 +1,4 @@
-//! The proxies between the user's programs and the temporary servers, and the stand-ins for outside
+//! The proxies between the user's programs and the test servers, and the stand-ins for outside
 //! services. Each protocol has its own file.
 
 pub mod fuzzing;

@@ -1,4 +1,4 @@
-//! The temporary servers, their proxies, and the user's processes that connect to them.
+//! The test servers, their proxies, and the user's processes that connect to them.
 
 pub(crate) mod commands;
 pub(crate) mod environment;

@@ -237,7 +237,7 @@ async fn keep_tail(mut pipe: pipe::Receiver, is_stdout: bool, output: Arc<Mutex<
     output.lock().closed_streams += 1;
 }
 
-/// Runs `work`, then stops the private servers and kills every child process that is left. On Linux,
+/// Runs `work`, then stops the embedded servers and kills every child process that is left. On Linux,
 /// that includes the daemons that the user's programs started.
 pub(crate) async fn reap_after<T>(work: impl Future<Output = T>) -> T {
     #[cfg(target_os = "linux")]

@@ -35,7 +35,7 @@ pub(crate) const HOLDERS_MAX: u8 = 10;
 /// must call GET $LOCKLAB/read and then GET $LOCKLAB/write. Your program must then release the lock
 /// and exit. If your program does not get the lock, it must exit without making these HTTP calls.
 ///
-/// Locklab runs your program a few hundred times against temporary Redis servers. It searches for
+/// Locklab runs your program a few hundred times against embedded Redis servers. It searches for
 /// a schedule that breaks your lock: it reorders the Redis commands of several copies, expires the
 /// lock, kills a copy, or injects connection errors, timeouts and error replies. If a schedule
 /// shows a mistake, the command fails. Locklab also injects faults that usually break even a
@@ -60,7 +60,7 @@ pub struct CheckArgs {
 
     /// Faults that your lock must withstand, separated by commas. If one of these faults breaks
     /// your lock, the command fails
-    #[arg(long, value_name = "LIMITS", value_delimiter = ',', value_parser = limit())]
+    #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = limit())]
     pub(crate) require: Vec<Trial>,
 
     /// Check a semaphore with this many permits
@@ -84,8 +84,8 @@ pub struct CheckArgs {
     #[arg(value_parser = number::between::<u16>(2, 10_000))]
     pub(crate) budget: u16,
 
-    /// How long your lock lasts before it expires. You need this flag only if your lock's Redis key
-    /// has no TTL. For example, some locks store their expiry time in the key's value
+    /// How long your lock lasts before it expires. You need this flag only if a time in the value
+    /// of its Redis key ends the lease, and not the key's TTL
     #[arg(long, value_name = "DURATION", value_parser = between(TTL_MIN, TTL_MAX))]
     pub(crate) ttl: Option<Duration>,
 

@@ -1,4 +1,4 @@
-//! Observes the keys of a private Redis, so that a command is judged by its effect and no script
+//! Observes the keys of an embedded Redis, so that a command is judged by its effect and no script
 //! has to be interpreted.
 //!
 //! *Pinning* extends every lease to an hour, and *expiring* deletes every key that has a TTL.

@@ -143,7 +143,7 @@ impl<'a> Relay<'a> {
         let address = keyspace.lock().await.address;
         let server = TcpStream::connect(address).await.map_err(|error| {
             Closed::Unsupported(format!(
-                "could not be connected to the temporary Redis server: {error}"
+                "could not be connected to the embedded Redis server: {error}"
             ))
         })?;
         let mut relay = Self { link: Link::new(client, server), keyspace, history };

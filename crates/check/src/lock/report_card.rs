@@ -210,7 +210,7 @@ impl ReportCard<'_> {
         if !unknown.is_empty() {
             text += &format!(
                 " {} not measured.",
-                counted(unknown.len() as u64, "limit was", "limits were")
+                counted(unknown.len() as u64, "optional fault was", "optional faults were")
             );
         }
         text
@@ -339,7 +339,7 @@ impl ReportCard<'_> {
             note += " \"fenced\" assumes that your data store records the token on reads as well \
                 as writes, and rejects lower tokens.";
         }
-        let mut part = Part::new("Limits");
+        let mut part = Part::new("Optional faults");
         part.table(note, &["trial", "result", "fault"], rows);
         Some(part)
     }

@@ -162,7 +162,7 @@ async fn run_limits(context: &Context<'_>, outcomes: &mut Outcomes) {
         pending.iter().map(|&trial| async move { (trial, limit(context, trial).await) }).collect();
     while !pending.is_empty() {
         let names: Vec<String> = pending.iter().map(Trial::to_string).collect();
-        (context.progress)(format!("Testing limits: {}", names.join(", ")));
+        (context.progress)(format!("Testing optional faults: {}", names.join(", ")));
         let Some((trial, outcome)) = running.next().await else { return };
         pending.retain(|it| *it != trial);
         outcomes.insert(trial, outcome);

@@ -1,4 +1,4 @@
-//! Runs one schedule on a private Redis, and judges it.
+//! Runs one schedule on an embedded Redis, and judges it.
 
 use tokio::time;
 

@@ -330,7 +330,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         if is_blocking || fault == Fault::Partition {
             worker.within(SAMPLE_INTERVAL, is_settled).await?;
         } else if !worker.within(worker.timeout, is_settled).await? {
-            return inconclusive("the temporary Redis did not answer");
+            return inconclusive("the embedded Redis did not answer");
         }
         let step = worker.get(|it| it.steps[index].clone());
         facts.reply = Some(step.reply_kind());

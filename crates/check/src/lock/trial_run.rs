@@ -1,4 +1,4 @@
-//! One run of a schedule or a limit trial: a private Redis, and the workers that compete for the
+//! One run of a schedule or a limit trial: an embedded Redis, and the workers that compete for the
 //! lock in it.
 
 use std::{cell::RefCell, fmt::Display, rc::Rc, sync::Arc};
@@ -62,7 +62,7 @@ async fn replicate(primary: &Embedded, place: &RedisSpec) -> Measured<Embedded> 
             return Ok(replica);
         }
         if Instant::now() > deadline {
-            return inconclusive("the temporary Redis replica did not sync with its primary");
+            return inconclusive("the embedded Redis replica did not sync with its primary");
         }
         time::sleep(Duration::from_millis(50)).await;
     }

@@ -1,4 +1,4 @@
-//! How a client logs in to the temporary database.
+//! How a client logs in to the test database.
 
 use std::net::SocketAddr;
 

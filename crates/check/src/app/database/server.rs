@@ -1,4 +1,4 @@
-//! Starts the temporary database server, empty or from a snapshot.
+//! Starts the test database server, empty or from a snapshot.
 
 use std::{collections::BTreeSet, fs, path::Path};
 

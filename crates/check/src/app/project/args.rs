@@ -25,7 +25,7 @@ pub(crate) enum Framework {
 /// Find the race in your own application, in any language
 ///
 /// COMMAND performs one operation, such as a purchase, and exits with 0 only if it succeeded.
-/// Locklab starts a temporary database and a temporary Redis, runs COMMAND twice at once, and pauses
+/// Locklab starts an embedded database and Redis, runs COMMAND twice at once, and pauses
 /// the two copies between their SQL statements, Redis commands and outside calls. If the outcome is
 /// one that no serial order gives, that is a race. To try it, run `locklab check-app --example
 /// django`.

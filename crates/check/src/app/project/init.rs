@@ -31,7 +31,7 @@ json = { customer = "$BUYER" }
 
 struct Template {
     framework: &'static str,
-    /// What the project must do to use the temporary servers.
+    /// What the project must do to use the test servers.
     remark: &'static str,
     setup: String,
     inputs: &'static [&'static str],

@@ -68,7 +68,7 @@ impl Commands<'_> {
         self.spawn(&["/bin/sh".into(), "-c".into(), script.to_owned()], identity)
     }
 
-    /// Runs the setup to its end. Nothing else may run unless it has used the temporary database.
+    /// Runs the setup to its end. Nothing else may run unless it has used the test database.
     pub(crate) async fn run_setup(&self, at: Addresses) -> Measured<()> {
         let setup =
             self.spawn_shell(&self.project.setup, &Identity { at, buyer: 1, token: None })?;
@@ -76,12 +76,10 @@ impl Commands<'_> {
         let has_logged_in = self.gate.borrow().logins > 0;
         let mut reason = match setup.status().filter(|_| has_exited) {
             Some(status) if status.success() && has_logged_in => return Ok(()),
-            Some(status) if status.success() => {
-                "the setup command never connected to the temporary \
+            Some(status) if status.success() => "the setup command never connected to the test \
                 database, so Locklab ran nothing else. If it connected to another database, it may \
                 have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT"
-                    .to_owned()
-            }
+                .to_owned(),
             Some(status) => format!("the setup command failed ({status})"),
             None => format!(
                 "the setup command did not end in {}. Start servers with --serve",
@@ -89,7 +87,7 @@ impl Commands<'_> {
             ),
         };
         if setup.status().is_some_and(|it| !it.success()) && !has_logged_in {
-            reason += ", and never logged in to the temporary database. Check that it uses \
+            reason += ", and never logged in to the test database. Check that it uses \
                 DATABASE_URL, and that --db names its database";
         }
         Err(self.explain(&reason, &[("setup", &setup)]).await)
@@ -139,7 +137,7 @@ impl Commands<'_> {
             text += &format!("\nBefore that, {violation}.");
         }
         if traffic.has_refused_plaintext {
-            text += "\nA client seems to require TLS, which the temporary database does not offer. \
+            text += "\nA client seems to require TLS, which the test database does not offer. \
                 Turn TLS off for this check: for example, with sslmode=disable or --skip-ssl.";
         }
         let lookup = isolation::has_refused_datagram().then(|| {

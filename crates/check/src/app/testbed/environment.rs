@@ -1,4 +1,4 @@
-//! The environment variables that point the user's commands at the private servers.
+//! The environment variables that point the user's commands at the test servers.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

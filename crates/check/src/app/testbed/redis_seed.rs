@@ -1,4 +1,4 @@
-//! Locklab's own connection to the temporary Redis: restores and reads its keys, and sees what
+//! Locklab's own connection to the embedded Redis: restores and reads its keys, and sees what
 //! waits or expires.
 
 use std::{

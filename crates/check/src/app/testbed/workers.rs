@@ -66,7 +66,7 @@ pub(super) async fn start(
         }
         if Instant::now() > deadline {
             let reason = format!(
-                "the worker connected to neither the temporary database nor Redis in {}. Its queue \
+                "the worker connected to neither the test database nor Redis in {}. Its queue \
                  must be in one of them: make it use DATABASE_URL and REDIS_URL",
                 seconds(commands.project.patience)
             );
