@@ -28,6 +28,7 @@ mod judge;
 mod observation;
 mod outcome;
 mod pairs;
+mod prerequisites;
 mod project;
 mod proxy;
 mod repeatability;

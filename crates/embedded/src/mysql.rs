@@ -138,6 +138,12 @@ pub fn installed_version() -> Option<String> {
     programs::version(&installed()?.path)
 }
 
+/// Whether a server is installed, with the programs that it needs.
+#[must_use]
+pub fn is_installed() -> bool {
+    installed().is_some_and(|it| it.name != MARIADB || programs::is_installed(MARIADB_HELPER))
+}
+
 fn installed() -> Option<Program> {
     // MariaDB also installs itself as `mysqld`, but is initialized in another way.
     let is_alias = |server: &Program| {

@@ -204,6 +204,12 @@ pub fn installed_version() -> Option<String> {
     programs::version(&path(&installed().ok()?.0, PROGRAM))
 }
 
+/// Whether the programs of a server are installed.
+#[must_use]
+pub fn is_installed() -> bool {
+    directory(&Account::Current).is_some()
+}
+
 async fn launch(origin: &Origin<'_>) -> Result<Embedded, EmbeddedError> {
     let (programs, account) = installed()?;
     on_free_ports(|| launch_once(&programs, &account, origin)).await

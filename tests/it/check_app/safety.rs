@@ -53,6 +53,18 @@ async fn a_program_that_cannot_be_checked_gets_the_cause_and_its_output() {
 }
 
 #[tokio::test]
+async fn one_message_lists_every_missing_program() {
+    let empty = tempfile::tempdir().unwrap();
+    let mut command = binary::command(&["check-app", "--db=mysql", "--setup=true", "--", "buy"]);
+    command.env("PATH", empty.path());
+    let (code, output) = run(command).await;
+    assert_eq!(code, 2, "{output}");
+    for text in ["MySQL or MariaDB", "--db-server", "Redis, which", "`buy`", "nstall the servers"] {
+        assert!(output.contains(text), "{text}: {output}");
+    }
+}
+
+#[tokio::test]
 #[ignore = "slow"]
 async fn nothing_else_runs_if_the_setup_uses_another_database() {
     let folder = tempfile::tempdir().unwrap();

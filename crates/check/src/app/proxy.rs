@@ -26,6 +26,7 @@ use self::{peer::Peer, stub::StubReply};
 use crate::{
     app::{
         dialect::Dialect,
+        prerequisites::{self, Package},
         traffic::{gate::Gate, session::Session},
     },
     engine::{inconclusive::Measured, resp::Closed},
@@ -99,11 +100,10 @@ async fn relay(client: TcpStream, protocol: Protocol, session: &mut Session) -> 
         Protocol::Redis(Some(server)) => {
             redis::relay(client, connect(server).await?, session).await
         }
-        Protocol::Redis(None) => Err(Closed::Unsupported(
-            "connected to Redis, which is not installed. Install it (Debian, Ubuntu: apt-get \
-             install redis-server; macOS: brew install redis)"
-                .to_owned(),
-        )),
+        Protocol::Redis(None) => Err(Closed::Unsupported(format!(
+            "connected to Redis, which is not installed. {}",
+            prerequisites::hint(&[Package::Redis])
+        ))),
         Protocol::Http(app) => http::relay(client, app, session).await,
         Protocol::Stub(replies) => stub::serve(client, &replies, session).await,
         Protocol::Smtp => smtp::serve(Peer::new(client), session).await,

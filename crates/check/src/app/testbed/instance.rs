@@ -17,6 +17,7 @@ use crate::{
             store::{SequenceTargets, Store},
             table::Change,
         },
+        prerequisites,
         proxy::{self, Protocol},
         testbed::{
             commands::{Commands, Identity, reserve_port},
@@ -100,7 +101,7 @@ impl<'a> Testbed<'a> {
                     .map_err(|it| seed.explain(it)),
                 None => Server::start(project.db, &environment.other_databases()).await,
             };
-            server.map(Some)
+            server.map(Some).map_err(|it| prerequisites::missing(project).map_or(it, Inconclusive))
         };
         let start_redis = async {
             match locklab_embedded::redis::start().await {
